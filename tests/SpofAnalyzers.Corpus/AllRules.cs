@@ -16,6 +16,7 @@ internal static class AllRules
             .Select(t => (DiagnosticAnalyzer)Activator.CreateInstance(t)!),
     ];
 
+    /// <summary>The rules that judge: what a route needs is said of healthy code, too.</summary>
     public static ImmutableSortedDictionary<string, DiagnosticDescriptor> ById { get; } = Analyzers
-        .SelectMany(a => a.SupportedDiagnostics).DistinctBy(d => d.Id).ToImmutableSortedDictionary(d => d.Id, d => d, StringComparer.Ordinal);
+        .SelectMany(a => a.SupportedDiagnostics).Where(d => d.Id != "SPOF5008").DistinctBy(d => d.Id).ToImmutableSortedDictionary(d => d.Id, d => d, StringComparer.Ordinal);
 }

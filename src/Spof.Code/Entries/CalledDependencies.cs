@@ -1,8 +1,4 @@
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Code.Mapping;
-using Spof.Libraries;
-using SpofAnalyzers.Clients;
-using SpofAnalyzers.Code;
 using SpofAnalyzers.Entries;
 
 namespace Spof.Code.Entries;
@@ -19,12 +15,7 @@ internal static class CalledDependencies
             {
                 if (Kept(mapped.Dependency, reading) is { } dependency)
                 {
-                    yield return new CalledDependency(dependency.Id, client.TypeNames, [.. mapped.Calls.Select(c => c.Location)], client.Location, IsNeededAtStart: false)
-                    {
-                        IsMadeThere = client.Kind == ClientKind.AdHoc,
-                        Server = (client.IsGrpc ? Server.Grpc : Server.Http).Name,
-                        Addresses = AddressesOf(dependency),
-                    };
+                    yield return CalledDependency.FromClient(dependency.Id, client, mapped.Calls) with { Addresses = AddressesOf(dependency) };
                 }
             }
         }
@@ -36,38 +27,10 @@ internal static class CalledDependencies
             {
                 if (Kept(mapped, reading) is { } dependency)
                 {
-                    yield return new CalledDependency(dependency.Id, ConnectionClients.TypesOf(connection), [], connection.Registration ?? connection.Location,
-                        connection.Library?.IsNeededAtStart == true)
-                    {
-                        Server = connection.Server.Name,
-                        Addresses = AddressesOf(dependency),
-                        AreTypesOfLibrary = !ConnectionClients.SetsUpContext(connection),
-                        IsMadeThere = ConnectionClients.IsMadeThere(connection),
-                        ConnectsLater = ConnectionClients.ConnectsLater(connection),
-                        IsBroker = connection.Server.Kind == ServerKind.Broker,
-                    };
+                    yield return CalledDependency.FromConnection(dependency.Id, connection) with { Addresses = AddressesOf(dependency) };
                 }
             }
         }
-    }
-
-    /// <summary>ASP.NET Core Identity asks the context that keeps its users.</summary>
-    public static IEnumerable<CalledDependency> WithIdentities(IEnumerable<CalledDependency> dependencies, IReadOnlyCollection<SyntaxTree> trees, CancellationToken cancellationToken)
-    {
-        var contexts = TypesGivenTo(ClientTypes.IdentityStores);
-        var stores = TypesGivenTo(ClientTypes.OwnIdentityStore);
-        if (stores.Count > 0)
-        {
-            contexts.UnionWith(trees.Where(t => stores.Any(TreeSummary.SummaryOfFile(t, cancellationToken).MayMention))
-                .SelectMany(t => t.GetRoot(cancellationToken).DescendantNodes().OfType<ClassDeclarationSyntax>()).Where(c => stores.Contains(c.Identifier.ValueText))
-                .SelectMany(c => c.BaseList?.DescendantNodes().OfType<IdentifierNameSyntax>() ?? []).Select(n => n.Identifier.ValueText));
-        }
-
-        return dependencies.Select(d => d.TypeNames.Any(contexts.Contains) ? d with { TypeNames = [.. d.TypeNames, .. ClientTypes.Identities] } : d);
-
-        HashSet<string> TypesGivenTo(string call) =>
-            [.. trees.SelectMany(t => TreeNames.NamesInFile(t, cancellationToken).Calls(call)).SelectMany(c => RegistrationReader.TypeArgumentsOf(c)?.Arguments ?? default)
-                .Select(TreeNames.NameOf).OfType<string>()];
     }
 
     private static string[] AddressesOf(CodeDependency dependency) =>

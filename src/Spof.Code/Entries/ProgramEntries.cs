@@ -17,7 +17,7 @@ internal static class ProgramEntries
 
         ProjectReading[] parts = [program, .. order.ClosureOf(program.File).Select(p => readings[p.Path])];
         var trees = parts.SelectMany(p => p.Sources.All).Distinct().ToArray();
-        var dependencies = CalledDependencies.WithIdentities(parts.SelectMany(CalledDependencies.In), trees, cancellationToken).ToArray();
+        var dependencies = parts.SelectMany(CalledDependencies.In).ToArray();
         return [.. EntryFacts.Extract(trees, program.Sources.All, dependencies, cancellationToken).Select(Map)
             .OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)];
     }

@@ -1,3 +1,6 @@
+using SpofAnalyzers.Clients;
+using SpofAnalyzers.Connections;
+
 namespace SpofAnalyzers.Entries;
 
 /// <summary>A dependency, and how code asks it.</summary>
@@ -25,4 +28,22 @@ internal sealed record CalledDependency(string Id, IReadOnlyCollection<string> T
 
     /// <summary>True for what keeps messages until they are fetched.</summary>
     public bool IsBroker { get; init; }
+
+    /// <summary>An HTTP or gRPC client with those of its calls that go to one address.</summary>
+    public static CalledDependency FromClient(string id, ClientFact client, IEnumerable<CallSite> calls) =>
+        new(id, client.TypeNames, [.. calls.Select(c => c.Location)], client.Location, IsNeededAtStart: false)
+        {
+            IsMadeThere = client.Kind == ClientKind.AdHoc,
+            Server = (client.IsGrpc ? Spof.Libraries.Server.Grpc : Spof.Libraries.Server.Http).Name,
+        };
+
+    public static CalledDependency FromConnection(string id, ConnectionFact connection) =>
+        new(id, ConnectionClients.TypesOf(connection), [], connection.Registration ?? connection.Location, connection.Library?.IsNeededAtStart == true)
+        {
+            Server = connection.Server.Name,
+            AreTypesOfLibrary = !ConnectionClients.SetsUpContext(connection),
+            IsMadeThere = ConnectionClients.IsMadeThere(connection),
+            ConnectsLater = ConnectionClients.ConnectsLater(connection),
+            IsBroker = connection.Server.Kind == ServerKind.Broker,
+        };
 }

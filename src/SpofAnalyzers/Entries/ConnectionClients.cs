@@ -46,4 +46,16 @@ internal static class ConnectionClients
 
         return member;
     }
+
+    /// <summary>ASP.NET Core Identity asks the context that keeps its users.</summary>
+    public static IReadOnlyList<CalledDependency> WithIdentities(IEnumerable<CalledDependency> dependencies, ProgramTypes program)
+    {
+        var ofOwnStores = TypesGivenTo(ClientTypes.OwnIdentityStore).SelectMany(program.Named).SelectMany(s => s.Bases)
+            .SelectMany(b => b.DescendantNodes().OfType<IdentifierNameSyntax>()).Select(n => n.Identifier.ValueText);
+        HashSet<string> contexts = [.. TypesGivenTo(ClientTypes.IdentityStores), .. ofOwnStores];
+        return [.. dependencies.Select(d => d.TypeNames.Any(contexts.Contains) ? d with { TypeNames = [.. d.TypeNames, .. ClientTypes.Identities] } : d)];
+
+        IEnumerable<string> TypesGivenTo(string call) =>
+            program.CallsNamed(call).SelectMany(c => RegistrationReader.TypeArgumentsOf(c)?.Arguments ?? default).Select(TreeNames.NameOf).OfType<string>();
+    }
 }

@@ -18,9 +18,9 @@ internal sealed class DeclaredType(string name, string space)
 
     public bool IsInterface => _parts[0] is InterfaceDeclarationSyntax;
 
-    public bool IsAbstract => Has(SyntaxKind.AbstractKeyword);
+    public bool IsAbstract { get; private set; }
 
-    public bool IsStatic => Has(SyntaxKind.StaticKeyword);
+    public bool IsStatic { get; private set; }
 
     /// <summary>Names of its type parameters.</summary>
     public IEnumerable<string> TypeParameters => _parts[0].TypeParameterList?.Parameters.Select(p => p.Identifier.ValueText) ?? [];
@@ -29,14 +29,20 @@ internal sealed class DeclaredType(string name, string space)
     public IEnumerable<BaseTypeSyntax> Bases => _parts.SelectMany(p => p.BaseList?.Types ?? default);
 
     /// <summary>Parameters of the constructor that stands behind its name; null where none does.</summary>
-    public ParameterListSyntax? PrimaryParameters => _parts.Select(p => p.ParameterList).FirstOrDefault(p => p is not null);
+    public ParameterListSyntax? PrimaryParameters { get; private set; }
 
     public IEnumerable<ConstructorDeclarationSyntax> Constructors =>
         _parts.SelectMany(p => p.Members).OfType<ConstructorDeclarationSyntax>().Where(c => !c.Modifiers.Any(SyntaxKind.StaticKeyword));
 
     public IEnumerable<MethodDeclarationSyntax> Methods => _parts.SelectMany(p => p.Members).OfType<MethodDeclarationSyntax>();
 
-    public void AddPart(TypeDeclarationSyntax part) => _parts.Add(part);
+    public void AddPart(TypeDeclarationSyntax part)
+    {
+        _parts.Add(part);
+        IsAbstract |= part.Modifiers.Any(SyntaxKind.AbstractKeyword);
+        IsStatic |= part.Modifiers.Any(SyntaxKind.StaticKeyword);
+        PrimaryParameters ??= part.ParameterList;
+    }
 
     /// <summary>Methods, properties and fields of that name that it declares itself.</summary>
     public IReadOnlyList<MemberDeclarationSyntax> MembersNamed(string member)
@@ -46,8 +52,6 @@ internal sealed class DeclaredType(string name, string space)
     }
 
     public IEnumerable<AttributeSyntax> Attributes => _parts.SelectMany(p => p.AttributeLists).SelectMany(l => l.Attributes);
-
-    private bool Has(SyntaxKind modifier) => _parts.Exists(p => p.Modifiers.Any(modifier));
 
     private Dictionary<string, List<MemberDeclarationSyntax>> MembersByName()
     {

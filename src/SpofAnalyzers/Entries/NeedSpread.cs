@@ -51,6 +51,11 @@ internal sealed class NeedSpread
     /// <summary>What the work needs whatever the settings are, and where one of them, or several together, say that it needs more.</summary>
     public IEnumerable<FoundNeed> NeedsOf(IReadOnlyList<Work> works)
     {
+        if (_spreads is [var only])
+        {
+            return Strongest(works, null, only.Ways) is { } need ? [need] : [];
+        }
+
         FoundNeed[] all = [.. _spreads.Select(s => Strongest(works, s.When, s.Ways)).OfType<FoundNeed>()];
         var chosen = Array.FindAll(all, n => n.When is not null && n.When != SettingChoice.Several);
 

@@ -21,16 +21,11 @@ internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own,
 
     public IEnumerable<Entry> Find()
     {
-        var handedOver = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var call in code.Declared.Trees.SelectMany(t => TreeNames.NamesInFile(t, code.CancellationToken).AllCalls))
-        {
-            if (RegistrationReader.TypeArgumentsOf(call) is { } written && TreeNames.NameOf(call) is { } name
-                && !RegistrationReader.Registers(name) && !PassingCalls.Providers.Contains(name))
-            {
-                handedOver.UnionWith(written.Arguments.Select(TreeNames.NameOf).OfType<string>());
-            }
-        }
-
+        HashSet<string?> handedOver =
+        [
+            .. code.Declared.CallNames.Where(n => !RegistrationReader.Registers(n) && !PassingCalls.Providers.Contains(n)).SelectMany(code.Declared.CallsNamed)
+                .Select(RegistrationReader.TypeArgumentsOf).OfType<TypeArgumentListSyntax>().SelectMany(l => l.Arguments).Select(TreeNames.NameOf),
+        ];
         return from declared in code.Declared.All
                where !declared.IsInterface && !declared.IsAbstract && !declared.IsStatic && !reached.Contains(declared)
                let type = code.Types.Open(declared)

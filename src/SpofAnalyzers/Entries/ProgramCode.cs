@@ -7,7 +7,7 @@ internal sealed class ProgramCode
     {
         CancellationToken = cancellationToken;
         Declared = new ProgramTypes(trees, cancellationToken);
-        Clients = new DependencyClients(GenericSetup.Close(dependencies, trees, cancellationToken));
+        Clients = new DependencyClients(GenericSetup.Close(ConnectionClients.WithIdentities(dependencies, Declared), trees, cancellationToken));
         Types = new TypeReader(Declared, Clients);
         Hierarchy = new TypeHierarchy(Declared, Types);
         Methods = new MethodSearch(this);

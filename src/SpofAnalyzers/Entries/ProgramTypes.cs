@@ -8,18 +8,22 @@ internal sealed class ProgramTypes
     private readonly Dictionary<string, IReadOnlyList<DeclaredType>> _below = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<MethodDeclarationSyntax>> _extensions = new(StringComparer.Ordinal);
 
-    private readonly Dictionary<string, IReadOnlyList<InvocationExpressionSyntax>> _calls = new(StringComparer.Ordinal);
-    private readonly CancellationToken _cancellationToken;
+    private readonly Dictionary<string, List<InvocationExpressionSyntax>> _calls = new(StringComparer.Ordinal);
     private readonly HashSet<string> _computed = new(StringComparer.Ordinal);
 
     public ProgramTypes(IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
     {
         Trees = trees;
-        _cancellationToken = cancellationToken;
         var byFullName = new Dictionary<(string, int), DeclaredType>();
         foreach (var tree in trees)
         {
             cancellationToken.ThrowIfCancellationRequested();
+            var names = TreeNames.NamesInFile(tree, cancellationToken);
+            foreach (var name in names.CallNames)
+            {
+                _calls.GetOrNew(name).AddRange(names.Calls(name));
+            }
+
             if (tree.GetRoot(cancellationToken) is CompilationUnitSyntax root)
             {
                 foreach (var type in TypesIn(root.Members))
@@ -67,8 +71,10 @@ internal sealed class ProgramTypes
     public IReadOnlyList<MethodDeclarationSyntax> ExtensionsNamed(string name) => _extensions.TryGetValue(name, out var methods) ? methods : [];
 
     /// <summary>All calls of methods of that name, in the order of the files.</summary>
-    public IReadOnlyList<InvocationExpressionSyntax> CallsNamed(string name) =>
-        _calls.GetOrAdd(name, _ => [.. Trees.SelectMany(t => TreeNames.NamesInFile(t, _cancellationToken).Calls(name))]);
+    public IReadOnlyList<InvocationExpressionSyntax> CallsNamed(string name) => _calls.TryGetValue(name, out var calls) ? calls : [];
+
+    /// <summary>Names of all methods that are called.</summary>
+    public IEnumerable<string> CallNames => _calls.Keys;
 
     /// <summary>True where some type has a property of that name that runs code.</summary>
     public bool HasComputedProperty(string name) => _computed.Contains(name);

@@ -7,6 +7,7 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
 {
     private readonly Dictionary<SyntaxTree, HashSet<string>> _imports = [];
     private readonly Dictionary<(SyntaxNode, string, int), DeclaredType?> _found = [];
+    private readonly Dictionary<DeclaredType, CodeType> _open = [];
     private readonly Lazy<HashSet<string>> _everywhere = new(() => [.. types.Trees.SelectMany(t => Usings(t, isGlobal: true))]);
 
     /// <summary>The type that is written; null where the compiler chooses it.</summary>
@@ -27,7 +28,7 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
             case PredefinedTypeSyntax predefined:
                 return new CodeType(predefined.Keyword.ValueText);
             case TupleTypeSyntax tuple:
-                return Closed("ValueTuple", tuple.Elements.Select(e => e.Type), tuple, arguments);
+                return Closed("ValueTuple", [.. tuple.Elements.Select(e => e.Type)], tuple, arguments);
             case QualifiedNameSyntax { Right: var right }:
                 return Read(right, arguments);
             case AliasQualifiedNameSyntax { Name: var name }:
@@ -42,11 +43,11 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
     }
 
     /// <summary>A type of ours, open over its type parameters.</summary>
-    public CodeType Open(DeclaredType declared)
+    public CodeType Open(DeclaredType declared) => _open.GetOrAdd(declared, _ =>
     {
         var type = new CodeType(declared.Name, [.. declared.TypeParameters.Select(p => new CodeType(p))], declared);
         return type.WithClient(clients.DependencyOf(type, declared.Parts[0]));
-    }
+    });
 
     /// <summary>The type of ours whose member holds a node; null for top-level code.</summary>
     public CodeType? Around(SyntaxNode node) =>
@@ -133,11 +134,11 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
         }
     }
 
-    private CodeType Closed(string name, IEnumerable<TypeSyntax> written, SyntaxNode at, ImmutableDictionary<string, CodeType> arguments)
+    private CodeType Closed(string name, IReadOnlyList<TypeSyntax> written, SyntaxNode at, ImmutableDictionary<string, CodeType> arguments)
     {
         // typeof(IHandler<>) leaves them open.
-        var closed = written.Where(a => a is not OmittedTypeArgumentSyntax).Select(a => Read(a, arguments) ?? new CodeType("?")).ToArray();
-        var type = new CodeType(name, closed, name == "[]" ? null : Find(name, written.Count(), at));
+        var closed = written.Count == 0 ? [] : written.Where(a => a is not OmittedTypeArgumentSyntax).Select(a => Read(a, arguments) ?? new CodeType("?")).ToArray();
+        var type = new CodeType(name, closed, name == "[]" ? null : Find(name, written.Count, at));
         return type.WithClient(clients.DependencyOf(type, at));
     }
 }

@@ -61,7 +61,7 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySo
     /// <summary>The overrides that are handed the context of a gRPC call, and the public methods of a hub.</summary>
     private IEnumerable<Entry> OfRemoteMethods()
     {
-        foreach (var declared in code.Declared.All.Where(t => !t.IsAbstract && !t.IsInterface && !t.IsStatic))
+        foreach (var declared in code.Declared.All.Where(t => !t.IsAbstract && !t.IsInterface && t.Bases.Any()))
         {
             var isGrpc = declared.Methods.Any(m => m.Modifiers.Any(SyntaxKind.OverrideKeyword)
                 && m.ParameterList.Parameters.Any(p => p.Type is not null && TreeNames.NameOf(p.Type) == CallContext));
@@ -80,6 +80,6 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySo
     }
 
     private IEnumerable<CodeType> Below(string name) =>
-        code.Declared.All.Where(t => !t.IsAbstract && !t.IsInterface && !t.IsStatic).Select(t => code.Types.Open(t))
+        code.Declared.Below(name).Where(t => !t.IsAbstract && !t.IsInterface).Select(t => code.Types.Open(t))
             .Where(t => code.Hierarchy.Supertypes(t).Any(s => s.Name == name && s.Declared is null));
 }

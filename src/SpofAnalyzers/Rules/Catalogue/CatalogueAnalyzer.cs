@@ -89,7 +89,7 @@ public abstract class CatalogueAnalyzer : SpofAnalyzer
 
 /// <summary>Rules about facts, which follow values and calls through the whole program.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class FactRulesAnalyzer() : CatalogueAnalyzer(RuleCatalogue.All.OfType<FactRule>());
+public sealed class FactRulesAnalyzer() : CatalogueAnalyzer(RuleCatalogue.All.Where(r => r is FactRule && r.Descriptor.IsEnabledByDefault));
 
 /// <summary>All other rules that are on by default.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]

@@ -80,5 +80,6 @@ internal static class RuleCatalogue
         new Spof5005Worker(),
         new Spof5006(),
         new Spof5007(),
+        new Spof5008(),
     ];
 }
