@@ -5,9 +5,6 @@ namespace Spof.Manifests;
 /// <summary>Reads every manifest below a folder.</summary>
 public static class ManifestReader
 {
-    /// <summary>Below this, several threads cost more than they save.</summary>
-    private const int FewFiles = 50;
-
     /// <summary>
     /// Walks the tree once, opens what may be a manifest, and lets each format read the files it claims. Bad input becomes a
     /// <see cref="Gap"/>; the same tree gives the same model.
@@ -28,7 +25,9 @@ public static class ManifestReader
 
         var formats = ManifestFormats.All;
         var templated = new TemplatedFiles(reading.Files);
-        var owners = Classify(paths, reading.Files, formats, templated, cancellation);
+
+        // On one thread: the parsers of YamlDotNet 18.1.0 share one pool of buffers, so that two of them take twice the CPU time and end no sooner.
+        var owners = paths.ConvertAll(path => Classify(path, reading.Files, templated.Contains(path) ? [] : formats, cancellation));
         foreach (var format in formats)
         {
             cancellation.ThrowIfCancellationRequested();
@@ -48,49 +47,11 @@ public static class ManifestReader
         return reading.ToModel();
     }
 
-    private static (string Path, ManifestFile? File, IManifestFormat? Format)[] Classify(
-        List<string> paths, FileSet files, IReadOnlyList<IManifestFormat> formats, TemplatedFiles templated, CancellationToken cancellation)
+    private static (string Path, ManifestFile? File, IManifestFormat? Format) Classify(
+        string path, FileSet files, IReadOnlyList<IManifestFormat> formats, CancellationToken cancellation)
     {
-        var owners = new (string, ManifestFile?, IManifestFormat?)[paths.Count];
-        if (paths.Count < FewFiles)
-        {
-            for (var i = 0; i < paths.Count; i++)
-            {
-                ClassifyOne(i);
-            }
-        }
-        else
-        {
-            Parallel.For(0, paths.Count, new ParallelOptions { CancellationToken = cancellation }, ClassifyOne);
-        }
-
-        return owners;
-
-        void ClassifyOne(int i)
-        {
-            owners[i] = (paths[i], null, null);
-            if (templated.Contains(paths[i]))
-            {
-                return;
-            }
-
-            ManifestFile? file = null;
-            foreach (var format in formats)
-            {
-                if (!format.IsCandidate(paths[i]))
-                {
-                    continue;
-                }
-
-                file ??= files.Open(paths[i]);
-                if (file is null || !format.Claims(file))
-                {
-                    continue;
-                }
-
-                owners[i] = (paths[i], file, format);
-                return;
-            }
-        }
+        cancellation.ThrowIfCancellationRequested();
+        var format = formats.FirstOrDefault(f => f.IsCandidate(path) && files.Open(path) is { } file && f.Claims(file));
+        return (path, format is null ? null : files.Open(path), format);
     }
 }

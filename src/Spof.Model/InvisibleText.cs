@@ -23,7 +23,7 @@ public static class InvisibleText
     /// <summary>Index of the first such sign of the basic plane, or -1.</summary>
     public static int IndexIn(ReadOnlySpan<char> text)
     {
-        for (var i = 0; i < text.Length; i++)
+        for (var i = text.IndexOfAnyExceptInRange(' ', '~'); i >= 0 && i < text.Length; i++)
         {
             if (text[i] is < ' ' or > '~' && Rune.TryCreate(text[i], out var sign) && Contains(sign))
             {

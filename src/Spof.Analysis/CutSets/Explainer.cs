@@ -39,7 +39,7 @@ internal sealed class Explainer
     public ImmutableArray<string> Witness(int entryPoint)
     {
         var graph = _solution.Graph;
-        return [.. _propagation.WayTo(_solution.Asked[entryPoint]).Select(f => graph.Index.Components[graph.ComponentOf[f]].Id)];
+        return [.. _propagation.WayTo(_solution.Asked[entryPoint]).ConvertAll(f => graph.Index.Components[graph.ComponentOf[f]].Id)];
     }
 
     /// <summary>What would have to be known to tell whether the loss really stops the entry point.</summary>
@@ -81,7 +81,7 @@ internal sealed class Explainer
             }
         }
 
-        return [.. found.Distinct().OrderBy(u => u.What, StringComparer.Ordinal).ThenBy(u => u.Reason, StringComparer.Ordinal)];
+        return found.Count < 2 ? [.. found] : [.. found.Distinct().OrderBy(u => u.What, StringComparer.Ordinal).ThenBy(u => u.Reason, StringComparer.Ordinal)];
 
         void Open(int function)
         {

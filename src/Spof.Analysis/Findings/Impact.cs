@@ -61,9 +61,9 @@ internal sealed class Impacts
     /// <summary>Positions of those that stop or may stop, ascending; all others certainly go on.</summary>
     public ImmutableArray<int> Hit { get; }
 
-    public ImmutableArray<EntryPoint> StoppedEntryPoints => [.. Stopped.Select(e => _entryPoints[e])];
+    public ImmutableArray<EntryPoint> StoppedEntryPoints => ImmutableArray.CreateRange(Stopped, e => _entryPoints[e]);
 
-    public ImmutableArray<string> StoppedNames => [.. Stopped.Select(e => _entryPoints[e].Name)];
+    public ImmutableArray<string> StoppedNames => ImmutableArray.CreateRange(Stopped, e => _entryPoints[e].Name);
 
     /// <summary>The most critical tier that stops.</summary>
     public int Tier => Stopped.Min(e => _entryPoints[e].Tier);

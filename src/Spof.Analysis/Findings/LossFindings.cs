@@ -103,8 +103,8 @@ internal sealed class LossFindings
         foreach (var loss in Impact.All(_analysis, order: 1).GroupBy(i => (i.Cut.Events[0].Class, i.Cut.Events[0].NodeId)))
         {
             var isDomain = loss.Key.Class > FailureClass.ThirdParty;
-            var all = loss.Where(i => !isDomain || i.Mode != Mode.Start).ToArray();
-            var own = all.Where(i => !isDomain || !alreadySaid.IsSaid(i)).ToArray();
+            var all = Array.FindAll([.. loss], i => !isDomain || i.Mode != Mode.Start);
+            var own = isDomain ? Array.FindAll(all, i => !alreadySaid.IsSaid(i)) : all;
             if (own.Length > 0 && !(loss.Key.Class == FailureClass.Instance && IsNeededForLoad(loss.Key.NodeId)))
             {
                 yield return (loss.Key.Class, loss.Key.NodeId, Impacts.FromEntryPoints(_entryPoints, own, all));

@@ -128,6 +128,6 @@ internal sealed class JointLossTable
         };
 
         ImmutableArray<string> In(EntryPointState state) =>
-            [.. states.Where(s => s.Value == state).Select(s => s.Key).Order().Select(e => _entryPoints[e].Id)];
+            !states.ContainsValue(state) ? [] : [.. states.Where(s => s.Value == state).Select(s => s.Key).Order().Select(e => _entryPoints[e].Id)];
     }
 }

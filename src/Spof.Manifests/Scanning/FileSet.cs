@@ -1,16 +1,16 @@
-using System.Collections.Concurrent;
 using Spof.Files;
+using Spof.Text;
 
 namespace Spof.Manifests.Scanning;
 
-/// <summary>The files of the scanned tree; a file is read when first opened. Safe to use from several threads.</summary>
+/// <summary>The files of the scanned tree; a file is read when first opened.</summary>
 internal sealed class FileSet
 {
     private readonly string _root;
     private readonly long _maxFileSize;
     private readonly HashSet<string> _known;
-    private readonly ConcurrentDictionary<string, Lazy<ManifestFile?>> _opened = new(StringComparer.Ordinal);
-    private readonly ConcurrentQueue<Gap> _gaps = new();
+    private readonly Dictionary<string, ManifestFile?> _opened = new(StringComparer.Ordinal);
+    private readonly List<Gap> _gaps = [];
 
     public FileSet(string root, IReadOnlyList<string> paths, long maxFileSize)
     {
@@ -42,8 +42,7 @@ internal sealed class FileSet
     }
 
     /// <summary>Opens a file of the tree; null when it is not in the tree or cannot be read as text (then a gap says why).</summary>
-    public ManifestFile? Open(string path) =>
-        _known.Contains(path) ? _opened.GetOrAdd(path, p => new Lazy<ManifestFile?>(() => Load(p))).Value : null;
+    public ManifestFile? Open(string path) => _known.Contains(path) ? _opened.GetOrAdd(path, Load) : null;
 
     private ManifestFile? Load(string path)
     {
@@ -69,7 +68,7 @@ internal sealed class FileSet
 
     private ManifestFile? Refuse(string path, string reason, GapKind kind)
     {
-        _gaps.Enqueue(new Gap(new SourcePosition(path, 1), reason, kind));
+        _gaps.Add(new Gap(new SourcePosition(path, 1), reason, kind));
         return null;
     }
 }

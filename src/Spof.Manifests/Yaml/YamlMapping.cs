@@ -42,7 +42,7 @@ public sealed class YamlMapping : YamlNode
     }
 
     internal override YamlNode AliasAt(YamlPlace at) =>
-        new YamlMapping(at, Tag, _entries, []) { AliasOf = AliasOf ?? At, HasOtherKeys = HasOtherKeys };
+        new YamlMapping(at, Tag, _entries, []) { HasOtherKeys = HasOtherKeys };
 
     // Own keys win over merged ones, and an earlier merge source over a later one (YAML merge key language-independent type).
     private static YamlEntry[] Merge(YamlEntry[] own, IReadOnlyList<YamlNode> merged) =>

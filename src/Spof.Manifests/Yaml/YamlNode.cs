@@ -26,9 +26,6 @@ public abstract class YamlNode
     /// <summary>Tag as written, such as <c>!Ref</c>, or null.</summary>
     public string? Tag { get; }
 
-    /// <summary>Where the anchored node stands when this node is an alias of it; else null.</summary>
-    public SourcePosition? AliasOf { get; init; }
-
     /// <summary>Value of a key (merge keys applied); null when the key is absent or this is no mapping.</summary>
     public virtual YamlNode? this[string key] => null;
 

@@ -52,7 +52,7 @@ public sealed class YamlScalar : YamlNode
         }
     }
 
-    internal override YamlNode AliasAt(YamlPlace at) => new YamlScalar(at, Tag, Value, IsPlain, IsBlock) { AliasOf = AliasOf ?? At };
+    internal override YamlNode AliasAt(YamlPlace at) => new YamlScalar(at, Tag, Value, IsPlain, IsBlock);
 
     private static int? Octal(ReadOnlySpan<char> digits)
     {

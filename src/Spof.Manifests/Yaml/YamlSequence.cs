@@ -10,5 +10,5 @@ public sealed class YamlSequence : YamlNode
 
     public override IReadOnlyList<YamlNode> Items => _items;
 
-    internal override YamlNode AliasAt(YamlPlace at) => new YamlSequence(at, Tag, _items) { AliasOf = AliasOf ?? At };
+    internal override YamlNode AliasAt(YamlPlace at) => new YamlSequence(at, Tag, _items);
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 
 namespace Spof.Model.Json;
 
@@ -23,6 +24,8 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
 
     private class Converter<T> : JsonConverter<ImmutableArray<T>>
     {
+        private JsonTypeInfo<T>? _ofItem;
+
         public override bool HandleNull => true;
 
         public override ImmutableArray<T> Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
@@ -53,7 +56,7 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
             writer.WriteStartArray();
             if (!value.IsDefaultOrEmpty)
             {
-                var ofItem = options.TypeInfo<T>();
+                var ofItem = _ofItem ??= options.TypeInfo<T>();
                 var oneLine = options.WriteIndented ? ofItem.Converter as OneLineConverter<T> : null;
                 foreach (var item in value)
                 {

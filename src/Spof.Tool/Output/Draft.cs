@@ -12,7 +12,7 @@ internal sealed class Draft : IDisposable
     private const int LongestInMemory = 4 * 1024 * 1024;
 
     /// <summary>Bytes that go to the file at once. Parts of a page would cost the system more than whole ones.</summary>
-    private const int WrittenAtOnce = 128 * 1024;
+    private const int WrittenAtOnce = 1024 * 1024;
 
     private readonly Stream _content;
 
@@ -36,7 +36,7 @@ internal sealed class Draft : IDisposable
     public void CopyTo(Stream stream)
     {
         _content.Position = 0;
-        _content.CopyTo(stream);
+        _content.CopyTo(stream, WrittenAtOnce);
     }
 
     public void CopyTo(TextWriter writer)

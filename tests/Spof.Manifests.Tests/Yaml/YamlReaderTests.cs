@@ -82,8 +82,6 @@ public sealed class YamlReaderTests
 
         Assert.Equal("v", root.Find("b", "k")?.Text);
         Assert.Equal(3, root["b"]!.Line);
-        Assert.Equal(1, root["b"]!.AliasOf?.Line);
-        Assert.Null(root["a"]!.AliasOf);
     }
 
     [Fact]
