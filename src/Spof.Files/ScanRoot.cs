@@ -72,7 +72,8 @@ internal sealed class ScanRoot
     public static string Native(string path) =>
         System.IO.Path.DirectorySeparatorChar == '\\' ? path.Replace('/', '\\') : path.Replace('\\', '/');
 
-    private static bool IsBelow(string root, string path) =>
+    /// <summary>True for a folder itself and for what lies in it at any depth, as the full paths say.</summary>
+    public static bool IsBelow(string root, string path) =>
         path.StartsWith(root, PathComparison) &&
         (path.Length == root.Length || root.EndsWith(System.IO.Path.DirectorySeparatorChar) || path[root.Length] == System.IO.Path.DirectorySeparatorChar);
 

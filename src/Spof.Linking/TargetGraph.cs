@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Linking;
 
 /// <summary>The graph of one deployment target while it is being linked.</summary>
@@ -156,11 +158,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 
     private void Index(Dependency dependency)
     {
-        if (!_dependenciesOf.TryGetValue(dependency.From, out var own))
-        {
-            _dependenciesOf.Add(dependency.From, own = []);
-        }
-
+        var own = _dependenciesOf.GetOrNew(dependency.From);
         own.Add(dependency);
     }
 

@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Analysis.Acceptances;
 
 /// <summary>Marks findings whose risk someone took. They stay in the result; an acceptance that ended brings its finding back.</summary>
@@ -95,11 +97,7 @@ internal static class RiskAcceptance
 
         ImmutableArray<string> MeantIn(string target)
         {
-            if (!meant.TryGetValue(target, out var ids))
-            {
-                meant.Add(target, ids = NodeNames.Find(nodes[target], entry.Node!));
-            }
-
+            var ids = meant.GetOrAdd(target, _ => NodeNames.Find(nodes[target], entry.Node!));
             return ids.Length <= 1
                 ? ids
                 : throw new SettingsException(entry.At, $"'node' {entry.Node} fits several nodes{(target.Length > 0 ? " of " + target : "")}: {string.Join(", ", ids)}");

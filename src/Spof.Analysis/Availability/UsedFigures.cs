@@ -1,4 +1,5 @@
 using Spof.Analysis.SystemTrees;
+using Spof.Text;
 
 namespace Spof.Analysis.Availability;
 
@@ -13,11 +14,7 @@ internal sealed class UsedFigures(EventFigures figures)
         foreach (var e in events)
         {
             var told = figures.ToldOf(e);
-            if (!_nodes.TryGetValue(told, out var nodes))
-            {
-                _nodes.Add(told, nodes = new HashSet<string>(StringComparer.Ordinal));
-            }
-
+            var nodes = _nodes.GetOrNew(told);
             nodes.Add(e.Failure.NodeId);
         }
     }

@@ -1,4 +1,5 @@
 using Spof.Analysis.Graphs;
+using Spof.Text;
 
 namespace Spof.Analysis.Calls;
 
@@ -96,12 +97,7 @@ internal sealed class OpenWays
                 return [];
             }
 
-            if (!byComponent.TryGetValue(component, out var calls))
-            {
-                byComponent.Add(component, calls = [.. Reach([component], needs, leading.Contains).SelectMany(c => callsOf[c]).Order()]);
-            }
-
-            return calls;
+            return byComponent.GetOrAdd(component, _ => [.. Reach([component], needs, leading.Contains).SelectMany(c => callsOf[c]).Order()]);
         }
     }
 

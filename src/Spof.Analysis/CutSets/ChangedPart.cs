@@ -1,4 +1,5 @@
 using Spof.Analysis.Graphs;
+using Spof.Text;
 
 namespace Spof.Analysis.CutSets;
 
@@ -31,15 +32,8 @@ internal sealed class ChangedPart
     public EventTable[] Events { get; }
 
     /// <summary>One mode of the part, read favourably.</summary>
-    public FunctionGraph Graph(Mode mode)
-    {
-        if (!_graphs.TryGetValue(mode, out var graph))
-        {
-            _graphs.Add(mode, graph = FunctionGraphBuilder.Build(Index, mode, Reading.Favourable));
-        }
-
-        return graph;
-    }
+    public FunctionGraph Graph(Mode mode) =>
+        _graphs.GetOrAdd(mode, _ => FunctionGraphBuilder.Build(Index, mode, Reading.Favourable));
 
     /// <param name="before">The target as it was solved.</param>
     /// <param name="changed">The same with other components or dependencies. What is the same object in both has not changed.</param>

@@ -1,5 +1,6 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Graphs;
+using Spof.Text;
 
 namespace Spof.Analysis.Findings;
 
@@ -20,11 +21,7 @@ internal sealed class AffectedEntryPoints(TargetAnalysis analysis)
         foreach (var mode in modes)
         {
             var solution = analysis.Solutions[mode].For(verdict);
-            if (!_propagations.TryGetValue(solution, out var propagation))
-            {
-                _propagations.Add(solution, propagation = new Propagation(solution.Graph));
-            }
-
+            var propagation = _propagations.GetOrAdd(solution, _ => new Propagation(solution.Graph));
             propagation.Run(components.Concat(components.Select(c => solution.Graph.PrimaryOf[c])));
             var hit = Enumerable.Range(0, solution.Asked.Length)
                 .Where(e => solution.Asked[e] >= 0 && propagation.IsDown(solution.Asked[e]))

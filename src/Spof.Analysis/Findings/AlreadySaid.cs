@@ -1,5 +1,6 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Graphs;
+using Spof.Text;
 
 namespace Spof.Analysis.Findings;
 
@@ -15,11 +16,7 @@ internal sealed class AlreadySaid(TargetAnalysis analysis)
     public bool IsSaid(Impact impact)
     {
         var solution = analysis.Solutions[impact.Mode].For(impact.Cut.Verdict);
-        if (!_propagations.TryGetValue(solution, out var propagation))
-        {
-            _propagations.Add(solution, propagation = new Propagation(solution.Graph, solution.Order));
-        }
-
+        var propagation = _propagations.GetOrAdd(solution, _ => new Propagation(solution.Graph, solution.Order));
         var immune = solution.Families[(int)Universe.Instances][impact.EntryPoint];
         propagation.Run(DownWith(solution.Graph, impact.Cut.Events[0], immune));
         return !propagation.IsDown(solution.Asked[impact.EntryPoint]);

@@ -1,6 +1,7 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.FaultTrees;
 using Spof.Analysis.SystemTrees;
+using Spof.Text;
 
 namespace Spof.Analysis.HigherOrders;
 
@@ -40,11 +41,7 @@ internal sealed record UnitTree(FaultTree Tree, ImmutableArray<FailureEvent> Uni
         int[] Losses(FailureEvent failure)
         {
             var one = failure with { Count = 1 };
-            if (!unitsOf.TryGetValue(one, out var known))
-            {
-                unitsOf.Add(one, known = []);
-            }
-
+            var known = unitsOf.GetOrNew(one);
             while (known.Count < failure.Count)
             {
                 known.Add(units.Count);

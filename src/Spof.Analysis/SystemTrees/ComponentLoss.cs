@@ -1,5 +1,6 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Graphs;
+using Spof.Text;
 
 namespace Spof.Analysis.SystemTrees;
 
@@ -17,13 +18,7 @@ internal sealed class ComponentLoss(FunctionGraph graph, GateTable gates, EventS
             return gates.Or(PrimaryIsLost(component), FailsAsAWhole(component));
         }
 
-        if (!_anyCopy.TryGetValue(component, out var node))
-        {
-            node = AnyCopyIsLost(component);
-            _anyCopy.Add(component, node);
-        }
-
-        return node;
+        return _anyCopy.GetOrAdd(component, _ => AnyCopyIsLost(component));
     }
 
     private bool Has(EventScope events) => (scope & events) != 0;

@@ -1,5 +1,3 @@
-using Spof.Analysis.CutSets;
-
 namespace Spof.Analysis.SystemTrees;
 
 /// <summary>
@@ -23,15 +21,6 @@ internal enum EventScope
 
 internal static class EventScopes
 {
-    /// <summary>What can be lost in one question for cut sets.</summary>
-    public static EventScope ScopeOfUniverse(Universe universe) => universe switch
-    {
-        Universe.Instances => EventScope.Instances,
-        Universe.Hosts => EventScope.Hosts,
-        Universe.Zones => EventScope.Zones,
-        _ => EventScope.Regions,
-    };
-
     public static bool Holds(this EventScope scope, DomainKind kind) => kind switch
     {
         DomainKind.Host => (scope & EventScope.Hosts) != 0,

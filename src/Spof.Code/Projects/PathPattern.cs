@@ -1,3 +1,5 @@
+using System.IO.Enumeration;
+
 namespace Spof.Code.Projects;
 
 /// <summary>A file pattern of a project file: <c>*</c> and <c>?</c> within a name, <c>**</c> over folders, either slash.</summary>
@@ -57,7 +59,7 @@ internal sealed class PathPattern
 
             var end = path.IndexOf(Path.DirectorySeparatorChar);
             var name = end < 0 ? path : path[..end];
-            if (name.IsEmpty || !MatchesName(name, segments[0]))
+            if (name.IsEmpty || !FileSystemName.MatchesSimpleExpression(segments[0], name))
             {
                 return false;
             }
@@ -91,35 +93,5 @@ internal sealed class PathPattern
 
             path = path[(end + 1)..];
         }
-    }
-
-    /// <summary>The usual two-finger match of one name against <c>*</c> and <c>?</c>, linear but for the last star.</summary>
-    private static bool MatchesName(ReadOnlySpan<char> name, ReadOnlySpan<char> pattern)
-    {
-        int n = 0, p = 0, star = -1, resume = 0;
-        while (n < name.Length)
-        {
-            if (p < pattern.Length && (pattern[p] == '?' || char.ToUpperInvariant(pattern[p]) == char.ToUpperInvariant(name[n])) && pattern[p] != '*')
-            {
-                n++;
-                p++;
-            }
-            else if (p < pattern.Length && pattern[p] == '*')
-            {
-                star = p++;
-                resume = n;
-            }
-            else if (star >= 0)
-            {
-                p = star + 1;
-                n = ++resume;
-            }
-            else
-            {
-                return false;
-            }
-        }
-
-        return pattern[p..].TrimStart('*').IsEmpty;
     }
 }

@@ -24,36 +24,8 @@ internal static class HostList
 
     private static string Host(string piece)
     {
-        var rest = piece.AsSpan();
-        if (rest.IndexOf(';') is >= 0 and var semicolon)
-        {
-            rest = rest[..semicolon];
-        }
-
-        if (rest.IndexOf("://") is >= 0 and var scheme)
-        {
-            rest = rest[(scheme + 3)..];
-        }
-        else if (rest.IndexOf('=') is >= 0 and var name)
-        {
-            rest = rest[(name + 1)..];
-        }
-
-        if (rest.IndexOf('@') is >= 0 and var at)
-        {
-            rest = rest[(at + 1)..];
-        }
-
-        if (rest.IndexOf('/') is >= 0 and var slash)
-        {
-            rest = rest[..slash];
-        }
-
-        if (rest.IndexOf(':') is >= 0 and var colon)
-        {
-            rest = rest[..colon];
-        }
-
-        return rest.Trim().Trim('\'').Trim('"').ToString();
+        var address = piece.Split(';')[0];
+        address = address.Split(address.Contains("://", StringComparison.Ordinal) ? "://" : "=", 2)[^1];
+        return address.Split('@', 2)[^1].Split('/', ':')[0].Trim().Trim('\'', '"');
     }
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace Spof.Manifests.Containers;
 
@@ -11,7 +12,7 @@ internal sealed record DockerfileInstruction(
     string Keyword, string Arguments, IReadOnlyList<string> HereDocuments, SourcePosition At);
 
 /// <summary>Cuts a Dockerfile into instructions: comments, line continuations, the escape directive, here-documents.</summary>
-internal static class DockerfileLines
+internal static partial class DockerfileLines
 {
     /// <param name="path">File the positions refer to.</param>
     /// <param name="text">The Dockerfile.</param>
@@ -113,40 +114,12 @@ internal static class DockerfileLines
         return joined.ToString();
     }
 
-    private static List<(string End, bool StripTabs)> HereDocumentEnds(string arguments)
-    {
-        var ends = new List<(string, bool)>();
-        for (var at = arguments.IndexOf("<<", StringComparison.Ordinal); at >= 0;
-            at = at >= arguments.Length ? -1 : arguments.IndexOf("<<", at, StringComparison.Ordinal))
-        {
-            at += 2;
-            if (at < arguments.Length && arguments[at] == '<')
-            {
-                // A here-string (<<<) has its text on the same line.
-                at++;
-                continue;
-            }
+    private static IEnumerable<(string End, bool StripTabs)> HereDocumentEnds(string arguments) =>
+        HereDocument().Matches(arguments).Select(found => (found.Groups["end"].Value, found.Groups["tabs"].Success));
 
-            var stripTabs = at < arguments.Length && arguments[at] == '-';
-            var start = stripTabs ? at + 1 : at;
-            var quoted = start < arguments.Length && arguments[start] is '"' or '\'';
-            start += quoted ? 1 : 0;
-            var end = start;
-            while (end < arguments.Length && (char.IsLetterOrDigit(arguments[end]) || arguments[end] is '_' or '-' or '.'))
-            {
-                end++;
-            }
-
-            if (end > start && !char.IsDigit(arguments[start]))
-            {
-                ends.Add((arguments[start..end], stripTabs));
-            }
-
-            at = Math.Max(end, at);
-        }
-
-        return ends;
-    }
+    /// <summary>A here-string, with three signs, has its text on the same line.</summary>
+    [GeneratedRegex("""(?<!<)<<(?<tabs>-)?["']?(?<end>[\p{L}_.][\w.-]*)""")]
+    private static partial Regex HereDocument();
 
     private static string? Body(string[] lines, HereDocumentLines ends, ref int i, string end, bool stripTabs)
     {

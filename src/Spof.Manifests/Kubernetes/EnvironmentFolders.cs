@@ -1,4 +1,5 @@
 using Spof.Manifests.Scanning;
+using Spof.Text;
 
 namespace Spof.Manifests.Kubernetes;
 
@@ -132,11 +133,7 @@ internal sealed class EnvironmentFolders
 
     private static void Collect(Dictionary<string, HashSet<string>> folders, string parent, string folder)
     {
-        if (!folders.TryGetValue(parent, out var found))
-        {
-            folders[parent] = found = new HashSet<string>(StringComparer.Ordinal);
-        }
-
+        var found = folders.GetOrNew(parent);
         found.Add(folder);
     }
 }

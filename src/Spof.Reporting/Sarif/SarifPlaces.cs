@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Spof.Text;
 
 namespace Spof.Reporting;
 
@@ -36,12 +37,7 @@ internal sealed class SarifPlaces(Utf8JsonWriter json, SarifOptions options)
     /// <summary>The fingerprint of the line for code scanning; null when the file cannot be read.</summary>
     public string? LineHash(SourcePosition at)
     {
-        if (!_lineHashes.TryGetValue(at.Path, out var hashes))
-        {
-            hashes = options.ReadFile?.Invoke(at.Path) is { } text ? LineHashes.HashLines(text) : [];
-            _lineHashes[at.Path] = hashes;
-        }
-
+        var hashes = _lineHashes.GetOrAdd(at.Path, _ => options.ReadFile?.Invoke(at.Path) is { } text ? LineHashes.HashLines(text) : []);
         return at.Line <= hashes.Count ? hashes[at.Line - 1] : null;
     }
 

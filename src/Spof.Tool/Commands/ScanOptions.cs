@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
 using Spof.Analysis.Acceptances;
+using Spof.Files;
 using Spof.Tool.Risks;
 using Spof.Tool.Scanning;
 using Spof.Tool.Settings;
@@ -147,7 +148,7 @@ internal sealed class ScanOptions
 
         var folder = isFile ? Path.GetDirectoryName(full)! : full;
         var root = parsed.GetValue(Root) is { } named ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(named)) : RepositoryRoot(folder);
-        if (!Directory.Exists(root) || (folder != root && !RealPath.IsBelow(root, folder)))
+        if (!Directory.Exists(root) || !ScanRoot.IsBelow(root, folder))
         {
             throw new UserError($"the root '{root}' does not hold '{path}'");
         }

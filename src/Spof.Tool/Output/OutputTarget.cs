@@ -1,4 +1,4 @@
-using Spof.Tool.Settings;
+using Spof.Files;
 
 namespace Spof.Tool.Output;
 
@@ -42,7 +42,7 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
     private static bool HasPlace(string path)
     {
         var folder = System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(path))!;
-        return Directory.Exists(folder) || RealPath.IsBelow(Directory.GetCurrentDirectory(), folder);
+        return Directory.Exists(folder) || ScanRoot.IsBelow(Directory.GetCurrentDirectory(), folder);
     }
 
     /// <summary>Where everything goes: with a file format on stdout, the text for people goes to stderr.</summary>

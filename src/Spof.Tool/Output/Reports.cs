@@ -2,9 +2,9 @@ using System.Text;
 using Spof.Analysis.Availability;
 using Spof.Analysis.FaultTrees;
 using Spof.Analysis.FaultTrees.OpenPsa;
+using Spof.Files;
 using Spof.Model.Json;
 using Spof.Tool.Scanning;
-using Spof.Tool.Settings;
 
 namespace Spof.Tool.Output;
 
@@ -127,6 +127,6 @@ internal sealed class Reports : IDisposable
     private string? ReadFile(string relativePath)
     {
         var path = Path.GetFullPath(Path.Combine(_request.Folder, relativePath));
-        return RealPath.IsBelow(_request.Root, path) && File.Exists(path) ? File.ReadAllText(path) : null;
+        return ScanRoot.IsBelow(_request.Root, path) && File.Exists(path) ? File.ReadAllText(path) : null;
     }
 }

@@ -57,9 +57,9 @@ internal static class SettingsFile
 
     private static string ReadText(string file, string root)
     {
-        if (RealPath.IsBelow(root, file))
+        if (ScanRoot.IsBelow(root, file))
         {
-            if (!RealPath.IsBelow(RealPath.ResolveLinks(root), RealPath.ResolveLinks(file)))
+            if (!new ScanRoot(root).Contains(file))
             {
                 throw new UserError($"'{file}' is a link that leads out of '{root}' and is not followed; put the file there, or name another one with --config");
             }

@@ -80,12 +80,6 @@ internal sealed class CallSurroundings(FactContext context, CallerSearch callers
     private IReadOnlyList<(IInvocationOperation Call, CallContext Context)> OfCallers(IMethodSymbol method, int hops)
     {
         var key = (method.OriginalDefinition, hops);
-        if (!_ofCallers.TryGetValue(key, out var contexts))
-        {
-            contexts = [.. callers.CallersOfMethod(method, cancellationToken).SelectMany(c => ContextsOfCall(c, hops).Select(o => (c, o)))];
-            _ofCallers[key] = contexts;
-        }
-
-        return contexts;
+        return _ofCallers.GetOrAdd(key, _ => [.. callers.CallersOfMethod(method, cancellationToken).SelectMany(c => ContextsOfCall(c, hops).Select(o => (c, o)))]);
     }
 }

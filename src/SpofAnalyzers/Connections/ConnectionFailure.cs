@@ -46,16 +46,8 @@ internal sealed class ConnectionFailure
         return opening.Ancestors().Any(a => a is IAnonymousFunctionOperation) ? null : true; // Who runs the lambda may handle it.
     }
 
-    private bool? Ask(ServerCalls calls, CancellationToken cancellationToken)
-    {
-        if (!_known.TryGetValue(calls.Receivers[0], out var fails))
-        {
-            fails = Find(calls, cancellationToken);
-            _known[calls.Receivers[0]] = fails;
-        }
-
-        return fails;
-    }
+    private bool? Ask(ServerCalls calls, CancellationToken cancellationToken) =>
+        _known.GetOrAdd(calls.Receivers[0], _ => Find(calls, cancellationToken));
 
     private bool? Find(ServerCalls calls, CancellationToken cancellationToken)
     {

@@ -19,12 +19,7 @@ internal sealed class UnusedTypes(FactContext context, IReadOnlyList<SyntaxTree>
             return null;
         }
 
-        if (!_known.TryGetValue(type, out var isUnused))
-        {
-            isUnused = IsOnItsOwn(type) && !TypeMentions.Exist([type.Name], trees, cancellationToken);
-            _known.Add(type, isUnused);
-        }
-
+        var isUnused = _known.GetOrAdd(type, _ => IsOnItsOwn(type) && !TypeMentions.Exist([type.Name], trees, cancellationToken));
         return isUnused ? type.Name : null;
     }
 

@@ -266,23 +266,7 @@ internal static class HostClassifier
 
     private static bool IsAddress(string name) => name.Length > 0 && ParseAddress(name) is not null;
 
-    private static bool IsDottedQuad(string name)
-    {
-        var dots = 0;
-        foreach (var c in name)
-        {
-            if (c == '.')
-            {
-                dots++;
-            }
-            else if (!IsDigit(c))
-            {
-                return false;
-            }
-        }
-
-        return dots == 3;
-    }
+    private static bool IsDottedQuad(string name) => name.All(c => c == '.' || IsDigit(c)) && name.Count(c => c == '.') == 3;
 
     internal static bool IsOrEndsWith(string name, string suffix) =>
         name.EndsWith(suffix, StringComparison.Ordinal)

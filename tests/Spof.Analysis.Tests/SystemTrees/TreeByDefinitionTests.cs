@@ -29,7 +29,7 @@ public sealed class TreeByDefinitionTests
                     var graph = FunctionGraphBuilder.Build(index, mode, reading);
                     foreach (var universe in Enum.GetValues<Universe>())
                     {
-                        var tree = SystemTree.FromGraph(graph, EventScopes.ScopeOfUniverse(universe));
+                        var tree = SystemTree.FromGraph(graph, ScopeOfUniverse(universe));
                         for (var i = 0; i < LossesTried; i++)
                         {
                             var lost = universe == Universe.Instances
@@ -103,4 +103,13 @@ public sealed class TreeByDefinitionTests
 
         return isDown[below.Tree.Top];
     }
+
+    /// <summary>What can be lost in one question for cut sets.</summary>
+    private static EventScope ScopeOfUniverse(Universe universe) => universe switch
+    {
+        Universe.Instances => EventScope.Instances,
+        Universe.Hosts => EventScope.Hosts,
+        Universe.Zones => EventScope.Zones,
+        _ => EventScope.Regions,
+    };
 }

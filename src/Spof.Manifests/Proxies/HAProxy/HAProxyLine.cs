@@ -1,9 +1,9 @@
-using System.Text;
+using System.Text.RegularExpressions;
 
 namespace Spof.Manifests.Proxies.HAProxy;
 
 /// <summary>One line of a HAProxy configuration in words, quotes removed.</summary>
-internal sealed record HAProxyLine(string[] Words, SourcePosition At)
+internal sealed partial record HAProxyLine(string[] Words, SourcePosition At)
 {
     public string Keyword => Words[0];
 
@@ -25,53 +25,9 @@ internal sealed record HAProxyLine(string[] Words, SourcePosition At)
         }
     }
 
-    private static List<string> Split(string line)
-    {
-        var words = new List<string>();
-        var word = new StringBuilder();
-        var quote = '\0';
-        for (var i = 0; i < line.Length; i++)
-        {
-            var c = line[i];
-            if (quote != '\0')
-            {
-                if (c == quote)
-                {
-                    quote = '\0';
-                }
-                else
-                {
-                    word.Append(c);
-                }
-            }
-            else if (c is '"' or '\'')
-            {
-                quote = c;
-            }
-            else if (c == '\\' && i + 1 < line.Length)
-            {
-                word.Append(line[++i]);
-            }
-            else if (c == '#')
-            {
-                break;
-            }
-            else if (!char.IsWhiteSpace(c) && c != '\uFEFF')
-            {
-                word.Append(c);
-            }
-            else if (word.Length > 0)
-            {
-                words.Add(word.ToString());
-                word.Clear();
-            }
-        }
+    private static List<string> Split(string line) =>
+        [.. WordOrComment().Matches(line).Select(word => string.Concat(word.Groups["text"].Captures)).Where(word => word.Length > 0)];
 
-        if (word.Length > 0)
-        {
-            words.Add(word.ToString());
-        }
-
-        return words;
-    }
+    [GeneratedRegex("""#.*|(?>"(?<text>[^"]*)"?|'(?<text>[^']*)'?|\\(?<text>.)|(?<text>[^\s\uFEFF#"'\\]+|\\))+""")]
+    private static partial Regex WordOrComment();
 }

@@ -39,13 +39,8 @@ internal sealed class CallerSearch
 
     private Dictionary<ISymbol, List<IInvocationOperation>> CallsIn(Compilation compilation, string name, CancellationToken cancellationToken)
     {
-        if (!_byName.TryGetValue((name, compilation), out var calls))
-        {
-            calls = Bind(name, compilation == _context.Compilation ? _trees : compilation.SyntaxTrees.Where(t => TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(name)), cancellationToken);
-            _byName.Add((name, compilation), calls);
-        }
-
-        return calls;
+        return _byName.GetOrAdd((name, compilation), _ =>
+            Bind(name, compilation == _context.Compilation ? _trees : compilation.SyntaxTrees.Where(t => TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(name)), cancellationToken));
     }
 
     private Dictionary<ISymbol, List<IInvocationOperation>> Bind(string name, IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken)

@@ -27,13 +27,8 @@ internal sealed class MethodCalls
     public IReadOnlyList<IOperation> All(ISymbol called, CancellationToken cancellationToken)
     {
         var definition = called is IMethodSymbol method ? (method.ReducedFrom ?? method).OriginalDefinition : called.OriginalDefinition;
-        if (!_found.TryGetValue(definition, out var calls))
-        {
-            calls = definition is IMethodSymbol found ? Calls(found, cancellationToken) : Creations((INamedTypeSymbol)definition, cancellationToken);
-            _found[definition] = calls;
-        }
-
-        return calls;
+        return _found.GetOrAdd(definition, _ =>
+            definition is IMethodSymbol found ? Calls(found, cancellationToken) : Creations((INamedTypeSymbol)definition, cancellationToken));
     }
 
     /// <summary>The argument that a call or creation passes for a parameter.</summary>

@@ -12,16 +12,8 @@ internal sealed class NamesInCode
 
     public static NamesInCode NamesInCompilation(FactContext context) => context.GetOrCreate(c => new NamesInCode(c));
 
-    public bool Mentions(string name, CancellationToken cancellationToken)
-    {
-        if (!_known.TryGetValue(name, out var found))
-        {
-            found = _context.Compilation.SyntaxTrees.Any(t => NameMentions.MentionsOfName(name, t, cancellationToken).Any());
-            _known[name] = found;
-        }
-
-        return found;
-    }
+    public bool Mentions(string name, CancellationToken cancellationToken) =>
+        _known.GetOrAdd(name, _ => _context.Compilation.SyntaxTrees.Any(t => NameMentions.MentionsOfName(name, t, cancellationToken).Any()));
 
     public bool MentionsAny(IEnumerable<string> names, CancellationToken cancellationToken) => names.Any(n => Mentions(n, cancellationToken));
 }

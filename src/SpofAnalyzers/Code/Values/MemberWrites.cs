@@ -15,16 +15,8 @@ internal sealed class MemberWrites
     /// <summary>
     /// The only value of a field or auto-property that nothing outside of its type can change: its initializer or its one assignment.
     /// </summary>
-    public IOperation? SingleValue(ISymbol member, CancellationToken cancellationToken)
-    {
-        if (!_found.TryGetValue(member, out var value))
-        {
-            value = Find(member, cancellationToken);
-            _found[member] = value;
-        }
-
-        return value;
-    }
+    public IOperation? SingleValue(ISymbol member, CancellationToken cancellationToken) =>
+        _found.GetOrAdd(member, _ => Find(member, cancellationToken));
 
     /// <summary>The body of an expression-bodied property or method, or the value of its only return.</summary>
     public IOperation? Returned(ISymbol member, CancellationToken cancellationToken)

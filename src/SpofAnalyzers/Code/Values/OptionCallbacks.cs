@@ -23,13 +23,7 @@ internal sealed class OptionCallbacks
             return null;
         }
 
-        if (!_found.TryGetValue(property.OriginalDefinition, out var value))
-        {
-            value = Find(property.OriginalDefinition, cancellationToken);
-            _found[property.OriginalDefinition] = value;
-        }
-
-        return value;
+        return _found.GetOrAdd(property.OriginalDefinition, _ => Find(property.OriginalDefinition, cancellationToken));
     }
 
     private IOperation? Find(IPropertySymbol property, CancellationToken cancellationToken)

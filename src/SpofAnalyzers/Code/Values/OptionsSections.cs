@@ -113,16 +113,8 @@ internal sealed class OptionsSections
 
     private (string? Section, Location Location)? Own(ITypeSymbol type) => _sections.TryGetValue(type, out var found) ? found : null;
 
-    private (string? Section, Location Location)? Elsewhere(ITypeSymbol type, CancellationToken cancellationToken)
-    {
-        if (!_elsewhere.TryGetValue(type, out var found))
-        {
-            found = FindElsewhere(type, cancellationToken);
-            _elsewhere[type] = found;
-        }
-
-        return found;
-    }
+    private (string? Section, Location Location)? Elsewhere(ITypeSymbol type, CancellationToken cancellationToken) =>
+        _elsewhere.GetOrAdd(type, _ => FindElsewhere(type, cancellationToken));
 
     /// <summary>What the calls of other projects that write the name of the class bind it to.</summary>
     private (string? Section, Location Location)? FindElsewhere(ITypeSymbol type, CancellationToken cancellationToken)

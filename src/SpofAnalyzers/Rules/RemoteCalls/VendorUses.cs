@@ -19,16 +19,8 @@ internal sealed class VendorUses(FactContext context)
         return at is { IsGlobalNamespace: false } ? at.Name : null;
     }
 
-    public IReadOnlyList<INamedTypeSymbol> UsesOfVendor(string vendor, CancellationToken cancellationToken)
-    {
-        if (!_known.TryGetValue(vendor, out var classes))
-        {
-            classes = Find(vendor, cancellationToken);
-            _known[vendor] = classes;
-        }
-
-        return classes;
-    }
+    public IReadOnlyList<INamedTypeSymbol> UsesOfVendor(string vendor, CancellationToken cancellationToken) =>
+        _known.GetOrAdd(vendor, _ => Find(vendor, cancellationToken));
 
     private List<INamedTypeSymbol> Find(string vendor, CancellationToken cancellationToken)
     {
