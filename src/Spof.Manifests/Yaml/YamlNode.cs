@@ -71,6 +71,10 @@ public readonly record struct YamlEntry
 {
     private readonly YamlPlace _keyAt;
 
+    /// <summary>The node; of a plain scalar on the line of its key only the text. Most values are such, and a large tree would keep millions of objects alive for them.</summary>
+    private readonly object _value;
+    private readonly int _valueColumn;
+
     /// <param name="key">Text of the key.</param>
     /// <param name="keyAt">Where the key stands.</param>
     /// <param name="value">The value.</param>
@@ -79,7 +83,9 @@ public readonly record struct YamlEntry
     {
     }
 
-    internal YamlEntry(string key, YamlPlace keyAt, YamlNode value) => (Key, _keyAt, Value) = (key, keyAt, value);
+    internal YamlEntry(string key, YamlPlace keyAt, YamlNode value) => (Key, _keyAt, _value) = (key, keyAt, value);
+
+    internal YamlEntry(string key, YamlPlace keyAt, string plain, int column) => (Key, _keyAt, _value, _valueColumn) = (key, keyAt, plain, column);
 
     /// <summary>Text of the key.</summary>
     public string Key { get; init; }
@@ -88,7 +94,11 @@ public readonly record struct YamlEntry
     public SourcePosition KeyAt => _keyAt.Path is null ? null! : _keyAt.Position;
 
     /// <summary>The value.</summary>
-    public YamlNode Value { get; init; }
+    public YamlNode Value
+    {
+        get => _value is string plain ? new YamlScalar(_keyAt with { Column = _valueColumn }, null, plain, isPlain: true) : (YamlNode)_value;
+        init => _value = value;
+    }
 
     public void Deconstruct(out string key, out SourcePosition keyAt, out YamlNode value) => (key, keyAt, value) = (Key, KeyAt, Value);
 }

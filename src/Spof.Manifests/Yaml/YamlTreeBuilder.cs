@@ -122,8 +122,7 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
             if (key is Scalar { Anchor.IsEmpty: true, Value: not "<<" } text)
             {
                 Enter(text, depth + 1);
-                Next(parser);
-                Add(Shared(text.Value), At(text), Node(parser, depth + 1));
+                Add(Entry(text, parser, depth + 1));
                 continue;
             }
 
@@ -137,7 +136,7 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
             }
             else if (keyNode is YamlScalar { Value: var name })
             {
-                Add(name, keyNode.At, value);
+                Add(new YamlEntry(name, keyNode.At, value));
             }
             else
             {
@@ -157,18 +156,18 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
         }
 
         // Readers that accept a repeated key take the last one.
-        void Add(string name, YamlPlace at, YamlNode value)
+        void Add(YamlEntry entry)
         {
-            var place = PlaceOf(name);
+            var place = PlaceOf(entry.Key);
             if (place < 0)
             {
-                places?.Add(name, entries.Count);
-                entries.Add(new YamlEntry(name, at, value));
+                places?.Add(entry.Key, entries.Count);
+                entries.Add(entry);
                 return;
             }
 
-            errors.Add(new YamlError(at.Position, "YAML: a key is given twice in one mapping; the last one is used."));
-            entries[place] = new YamlEntry(name, at, value);
+            errors.Add(new YamlError(entry.KeyAt, "YAML: a key is given twice in one mapping; the last one is used."));
+            entries[place] = entry;
         }
 
         // Most mappings are short; only a long one is worth an index.
@@ -196,6 +195,17 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
 
             return places.GetValueOrDefault(name, -1);
         }
+    }
+
+    private YamlEntry Entry(Scalar key, Parser parser, int depth)
+    {
+        if (Next(parser) is not Scalar { Style: ScalarStyle.Plain, Anchor.IsEmpty: true, Tag.IsEmpty: true } plain || plain.Start.Line != key.Start.Line)
+        {
+            return new YamlEntry(Shared(key.Value), At(key), Node(parser, depth));
+        }
+
+        Enter(plain, depth);
+        return new YamlEntry(Shared(key.Value), At(key), Shared(plain.Value), (int)plain.Start.Column);
     }
 
     private void Merge(YamlNode value, List<YamlNode> merged)

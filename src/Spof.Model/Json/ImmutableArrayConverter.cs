@@ -60,7 +60,11 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
                 var oneLine = options.WriteIndented ? ofItem.Converter as OneLineConverter<T> : null;
                 foreach (var item in value)
                 {
-                    if (oneLine is null)
+                    if (item is string text)
+                    {
+                        writer.WriteStringValue(text);
+                    }
+                    else if (oneLine is null)
                     {
                         JsonSerializer.Serialize(writer, item, ofItem);
                     }

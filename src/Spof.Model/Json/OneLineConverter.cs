@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 
 namespace Spof.Model.Json;
 
@@ -14,12 +15,13 @@ internal sealed class OneLineConverter<T>(JsonSerializerOptions compact) : JsonC
     [ThreadStatic]
     private static (ArrayBufferWriter<byte> Text, Utf8JsonWriter Writer)? _line;
 
-    private readonly Lazy<JsonConverter<T>> _plain = new(() => (JsonConverter<T>)compact.TypeInfo<T>().Converter);
+    private readonly Lazy<JsonTypeInfo<T>> _plain = new(compact.TypeInfo<T>);
 
-    public override T? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => _plain.Value.Read(ref reader, typeToConvert, compact);
+    public override T? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        ((JsonConverter<T>)_plain.Value.Converter).Read(ref reader, typeToConvert, compact);
 
     public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>
-        writer.WriteRawValue(JsonSerializer.SerializeToUtf8Bytes(value, compact.TypeInfo<T>()), skipInputValidation: true);
+        writer.WriteRawValue(JsonSerializer.SerializeToUtf8Bytes(value, _plain.Value), skipInputValidation: true);
 
     /// <summary>Writes an item of an array on a line of its own; the writer does not break lines before raw values.</summary>
     public void WriteItem(Utf8JsonWriter writer, T value, JsonSerializerOptions options)
@@ -31,7 +33,7 @@ internal sealed class OneLineConverter<T>(JsonSerializerOptions compact) : JsonC
         line.GetSpan(indent)[..indent].Fill((byte)options.IndentCharacter);
         line.Advance(indent);
         item.Reset();
-        JsonSerializer.Serialize(item, value, compact.TypeInfo<T>());
+        JsonSerializer.Serialize(item, value, _plain.Value);
         item.Flush();
         writer.WriteRawValue(line.WrittenSpan, skipInputValidation: true);
     }
