@@ -62,7 +62,7 @@ internal sealed class CodeReading
 
         return new CodeModel
         {
-            Projects = [.. _readings.Values.Select(Project).OrderBy(p => p.Path, StringComparer.Ordinal)],
+            Projects = [.. _readings.Values.Select(r => Project(r, discovery)).OrderBy(p => p.Path, StringComparer.Ordinal)],
             Solutions = [.. discovery.Solutions.Select(_root.Relative)],
             Findings = SharedFindings.Join(_readings.Values.SelectMany(r => r.Findings)),
             Assumptions = [.. new[] { Suppressions.Note(_readings.Values.SelectMany(r => r.Suppressed)) }.OfType<Assumption>()],
@@ -217,7 +217,7 @@ internal sealed class CodeReading
         }
     }
 
-    private CodeProject Project(ProjectReading reading) => new()
+    private CodeProject Project(ProjectReading reading, ProjectDiscovery discovery) => new()
     {
         Id = "code:" + reading.File.LogicalName,
         AssemblyName = reading.File.AssemblyName,
@@ -225,6 +225,7 @@ internal sealed class CodeReading
         Path = _root.Relative(reading.File.Path),
         Kind = reading.File.Kind,
         References = [.. reading.File.ProjectReferences.Select(_root.Relative).Order(StringComparer.Ordinal)],
+        Solutions = [.. discovery.SolutionsOf(reading.File.Path).Select(_root.Relative)],
         Dependencies = reading.Dependencies,
         State = reading.State,
         Entries = reading.Entries,

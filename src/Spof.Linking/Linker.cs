@@ -8,49 +8,43 @@ public static class Linker
     {
         var matcher = new ProjectMatcher(code.Projects, manifests.Targets);
         var overlay = new SettingsOverlay(options.Settings);
-        var declared = manifests.Targets.Where(t => !t.Workloads.IsEmpty).Select(t => (Target: t, Role: RoleOf(t, manifests.Targets, options))).ToArray();
-        var judged = declared.Where(d => d.Role == TargetRole.Judged).Select(d => d.Target);
-        var targets = new TargetLinker(code, matcher, options, overlay, judged);
-        var linked = declared
-            .Select(d => targets.Link(d.Target, d.Role))
+        var environment = options.Environment ?? options.Settings.Environment ?? "Production";
+        var choice = new SystemChoice(code, manifests, matcher, environment, options.JudgedTarget);
+        var targets = new TargetLinker(code, matcher, options, overlay, choice.NotDeployed);
+        var linked = choice.Judged.Select(t => targets.Link(t, TargetRole.Judged))
+            .Concat(choice.Others.Select(t => targets.Link(t, TargetRole.Development)))
+            .Concat(OfCodeAlone(code, choice, targets).Select(t => options.JudgedTarget is not { } asked ? t
+                : t with { Role = t.Id == asked || t.Name == asked ? TargetRole.Judged : TargetRole.Development }))
             .OrderBy(t => t.Role).ThenBy(t => t.Id, StringComparer.Ordinal)
             .ToImmutableArray();
-        if (linked.IsEmpty && matcher.Deployables.Any())
-        {
-            linked = [targets.LinkCodeAlone()];
-        }
+        var aside = code.Projects.Where(p => !choice.Counts(p)).Select(p => p.Id).ToHashSet(StringComparer.Ordinal);
 
         return new SystemModel
         {
             Name = options.Settings.System ?? options.SystemName,
-            Environment = options.Environment ?? options.Settings.Environment ?? "Production",
+            Environment = environment,
             Targets = linked,
             Inputs = [.. manifests.Inputs, .. code.Projects.Select(p => new InputFile(p.Path, "C# project"))],
             // Both readers walk the tree: what neither can follow is told once.
-            Gaps = [.. code.Gaps.Concat(manifests.Gaps).Distinct().OrderBy(g => g.At)],
+            Gaps = [.. code.Gaps.Concat(manifests.Gaps).Distinct().Select(choice.Weigh).OrderBy(g => g.At)],
             Remarks = [.. overlay.Unmatched(linked).OrderBy(r => r.At)],
             Assumptions = [.. Assumptions.AssumptionsOfTargets(linked, manifests.Targets), .. code.Assumptions],
             Projects = code.Projects,
-            CodeFindings = [.. code.Findings.Where(f => !overlay.Contradicts(f))],
+            CodeFindings = [.. code.Findings.Where(f => !overlay.Contradicts(f) && !aside.Contains(f.ProjectId))],
         };
     }
 
-    /// <summary>Where a cluster or a cloud is declared, Compose and AppHost targets are for development, and so are a variant beside its base and another environment than the one asked about; the user may name the judged one.</summary>
-    private static TargetRole RoleOf(TargetDeclaration target, ImmutableArray<TargetDeclaration> all, LinkOptions options)
+    /// <summary>The systems of the programs where no judged manifest runs any, and the programs that are no services.</summary>
+    private static IEnumerable<DeploymentTarget> OfCodeAlone(CodeModel code, SystemChoice choice, TargetLinker targets)
     {
-        if (options.JudgedTarget is { } judged)
+        var aside = choice.Aside.Select(folder => targets.LinkCodeAlone(folder.Key, [.. folder], TargetRole.Development));
+        if (!choice.Judged.IsEmpty || choice.NotDeployed.IsEmpty)
         {
-            return target.Id == judged || target.Name == judged ? TargetRole.Judged : TargetRole.Development;
+            return aside;
         }
 
-        if (target.OtherEnvironment is not null)
-        {
-            return TargetRole.Development;
-        }
-
-        var isLocal = target.Kind is TargetKind.Compose or TargetKind.Aspire;
-        var hasCluster = all.Any(t => t.Kind is not (TargetKind.Compose or TargetKind.Aspire) && !t.Workloads.IsEmpty);
-        var isVariant = target.Id.IndexOf('@', StringComparison.Ordinal) is > 0 and var at && all.Any(t => t.Id == target.Id[..at]);
-        return isLocal && (hasCluster || isVariant) ? TargetRole.Development : TargetRole.Judged;
+        var together = targets.LinkCodeAlone("code", choice.NotDeployed, TargetRole.Judged);
+        var systems = ConnectedPrograms.Divide(choice.NotDeployed, code.Projects, together);
+        return aside.Concat(systems.Count == 1 ? [together] : systems.Select(s => targets.LinkCodeAlone("code:" + s.Name, [.. s.Programs], TargetRole.Judged)));
     }
 }

@@ -2,12 +2,8 @@ namespace Spof.Linking;
 
 /// <summary>Links one deployment target: workloads to components, code to workloads, addresses to components.</summary>
 internal sealed class TargetLinker(
-    CodeModel code, ProjectMatcher matcher, LinkOptions options, SettingsOverlay overlay, IEnumerable<TargetDeclaration> judged)
+    CodeModel code, ProjectMatcher matcher, LinkOptions options, SettingsOverlay overlay, ImmutableArray<CodeProject> notDeployed)
 {
-    /// <summary>A project that one judged target runs is missing in none of the others.</summary>
-    private readonly HashSet<string> _runWhereJudged = judged.SelectMany(t => t.Workloads)
-        .SelectMany(w => w.Containers, (w, c) => matcher.Match(w, c)?.Project.Id).OfType<string>().ToHashSet(StringComparer.Ordinal);
-
     private readonly ProjectClosure _closure = new(code.Projects);
     private readonly Dictionary<string, CodeProject> _projects = ByIdOf(code.Projects);
 
@@ -43,7 +39,7 @@ internal sealed class TargetLinker(
         AddOpenWays(graph);
         StartEdges.AddStartEdges(graph);
         TrafficEdges.AddTrafficEdges(graph);
-        return Finish(graph, role, deployed.Values.SelectMany(d => d).Select(d => d.Project.Id).ToHashSet(StringComparer.Ordinal));
+        return Finish(graph, role, notDeployed.Where(p => !runs.ContainsKey(p.Id)));
     }
 
     /// <summary>A proxy whose routes were not read leads somewhere, so that nobody can say that its callers go on.</summary>
@@ -58,12 +54,12 @@ internal sealed class TargetLinker(
         }
     }
 
-    /// <summary>Where no manifest exists: the deployable projects and what their code and configuration files name.</summary>
-    public DeploymentTarget LinkCodeAlone()
+    /// <summary>Programs that no manifest runs, and what their code and configuration files name.</summary>
+    public DeploymentTarget LinkCodeAlone(string id, ImmutableArray<CodeProject> programs, TargetRole role)
     {
-        var declaration = new TargetDeclaration { Id = "code", Kind = TargetKind.Code, Name = "code" };
+        var declaration = new TargetDeclaration { Id = id, Kind = TargetKind.Code, Name = id };
         var graph = new TargetGraph(declaration);
-        foreach (var project in matcher.Deployables)
+        foreach (var project in programs)
         {
             if (graph.Find(project.Id) is null)
             {
@@ -73,12 +69,12 @@ internal sealed class TargetLinker(
 
         var linker = new AddressLinker(graph, new HostResolver(graph), ImmutableDictionary<string, string>.Empty, new NamedProjects(graph, matcher));
         var codeEdges = new CodeEdges(graph, linker);
-        foreach (var project in matcher.Deployables)
+        foreach (var project in programs)
         {
             AddEdges(graph, project, "", codeEdges);
         }
 
-        return Finish(graph, TargetRole.Judged, matcher.Deployables.Select(p => p.Id).ToHashSet(StringComparer.Ordinal));
+        return Finish(graph, role, []);
     }
 
     private string? Environment => options.Environment ?? options.Settings.Environment;
@@ -124,12 +120,12 @@ internal sealed class TargetLinker(
         }
     }
 
-    private DeploymentTarget Finish(TargetGraph graph, TargetRole role, HashSet<string> deployedProjects)
+    private DeploymentTarget Finish(TargetGraph graph, TargetRole role, IEnumerable<CodeProject> missing)
     {
         overlay.ApplyNodes(graph);
         CountUnboundCalls(graph);
         overlay.ApplyLinks(graph);
-        foreach (var project in matcher.Deployables.Where(p => !deployedProjects.Contains(p.Id) && !_runWhereJudged.Contains(p.Id)))
+        foreach (var project in missing)
         {
             var at = new Evidence(EvidenceLayer.Code, new SourcePosition(project.Path, 1), project.AssemblyName);
             graph.AddUnlinked(new UnlinkedEndpoint(project.AssemblyName, "no workload of this target runs the project", project.Id, [], [at]));

@@ -15,6 +15,7 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
     private readonly List<Gap> _gaps = [];
     private readonly List<string> _solutions = [];
     private readonly List<string> _unlisted = [];
+    private readonly Dictionary<string, string[]> _listedBy = new(ScanRoot.PathComparer);
 
     public IReadOnlyList<Gap> Gaps => _gaps;
 
@@ -23,6 +24,9 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
 
     /// <summary>Full paths of C# projects below the folder of a solution that it does not list, where only the solution was asked for.</summary>
     public IReadOnlyList<string> Unlisted => _unlisted;
+
+    /// <summary>Full paths of all solutions that list a project.</summary>
+    public IReadOnlyList<string> SolutionsOf(string project) => _listedBy.GetValueOrDefault(project, []);
 
     /// <param name="target">Full path of a folder, a <c>.sln</c>, <c>.slnx</c>, <c>.slnf</c> or <c>.csproj</c>.</param>
     /// <param name="cancellationToken">Stops the search.</param>
@@ -89,6 +93,7 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
         {
             if (!isExcluded(project))
             {
+                _listedBy[project] = [.. SolutionsOf(project), solution];
                 AddProject(project, solution, root.At(path));
             }
         }

@@ -6,6 +6,7 @@ namespace Spof.Code.Projects;
 internal static class ProjectKinds
 {
     private static readonly string[] ClientPlatforms = ["android", "ios", "maccatalyst", "macos", "tvos", "tizen", "browser"];
+    private static readonly string[] ToolPackages = ["Amazon.CDK", "Pulumi", "HashiCorp.Cdktf", "Nuke.Common", "Cake.Frosting", "Bullseye"];
 
     public static ProjectKind KindOfProject(
         IReadOnlyList<string> sdks, PropertyTable properties, NuGetFramework framework,
@@ -63,6 +64,7 @@ internal static class ProjectKinds
 
         return frameworkReferences.Contains("Microsoft.AspNetCore.App") ? ProjectKind.Web
             : HasPackage("Microsoft.Extensions.Hosting") ? ProjectKind.Worker
+            : Array.Exists(ToolPackages, HasPackagePrefix) ? ProjectKind.Tool
             : ProjectKind.Console;
     }
 }

@@ -3,7 +3,7 @@ namespace Spof.Linking;
 /// <summary>How alike two names are, for candidates and for links that are marked inferred.</summary>
 internal static class NameLikeness
 {
-    private static readonly string[] Fillers = ["service", "api", "svc", "app", "web", "server", "host", "worker"];
+    private static readonly string[] Fillers = ["service", "api", "svc", "app", "web", "server", "host", "worker", "deployment"];
 
     /// <summary>Lower case, letters and digits only.</summary>
     public static string Normalise(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToLowerInvariant();

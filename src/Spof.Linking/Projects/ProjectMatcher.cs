@@ -16,6 +16,7 @@ internal sealed class ProjectMatcher
     private readonly ILookup<string, CodeProject> _byShortName;
     private readonly ILookup<string, CodeProject> _byCore;
     private readonly ILookup<string, BuildDeclaration> _buildByRepository;
+    private readonly ILookup<string, CodeProject> _byBuiltService;
 
     /// <param name="projects">All projects of the repository.</param>
     /// <param name="targets">All targets: a build that one target declares for an image names the project in the others too.</param>
@@ -36,6 +37,10 @@ internal sealed class ProjectMatcher
         _buildByRepository = targets.SelectMany(t => t.Workloads).SelectMany(w => w.Containers)
             .Where(c => c is { Build: not null, Image: not null })
             .ToLookup(c => ImageName.Repository(c.Image!), c => c.Build!, StringComparer.OrdinalIgnoreCase);
+        _byBuiltService = targets.SelectMany(t => t.Workloads)
+            .SelectMany(w => w.Containers, (w, c) => (Name: NameLikeness.Core(w.Name), Project: c.Build is null ? null : ByBuild(c.Build)?.Project))
+            .Where(s => s.Project is not null).DistinctBy(s => (s.Name, s.Project!.Path))
+            .ToLookup(s => s.Name, s => s.Project!, StringComparer.Ordinal);
     }
 
     public IEnumerable<CodeProject> Deployables => _deployables;
@@ -52,7 +57,10 @@ internal sealed class ProjectMatcher
         var build = container.Build ?? (container.Image is { } image ? BuildOf(image, manifest) : null);
         if (build is not null)
         {
-            return ByBuild(build) is var (project, evidence) ? new DeployedProject(project, container, evidence) : null;
+            return ByBuild(build) is var (project, evidence) ? new DeployedProject(project, container, evidence)
+                : BuiltElsewhere(workload, container, build.Dockerfile) is { } same && Folder(build.Dockerfile) is { Length: > 0 } folder && same.Path.StartsWith(folder + "/", StringComparison.Ordinal)
+                    ? new DeployedProject(same, container, [build.At with { How = Certainty.Inferred }])
+                : null;
         }
 
         if (container.Image is not { } reference || container.ImageAt is not { } at || ProductImages.IsPublished(reference))
@@ -72,7 +80,7 @@ internal sealed class ProjectMatcher
             return null;
         }
 
-        var byLikeness = ByCore(last, manifest) ?? ByCore(workload.Name, manifest);
+        var byLikeness = ByCore(last, manifest) ?? ByCore(workload.Name, manifest) ?? BuiltElsewhere(workload, container, manifest);
         return byLikeness is null ? null : new DeployedProject(byLikeness, container, [at with { How = Certainty.Inferred }]);
     }
 
@@ -106,6 +114,12 @@ internal sealed class ProjectMatcher
     /// <summary>The build that a manifest declares for the image; of several that of the nearest system, then the first.</summary>
     private BuildDeclaration? BuildOf(string image, string manifest) =>
         _buildByRepository[ImageName.Repository(image)].MaxBy(b => CommonFolders(b.Dockerfile, manifest));
+
+    /// <summary>The forms of a system call a service alike: what one of them builds for it runs in the others, if their image bears its name.</summary>
+    private CodeProject? BuiltElsewhere(WorkloadDeclaration workload, ContainerDeclaration container, string file) =>
+        NameLikeness.Core(workload.Name) is var name && NameLikeness.Core(ImageName.Last(container.Image ?? name)).EndsWith(name, StringComparison.Ordinal)
+            ? Nearest(_byBuiltService[name], file)
+            : null;
 
     private CodeProject? ByCore(string name, string manifest) =>
         NameLikeness.Core(name) is { Length: > 0 } core ? Nearest(_byCore[core], manifest) : null;

@@ -1,5 +1,6 @@
 using Spof.Manifests.Scanning;
 using Spof.Text;
+using static Spof.Model.EnvironmentNames;
 
 namespace Spof.Manifests.Kubernetes;
 
@@ -10,10 +11,6 @@ namespace Spof.Manifests.Kubernetes;
 /// </summary>
 internal sealed class EnvironmentFolders
 {
-    /// <summary>Names of environments that mean the same, the nearest to production first.</summary>
-    private static readonly string[][] Names =
-        [["production", "prod", "prd", "live"], ["staging", "stage", "stg"], ["uat", "qa", "test"], ["development", "dev", "local"]];
-
     private readonly string _environment;
 
     /// <summary>Environments by the folder that they are folders of, or by the name that their files share.</summary>
@@ -96,8 +93,6 @@ internal sealed class EnvironmentFolders
     }
 
     private bool IsEnvironment(string name) => RankOf(name) >= 0 || name.Equals(_environment, StringComparison.OrdinalIgnoreCase);
-
-    private static int RankOf(string name) => Array.FindIndex(Names, n => n.Contains(name, StringComparer.OrdinalIgnoreCase));
 
     /// <summary>
     /// Every folder of the path that has the name of an environment, outermost first, with the folder that it lies in (ending in a

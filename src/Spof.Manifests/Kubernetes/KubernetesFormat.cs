@@ -23,9 +23,15 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         var overlays = new Overlays(reading);
         var environments = new EnvironmentFolders(claimed, reading.Environment);
         var byEnvironment = claimed.ToLookup(f => environments.OtherThanAsked(f.Path), StringComparer.Ordinal);
-        foreach (var (folder, files) in SiblingSystems.Split([.. byEnvironment[null]]))
+        var unused = byEnvironment[null].Where(f => overlays.IsUnusedOption(f.Path)).ToList();
+        reading.AddGaps(unused.Select(f => new Gap(f.Start, "Kustomize: not used, because no kustomization of this environment takes its component in", GapKind.Note)));
+        var sides = byEnvironment[null].Except(unused).ToLookup(f => SideOf(f.Path, overlays, reading), StringComparer.Ordinal);
+        foreach (var side in sides)
         {
-            ReadTarget(folder, files, environment: null, overlays, reading);
+            foreach (var (folder, files) in SiblingSystems.Split([.. side], overlays))
+            {
+                ReadTarget(folder.Length == 0 && sides.Count > 1 ? side.Key : folder, files, environment: null, overlays, reading);
+            }
         }
 
         // Files of one environment in several places are one deployment.
@@ -35,6 +41,11 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             ReadTarget(folder, [.. environment.SelectMany(e => e)], environment.Key, overlays, reading);
         }
     }
+
+    /// <summary>The folder of tests or examples that is deployed without the product; empty for what belongs to the product.</summary>
+    private static string SideOf(string path, Overlays overlays, ManifestReading reading) =>
+        SideFolders.PurposeOf(path) is Purpose.Example or Purpose.Test && !overlays.IsApplied(path)
+        && SideFolders.FolderOf(path) is var folder && !folder.Equals(reading.Environment, StringComparison.OrdinalIgnoreCase) ? folder : "";
 
     private void ReadTarget(string folder, IReadOnlyList<ManifestFile> files, string? environment, Overlays overlays, ManifestReading reading)
     {

@@ -1,17 +1,19 @@
+using Spof.Manifests.Kubernetes.Kustomize;
 using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
 /// Tells systems apart that lie side by side in one repository (<c>shop/k8s</c> and <c>blog/k8s</c>):
-/// where two sibling folders define the same workload in a subfolder of the same name, each is deployed without the other.
+/// where two sibling folders define the same workload in a subfolder of the same name, or for kustomizations that share nothing,
+/// each is deployed without the other.
 /// </summary>
 internal static class SiblingSystems
 {
     /// <summary>Folder of each system, relative to the root, with its files; the empty folder for those of no such system.</summary>
-    public static IEnumerable<(string Folder, IReadOnlyList<ManifestFile> Files)> Split(IReadOnlyList<ManifestFile> files)
+    public static IEnumerable<(string Folder, IReadOnlyList<ManifestFile> Files)> Split(IReadOnlyList<ManifestFile> files, Overlays overlays)
     {
-        var folders = Folders(files);
+        var folders = Folders(files, overlays);
         if (folders.Count == 0)
         {
             return [("", files)];
@@ -22,7 +24,7 @@ internal static class SiblingSystems
             .Select(g => (g.Key, (IReadOnlyList<ManifestFile>)g.ToList()));
     }
 
-    private static HashSet<string> Folders(IReadOnlyList<ManifestFile> files)
+    private static HashSet<string> Folders(IReadOnlyList<ManifestFile> files, Overlays overlays)
     {
         var folders = new HashSet<string>(StringComparer.Ordinal);
         var firsts = new Dictionary<(string, string?, string), string>();
@@ -36,7 +38,7 @@ internal static class SiblingSystems
                 }
 
                 var key = (kind, document.Find("metadata", "namespace")?.Text, name);
-                if (!firsts.TryAdd(key, file.Path) && Siblings(firsts[key], file.Path) is var (one, other))
+                if (!firsts.TryAdd(key, file.Path) && Siblings(firsts[key], file.Path, overlays) is var (one, other))
                 {
                     folders.Add(one);
                     folders.Add(other);
@@ -47,22 +49,17 @@ internal static class SiblingSystems
         return folders;
     }
 
-    /// <summary>The two folders in which paths differ, when all folders below them have the same names and there is one at least.</summary>
-    private static (string One, string Other)? Siblings(string a, string b)
+    /// <summary>The two folders in which paths differ, when they are such siblings.</summary>
+    private static (string One, string Other)? Siblings(string a, string b, Overlays overlays)
     {
         var (inA, inB) = (a.Split('/')[..^1], b.Split('/')[..^1]);
-        if (inA.Length != inB.Length)
-        {
-            return null;
-        }
-
         var at = 0;
-        while (at < inA.Length && inA[at] == inB[at])
+        while (at < inA.Length && at < inB.Length && inA[at] == inB[at])
         {
             at++;
         }
 
-        return at + 1 < inA.Length && inA.AsSpan(at + 1).SequenceEqual(inB.AsSpan(at + 1))
+        return at < inA.Length && at < inB.Length && ((at + 1 < inA.Length && inA.AsSpan(at + 1).SequenceEqual(inB.AsSpan(at + 1))) || overlays.AreAppliedApart(a, b))
             ? (string.Join('/', inA[..(at + 1)]), string.Join('/', inB[..(at + 1)]))
             : null;
     }

@@ -31,6 +31,9 @@ public enum ProjectKind
     Test,
     Client,
     AppHost,
+
+    /// <summary>A program that builds or deploys the others.</summary>
+    Tool,
 }
 
 /// <summary>One C# project.</summary>
@@ -50,6 +53,9 @@ public sealed record CodeProject
 
     /// <summary>Paths of the projects that it references directly, relative to the scanned root.</summary>
     public ImmutableArray<string> References { get; init; } = [];
+
+    /// <summary>Paths of the solutions that list it, relative to the scanned root.</summary>
+    public ImmutableArray<string> Solutions { get; init; } = [];
 
     /// <summary>What the code of this project itself depends on; a deployable also depends on what its references do.</summary>
     public ImmutableArray<CodeDependency> Dependencies { get; init; } = [];

@@ -38,6 +38,11 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
         var left = SafeText.MakeSafe(_system.Name + judged);
         var right = $"{projects}, {Words.Count(_system.Manifests.Count(), "manifest", "manifests")}, {known}";
         output.WriteLine(screen.Bold(left) + (left.Length + 3 + right.Length <= screen.Width ? "   " : "\n") + right);
+        if (_system.Targets.Where(t => t.Role != TargetRole.Judged).OrderByDescending(t => t.Components.Length).Select(t => t.Id).ToArray() is [_, ..] others)
+        {
+            output.WriteFilled("", $"Not judged, unless --target names it: {Words.List(others, 3)}", screen.Width);
+        }
+
         output.WriteLine();
     }
 
@@ -77,7 +82,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
 
     private IEnumerable<string> Unread()
     {
-        var isWhole = _system.Targets.All(t => t.Kind == TargetKind.Code);
+        var isWhole = _judged.All(t => t.Kind == TargetKind.Code);
         foreach (var format in _system.Gaps.Where(g => g.Deploys is not null).GroupBy(g => g.Deploys!))
         {
             var files = format.Sum(g => g.Files);

@@ -12,6 +12,10 @@ internal sealed class Overlays
     private readonly Dictionary<string, Kustomization> _byFolder = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<(KustomizeChange Change, string Prefix, string Suffix)>> _byFile = new(StringComparer.Ordinal);
 
+    /// <summary>The files of each kustomization that is applied.</summary>
+    private readonly List<HashSet<string>> _applied = [];
+    private readonly HashSet<string> _optional;
+
     /// <param name="reading">The scan; patches that are read become inputs.</param>
     public Overlays(ManifestReading reading)
     {
@@ -26,11 +30,29 @@ internal sealed class Overlays
         // Overlays beside each other that build on one base are environments, as folders with one object are.
         var environments = new EnvironmentFolders(
             _byFolder.Values.Select(k => (k.Path, k.Bases.Select(b => ("base", b)))), reading.Environment);
-        foreach (var overlay in _byFolder.Values.Where(k => !k.IsComponent && environments.OtherThanAsked(k.Path) is null))
+        var overlays = _byFolder.Values.Where(k => !k.IsComponent && environments.OtherThanAsked(k.Path) is null).ToList();
+        var deploying = overlays.FindAll(k => SideFolders.PurposeOf(k.Path) is Purpose.Product or Purpose.Tool);
+        _applied.AddRange(deploying.Select(FilesOf));
+
+        // What a test or an example makes of the product says nothing about the product.
+        var trials = overlays.Except(deploying).Where(k => !FilesOf(k).Any(IsApplied)).ToList();
+        foreach (var overlay in deploying.Concat(trials))
         {
             Apply(overlay, reading);
         }
+
+        _optional = overlays.Count == 0 ? [] : [.. _byFolder.Values.Where(k => k.IsComponent).SelectMany(FilesOf).Except(deploying.Concat(trials).SelectMany(FilesOf))];
     }
+
+    /// <summary>True for a file that a kustomization of the product takes in, wherever it lies.</summary>
+    public bool IsApplied(string path) => _applied.Exists(files => files.Contains(path));
+
+    /// <summary>True for a file of a component that nothing in the judged environment takes in.</summary>
+    public bool IsUnusedOption(string path) => _optional.Contains(path);
+
+    /// <summary>True for files of kustomizations that have no file in common.</summary>
+    public bool AreAppliedApart(string one, string other) =>
+        IsApplied(one) && IsApplied(other) && !_applied.Exists(a => a.Contains(one) && _applied.Exists(b => b.Contains(other) && a.Overlaps(b)));
 
     /// <summary>What decides the number of instances instead of the manifest; null when the manifest does.</summary>
     public (Count Instances, Evidence At)? InstancesOf(KubernetesObject source, Count stated, Evidence statedAt)
@@ -67,6 +89,8 @@ internal sealed class Overlays
             _byFile.GetOrNew(file).AddRange(changes.Select(c => (c, prefix, suffix)));
         }
     }
+
+    private HashSet<string> FilesOf(Kustomization overlay) => [.. TakenInBy(overlay, []).Select(f => f.File)];
 
     private IEnumerable<Kustomization> ComponentsOf(Kustomization overlay) =>
         overlay.Bases.Select(b => _byFolder.GetValueOrDefault(b)).OfType<Kustomization>().Where(b => b.IsComponent);

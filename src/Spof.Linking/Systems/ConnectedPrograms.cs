@@ -1,0 +1,44 @@
+namespace Spof.Linking;
+
+/// <summary>
+/// Divides programs that nothing deploys into systems. An address, an app host, a solution and a library join them; examples share libraries,
+/// names of hosts and the solution of the whole repository without having to do with each other.
+/// </summary>
+internal static class ConnectedPrograms
+{
+    /// <param name="programs">What is divided.</param>
+    /// <param name="projects">All projects of the repository.</param>
+    /// <param name="together">The programs, linked as if they were one system.</param>
+    public static List<(string Name, CodeProject[] Programs)> Divide(ImmutableArray<CodeProject> programs, ImmutableArray<CodeProject> projects, DeploymentTarget together)
+    {
+        var closure = new ProjectClosure(projects);
+        var ids = programs.Select(p => p.Id).ToHashSet(StringComparer.Ordinal);
+        var vendors = together.Components.Where(c => c.Kind == ComponentKind.ThirdParty).Select(c => c.Id).ToHashSet(StringComparer.Ordinal);
+        var called = together.Dependencies.SelectMany(d => d.Targets, (d, to) => (From: Owner(d.From), To: Owner(to))).ToLookup(d => d.From, d => d.To, StringComparer.Ordinal);
+        var ties = programs.SelectMany(TiesOf, (p, tie) => (p.Id, Tie: tie)).SelectMany(t => new[] { t, (Id: t.Tie, Tie: t.Id) }).ToLookup(t => t.Id, t => t.Tie, StringComparer.Ordinal);
+
+        var systems = new List<CodeProject[]>();
+        var met = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var first in programs.Where(p => !met.Contains(p.Id)))
+        {
+            var joined = ReachedComponents.Follow([first.Id], id => ties[id]);
+            met.UnionWith(joined);
+            systems.Add([.. programs.Where(p => joined.Contains(p.Id))]);
+        }
+
+        return [.. systems.GroupBy(NameOf, StringComparer.Ordinal).SelectMany(same => same.Select(s => (same.Count() == 1 ? same.Key : s[0].Path, s)))];
+
+        IEnumerable<string> TiesOf(CodeProject program) =>
+            projects.Where(p => p.Kind == ProjectKind.AppHost && p.References.Contains(program.Path)).Select(p => p.Path).Concat(
+                SideFolders.FolderOf(program.Path) is { Length: > 0 } side
+                    ? [.. called[program.Id].Where(ids.Contains), .. program.Solutions.Where(s => s.StartsWith(side + "/", StringComparison.Ordinal) && s.LastIndexOf('/') > side.Length)]
+                    : [.. called[program.Id].Except(vendors), .. program.Solutions.DefaultIfEmpty("no solution"), .. closure.WithReferences(program).Select(p => p.Id)]);
+
+        static string Owner(string id) => id.Split('#')[0];
+    }
+
+    private static string NameOf(CodeProject[] programs) =>
+        programs.Length > 1 && programs.SelectMany(p => p.Solutions).CountBy(s => s).OrderByDescending(s => s.Value).FirstOrDefault().Key is { } solution
+            ? Path.GetFileNameWithoutExtension(solution)
+            : programs[0].AssemblyName;
+}

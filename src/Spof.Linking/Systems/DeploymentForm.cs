@@ -1,0 +1,73 @@
+namespace Spof.Linking;
+
+/// <summary>A target as one of the forms in which a system may run: what it runs of the repository, and how near to production it is.</summary>
+internal sealed class DeploymentForm
+{
+    private static readonly string[] TestWords = ["test", "tests", "e2e", "ci"];
+
+    private readonly string _stem;
+    private readonly HashSet<string> _services;
+    private readonly (Purpose Purpose, bool RunsNoService, bool IsLocal, int Distance, bool IsVariant) _rank;
+
+    /// <param name="target">A target with workloads.</param>
+    /// <param name="matcher">Tells what runs in them.</param>
+    /// <param name="environment">Environment that the scan asks about.</param>
+    public DeploymentForm(TargetDeclaration target, ProjectMatcher matcher, string environment)
+    {
+        var containers = target.Workloads.SelectMany(w => w.Containers.Where(c => !c.IsInit), (w, c) => (w.Name, Container: c, matcher.Match(w, c)?.Project)).ToArray();
+        Target = target;
+        Projects = [.. containers.Select(c => c.Project).OfType<CodeProject>().DistinctBy(p => p.Path)];
+        _services = [.. containers.Where(c => c.Project is not null || c.Container.Build is not null || !IsOffTheShelf(c.Container.Image)).Select(c => c.Name)];
+        IsMostlyOffTheShelf = Projects.IsEmpty && containers.All(c => c.Container.Build is null) && _services.Count * 2 < target.Workloads.Length;
+
+        _stem = target.Id.Split('@')[0];
+        var variant = target.Id[_stem.Length..].TrimStart('@');
+        var folders = target.Workloads[0].At.At.Path.Split('/')[..^1];
+        var distance = folders.Append(variant).Any(IsAsked) ? -1 : folders.Concat(variant.Split('.', '-')).Max(n => Math.Max(0, EnvironmentNames.RankOf(n)));
+        var place = distance < 0 && environment.Equals("test", StringComparison.OrdinalIgnoreCase) ? Purpose.Product
+            : variant.Split('.', '-').Any(TestWords.Contains) ? Purpose.Test
+            : target.Workloads.Min(w => SideFolders.PurposeOf(w.At.At.Path));
+
+        // What deploys the product often lies among the scripts that build it.
+        Purpose = place == Purpose.Tool && (RunsProduct || (!IsLocal && RunsServices)) ? Purpose.Product : place;
+        _rank = (Purpose, !RunsServices, IsLocal, distance, variant.Length > 0);
+
+        bool IsAsked(string name) =>
+            name.Equals(environment, StringComparison.OrdinalIgnoreCase) || (EnvironmentNames.RankOf(name) is >= 0 and var rank && rank == EnvironmentNames.RankOf(environment));
+    }
+
+    public TargetDeclaration Target { get; }
+
+    public ImmutableArray<CodeProject> Projects { get; }
+
+    public Purpose Purpose { get; }
+
+    public bool IsLocal => Target.Kind is TargetKind.Compose or TargetKind.Aspire;
+
+    /// <summary>False where all of it is known to be made by others: stores, proxies, dashboards.</summary>
+    public bool RunsServices => _services.Count > 0;
+
+    public bool RunsProduct => Projects.Any(p => SideFolders.PurposeOf(p.Path) == Purpose.Product);
+
+    /// <summary>True where nothing shows that it runs anything of the repository, and most of it is known not to.</summary>
+    public bool IsMostlyOffTheShelf { get; }
+
+    /// <summary>True when the other is a form of the same system, and further from production.</summary>
+    public bool StandsFor(DeploymentForm other) => _rank.CompareTo(other._rank) < 0 && (IsLocal, other.IsLocal) switch
+    {
+        (_, _) when Purpose < other.Purpose => true,
+        (false, true) => Projects.IsEmpty || other.Projects.IsEmpty || _services.Overlaps(other._services) || Ties.Intersect(other.Ties).Any(),
+        (true, true) => Target.Id == other._stem || RunsMostOf(other),
+        (true, false) => true,
+        _ => false,
+    };
+
+    private IEnumerable<string> Ties => Projects.SelectMany(p => p.Solutions.Append(p.Path));
+
+    private bool RunsMostOf(DeploymentForm other) =>
+        _stem == other._stem
+            ? other._services.Count(_services.Contains) * 2 >= other._services.Count && Target.Workloads.IntersectBy(other.Target.Workloads.Select(w => w.Name), w => w.Name).Any()
+            : other.Projects.IntersectBy(Projects.Select(p => p.Path), p => p.Path).Count() * 2 > other.Projects.Length;
+
+    private static bool IsOffTheShelf(string? image) => image is not null && ProductImages.ProductFromImage(image) is not null;
+}

@@ -1,0 +1,194 @@
+using Spof.Model;
+
+namespace Spof.Tool.Tests.Samples;
+
+/// <summary>Which systems a repository holds, and which form of each is judged.</summary>
+public sealed class SystemChoiceTests : IDisposable
+{
+    private const string Forgetful = """
+        var builder = WebApplication.CreateBuilder(args);
+        builder.Services.AddDistributedMemoryCache();
+        builder.Services.AddSession();
+        """;
+
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("rabbitmq", "compose:run")]
+    [InlineData("ferry", "k8s")]
+    [InlineData("something-unknown", "k8s")]
+    public async Task A_cluster_is_production_unless_it_runs_none_of_the_services(string image, string judged)
+    {
+        Project("src/Ferry");
+        Compose("run/compose.yaml", "ferry", "rabbitmq");
+        Deployment("k8s/all.yaml", image);
+        Assert.Equal(judged, await JudgedAsync());
+    }
+
+    [Theory]
+    [InlineData(false, "compose:kiosk k8s")]
+    [InlineData(true, "k8s")]
+    public async Task A_cluster_stands_for_the_Compose_files_of_its_own_system_only(bool oneSolution, string judged)
+    {
+        Project("ferry/Ferry");
+        Project("kiosk/Kiosk");
+        Solution("All.slnx", oneSolution ? ["ferry/Ferry", "kiosk/Kiosk"] : ["ferry/Ferry"]);
+        Deployment("ferry/all.yaml", "ferry");
+        Compose("kiosk/compose.yaml", "kiosk");
+        Assert.Equal(judged, await JudgedAsync());
+    }
+
+    [Theory]
+    [InlineData("run/compose.prod.yaml", "compose:run@prod")]
+    [InlineData("run/compose.arm.yaml", "compose:run")]
+    [InlineData("production/compose.yaml", "compose:production")]
+    [InlineData("local/compose.yaml", "compose:run")]
+    [InlineData("tests/compose.yaml", "compose:run")]
+    [InlineData("south/compose.yaml", "compose:run compose:south")]
+    public async Task Of_two_forms_the_one_nearer_to_production_is_judged(string second, string judged)
+    {
+        Project("src/Ferry");
+        Compose("run/compose.yaml", "ferry", "redis");
+        Compose(second, "ferry", "redis");
+        Assert.Equal(judged, await JudgedAsync());
+    }
+
+    [Theory]
+    [InlineData("run", "postgres", "code")]
+    [InlineData("tests", "ferry", "code")]
+    [InlineData("build", "ferry", "compose:build")]
+    [InlineData("examples", "ferry", "compose:examples")]
+    [InlineData("run", "something-unknown", "compose:run")]
+    public async Task Containers_beside_a_program_are_judged_when_they_may_deploy_it(string folder, string image, string judged)
+    {
+        Project("src/Ferry");
+        Compose(folder + "/compose.yaml", image, "redis", "mongo");
+        Assert.Equal(judged, await JudgedAsync());
+    }
+
+    [Fact]
+    public async Task The_containers_of_the_tests_of_a_library_are_named_and_fail_no_build()
+    {
+        Project("src/Tides", "Microsoft.NET.Sdk");
+        Compose("tests/compose.yaml", "rabbitmq", "stub");
+
+        var (code, output, _) = await Commands.Shop.RunAsync("scan", _folder.Root);
+        Assert.Equal(0, code);
+        Assert.Contains("Not judged, unless --target names it: compose:tests", output, StringComparison.Ordinal);
+        Assert.Equal(3, (await Commands.Shop.RunAsync("fail", "stub", "--expect", "survive", "--path", _folder.Root)).Code);
+        Assert.Equal(1, (await Commands.Shop.RunAsync("scan", _folder.Root, "--target", "compose:tests")).Code);
+    }
+
+    [Theory]
+    [InlineData(true, "k8s")]
+    [InlineData(false, "k8s:examples")]
+    public async Task Examples_count_where_there_is_nothing_else(bool hasProduct, string judged)
+    {
+        Deployment("examples/all.yaml", "toy");
+        Deployment(hasProduct ? "k8s/all.yaml" : "tests/all.yaml", "ferry");
+        Assert.Equal(judged, await JudgedAsync());
+    }
+
+    [Theory]
+    [InlineData("samples/Other", false, false)]
+    [InlineData("test/Other", false, false)]
+    [InlineData("tools/Other", false, false)]
+    [InlineData("tools/Other", true, true)]
+    [InlineData("src/Lab/Samples/Other", false, true)]
+    public async Task Samples_tests_and_tools_are_no_services_unless_they_are_deployed(string other, bool isDeployed, bool counts)
+    {
+        Project("src/Ferry");
+        Project(other);
+        _folder.With(other + "/Program.cs", Forgetful);
+        Compose("run/compose.yaml", isDeployed ? ["ferry", "other"] : ["ferry"]);
+        Assert.Equal(counts, (await Scanned.FolderAsync(_folder.Root)).System.CodeFindings.Any(f => f.ProjectId == "code:Other"));
+    }
+
+    [Theory]
+    [InlineData("Pulumi.Aws", 1)]
+    [InlineData("Spectre.Console", 2)]
+    public async Task The_program_that_deploys_the_rest_is_no_entry_point(string package, int entryPoints)
+    {
+        Project("src/Ferry");
+        Project("src/Setup", "Microsoft.NET.Sdk", $"""<PropertyGroup><OutputType>Exe</OutputType></PropertyGroup><ItemGroup><PackageReference Include="{package}" Version="1.0.0" /></ItemGroup>""");
+        Assert.Equal(entryPoints, (await Scanned.FolderAsync(_folder.Root)).System.Targets.Single().EntryPoints.Length);
+    }
+
+    [Theory]
+    [InlineData("src", true, "other", "code")]
+    [InlineData("src", false, "other", "code:Ferry code:Kiosk")]
+    [InlineData("src", false, "ferry", "code")]
+    [InlineData("samples", true, "other", "code:Ferry code:Kiosk")]
+    [InlineData("samples", true, "ferry", "code")]
+    public async Task Programs_are_one_system_when_something_connects_them(string folder, bool oneSolution, string called, string judged)
+    {
+        string[] both = [folder + "/Ferry", folder + "/Kiosk"];
+        Array.ForEach(both, p => Project(p));
+        Solution("One.slnx", oneSolution ? both : both[..1]);
+        Solution("Two.slnx", both[1..]);
+        _folder.With(both[1] + "/Program.cs", $"""
+            var app = WebApplication.Create(args);
+            app.MapGet("/", () => new HttpClient().GetStringAsync("http://{called}/times"));
+            """);
+        Assert.Equal(judged, await JudgedAsync());
+    }
+
+    [Theory]
+    [InlineData("harbour-boats", true)]
+    [InlineData("harbour-agent", false)]
+    public async Task What_one_form_builds_for_a_service_runs_in_the_other(string image, bool runs)
+    {
+        Project("src/Ferry");
+        _folder.With("src/Ferry/Dockerfile", "FROM runtime\nENTRYPOINT [\"dotnet\", \"Ferry.dll\"]").With("compose.yaml", "services: { boats: { build: src/Ferry } }");
+        Deployment("k8s/all.yaml", "boats-deployment", image);
+        Assert.Equal(runs, (await Scanned.FolderAsync(_folder.Root)).System.Targets[0].Components.Any(c => c.Id == "code:Ferry"));
+    }
+
+    [Theory]
+    [InlineData("tests/full", "ferry 1")]
+    [InlineData("sites/north", "ferry ?, radar 1")]
+    public async Task A_component_of_Kustomize_counts_where_the_product_takes_it_in(string overlay, string running)
+    {
+        Deployment("base/all.yaml", "ferry");
+        Deployment("extra/all.yaml", "radar");
+        _folder.With("base/kustomization.yaml", "resources: [all.yaml]")
+            .With("extra/kustomization.yaml", "kind: Component\nresources: [all.yaml]\nreplicas: [{ name: ferry, count: 4 }]")
+            .With(overlay + "/kustomization.yaml", "resources: [../../base]\ncomponents: [../../extra]");
+        var target = (await Scanned.FolderAsync(_folder.Root)).System.Targets.Single();
+        Assert.Equal(running, string.Join(", ", target.Components.Select(c => $"{c.Name} {(c.Instances.Max == 1 ? "1" : "?")}")));
+    }
+
+    [Theory]
+    [InlineData("[all.yaml]", "k8s:ship k8s:shore")]
+    [InlineData("[all.yaml, ../ship]", "k8s")]
+    public async Task Kustomizations_that_share_nothing_and_define_the_same_are_two_systems(string resources, string judged)
+    {
+        Deployment("ship/all.yaml", "ferry");
+        Deployment("shore/all.yaml", "ferry");
+        _folder.With("ship/kustomization.yaml", "resources: [all.yaml]").With("shore/kustomization.yaml", "resources: " + resources);
+        Assert.Equal(judged, await JudgedAsync());
+    }
+
+    private async Task<string> JudgedAsync() =>
+        string.Join(' ', (await Scanned.FolderAsync(_folder.Root)).System.Targets.Where(t => t.Role == TargetRole.Judged).Select(t => t.Id));
+
+    private static string FileOf(string project) => $"{project}/{Path.GetFileName(project)}.csproj";
+
+    private void Project(string folder, string sdk = "Microsoft.NET.Sdk.Web", string more = "") => _folder.With(
+        FileOf(folder), $"""<Project Sdk="{sdk}"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>{more}</Project>""");
+
+    private void Solution(string path, string[] projects) =>
+        _folder.With(path, $"<Solution>{string.Concat(projects.Select(p => $"<Project Path=\"{FileOf(p)}\" />"))}</Solution>");
+
+    private void Compose(string path, params string[] images) =>
+        _folder.With(path, "services:\n" + string.Concat(images.Select((image, i) => $"  {image}: {{ image: {image}, ports: ['808{i}:80'] }}\n")));
+
+    private void Deployment(string path, string name, string? image = null) => _folder.With(path, $$"""
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: {{name}} }
+        spec: { template: { spec: { containers: [{ name: main, image: {{image ?? name}} }] } } }
+        """);
+}
