@@ -191,7 +191,7 @@ internal static class ConnectionFacts
             FailsCaller = uses is not null ? ConnectionFailure.FailsCaller(operation, api, contextType, context, cancellationToken) : null,
             Options = options,
             Limits = uses is not null ? ConnectionLimits.LimitsOfConnection(operation, api.Server, options, context, cancellationToken) : ConnectionLimits.None,
-            IsDevelopmentOnly = path?.IsDevelopmentOnly == true || DevelopmentOnly.Covers(operation) || ConnectionNames.IsDesignTime(operation),
+            IsDevelopmentOnly = path?.IsDevelopmentOnly == true || DevelopmentOnly.Covers(operation),
             IsDefault = UnsetOnly.Covers(operation),
         };
         return uses?.Complete(fact, operation, contextType) ?? fact;

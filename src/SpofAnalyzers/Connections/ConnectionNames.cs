@@ -32,10 +32,6 @@ internal static class ConnectionNames
         return !isPlumbing ? type!.Name : (address.UnknownReason is null ? KeyName(address.Key) : null) ?? server.Name;
     }
 
-    /// <summary>True in a factory that only the EF Core tools call, and in migrations.</summary>
-    public static bool IsDesignTime(IOperation operation) => operation.EnclosingSymbol()?.ContainingType is { } type
-        && (type.AllInterfaces.Any(i => i.Name == "IDesignTimeDbContextFactory") || type.BaseType?.Name == "Migration");
-
     private static bool IsContext(INamedTypeSymbol type)
     {
         for (var at = type; at is not null; at = at.BaseType)

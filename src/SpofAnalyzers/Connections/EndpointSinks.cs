@@ -112,7 +112,7 @@ internal static class EndpointSinks
         var owner = operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText;
         var sink = new EndpointSink(
             AddressResolver.Resolve(value, context, cancellationToken), api.Server, owner ?? "Program", operation.Syntax.GetLocation(),
-            DevelopmentOnly.Covers(operation) || ConnectionNames.IsDesignTime(operation))
+            DevelopmentOnly.Covers(operation))
         {
             IsDefault = UnsetOnly.Covers(operation),
             Api = api,

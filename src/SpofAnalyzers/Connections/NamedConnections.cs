@@ -27,7 +27,7 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
             Location = operation.NameLocation(),
             Options = [.. api.Options, .. ConnectionSettings.Written(node)],
             FailsCaller = api.Library.Calls is { } calls && api.IsCarried ? ConnectionFailure.ToleratesLoss(calls, context, cancellationToken) : null,
-            IsDevelopmentOnly = DevelopmentOnly.Covers(operation) || ConnectionNames.IsDesignTime(operation),
+            IsDevelopmentOnly = DevelopmentOnly.Covers(operation),
             IsMatchedByName = true,
         };
         return contextType is null ? uses.Complete(fact, node) : fact;

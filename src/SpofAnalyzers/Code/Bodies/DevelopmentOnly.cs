@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Proves that code runs in development only: the arm of an environment check, or a block under <c>#if DEBUG</c>.</summary>
+/// <summary>Proves that code runs in development only: the arm of an environment check, a block under <c>#if DEBUG</c>, or what only design tools call.</summary>
 internal static class DevelopmentOnly
 {
     private static readonly HashSet<string> Environments = new(FactOptions.DevelopmentEnvironments, StringComparer.OrdinalIgnoreCase);
@@ -21,7 +21,7 @@ internal static class DevelopmentOnly
             }
         }
 
-        return IsUnderDebugDirective(operation.Syntax);
+        return IsUnderDebugDirective(operation.Syntax) || IsDesignTime(operation);
     }
 
     /// <summary>The choice whose arm for development holds the operation; null where another thing keeps it there, or nothing.</summary>
@@ -160,4 +160,9 @@ internal static class DevelopmentOnly
         ParenthesizedExpressionSyntax parenthesized => IsDebug(parenthesized.Expression, wanted),
         _ => false,
     };
+
+    /// <summary>True in a factory that only the EF Core tools call, and in migrations. An interface that is not at hand is read as the base class.</summary>
+    private static bool IsDesignTime(IOperation operation) =>
+        operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>() is { BaseList: not null } && operation.EnclosingSymbol()?.ContainingType is { } type
+        && type.AllInterfaces.Append(type.BaseType).Any(t => t?.Name is "IDesignTimeDbContextFactory" or "IDesignTimeServices" or "Migration");
 }

@@ -39,7 +39,7 @@ internal sealed class Spof2003() : OperationRule(Rule)
         if (operation is not IInvocationOperation { TargetMethod: { } method } call
             || ClientApis.Connection(method) is not { Server: { IsRelational: true } server, Receivers: ["DbContextOptionsBuilder" or "IServiceCollection"] }
             || !IsToldWhere(call)
-            || DevelopmentOnly.Covers(operation) || ConnectionNames.IsDesignTime(operation) || IsMigrator(context)
+            || DevelopmentOnly.Covers(operation) || IsMigrator(context)
             || NamesInCode.NamesInCompilation(context).MentionsAny(RetriesSetElsewhere, cancellationToken))
         {
             return null;

@@ -42,7 +42,7 @@ internal sealed class Spof2005() : OperationRule(Rule)
         foreach (var (text, source) in ConnectionValues.KnownConnectionStrings(address, context))
         {
             var place = isEmbedded ? FileOf(text) : Attached(text);
-            if (place is null || DevelopmentOnly.Covers(operation) || ConnectionNames.IsDesignTime(operation) || SampleProjects.Is(context.Compilation))
+            if (place is null || DevelopmentOnly.Covers(operation) || SampleProjects.Is(context.Compilation))
             {
                 continue;
             }

@@ -38,7 +38,7 @@ internal sealed class Spof2006() : OperationRule(Rule)
             "SqliteDbContextOptionsBuilderExtensions" => IsMemory(call, context, cancellationToken) && !NamesInCode.NamesInCompilation(context).MentionsAny(OtherStores, cancellationToken),
             _ => false,
         };
-        if (!isMemory || DevelopmentOnly.Covers(operation) || ConnectionNames.IsDesignTime(operation)
+        if (!isMemory || DevelopmentOnly.Covers(operation)
             || !UnconditionalCode.Contains(operation, context, cancellationToken) || IsInUnusedContext(operation, context, cancellationToken))
         {
             return null;
