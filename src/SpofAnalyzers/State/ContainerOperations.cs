@@ -56,4 +56,11 @@ internal static class ContainerOperations
     public static bool IsChannelEnd(ITypeSymbol type) => type.Name is "ChannelWriter" or "ChannelReader" && IsBaseClassLibrary(type);
 
     public static bool IsBaseClassLibrary(ITypeSymbol type) => type.IsInNamespace("System");
+
+    /// <summary>A channel that throws away what does not fit is meant to lose items: telemetry.</summary>
+    public static bool DropsItems(INamedTypeSymbol owner, CancellationToken cancellationToken) =>
+        owner.DeclaringSyntaxReferences.Any(r => MentionsDrop(r.GetSyntax(cancellationToken)));
+
+    public static bool MentionsDrop(SyntaxNode node) =>
+        node.DescendantNodes().OfType<IdentifierNameSyntax>().Any(n => n.Identifier.ValueText is "DropOldest" or "DropNewest" or "DropWrite");
 }

@@ -37,7 +37,7 @@ internal sealed class RuntimeCode(StateIndex index)
     {
         for (var p = site.Parent; p is not null; p = p.Parent)
         {
-            if (p is IAnonymousFunctionOperation lambda && !IsInline(lambda))
+            if (p is IAnonymousFunctionOperation lambda && !IsInline(lambda) && !IsCalledBackAtOnce(lambda, cancellationToken))
             {
                 return !IsConfiguration(lambda);
             }
@@ -145,4 +145,19 @@ internal sealed class RuntimeCode(StateIndex index)
 
     private static bool IsNameOf(SyntaxNode expression) =>
         expression.Parent is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax { Expression: IdentifierNameSyntax { Identifier.ValueText: "nameof" } } };
+
+    /// <summary>Lambdas that are handed the command line, or that a method of ours calls before it returns, and not again.</summary>
+    private bool IsCalledBackAtOnce(IAnonymousFunctionOperation lambda, CancellationToken cancellationToken)
+    {
+        // Parsers are told by name: their packages are often not at hand.
+        if (lambda.Syntax.Parent?.Parent?.Parent is InvocationExpressionSyntax parser && TreeNames.NameOf(parser) is "WithParsed" or "WithParsedAsync" or "MapResult")
+        {
+            return true;
+        }
+
+        return lambda.ReceivingCall() is { } call && lambda.Ancestors().OfType<IArgumentOperation>().First().Parameter is { } callback
+            && SourceBodies.BodiesInCompilation(index.Context).BodyOfMethod(call.TargetMethod, cancellationToken) is { } body
+            && body.Descendants().OfType<IParameterReferenceOperation>().Where(p => p.Parameter.Name == callback.Name)
+                .All(p => p.Parent is IInvocationOperation or IConditionalAccessOperation && !p.IsInLoop() && body.InThisFunction().Contains(p));
+    }
 }

@@ -16,6 +16,25 @@ internal sealed partial class StateDefinition
         "Options", "Builder", "Setting", "Pool", "Circuit", "Breaker", "Fake", "Mock", "Stub", .. StatisticWords,
     ];
 
+    private static readonly string[] AttemptWords = ["Attempt", "Failure", "Tries", "Retry", "Retries", "Error"];
+
+    /// <summary>Words that tell attempts at work from those of a user, which decide whether an account is locked.</summary>
+    private static readonly string[] WorkWords = ["Delivery", "Redelivery", "Message", "Consumer", "Job", "Reconnect"];
+
+    private static readonly string[] MemoWords = ["Cache", "Cached", "Memo", "Compiled"];
+
+    /// <summary>How often some work was tried: after a restart it is tried a few times more.</summary>
+    private bool CountsAttempts(StateMember member) =>
+        AttemptWords.Any(w => HasWord(member.Symbol.Name, w))
+        && (CodePhase.IsHosted(owner) || WorkWords.Any(w => HasWord(owner.Name, w) || HasWord(member.Symbol.Name, w)));
+
+    /// <summary>Called a cache and used as one: every function that asks it fills what is missing, and no item changes.</summary>
+    private bool IsMemo(StateMember member, IReadOnlyList<StateUse> uses) =>
+        !_isListedOwner && ShapeOf(member) == StateShape.Map && !IsListedElement(member.Container!.Element) && MeaningOf(member) is null
+        && MemoWords.Any(w => HasWord(member.Symbol.Name, w)) && !uses.Any(u => u.IsReadModifyWrite)
+        && uses.Where(u => !u.IsAssignment && u.Kind != ContainerOperation.Clear).GroupBy(u => u.Scope)
+            .All(function => function.Any(u => u.IsLookup) && function.Any(u => u.Kind == ContainerOperation.Insert));
+
     /// <summary>Where it is never looked up either, it decides nothing.</summary>
     private bool IsStatistic(StateMember member) => StatisticWords.Any(w => HasWord(owner.Name, w) || HasWord(member.Symbol.Name, w));
 

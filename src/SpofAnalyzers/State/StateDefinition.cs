@@ -11,7 +11,9 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
     private readonly bool _isListedOwner = IsListed(owner, index.Context.Options.StateTypesCritical);
 
     /// <summary>Conditions 2, 4 and 5 as far as the types decide them.</summary>
-    public bool MayBeCritical(StateMember member)
+    public bool MayBeCritical(StateMember member) => HoldsData(member) || MayHandOver(member);
+
+    private bool HoldsData(StateMember member)
     {
         if (member.Container is not { } container)
         {
@@ -21,6 +23,11 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
         if (_isListedOwner || IsListedElement(container.Element))
         {
             return true;
+        }
+
+        if ((member.Type.Name == "Channel" && ContainerOperations.DropsItems(owner, cancellationToken)) || (IsCounter(container) && CountsAttempts(member)))
+        {
+            return false;
         }
 
         return (container.Key is null || !DomainContent.IsPlumbing(container.Key))
@@ -38,7 +45,13 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
             uses.AddRange(StateUses.In(body, member, Flow(body).Flow));
         }
 
-        var meaning = MeaningOf(member);
+        var holdsData = HoldsData(member);
+        var meaning = holdsData ? MeaningOf(member) : HandedOver(member, uses);
+        if ((!holdsData && meaning is null) || IsMemo(member, uses))
+        {
+            return null;
+        }
+
         var shape = meaning is null ? ShapeOf(member) : member.Container!.Shape;
         if ((shape == StateShape.Scalar && !uses.Any(u => u.IsCondition))
             || (shape == StateShape.Counter && (CountsLogLines(member) || (IsStatistic(member) && !uses.Any(u => u.IsCondition || u.IsLookup)))))

@@ -48,7 +48,7 @@ internal sealed class Spof4002() : OperationRule(Rule)
         if (Spof4002Channels.Held(call.Instance!) is not IMemberReferenceOperation { Member: { ContainingType: var owner } member }
             || !owner.Locations.Any(l => l.IsInSource) || !MayWait(call.Instance!.Type!, owner)
             || StateFacts.OfType(owner, StateIndex.StateInCompilation(context), cancellationToken).FirstOrDefault(f => IsThis(f, member, call)) is not { } fact
-            || Spof4002Channels.DropsItems(owner, cancellationToken)
+            || ContainerOperations.DropsItems(owner, cancellationToken)
             || Spof4002Channels.ArePersistedBefore(call, context, cancellationToken))
         {
             return null;

@@ -32,12 +32,8 @@ internal static class Spof4002Channels
         var reading = Reading.SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))
             .FirstOrDefault(c => c.Instance?.Type is INamedTypeSymbol { TypeArguments: [var read] } && SymbolEqualityComparer.Default.Equals(read, item)
                 && CodePhase.IsHosted(c.EnclosingSymbol()?.ContainingType));
-        return creation is not null && reading is not null && !MentionsDrop(creation.Syntax) ? (domain, creation, reading) : null;
+        return creation is not null && reading is not null && !ContainerOperations.MentionsDrop(creation.Syntax) ? (domain, creation, reading) : null;
     }
-
-    /// <summary>A channel that throws away what does not fit is meant to lose items: telemetry.</summary>
-    public static bool DropsItems(INamedTypeSymbol owner, CancellationToken cancellationToken) =>
-        owner.DeclaringSyntaxReferences.Any(r => MentionsDrop(r.GetSyntax(cancellationToken)));
 
     /// <summary>True when the code that hands the item over has written something to a store: its own function, or all who call it.</summary>
     public static bool ArePersistedBefore(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
@@ -73,9 +69,6 @@ internal static class Spof4002Channels
     public static bool WritesBefore(IOperation operation) =>
         RuntimeCode.ScopeOf(operation).Descendants().OfType<IInvocationOperation>()
             .Any(c => c.Syntax.SpanStart < operation.Syntax.SpanStart && !c.Syntax.Contains(operation.Syntax) && WriteThrough.Persists(c));
-
-    private static bool MentionsDrop(SyntaxNode node) =>
-        node.DescendantNodes().OfType<IdentifierNameSyntax>().Any(n => n.Identifier.ValueText is "DropOldest" or "DropNewest" or "DropWrite");
 
     /// <summary>Handed to the container: in the arguments of a registration, or kept in a local that is.</summary>
     private static bool IsRegistered(IOperation creation)

@@ -14,7 +14,7 @@ internal static class Spof4002Functions
         if (call.Instance?.Type is not INamedTypeSymbol { TypeArguments: [{ TypeKind: TypeKind.Delegate } function] }
             || Spof4002Channels.Held(call.Instance) is not IMemberReferenceOperation { Member: { ContainingType: var owner } queue }
             || owner.DeclaringSyntaxReferences.IsEmpty
-            || Spof4002Channels.DropsItems(owner, cancellationToken)
+            || ContainerOperations.DropsItems(owner, cancellationToken)
             || Work(call, context, cancellationToken) is not var (item, handed)
             || !IsTakenByHostedService(owner, function, context, cancellationToken))
         {
