@@ -28,4 +28,10 @@ internal static class RegistrationBranch
 
         return false;
     }
+
+    /// <summary>True in the arm that production does not take: behind <c>!env.IsProduction()</c>, or the other one of <c>env.IsProduction()</c>.</summary>
+    public static bool IsOutsideOfProduction(SyntaxNode node) =>
+        node.Ancestors().OfType<IfStatementSyntax>().Any(branch =>
+            (branch.Statement.Contains(node) ? (branch.Condition as PrefixUnaryExpressionSyntax)?.Operand : branch.Condition) is InvocationExpressionSyntax question
+            && TreeNames.NameOf(question) == "IsProduction");
 }

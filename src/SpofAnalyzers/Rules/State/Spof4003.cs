@@ -6,6 +6,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4003() : OperationRule(Rule)
 {
+    private const string Cached = "what is put into the distributed cache";
     private const string Fix = "Register a cache that all replicas share, such as AddStackExchangeRedisCache.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
@@ -28,6 +29,12 @@ internal sealed class Spof4003() : OperationRule(Rule)
         // Who registers a session that no request opens keeps nothing.
         var hasSession = CallSearch.Mentions(context, cancellationToken, "AddSession") && CallSearch.Mentions(context, cancellationToken, "UseSession");
         var isSession = type.Name == Spof4003Caches.SessionExtensions;
+        if (!isSession && Spof4003Caches.IsOneArm(call.Syntax, context, cancellationToken))
+        {
+            return FindingAt(call, hasSession ? "sessions" : Cached, "wherever this branch is taken in place of the shared cache")
+                .With("branch", hasSession ? "sessions" : "cache") with { Severity = DiagnosticSeverity.Info };
+        }
+
         if (isSession != hasSession || Spof4003Caches.HasOther(context, cancellationToken))
         {
             return null;
@@ -35,7 +42,7 @@ internal sealed class Spof4003() : OperationRule(Rule)
 
         if (!isSession)
         {
-            return FindingAt(call, "what is put into the distributed cache", "which is the only one registered") with { Severity = DiagnosticSeverity.Info };
+            return FindingAt(call, Cached, "which is the only one registered") with { Severity = DiagnosticSeverity.Info };
         }
 
         return Spof4003Caches.Memory(context, cancellationToken) is { } memory

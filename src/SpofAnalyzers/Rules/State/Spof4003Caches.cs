@@ -53,4 +53,14 @@ internal static class Spof4003Caches
 
         return name;
     }
+
+    /// <summary>True when a branch chooses between the memory cache and others, so that a deployment may be left with this one.</summary>
+    public static bool IsOneArm(SyntaxNode memory, FactContext context, CancellationToken cancellationToken)
+    {
+        var others = context.Compilation.SyntaxTrees.Select(t => TreeNames.NamesInFile(t, cancellationToken))
+            .SelectMany(names => names.CallNames.Where(IsOther).SelectMany(names.Calls)).ToList();
+        return !RegistrationBranch.IsOutsideOfProduction(memory)
+            && (others.Exists(o => Branches.Exclude(o, memory) || Branches.Exclude(memory, o))
+                || (others.Count > 0 && RegistrationBranch.IsConditional(memory) && others.TrueForAll(RegistrationBranch.IsConditional)));
+    }
 }

@@ -29,7 +29,20 @@ internal sealed class Spof4004() : OperationRule(Rule)
         ("AddAntiforgery", "AntiforgeryServiceCollectionExtensions"),
     ];
 
-    public override IReadOnlyList<string> Calls => [.. Issuers.Select(i => i.Name), "UseEphemeralDataProtectionProvider", "PersistKeysToFileSystem"];
+    /// <summary>Calls of IdentityServer and OpenIddict by which each instance makes the keys of its tokens itself.</summary>
+    private static readonly string[] TokenKeys =
+    [
+        "AddDeveloperSigningCredential", "AddDevelopmentSigningCertificate", "AddDevelopmentEncryptionCertificate", "AddEphemeralSigningKey", "AddEphemeralEncryptionKey",
+    ];
+
+    /// <summary>Names that show pages or forms, whose tokens are what MVC protects.</summary>
+    private static readonly string[] Pages =
+    [
+        "View", "PartialView", "ViewResult", "PageModel", "MapRazorPages", "TempData", "IAntiforgery", "ValidateAntiForgeryToken", "AutoValidateAntiforgeryToken",
+        "AutoValidateAntiforgeryTokenAttribute",
+    ];
+
+    public override IReadOnlyList<string> Calls => [.. Issuers.Select(i => i.Name), .. TokenKeys, "UseEphemeralDataProtectionProvider", "PersistKeysToFileSystem"];
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -38,10 +51,15 @@ internal sealed class Spof4004() : OperationRule(Rule)
             return null;
         }
 
+        if (TokenKeys.Contains(name))
+        {
+            return call.Type?.Name is "IIdentityServerBuilder" or "OpenIddictServerBuilder" && MayRunInProduction(call) ? OfTokenKeys(call) : null;
+        }
+
         if (type == "DataProtectionBuilderExtensions")
         {
-            return DevelopmentOnly.Covers(operation) || (RegistrationBranch.IsConditional(operation.Syntax) && HasOther(name, context, cancellationToken)) ? null
-                : name == "UseEphemeralDataProtectionProvider"
+            return !MayRunInProduction(call) ? null
+                : name == "UseEphemeralDataProtectionProvider" && !(RegistrationBranch.IsConditional(operation.Syntax) && HasOther(context, cancellationToken))
                     ? FindingAt(call, "makes keys that live as long as this process: every restart makes all cookies and tokens invalid, and another replica cannot read them", DiagnosticSeverity.Warning)
                 : name == "PersistKeysToFileSystem" ? OfFolder(call)
                 : null;
@@ -73,7 +91,8 @@ internal sealed class Spof4004() : OperationRule(Rule)
 
     /// <summary>One finding for the application: at its most telling call.</summary>
     private static bool IsFirst(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        Issuers.SelectMany(i => CallSearch.CallsByName(i.Name, context, cancellationToken).Where(c => c.TargetMethod.ContainingType?.Name == i.Type && !DevelopmentOnly.Covers(c)))
+        Issuers.Where(i => i.Name is not ("AddMvc" or "AddControllersWithViews") || !ServesProgramsOnly(context, cancellationToken))
+            .SelectMany(i => CallSearch.CallsByName(i.Name, context, cancellationToken).Where(c => c.TargetMethod.ContainingType?.Name == i.Type && !DevelopmentOnly.Covers(c)))
             .FirstOrDefault()?.Syntax == call.Syntax;
 
     private static bool IsConfigured(FactContext context, CancellationToken cancellationToken) =>
@@ -84,12 +103,30 @@ internal sealed class Spof4004() : OperationRule(Rule)
         || HostSetup.SetupInCompilation(context).MayConfigureElsewhere(["DataProtection"], ["AddDataProtection", "IXmlRepository", "XmlRepository", "KeyManagementOptions"], cancellationToken);
 
     /// <summary>True when another arm may give the keys a longer life.</summary>
-    private static bool HasOther(string method, FactContext context, CancellationToken cancellationToken) =>
+    private static bool HasOther(FactContext context, CancellationToken cancellationToken) =>
         HasRepository(context, cancellationToken)
-        || (method == "UseEphemeralDataProtectionProvider" && CallSearch.Mentions(context, cancellationToken, "PersistKeysToFileSystem"));
+        || CallSearch.Mentions(context, cancellationToken, "PersistKeysToFileSystem");
 
     /// <summary>True when keys are given a place other than a folder.</summary>
     private static bool HasRepository(FactContext context, CancellationToken cancellationToken) =>
         CallSearch.AnyName(n => n.StartsWith("PersistKeysTo", StringComparison.Ordinal) && n != "PersistKeysToFileSystem", context, cancellationToken)
         || CallSearch.Mentions(context, cancellationToken, "XmlRepository", "IXmlRepository");
+
+    private static bool MayRunInProduction(IOperation call) => !DevelopmentOnly.Covers(call) && !RegistrationBranch.IsOutsideOfProduction(call.Syntax);
+
+    /// <summary>True when its controllers are in sight, and none shows a page.</summary>
+    private static bool ServesProgramsOnly(FactContext context, CancellationToken cancellationToken) =>
+        CallSearch.Mentions(context, cancellationToken, "ApiController", "ControllerBase", "Controller") && !CallSearch.Mentions(context, cancellationToken, Pages);
+
+    /// <summary>A key for developers lies in a file, which an image may bring to all instances.</summary>
+    private RuleFinding OfTokenKeys(IInvocationOperation call)
+    {
+        var isCertain = !RegistrationBranch.IsConditional(call.Syntax)
+            && (call.TargetMethod.Name.StartsWith("AddEphemeral", StringComparison.Ordinal) || call.Arguments.Argument("persistKey")?.ConstantValue.Value is false);
+        var finding = FindingAt(
+            call,
+            "lets each instance make its own key for tokens: another replica refuses them, and replacing this one signs everybody out",
+            isCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info);
+        return finding with { Fix = "Give all replicas the same certificate: AddSigningCredential, AddSigningCertificate, AddEncryptionCertificate." };
+    }
 }
