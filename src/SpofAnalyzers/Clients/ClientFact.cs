@@ -102,4 +102,8 @@ internal sealed record CallSite(string Method, bool IsUnsafe, CallOutcome Outcom
 
     /// <summary>Background inside the type of a hosted service, start-up in the methods that start it; request anywhere else.</summary>
     public UsePhase Phase { get; init; } = UsePhase.Request;
+
+    /// <summary>Where it goes: what another call names in full says nothing about this one.</summary>
+    public AddressFact AddressWith(ClientFact client) =>
+        Address ?? (client.IsAddressed ? client.Address : AddressFact.Unknown("neither the call nor its client shows the address", Location));
 }

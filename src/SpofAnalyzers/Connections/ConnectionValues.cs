@@ -42,4 +42,8 @@ internal static class ConnectionValues
     /// <summary>The environment that a value holds in, or the file, for a message.</summary>
     public static string PlaceOf(ConfigurationValue value) =>
         value.Environment ?? value.Path.Substring(value.Path.LastIndexOfAny(['/', '\\']) + 1);
+
+    /// <summary>True for one member of a cluster: a machine, or a container or pod with the number of an instance.</summary>
+    public static bool IsMember(string host, FactContext context) =>
+        IsMachine(host, context) || (InstanceName.Is(host, context) && !HostList.Contains(context.Options.AllowedHosts, host));
 }

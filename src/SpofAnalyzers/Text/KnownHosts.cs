@@ -30,7 +30,7 @@ internal static class KnownHosts
             """),
         ("source", "api.github.com raw.githubusercontent.com gitlab.com"),
         ("chat", "slack.com hooks.slack.com discord.com webhook.office.com api.telegram.org"),
-        ("finance", "www.ecb.europa.eu api.nbp.pl openexchangerates.org"),
+        ("finance", "www.ecb.europa.eu api.nbp.pl openexchangerates.org exchangerate.host exchangerate-api.com exchangeratesapi.io data.fixer.io api.frankfurter.app"),
         ("cdn", "api.fastly.com api.cloudflare.com api.prerender.io"),
         ("search", "algolia.net algolianet.com api.contentful.com"),
         (Telemetry, """

@@ -125,6 +125,10 @@ internal sealed partial class AddressWalk
                 return Value(instance);
             case "Parse" or "ParseMultiple" when method.ContainingType.Name is "IPAddress" or "IPEndPoint" or "AmqpTcpEndpoint" && call.Arguments.Length > 0:
                 return Value(call.Arguments[0].Value);
+            case "Join" when method.ContainingType.SpecialType == SpecialType.System_String && call.Arguments[0].Value.ConstantValue.Value is "/" or '/'
+                && call.Syntax is InvocationExpressionSyntax { ArgumentList.Arguments: [_, var start, _, ..] }
+                && SourceBodies.BodiesInCompilation(_context).At(start.Expression, _cancellationToken) is { } first:
+                return Headed("", first, call);
             case "Format" or "Concat" when method.ContainingType.SpecialType == SpecialType.System_String:
                 return Composed(call);
         }

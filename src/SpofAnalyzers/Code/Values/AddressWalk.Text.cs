@@ -68,6 +68,11 @@ internal sealed partial class AddressWalk
         }
 
         var fact = Value(hole);
+        if (head.Length == 0 && fact is { Key: not null, Text: { } usual } && UriText.SchemeLength(usual, 0) > 0)
+        {
+            return fact with { IsPartial = true }; // The default of the setting names the host, whatever path follows.
+        }
+
         return fact.Source is AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable
             ? fact with { Text = null }
             : fact is { Source: AddressSource.Literal, Text: { } text } ? Literal(head + text, whole) with { IsPartial = true }

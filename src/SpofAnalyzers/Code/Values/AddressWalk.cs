@@ -126,6 +126,7 @@ internal sealed partial class AddressWalk
         {
             (AddressSource.Literal, AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable) => b with { Text = b.Text ?? a.Text },
             (AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable, AddressSource.Literal) => a with { Text = a.Text ?? b.Text },
+            (AddressSource.Literal, AddressSource.Literal) when IsTrial(a) is { } isTrial && IsTrial(b) == !isTrial => isTrial ? b : a,
             _ when a.Source == b.Source && a.Key == b.Key && a.Text == b.Text => a,
             _ => Unknown("the value depends on a condition", conditional),
         };
@@ -296,4 +297,10 @@ internal sealed partial class AddressWalk
 
         return false;
     }
+
+    /// <summary>Whether the host is where a provider lets one try things out; null for a text that names none.</summary>
+    private static bool? IsTrial(AddressFact address) =>
+        UriText.Parse(address.Text ?? "") is { Endpoints: [var endpoint] }
+            ? endpoint.Host.Split('.', '-').Any(word => word is "sandbox" or "test" or "apitest" or "staging" or "uat" or "playground")
+            : null;
 }

@@ -30,4 +30,10 @@ internal static class HostOwner
 
     private static bool IsBelow(string origin, string domain) =>
         UriText.Parse(origin) is { Endpoints: [var endpoint] } && HostClassifier.IsOrEndsWith(endpoint.Host, domain);
+
+    /// <summary>True also where the settings name three hosts below its domain: too little for a warning, enough not to call it a third party.</summary>
+    public static bool IsLikely(string host, FactContext context) =>
+        IsShown(host, context)
+        || context.Configuration.KeysBelow("").SelectMany(context.Configuration.Lookup).SelectMany(v => UriText.Parse(v.Value)?.Endpoints ?? [])
+            .Select(e => e.Host).Distinct().Count(h => HostClassifier.IsOrEndsWith(h, HostClassifier.RegistrableDomain(host))) >= 3;
 }

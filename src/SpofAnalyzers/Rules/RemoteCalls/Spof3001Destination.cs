@@ -12,7 +12,7 @@ internal sealed record Spof3001Destination(string? Host, string? Category, bool 
     /// <summary>Null when the destination is not remote, is own, is telemetry, or cannot be told.</summary>
     public static Spof3001Destination? DestinationOfCall(ClientFact client, CallSite call, FactContext context)
     {
-        var address = call.Address ?? client.Address;
+        var address = call.AddressWith(client);
         switch (address.Source)
         {
             case AddressSource.ServiceDiscovery:
@@ -46,7 +46,7 @@ internal sealed record Spof3001Destination(string? Host, string? Category, bool 
         {
             { Category: KnownHosts.Telemetry } => null,
             { Class: HostClass.Saas, Category: { } category } => new(endpoint.Host, category, true, $"'{endpoint.Host}' ({category})"),
-            { Class: HostClass.PublicName } => new(endpoint.Host, null, false, $"'{endpoint.Host}'"),
+            { Class: HostClass.PublicName } when !HostOwner.IsLikely(endpoint.Host, context) => new(endpoint.Host, null, false, $"'{endpoint.Host}'"),
             _ => null,
         };
     }

@@ -14,7 +14,7 @@ internal abstract class OneEndpointRule(DiagnosticDescriptor descriptor) : Opera
     /// <summary>The one member that the client is told; null when that is unknown, several, or no machine as far as its name shows.</summary>
     protected static OneOfList? Read(IOperation value, ConnectionProvider provider, FactContext context, CancellationToken cancellationToken) =>
         OneOfList.Read(value, provider, context, cancellationToken) is { } one
-        && ConnectionValues.IsMachine(one.Host, context) && !ConnectionValues.IsIgnored(one.Key, context) ? one : null;
+        && ConnectionValues.IsMember(one.Host, context) && !ConnectionValues.IsIgnored(one.Key, context) ? one : null;
 
     /// <param name="at">The call, creation or assignment that tells the client.</param>
     /// <param name="one">What it is told.</param>

@@ -31,11 +31,15 @@ internal sealed class Spof2009() : OperationRule(Rule)
         foreach (var (text, source) in ConnectionValues.KnownConnectionStrings(fact.Address, context))
         {
             var parsed = EndpointParser.Parse(text, ConnectionProvider.Redis);
-            if (parsed.Endpoints.Count == 1 && !parsed.Options.Any(IsSentinel) && ConnectionValues.IsMachine(parsed.Endpoints[0].Host, context))
+            if (parsed.Endpoints.Count == 1 && !parsed.Options.Any(IsSentinel) && ConnectionValues.IsMember(parsed.Endpoints[0].Host, context))
             {
                 var host = parsed.Endpoints[0].Host;
-                return Finding(fact.Location, Fix, fact.Name, host, source is null ? "" : " (" + ConnectionValues.PlaceOf(source) + ")")
-                    .AlsoAt(source?.Location ?? fact.Address.Location)
+                var written = fact.Address.Location;
+
+                // Hosts are added where the text stands, which may be far from the call.
+                var isApart = source is null && written.SourceTree == operation.Syntax.SyntaxTree && !operation.Syntax.Span.Contains(written.SourceSpan);
+                return Finding(isApart ? written : fact.Location, Fix, fact.Name, host, source is null ? "" : " (" + ConnectionValues.PlaceOf(source) + ")")
+                    .AlsoAt(isApart ? fact.Location : source?.Location ?? written)
                     .With("dependencyKind", "cache").With("host", host).With("clientName", fact.Name).With("configKey", fact.Address.Key);
             }
         }

@@ -49,7 +49,7 @@ internal sealed class Spof2013() : OneEndpointRule(Rule)
 
         foreach (var (text, source) in ConnectionValues.KnownConnectionStrings(fact.Address, context))
         {
-            if (EndpointParser.Parse(text, ConnectionProvider.RabbitMq).Endpoints is [var broker] && ConnectionValues.IsMachine(broker.Host, context))
+            if (EndpointParser.Parse(text, ConnectionProvider.RabbitMq).Endpoints is [var broker] && ConnectionValues.IsMember(broker.Host, context))
             {
                 var places = source is null ? ImmutableArray<Location>.Empty : ImmutableArray.Create(source.Location);
                 return Knows(operation, new OneOfList(broker, fact.Address.Location, places, fact.Address.Key), Fix, client, remedy);
