@@ -82,6 +82,7 @@ internal sealed class ProjectReading(ProjectFile file)
             [.. users.Select(u => u.Compilation).OfType<CSharpCompilation>()])
         {
             PackagesReferenced = References.PackagesReferenced,
+            StoodIn = References.StoodIn,
         };
         Facts = FactExtractor.Extract(context, Sources.Written, cancellationToken);
         State = FactMap.StateOf(Facts, File);

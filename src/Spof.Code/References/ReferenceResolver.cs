@@ -28,6 +28,9 @@ internal sealed record ResolvedReferences
 
     public ImmutableArray<string> PackagesStubbed { get; init; } = [];
 
+    /// <summary>The major version that is asked for, of the packages that were not found.</summary>
+    public IReadOnlyDictionary<string, int> StoodIn { get; init; } = ImmutableDictionary<string, int>.Empty;
+
     public ImmutableArray<string> PackagesMissing { get; init; } = [];
 
     public ImmutableArray<Gap> Gaps { get; init; } = [];
@@ -132,6 +135,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
             Packages = [.. packages],
             PackagesResolved = found.Count,
             PackagesStubbed = [.. stoodIn[true]],
+            StoodIn = missing.Where(r => r.Version.MinVersion?.Major > 0).DistinctBy(r => r.Id).ToDictionary(r => r.Id, r => r.Version.MinVersion!.Major),
             PackagesMissing = unknown,
             Gaps = [.. gaps],
         };

@@ -18,9 +18,9 @@ internal sealed record CallContext(CallOutcome Outcome, bool IsPiped, IReadOnlyL
     /// <summary>What its method returns in place of the answer, where it goes on without.</summary>
     public Held Answer { get; init; }
 
-    public static CallContext ContextOfCall(IOperation call, FactContext context, CancellationToken cancellationToken)
+    public static CallContext ContextOfCall(IOperation call, Failure failure, FactContext context, CancellationToken cancellationToken)
     {
-        var protection = CallProtection.ProtectionOfCall(call, context, cancellationToken);
+        var protection = CallProtection.ProtectionOfCall(call, failure, context, cancellationToken);
         var receiver = ReceiverOf(call);
         return new CallContext(protection.Outcome, protection.IsPiped, Uses(protection.Attempts), Uses(protection.Failed))
         {

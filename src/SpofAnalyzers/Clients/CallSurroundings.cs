@@ -11,21 +11,21 @@ internal sealed class CallSurroundings(FactContext context, CallerSearch callers
     private const int MaxCallerHops = 2;
 
     private readonly Dictionary<IOperation, IReadOnlyList<CallContext>> _contexts = [];
-    private readonly Dictionary<(ISymbol Method, int Hops), IReadOnlyList<(IInvocationOperation Call, CallContext Context)>> _ofCallers = [];
+    private readonly Dictionary<(ISymbol Method, Failure Failure, int Hops), IReadOnlyList<(IInvocationOperation Call, CallContext Context)>> _ofCallers = [];
     private readonly Dictionary<(SyntaxTree Tree, int Start), List<(Location Call, ISymbol? Receiver)>> _tried = [];
 
-    public void AddPlace(IOperation call, Location location)
+    public void AddPlace(IOperation call, CallSite site)
     {
         if (_contexts.ContainsKey(call))
         {
             return;
         }
 
-        var contexts = ContextsOfCall(call, MaxCallerHops);
+        var contexts = ContextsOfCall(call, site.Failure, MaxCallerHops);
         _contexts.Add(call, contexts);
         foreach (var use in contexts.SelectMany(c => c.Attempts).Distinct())
         {
-            _tried.GetOrNew((use.Tree, use.Start)).Add((location, use.Receiver));
+            _tried.GetOrNew((use.Tree, use.Start)).Add((site.Location, use.Receiver));
         }
     }
 
@@ -40,10 +40,11 @@ internal sealed class CallSurroundings(FactContext context, CallerSearch callers
         var own = deciding.Where((_, i) => firsts[i] is null).ToList();
         return site with
         {
-            Outcome = (own.Count > 0 ? own : deciding)[0].Outcome,
+            Outcome = site.Outcome == CallOutcome.Unknown ? site.Outcome : (own.Count > 0 ? own : deciding)[0].Outcome,
+            Passes = site.Failure == Failure.Usual ? [] : [.. PassedBy(call, site.Failure)],
             IsPiped = deciding.All(c => c.IsPiped),
             Around = deciding.All(c => c.Around is null) ? null : deciding.Select(c => c.Around ?? ResilienceFact.Nothing).Aggregate((a, b) => a.Or(b)),
-            IsLimited = contexts.All(c => c.IsLimited),
+            IsLimited = site.IsLimited || contexts.All(c => c.IsLimited),
             IsAlternative = own.Count == 0,
             AlternativeOf = own.Count == 0 ? [.. firsts.SelectMany(f => f!).Distinct()] : [],
             Phase = CodePhase.InHostedType(call, method => callers.CallersOfMethod(method, cancellationToken)),
@@ -65,21 +66,27 @@ internal sealed class CallSurroundings(FactContext context, CallerSearch callers
         return made.Failed.Any(f => f.Awaits) ? [] : null;
     }
 
-    private IReadOnlyList<CallContext> ContextsOfCall(IOperation call, int hops)
+    private IReadOnlyList<CallContext> ContextsOfCall(IOperation call, Failure failure, int hops)
     {
-        var own = CallContext.ContextOfCall(call, context, cancellationToken);
+        var own = CallContext.ContextOfCall(call, failure, context, cancellationToken);
         if (hops == 0 || SourceBodies.BodiesInCompilation(context).EnclosingMethod(call, cancellationToken) is not { } method)
         {
             return [own];
         }
 
-        var outer = OfCallers(method, hops - 1);
+        var outer = OfCallers(method, failure, hops - 1);
         return outer.Count == 0 ? [own] : [.. outer.Select(o => own.ToldTo(o.Call, context, cancellationToken).Within(o.Context))];
     }
 
-    private IReadOnlyList<(IInvocationOperation Call, CallContext Context)> OfCallers(IMethodSymbol method, int hops)
+    private IReadOnlyList<(IInvocationOperation Call, CallContext Context)> OfCallers(IMethodSymbol method, Failure failure, int hops)
     {
-        var key = (method.OriginalDefinition, hops);
-        return _ofCallers.GetOrAdd(key, _ => [.. callers.CallersOfMethod(method, cancellationToken).SelectMany(c => ContextsOfCall(c, hops).Select(o => (c, o)))]);
+        var key = (method.OriginalDefinition, failure, hops);
+        return _ofCallers.GetOrAdd(key, _ => [.. callers.CallersOfMethod(method, cancellationToken).SelectMany(c => ContextsOfCall(c, failure, hops).Select(o => (c, o)))]);
     }
+
+    /// <summary>Try statements that have a substitute for the usual failure of the call, and let this one through to its caller.</summary>
+    public IEnumerable<TryUse> PassedBy(IOperation call, Failure failure) =>
+        ContextsOfCall(call, Failure.Usual, MaxCallerHops).Zip(ContextsOfCall(call, failure, MaxCallerHops), (usual, other) =>
+            usual is { Outcome: CallOutcome.Substitutes, Attempts: [.., var attempt] } && other.Outcome is CallOutcome.Propagates or CallOutcome.Rethrows ? attempt : null)
+            .OfType<TryUse>();
 }

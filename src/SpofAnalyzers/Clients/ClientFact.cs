@@ -106,4 +106,10 @@ internal sealed record CallSite(string Method, bool IsUnsafe, CallOutcome Outcom
     /// <summary>Where it goes: what another call names in full says nothing about this one.</summary>
     public AddressFact AddressWith(ClientFact client) =>
         Address ?? (client.IsAddressed ? client.Address : AddressFact.Unknown("neither the call nor its client shows the address", Location));
+
+    /// <summary>What it throws when the server refuses.</summary>
+    public Failure Failure { get; init; } = Failure.Usual;
+
+    /// <summary>Try statements around it that read like a fallback and do not take what it throws.</summary>
+    public IReadOnlyList<TryUse> Passes { get; init; } = [];
 }

@@ -111,11 +111,14 @@ internal sealed partial class ClientIndex
         {
             foreach (var method in draft.Types.SelectMany(t => t.GetMembers().OfType<IMethodSymbol>()).Where(m => m.MethodKind == MethodKind.Ordinary))
             {
-                var verb = method.GetAttributes().Select(a => a.AttributeClass).FirstOrDefault(a => a.IsInNamespace("Refit"))?.Name;
+                var attributes = method.GetAttributes().Select(a => a.AttributeClass).Where(a => a.IsInNamespace("Refit")).Select(a => a!.Name).ToList();
+                var isUnsafe = !attributes.Exists(a => a is "GetAttribute" or "HeadAttribute" or "OptionsAttribute");
+                var failure = Failure.OfRefit(_context, _cancellationToken);
                 foreach (var call in _callers.CallersOfMethod(method, _cancellationToken))
                 {
-                    var isUnsafe = verb is not ("GetAttribute" or "HeadAttribute" or "OptionsAttribute");
-                    AddCall(draft, new(method.Name, isUnsafe, CallOutcome.Propagates, IsPiped: false, null, call.Syntax.GetLocation()), call);
+                    var outcome = failure == Failure.Wrapped && ReturnsFailure(call) ? CallOutcome.Unknown : CallOutcome.Propagates;
+                    var site = new CallSite(method.Name, isUnsafe, outcome, IsPiped: false, null, call.Syntax.GetLocation());
+                    AddCall(draft, site with { Failure = failure, IsLimited = attributes.Contains("TimeoutAttribute") }, call);
                 }
             }
         }
@@ -127,7 +130,7 @@ internal sealed partial class ClientIndex
         var surroundings = new CallSurroundings(_context, _callers, _cancellationToken);
         foreach (var (draft, index, call) in _calls.Where(c => !c.Draft.IsTakenOver))
         {
-            surroundings.AddPlace(call, draft.Calls[index].Location);
+            surroundings.AddPlace(call, draft.Calls[index]);
         }
 
         var unused = new UnusedTypes(_context, _trees, _cancellationToken);
@@ -136,4 +139,9 @@ internal sealed partial class ClientIndex
             draft.Calls[index] = surroundings.Around(draft.Calls[index], call) with { UnusedType = unused.Around(call.Syntax) };
         }
     }
+
+    /// <summary>True when the failure stands in the answer and nothing throws it: no handler tells what becomes of it.</summary>
+    private static bool ReturnsFailure(IInvocationOperation call) =>
+        call.Type is INamedTypeSymbol { TypeArguments: [{ Name: "IApiResponse" or "ApiResponse" }] }
+        && !call.Root().Descendants().OfType<IInvocationOperation>().Any(i => i.TargetMethod.Name.StartsWith("EnsureSuccess", StringComparison.Ordinal));
 }

@@ -31,7 +31,7 @@ internal sealed class FactContext
     private FactContext(FactContext whole, CallArguments arguments)
     {
         (_types, _caches, _models, _whole) = (whole._types, whole._caches, whole._models, whole._whole);
-        (_referencedAssemblies, PackagesReferenced) = (whole._referencedAssemblies, whole.PackagesReferenced);
+        (_referencedAssemblies, PackagesReferenced, StoodIn) = (whole._referencedAssemblies, whole.PackagesReferenced, whole.StoodIn);
         (Compilation, Configuration, Options, Sources, Arguments) = (whole.Compilation, whole.Configuration, whole.Options, whole.Sources, arguments);
     }
 
@@ -53,6 +53,9 @@ internal sealed class FactContext
     /// its name, as in the compiler.
     /// </summary>
     public IReadOnlyCollection<string>? PackagesReferenced { get; init; }
+
+    /// <summary>Major versions that the project asks for, of packages that are not at hand: what stands in for them may be newer.</summary>
+    public IReadOnlyDictionary<string, int> StoodIn { get; init; } = ImmutableDictionary<string, int>.Empty;
 
     /// <summary>Simple names of the assemblies that the project references.</summary>
     public HashSet<string> ReferencedAssemblies => _referencedAssemblies.Value;

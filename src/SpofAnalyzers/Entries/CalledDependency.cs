@@ -29,11 +29,15 @@ internal sealed record CalledDependency(string Id, IReadOnlyCollection<string> T
     /// <summary>True for what keeps messages until they are fetched.</summary>
     public bool IsBroker { get; init; }
 
+    /// <summary>Try statements whose handlers do not take what its calls throw.</summary>
+    public IReadOnlyList<TryUse> Passes { get; init; } = [];
+
     /// <summary>An HTTP or gRPC client with those of its calls that go to one address.</summary>
     public static CalledDependency FromClient(string id, ClientFact client, IEnumerable<CallSite> calls) =>
         new(id, client.TypeNames, [.. calls.Select(c => c.Location)], client.Location, IsNeededAtStart: false)
         {
             IsMadeThere = client.Kind == ClientKind.AdHoc,
+            Passes = [.. calls.SelectMany(c => c.Passes)],
             Server = (client.IsGrpc ? Spof.Libraries.Server.Grpc : Spof.Libraries.Server.Http).Name,
         };
 

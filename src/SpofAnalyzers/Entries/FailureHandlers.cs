@@ -24,7 +24,8 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame)
     {
         for (SyntaxNode below = node, at = node.Parent!; below != frame.Code && at is not null; below = at, at = at.Parent!)
         {
-            if (at is TryStatementSyntax attempt && attempt.Block == below && attempt.Catches.FirstOrDefault(Takes) is { } handler)
+            if (at is TryStatementSyntax attempt && attempt.Block == below && !code.Passed.Contains((attempt.SyntaxTree, attempt.SpanStart))
+                && attempt.Catches.FirstOrDefault(Takes) is { } handler)
             {
                 return After(attempt, handler);
             }

@@ -6,6 +6,7 @@ internal sealed class ProgramCode
     public ProgramCode(IReadOnlyList<SyntaxTree> trees, IReadOnlyList<CalledDependency> dependencies, CancellationToken cancellationToken)
     {
         CancellationToken = cancellationToken;
+        Passed = [.. dependencies.SelectMany(d => d.Passes).Select(t => (t.Tree, t.Start))];
         Declared = new ProgramTypes(trees, cancellationToken);
         Clients = new DependencyClients(GenericSetup.Close(ConnectionClients.WithIdentities(dependencies, Declared), trees, cancellationToken));
         Types = new TypeReader(Declared, Clients);
@@ -36,4 +37,7 @@ internal sealed class ProgramCode
     public ServiceContainer Services { get; }
 
     public SettingChoices Choices { get; }
+
+    /// <summary>Try statements that are known to catch something else than what a dependency throws.</summary>
+    public HashSet<(SyntaxTree Tree, int Start)> Passed { get; }
 }

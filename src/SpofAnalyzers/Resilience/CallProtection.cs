@@ -24,9 +24,12 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     public bool IsLimited => Pipeline is { IsPresentOrUnknown: true, HasTimeout: not false };
 
     public static CallProtection ProtectionOfCall(IOperation call, FactContext context, CancellationToken cancellationToken) =>
-        ProtectionOfCall(call, context, MaxWrapperHops, cancellationToken);
+        ProtectionOfCall(call, Failure.Usual, context, cancellationToken);
 
-    private static CallProtection ProtectionOfCall(IOperation call, FactContext context, int hops, CancellationToken cancellationToken)
+    public static CallProtection ProtectionOfCall(IOperation call, Failure failure, FactContext context, CancellationToken cancellationToken) =>
+        ProtectionOfCall(call, failure, context, MaxWrapperHops, cancellationToken);
+
+    private static CallProtection ProtectionOfCall(IOperation call, Failure failure, FactContext context, int hops, CancellationToken cancellationToken)
     {
         var outcome = IsForgotten(call) ? CallOutcome.Substitutes : Continued(call, context, cancellationToken) ?? CallOutcome.Propagates;
         var isRetried = false;
@@ -42,7 +45,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             {
                 case ITryOperation attempt when ReferenceEquals(attempt.Body, child) && waits && outcome != CallOutcome.Substitutes:
                     attempts.Add(attempt);
-                    var handled = FailureHandling.HandlingOfFailure(attempt, call, context, cancellationToken);
+                    var handled = FailureHandling.HandlingOfFailure(attempt, call, failure, context, cancellationToken);
                     goesOn |= handled.GoesOn;
                     if (handled.Outcome == CallOutcome.Substitutes || outcome != CallOutcome.Unknown)
                     {
@@ -66,7 +69,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                         return Result();
                     }
 
-                    var added = ReadExecutor(executor, context, hops, cancellationToken);
+                    var added = ReadExecutor(executor, failure, context, hops, cancellationToken);
                     if (added is not null)
                     {
                         pipeline = pipeline is null ? added : added.And(pipeline);
@@ -168,7 +171,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         type?.Name is "Task" or "ValueTask" or "ConfiguredTaskAwaitable" && type.IsInNamespace("System");
 
     /// <summary>What an invocation adds to the function that it is handed; null when it adds nothing that can be seen.</summary>
-    private static ResilienceFact? ReadExecutor(IInvocationOperation executor, FactContext context, int hops, CancellationToken cancellationToken)
+    private static ResilienceFact? ReadExecutor(IInvocationOperation executor, Failure failure, FactContext context, int hops, CancellationToken cancellationToken)
     {
         var method = executor.TargetMethod;
         var type = method.ContainingType;
@@ -188,21 +191,21 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             return isOpen ? ResilienceCombination.Unreadable(executor.Syntax.GetLocation()) : null;
         }
 
-        return hops > 0 ? ReadWrapper(body, context, hops - 1, cancellationToken) : null;
+        return hops > 0 ? ReadWrapper(body, failure, context, hops - 1, cancellationToken) : null;
     }
 
     /// <summary>Mapping and authorization know policies and fallbacks of another kind.</summary>
     private static bool IsRouting(ITypeSymbol type) => type.IsInNamespace("Microsoft") && !type.Name.StartsWith("Resilien", StringComparison.Ordinal);
 
     /// <summary>Reads a method of this compilation that calls the delegate it is given.</summary>
-    private static ResilienceFact? ReadWrapper(IOperation body, FactContext context, int hops, CancellationToken cancellationToken)
+    private static ResilienceFact? ReadWrapper(IOperation body, Failure failure, FactContext context, int hops, CancellationToken cancellationToken)
     {
         foreach (var call in body.Descendants().OfType<IInvocationOperation>())
         {
             var runsDelegate = call.TargetMethod.MethodKind == MethodKind.DelegateInvoke && call.Instance?.Core() is IParameterReferenceOperation;
             var handsOn = call.Arguments.Any(a => a.Value.Core() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate });
-            var around = runsDelegate ? ProtectionOfCall(call, context, hops, cancellationToken)
-                : handsOn && ReadExecutor(call, context, hops, cancellationToken) is { } executed ? new CallProtection(CallOutcome.Propagates, false, executed)
+            var around = runsDelegate ? ProtectionOfCall(call, failure, context, hops, cancellationToken)
+                : handsOn && ReadExecutor(call, failure, context, hops, cancellationToken) is { } executed ? new CallProtection(CallOutcome.Propagates, false, executed)
                 : null;
             if (around is null)
             {

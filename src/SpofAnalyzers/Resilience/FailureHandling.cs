@@ -6,10 +6,6 @@ namespace SpofAnalyzers.Resilience;
 /// <param name="Answer">What the method returns in place of the answer, where it goes on without.</param>
 internal readonly record struct FailureHandling(CallOutcome? Outcome, bool GoesOn, Held Answer)
 {
-    /// <summary>What an unreachable remote throws, and the base of all; a handler of one of them takes it.</summary>
-    private static readonly string[] RemoteFailures =
-        ["System.Net.Http.HttpRequestException", "Refit.ApiException", "Grpc.Core.RpcException", "System.Exception"];
-
     /// <summary>Methods whose answer tells the caller of the failure.</summary>
     internal static readonly HashSet<string> ErrorResults = new(StringComparer.Ordinal)
     {
@@ -17,19 +13,19 @@ internal readonly record struct FailureHandling(CallOutcome? Outcome, bool GoesO
         "Fail", "Failed", "Failure", "Error", "FromError", "FromException",
     };
 
-    public static FailureHandling HandlingOfFailure(ITryOperation attempt, IOperation call, FactContext context, CancellationToken cancellationToken)
+    public static FailureHandling HandlingOfFailure(ITryOperation attempt, IOperation call, Failure failure, FactContext context, CancellationToken cancellationToken)
     {
         var goesOn = false;
         foreach (var handler in attempt.Catches)
         {
-            if (!Takes(handler.ExceptionType, context))
+            if (!failure.IsTakenBy(handler.ExceptionType, context))
             {
                 continue;
             }
 
             var path = FailurePath.Through(handler, attempt, call, context, cancellationToken);
             goesOn |= path.GoesOn;
-            if (handler.Filter is { } filter && Holds(filter, context) != true)
+            if (handler.Filter is { } filter && Holds(filter, failure, context) != true)
             {
                 continue;
             }
@@ -67,34 +63,31 @@ internal readonly record struct FailureHandling(CallOutcome? Outcome, bool GoesO
 
     public static bool Awaits(IOperation operation) => operation.InThisFunction().Any(o => o is IAwaitOperation);
 
-    private static bool Takes(ITypeSymbol? type, FactContext context) =>
-        type is null || type.SpecialType == SpecialType.System_Object || Array.Exists(RemoteFailures, name => context.Is(type, name));
-
     /// <summary>
     /// What a filter says to the failure of a remote call that nobody cancelled: <c>when (e is HttpRequestException or TimeoutException)</c>
     /// and <c>when (e is not OperationCanceledException)</c> take it; null when that depends on something else.
     /// </summary>
-    private static bool? Holds(IOperation filter, FactContext context) => filter switch
+    private static bool? Holds(IOperation filter, Failure failure, FactContext context) => filter switch
     {
-        IConversionOperation conversion => Holds(conversion.Operand, context),
-        IUnaryOperation { OperatorKind: UnaryOperatorKind.Not } not => !Holds(not.Operand, context),
+        IConversionOperation conversion => Holds(conversion.Operand, failure, context),
+        IUnaryOperation { OperatorKind: UnaryOperatorKind.Not } not => !Holds(not.Operand, failure, context),
         IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd } and =>
-            HeldValues.And(Holds(and.LeftOperand, context), Holds(and.RightOperand, context)),
+            HeldValues.And(Holds(and.LeftOperand, failure, context), Holds(and.RightOperand, failure, context)),
         IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalOr } or =>
-            !HeldValues.And(!Holds(or.LeftOperand, context), !Holds(or.RightOperand, context)),
+            !HeldValues.And(!Holds(or.LeftOperand, failure, context), !Holds(or.RightOperand, failure, context)),
         IPropertyReferenceOperation { Property.Name: "IsCancellationRequested" } => false,
-        IIsTypeOperation type => Takes(type.TypeOperand, context),
-        IIsPatternOperation { Value: ILocalReferenceOperation } pattern => Holds(pattern.Pattern, context),
+        IIsTypeOperation type => failure.IsTakenBy(type.TypeOperand, context),
+        IIsPatternOperation { Value: ILocalReferenceOperation } pattern => Holds(pattern.Pattern, failure, context),
         _ => null,
     };
 
-    private static bool? Holds(IPatternOperation pattern, FactContext context) => pattern switch
+    private static bool? Holds(IPatternOperation pattern, Failure failure, FactContext context) => pattern switch
     {
-        ITypePatternOperation type => Takes(type.MatchedType, context),
-        IDeclarationPatternOperation declaration => Takes(declaration.MatchedType, context),
-        INegatedPatternOperation not => !Holds(not.Pattern, context),
-        IBinaryPatternOperation { OperatorKind: BinaryOperatorKind.Or } or => !HeldValues.And(!Holds(or.LeftPattern, context), !Holds(or.RightPattern, context)),
-        IBinaryPatternOperation and => HeldValues.And(Holds(and.LeftPattern, context), Holds(and.RightPattern, context)),
+        ITypePatternOperation type => failure.IsTakenBy(type.MatchedType, context),
+        IDeclarationPatternOperation declaration => failure.IsTakenBy(declaration.MatchedType, context),
+        INegatedPatternOperation not => !Holds(not.Pattern, failure, context),
+        IBinaryPatternOperation { OperatorKind: BinaryOperatorKind.Or } or => !HeldValues.And(!Holds(or.LeftPattern, failure, context), !Holds(or.RightPattern, failure, context)),
+        IBinaryPatternOperation and => HeldValues.And(Holds(and.LeftPattern, failure, context), Holds(and.RightPattern, failure, context)),
         _ => null,
     };
 

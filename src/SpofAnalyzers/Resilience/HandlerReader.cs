@@ -84,6 +84,11 @@ internal static class HandlerReader
         {
             own = PolicyReader.ReadReturned(creation.Arguments[0].Value, context, cancellationToken).At(here);
         }
+        else if (context.Is(type, "Refit.HttpRetryHandler"))
+        {
+            // Run with Refit 16.4.0: four requests for a GET, one for a POST.
+            own = (creation.Arguments.IsEmpty ? ResilienceCombination.Retried with { Retries = 3, SparesUnsafe = true } : ResilienceCombination.Retried).At(here);
+        }
         else
         {
             own = Read(type, here, context, cancellationToken);

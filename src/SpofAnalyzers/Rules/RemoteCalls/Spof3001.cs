@@ -73,7 +73,7 @@ internal sealed class Spof3001() : FactRule(Rule)
             destination.IsKnownThirdParty ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
             client.Location,
             client.Registration is { } registration ? ImmutableArray.Create(registration, call.Location) : ImmutableArray.Create(call.Location),
-            ImmutableArray.Create(client.Name, destination.Description, call.Method),
+            ImmutableArray.Create(client.Name, destination.Description, call.Passes.Count > 0 ? $"{call.Method}, whose {call.Failure.Name} passes the catch around it," : call.Method),
             properties);
     }
 }
