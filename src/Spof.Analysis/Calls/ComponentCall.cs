@@ -29,6 +29,7 @@ internal sealed record ComponentCall(int From, int To, Dependency Dependency)
     {
         var attempts = dependency.Client switch
         {
+            { HasRetry: true, RetryRatio: { } ratio } => 1 + (int)Math.Round(ratio), // A budget bounds them when all fail.
             { HasRetry: true, Retries: { } retries } => retries + 1,
             { HasRetry: true } or { HasHedging: true } => 2,
             _ => 1,

@@ -22,6 +22,7 @@ internal static class ResilienceMap
             HasHedging = fact.HasHedging,
             HasFallback = fact.HasFallback,
             Retries = fact.Retries,
+            RetryRatio = fact.RetryRatio,
             TimeoutSeconds = Finite(fact.TimeoutSeconds),
             TotalSeconds = Finite(fact.LimitSeconds),
             IsUnlimited = fact.LimitSeconds == double.PositiveInfinity,

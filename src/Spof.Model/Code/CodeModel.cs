@@ -223,6 +223,9 @@ public sealed record Resilience
     /// <summary>Number of retries when the code states or implies it.</summary>
     public int? Retries { get; init; }
 
+    /// <summary>Retries for each call that a retry budget allows when many fail; null without one.</summary>
+    public double? RetryRatio { get; init; }
+
     /// <summary>Timeout of one attempt in seconds when the code states or implies it.</summary>
     public double? TimeoutSeconds { get; init; }
 

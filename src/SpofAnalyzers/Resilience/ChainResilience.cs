@@ -59,11 +59,22 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
     {
         var result = standard;
         IOperation? link = member;
-        while (link is IInvocationOperation invocation && (link == member || invocation.TargetMethod.Name == "Configure"))
+        while (link is IInvocationOperation invocation && (link == member || invocation.TargetMethod.Name is "Configure" or RetryBudgets.Switch))
         {
-            if (invocation.Arguments.Argument("section") is not null)
+            if (invocation.TargetMethod.Name == RetryBudgets.Switch)
             {
-                result = result with { Retries = null, TimeoutSeconds = null, LimitSeconds = null };
+                result = result with { RetryRatio = result.RetryRatio ?? RetryBudgets.DefaultRatio };
+            }
+
+            if (invocation.Arguments.Argument("section") is { } section)
+            {
+                result = result with
+                {
+                    Retries = (int?)RetryBudgets.Number(section, "Retry:MaxRetryAttempts", context, cancellationToken),
+                    RetryRatio = RetryBudgets.InSection(section, context, cancellationToken) ?? result.RetryRatio,
+                    TimeoutSeconds = null,
+                    LimitSeconds = null,
+                };
             }
 
             var options = invocation.Arguments.Argument("configure");
@@ -75,13 +86,14 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
             link = link.User() is IArgumentOperation { Parent: IInvocationOperation next } ? next : link.User();
         }
 
-        return result;
+        return result.RetryRatio == 0 ? result with { HasRetry = false, Retries = null, LimitSeconds = result.TimeoutSeconds } : result;
     }
 
     private static ResilienceFact Corrected(ResilienceFact standard, IOperation options)
     {
         var result = standard with
         {
+            RetryRatio = RetryBudgets.InCode(options) ?? standard.RetryRatio,
             SparesUnsafe = standard.SparesUnsafe
                 || options.Descendants().OfType<IInvocationOperation>().Any(i => i.TargetMethod.Name == "DisableForUnsafeHttpMethods"),
         };

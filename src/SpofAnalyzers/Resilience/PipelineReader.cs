@@ -95,7 +95,7 @@ internal static class PipelineReader
         var strategy = method.Name switch
         {
             _ when method.Name.StartsWith("AddChaos", StringComparison.Ordinal) => ResilienceFact.Nothing,
-            "AddRetry" => Retry(invocation),
+            "AddRetry" or "AddRetryWithBudget" => Retry(invocation),
             "AddTimeout" => ResilienceCombination.TimeLimit(Timeout(invocation)),
             "AddCircuitBreaker" => ResilienceCombination.Present with { HasCircuitBreaker = true },
             "AddFallback" => ResilienceCombination.Present with { HasFallback = true },
@@ -126,7 +126,8 @@ internal static class PipelineReader
             retries = stated is null ? DefaultRetries : stated.Value.ConstantNumber();
         }
 
-        return retries == 0 ? ResilienceFact.Nothing : ResilienceCombination.Present with { HasRetry = true, Retries = retries };
+        var ratio = options is null ? null : RetryBudgets.OfOptions(options);
+        return retries == 0 || ratio == 0 ? ResilienceFact.Nothing : ResilienceCombination.Present with { HasRetry = true, Retries = retries, RetryRatio = ratio };
     }
 
     private static double? Timeout(IInvocationOperation invocation) =>

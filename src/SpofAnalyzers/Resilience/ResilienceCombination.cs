@@ -40,6 +40,7 @@ internal static class ResilienceCombination
             ? ((outer.Retries + 1) * (inner.Retries + 1)) - 1
             : outer.HasRetry == true ? outer.Retries : inner.Retries,
         TimeoutSeconds = outer.TimeoutSeconds is { } a && inner.TimeoutSeconds is { } b ? Math.Min(a, b) : outer.TimeoutSeconds ?? inner.TimeoutSeconds,
+        RetryRatio = outer.RetryRatio is null && inner.RetryRatio is null ? null : Ratio(outer) + Ratio(inner) + (Ratio(outer) * Ratio(inner)),
         LimitSeconds = Limit(outer, inner),
         SparesUnsafe = (outer.SparesUnsafe || outer.HasRetry == false) && (inner.SparesUnsafe || inner.HasRetry == false)
             && (outer.SparesUnsafe || inner.SparesUnsafe),
@@ -52,6 +53,7 @@ internal static class ResilienceCombination
     {
         Retries = first.HasRetry == true && second.HasRetry == true ? null : first.Retries ?? second.Retries,
         LimitSeconds = first.LimitSeconds == second.LimitSeconds ? first.LimitSeconds : null,
+        RetryRatio = first.RetryRatio == second.RetryRatio ? first.RetryRatio : null,
         SparesUnsafe = first.SparesUnsafe && second.SparesUnsafe,
     };
 
@@ -83,4 +85,7 @@ internal static class ResilienceCombination
     }
 
     private static bool? Either(bool? a, bool? b) => a == true || b == true ? true : a is null || b is null ? null : false;
+
+    /// <summary>Retries for each call when all fail.</summary>
+    private static double? Ratio(ResilienceFact fact) => fact.HasRetry == true ? fact.RetryRatio ?? fact.Retries : 0;
 }

@@ -36,6 +36,9 @@ internal sealed record ResilienceFact
 
     public int? Retries { get; init; }
 
+    /// <summary>Retries for each call that a budget allows when many fail; null without one.</summary>
+    public double? RetryRatio { get; init; }
+
     /// <summary>Longest time for one attempt.</summary>
     public double? TimeoutSeconds { get; init; }
 

@@ -1,3 +1,4 @@
+using SpofAnalyzers.Clients;
 using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
@@ -22,7 +23,7 @@ internal sealed class Spof3003() : OperationRule(Rule)
     public override IReadOnlyList<string> Assemblies => [.. ResilienceCalls.Assemblies, "Polly", "Polly.Core", "Polly.Extensions"];
 
     public override IReadOnlyList<string> Calls =>
-        [ResilienceCalls.OwnHandler, ResilienceCalls.Policy, "AddResiliencePipeline", .. Synchronous, .. Spof3003Unused.Makers];
+        [.. ResilienceCalls.Names, "AddRetry", "AddResiliencePipeline", .. Synchronous, .. Spof3003Unused.Makers];
 
     public override bool AppliesTo(FactContext context) => ResilienceCalls.AppliesTo(context);
 
@@ -38,11 +39,15 @@ internal sealed class Spof3003() : OperationRule(Rule)
             ResilienceCalls.Policy when ResilienceCalls.Is(call, context) => ("'AddPolicyHandler'", NoPolicy(call, context, cancellationToken)),
             ResilienceCalls.OwnHandler when ResilienceCalls.Is(call, context) => ("'AddResilienceHandler'", NoStrategy(call, context, cancellationToken)),
             "AddResiliencePipeline" when call.TargetMethod.ContainingType.IsInNamespace("Polly") => ("'AddResiliencePipeline'", NoStrategy(call, context, cancellationToken)),
+            ResilienceCalls.StandardHandler when ResilienceCalls.Is(call, context) => ("The retry of 'AddStandardResilienceHandler'", NoRetry(call, context, cancellationToken)),
+            "AddRetry" when call.TargetMethod.ContainingType.IsInNamespace("Polly") && call.Arguments.Argument("options") is { } options && RetryBudgets.OfOptions(options) > 0 =>
+                ("'AddRetry'", "it refuses options with a budget, which belong to 'AddRetryWithBudget', and each call throws before it is sent"),
             var name when Synchronous.Contains(name) => ($"'{name}'", NotAwaited(call)),
             _ when Spof3003Unused.Holder(call, cancellationToken) is { } holder => ($"'{holder.Name}'", "nothing executes it"),
             _ => ("", null),
         };
-        return reason is null || DevelopmentOnly.Covers(operation) ? null : Finding(call.NameLocation(), Fix, subject, reason);
+        var finding = reason is null ? NotAsked(call, context, cancellationToken) : Finding(call.NameLocation(), Fix, subject, reason);
+        return finding is null || DevelopmentOnly.Covers(operation) ? null : finding;
     }
 
     private static string? NotAwaited(IInvocationOperation call) =>
@@ -67,7 +72,7 @@ internal sealed class Spof3003() : OperationRule(Rule)
         }
 
         var names = body.Descendants().OfType<IInvocationOperation>().Select(i => i.TargetMethod.Name).ToList();
-        return names.Contains("AddRetry") ? "it retries 0 times"
+        return names.Contains("AddRetry") || names.Contains("AddRetryWithBudget") ? "it retries 0 times"
             : names.Exists(n => n.StartsWith("AddChaos", StringComparison.Ordinal)) ? "it only adds chaos"
             : "no strategy is added to it";
     }
@@ -86,5 +91,35 @@ internal sealed class Spof3003() : OperationRule(Rule)
             IPropertyReferenceOperation { Property: { SetMethod: not null } property } => !property.Type.IsInNamespace("Polly"),
             _ => true,
         });
+    }
+
+    private static string? NoRetry(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
+        ChainResilience.Read(call, isReadable: false, context, cancellationToken).Adds switch
+        {
+            { RetryRatio: 0 } => "its budget allows none ('RetryRatio' is 0)",
+            { Retries: 0 } => "it refuses 'MaxRetryAttempts' of 0, and each call throws before it is sent",
+            _ => null,
+        };
+
+    /// <summary>
+    /// A gRPC channel connects by itself unless service discovery stands in between (run with Grpc.Net.ClientFactory 2.66 and 2.85). The handler
+    /// still repeats a call that is cut, so this informs only.
+    /// </summary>
+    private RuleFinding? NotAsked(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        if (!ResilienceCalls.Is(call, context) || !context.ReferencedAssemblies.Contains("Grpc.Net.ClientFactory") || DiscoveredServices.IsDefault(context, cancellationToken)
+            || NamesInCode.NamesInCompilation(context).Mentions("ServiceConfig", cancellationToken)
+            || !HttpFacts.OfCompilation(context, cancellationToken).HandledBy(call).Any(c => c.IsGrpc && c.Handlers.FirstOrDefault(h => h.Repeats)?.Call.Syntax == call.Syntax
+                && !c.Handlers.Concat(c.Defaults.Handlers).Any(h => h.IsDiscovery || h.Method == "ConfigurePrimaryHttpMessageHandler")))
+        {
+            return null;
+        }
+
+        var finding = Finding(
+            call.NameLocation(),
+            "Give the channel a 'ServiceConfig' with a 'RetryPolicy' for 'Unavailable' whose 'InitialBackoff' is a second or more.",
+            $"While the server refuses connections, as in a restart, '{call.TargetMethod.Name}'",
+            "a gRPC channel connects by itself and does not ask it");
+        return finding with { Severity = DiagnosticSeverity.Info };
     }
 }
