@@ -58,6 +58,7 @@ internal sealed class CodeReading
         if (FollowsEntries)
         {
             Parallel.ForEach(_readings.Values, _parallel, reading => Guarded(reading.File, () => reading.Entries = ProgramEntries.In(reading, order, _readings, _parallel.CancellationToken)));
+            Parallel.ForEach(_readings.Values, _parallel, reading => reading.LeaveOutIdleClients());
         }
 
         return new CodeModel

@@ -108,4 +108,20 @@ internal sealed class ProjectReading(ProjectFile file)
 
     /// <summary>Once it is known what the other projects use.</summary>
     public void Map() => Dependencies = FactMap.DependenciesOf(Facts, File);
+
+    /// <summary>
+    /// Once its entries are known: a library registers what any of its programs may need, and a client that no work of this one leads to is no
+    /// finding of this one.
+    /// </summary>
+    public void LeaveOutIdleClients()
+    {
+        if (Entries.All(e => e.Kind == EntryKind.Startup) || Entries.Any(e => !e.Unknowns.IsEmpty))
+        {
+            return;
+        }
+
+        var needed = Entries.SelectMany(e => e.Needs).Select(n => n.Dependency).ToHashSet();
+        var idle = Facts.Clients.Where(c => c.Registration is not null && !Dependencies.Any(d => d.Name == c.Name && needed.Contains(d.Id))).Select(c => c.Name).ToHashSet();
+        Findings = Findings.RemoveAll(f => f.Properties.TryGetValue("clientName", out var client) && idle.Contains(client));
+    }
 }

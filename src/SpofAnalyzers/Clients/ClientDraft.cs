@@ -77,6 +77,7 @@ internal sealed class ClientDraft(string name, ClientKind kind, Location locatio
             Location = Location,
             Registration = Registration,
             IsRegistered = IsRegistered,
+            TakesDefaults = IsFromFactory && !RemovesDefaults,
             Calls = Calls,
             Routes = Routes,
             Handlers = Handlers,

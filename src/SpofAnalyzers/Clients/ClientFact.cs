@@ -39,6 +39,9 @@ internal sealed record ClientFact
     /// <summary>False for a client that is asked for by its name and registered in another project, if at all.</summary>
     public bool IsRegistered { get; init; } = true;
 
+    /// <summary>True when it gets what a program gives to all clients of the factory.</summary>
+    public bool TakesDefaults { get; init; }
+
     public IReadOnlyList<CallSite> Calls { get; init; } = [];
 
     /// <summary>Hosts that take the place of the address; null when the address is all there is.</summary>

@@ -22,6 +22,9 @@ internal sealed record FactOptions
 
     public ApplicationKind ApplicationKind { get; init; } = ApplicationKind.Server;
 
+    /// <summary>True for a library that is judged as a part of a server whose own set-up is out of sight.</summary>
+    public bool IsLayer { get; init; }
+
     /// <summary>Method names that add resilience besides the built-in ones (<c>spof.resilience_methods</c>).</summary>
     public IReadOnlyCollection<string> ResilienceMethods { get; init; } = [];
 

@@ -28,9 +28,10 @@ internal static class FactContexts
             return null;
         }
 
+        var isLayer = kind == ApplicationKind.Library && ProjectShape.IsLayer(compilation, reader);
         var own = reader.List(OptionKeys.InternalDomains) is null ? OwnDomains.Infer(compilation, reader) : [];
-        var settings = FactOptionsReader.Read(
-            reader, Catalogue.In(Files(options)), FactOptions.Default with { ApplicationKind = kind, Hosts = new HostContext(own, [], []) });
+        var defaults = FactOptions.Default with { ApplicationKind = isLayer ? ApplicationKind.Server : kind, IsLayer = isLayer, Hosts = new HostContext(own, [], []) };
+        var settings = FactOptionsReader.Read(reader, Catalogue.In(Files(options)), defaults);
         return new FactContext(compilation, ConfigurationView.FromFiles(Files(options), settings.IgnoredEnvironments), settings);
     }
 

@@ -47,4 +47,13 @@ internal static class ProjectShape
             r.Name is "Microsoft.Extensions.Hosting" or "Microsoft.AspNetCore" or "Microsoft.AspNetCore.Hosting" or "Microsoft.Azure.Functions.Worker");
         return isHosted ? ApplicationKind.Server : ApplicationKind.Tool;
     }
+
+    /// <summary>
+    /// True for a library that is a layer of a server. The compiler does not know who references it, so it goes by what the library uses: the
+    /// container, or the client of a store. What is packed for others is no layer.
+    /// </summary>
+    public static bool IsLayer(Compilation compilation, OptionReader options) =>
+        options.Choice<ApplicationKind>(OptionKeys.ApplicationKind) is null && !options.IsTrue("GeneratePackageOnBuild")
+        && compilation.ReferencedAssemblyNames.Any(r => r.Name == "Microsoft.Extensions.DependencyInjection.Abstractions"
+            || (!r.Name.StartsWith("System.", StringComparison.Ordinal) && LibraryTable.Rows.Any(l => l.Clients.Length > 0 && l.Owns(r.Name))));
 }
