@@ -39,6 +39,9 @@ internal sealed record ClientFact
     /// <summary>False for a client that is asked for by its name and registered in another project, if at all.</summary>
     public bool IsRegistered { get; init; } = true;
 
+    /// <summary>True when it gets what a program gives to all clients of the factory.</summary>
+    public bool TakesDefaults { get; init; }
+
     public IReadOnlyList<CallSite> Calls { get; init; } = [];
 
     /// <summary>Hosts that take the place of the address; null when the address is all there is.</summary>
@@ -102,4 +105,14 @@ internal sealed record CallSite(string Method, bool IsUnsafe, CallOutcome Outcom
 
     /// <summary>Background inside the type of a hosted service, start-up in the methods that start it; request anywhere else.</summary>
     public UsePhase Phase { get; init; } = UsePhase.Request;
+
+    /// <summary>Where it goes: what another call names in full says nothing about this one.</summary>
+    public AddressFact AddressWith(ClientFact client) =>
+        Address ?? (client.IsAddressed ? client.Address : AddressFact.Unknown("neither the call nor its client shows the address", Location));
+
+    /// <summary>What it throws when the server refuses.</summary>
+    public Failure Failure { get; init; } = Failure.Usual;
+
+    /// <summary>Try statements around it that read like a fallback and do not take what it throws.</summary>
+    public IReadOnlyList<TryUse> Passes { get; init; } = [];
 }
