@@ -11,7 +11,10 @@ public static class Linker
         var environment = options.Environment ?? options.Settings.Environment ?? "Production";
         var choice = new SystemChoice(code, manifests, matcher, environment, options.JudgedTarget);
         var targets = new TargetLinker(code, matcher, options, overlay, choice.NotDeployed);
-        var linked = choice.Judged.Select(t => targets.Link(t, TargetRole.Judged))
+
+        // Who names the target, or wants a verdict however little is known, takes it for production.
+        var unread = options.JudgedTarget is null && options.Settings.LeastCoverage > 0 ? manifests.Gaps.Select(choice.Weigh) : [];
+        var linked = choice.Judged.Select(f => targets.Link(f.Target, TargetRole.Judged) with { StandsInFor = f.StandsInFor(unread) })
             .Concat(choice.Others.Select(t => targets.Link(t, TargetRole.Development)))
             .Concat(OfCodeAlone(code, choice, targets).Select(t => options.JudgedTarget is not { } asked ? t
                 : t with { Role = t.Id == asked || t.Name == asked ? TargetRole.Judged : TargetRole.Development }))

@@ -96,15 +96,25 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
         target.Kind.IsStore()
         || (target.Kind == ComponentKind.Route && _names.Contains(target.Id) && Behind(target).All(c => c.Kind.IsStore()));
 
-    private static EntryPoint Entry(string id, Component component, EntryPointKind kind, Evidence at) => new()
+    private EntryPoint Entry(string id, Component component, EntryPointKind kind, Evidence at) => new()
     {
         Id = id,
         Name = component.Name,
         Kind = kind,
         ComponentId = component.Id,
-        Tier = ComponentKinds.IsForOperators(component) ? 3 : 1,
+        Tier = IsForOperators(component) ? 3 : kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob ? 2 : 1,
         Evidence = [at],
     };
+
+    /// <summary>True for a tool of those who run the system, for the way to one, and for the program that brings a database up to date.</summary>
+    private bool IsForOperators(Component component) =>
+        component.Kind == ComponentKind.Route
+            ? Behind(component).Where(c => c.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer)).ToArray() is [_, ..] ends && ends.All(ComponentKinds.IsForOperators)
+            : ComponentKinds.IsForOperators(component) || (component.Projects is [var only] && Migrates(projects.GetValueOrDefault(only)));
+
+    private static bool Migrates(CodeProject? project) =>
+        project is { Kind: not ProjectKind.Web } && NameLikeness.Core(project.AssemblyName).TrimEnd('s') is var name
+        && (name.EndsWith("migrator", StringComparison.Ordinal) || name.EndsWith("migration", StringComparison.Ordinal));
 
     /// <summary>Consumers and scheduled jobs that nothing public leads to stop silently; they are asked about on a lower tier.</summary>
     private void AddBackground(HashSet<string> reached, Dictionary<string, EntryPoint> found)
@@ -120,14 +130,14 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
             if (workload.Role == WorkloadRole.ScheduledJob || isConsumer)
             {
                 var kind = isConsumer && workload.Role == WorkloadRole.Service ? EntryPointKind.Consumer : EntryPointKind.ScheduledJob;
-                found.TryAdd(component.Id, Entry(component.Id, component, kind, workload.At) with { Tier = 2 });
+                found.TryAdd(component.Id, Entry(component.Id, component, kind, workload.At));
             }
         }
 
         // Where no manifest deploys them, the projects themselves are the consumers.
         foreach (var component in graph.Components.Where(c => c.Projects.Contains(c.Id) && IsConsumer(c) && !reached.Contains(c.Id)))
         {
-            found.TryAdd(component.Id, Entry(component.Id, component, EntryPointKind.Consumer, component.Evidence[0]) with { Tier = 2 });
+            found.TryAdd(component.Id, Entry(component.Id, component, EntryPointKind.Consumer, component.Evidence[0]));
         }
     }
 

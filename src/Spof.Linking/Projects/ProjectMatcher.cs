@@ -117,7 +117,7 @@ internal sealed class ProjectMatcher
 
     /// <summary>The forms of a system call a service alike: what one of them builds for it runs in the others, if their image bears its name.</summary>
     private CodeProject? BuiltElsewhere(WorkloadDeclaration workload, ContainerDeclaration container, string file) =>
-        NameLikeness.Core(workload.Name) is var name && NameLikeness.Core(ImageName.Last(container.Image ?? name)).EndsWith(name, StringComparison.Ordinal)
+        NameLikeness.Core(workload.Name) is var name && NameLikeness.Normalise(ImageName.Last(container.Image ?? name)).Contains(name, StringComparison.Ordinal)
             ? Nearest(_byBuiltService[name], file)
             : null;
 

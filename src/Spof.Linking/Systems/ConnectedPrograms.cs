@@ -13,6 +13,7 @@ internal static class ConnectedPrograms
     {
         var closure = new ProjectClosure(projects);
         var ids = programs.Select(p => p.Id).ToHashSet(StringComparer.Ordinal);
+        var hasSolutions = programs.Any(p => !p.Solutions.IsEmpty);
         var vendors = together.Components.Where(c => c.Kind == ComponentKind.ThirdParty).Select(c => c.Id).ToHashSet(StringComparer.Ordinal);
         var called = together.Dependencies.SelectMany(d => d.Targets, (d, to) => (From: Owner(d.From), To: Owner(to))).ToLookup(d => d.From, d => d.To, StringComparer.Ordinal);
         var ties = programs.SelectMany(TiesOf, (p, tie) => (p.Id, Tie: tie)).SelectMany(t => new[] { t, (Id: t.Tie, Tie: t.Id) }).ToLookup(t => t.Id, t => t.Tie, StringComparer.Ordinal);
@@ -32,7 +33,7 @@ internal static class ConnectedPrograms
             projects.Where(p => p.Kind == ProjectKind.AppHost && p.References.Contains(program.Path)).Select(p => p.Path).Concat(
                 SideFolders.FolderOf(program.Path) is { Length: > 0 } side
                     ? [.. called[program.Id].Where(ids.Contains), .. program.Solutions.Where(s => s.StartsWith(side + "/", StringComparison.Ordinal) && s.LastIndexOf('/') > side.Length)]
-                    : [.. called[program.Id].Except(vendors), .. program.Solutions.DefaultIfEmpty("no solution"), .. closure.WithReferences(program).Select(p => p.Id)]);
+                    : [.. called[program.Id].Except(vendors), .. program.Solutions.DefaultIfEmpty(hasSolutions ? "in " + program.Path.Split('/')[0] : ""), .. closure.WithReferences(program).Select(p => p.Id)]);
 
         static string Owner(string id) => id.Split('#')[0];
     }

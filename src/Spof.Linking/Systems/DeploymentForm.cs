@@ -62,6 +62,17 @@ internal sealed class DeploymentForm
         _ => false,
     };
 
+    /// <summary>
+    /// The format that deploys to production what this runs on a developer's machine. Terraform and its like may only make the machine that
+    /// Compose runs on, so beside them the services must say that they are in development.
+    /// </summary>
+    public string? StandsInFor(IEnumerable<Gap> gaps)
+    {
+        var formats = IsLocal && RunsProduct && _rank.Distance >= 0 ? gaps.Select(g => g.Deploys).OfType<string>().ToArray() : [];
+        var inDevelopment = Target.Workloads.SelectMany(w => w.Containers).Where(c => new EffectiveConfiguration([], c, null).Environment == "Development");
+        return Array.Find(formats, f => f == "Helm") ?? (formats.Length > 0 && inDevelopment.Count() * 2 > Projects.Length ? formats[0] : null);
+    }
+
     private IEnumerable<string> Ties => Projects.SelectMany(p => p.Solutions.Append(p.Path));
 
     private bool RunsMostOf(DeploymentForm other) =>

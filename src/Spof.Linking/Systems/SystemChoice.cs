@@ -17,7 +17,7 @@ internal sealed class SystemChoice
 
         var judged = asked is not null ? [.. forms.Where(f => f.Target.Id == asked || f.Target.Name == asked)]
             : Nearest([.. candidates.Where(f => f.Purpose <= _purpose || f is { Purpose: Purpose.Example, RunsProduct: true })]);
-        Judged = [.. judged.Select(f => f.Target)];
+        Judged = [.. judged];
         Others = [.. forms.Except(judged).Select(f => f.Target)];
 
         var deployed = judged.SelectMany(f => f.Projects).Select(p => p.Path).ToHashSet(StringComparer.Ordinal);
@@ -27,10 +27,10 @@ internal sealed class SystemChoice
 
         CodeProject[] running = [.. judged.SelectMany(f => f.Projects).Concat(NotDeployed).Concat(Aside[asked ?? ""]).SelectMany(new ProjectClosure(code.Projects).WithReferences)];
         _running = [.. running.Select(p => p.Path)];
-        _judgedFolders = [.. Judged.SelectMany(t => t.Workloads, (_, w) => w.At.At.Path).Concat(_running).Select(SideFolders.FolderOf)];
+        _judgedFolders = [.. Judged.SelectMany(f => f.Target.Workloads, (_, w) => w.At.At.Path).Concat(_running).Select(SideFolders.FolderOf)];
     }
 
-    public ImmutableArray<TargetDeclaration> Judged { get; }
+    public ImmutableArray<DeploymentForm> Judged { get; }
 
     public ImmutableArray<TargetDeclaration> Others { get; }
 

@@ -30,7 +30,8 @@ public sealed record Assessment
         {
             var isDeployed = System.Targets.Any(t => t is { Role: TargetRole.Judged, Kind: not TargetKind.Code });
             var isUnread = System.Gaps.Any(g => g.Deploys is not null);
-            return LeastCoverage > 0 && ((!isDeployed && isUnread) || (isDeployed && System.Coverage.Share * 100 < LeastCoverage)) ? AnswerBasis.TooLittle
+            var standsIn = System.Targets.Any(t => t.StandsInFor is not null);
+            return LeastCoverage > 0 && (standsIn || (!isDeployed && isUnread) || (isDeployed && System.Coverage.Share * 100 < LeastCoverage)) ? AnswerBasis.TooLittle
                 : isDeployed ? AnswerBasis.Deployment
                 : AnswerBasis.CodeAlone;
         }

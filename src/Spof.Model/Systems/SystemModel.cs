@@ -61,6 +61,13 @@ public sealed record DeploymentTarget
 
     public TargetRole Role { get; init; }
 
+    /// <summary>
+    /// For a developer's form of a system that is judged because that of production is not read: the format of the latter, such as "Helm". It shows
+    /// what needs what, and not how many of each run.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? StandsInFor { get; init; }
+
     public ImmutableArray<Component> Components { get; init; } = [];
 
     public ImmutableArray<Dependency> Dependencies { get; init; } = [];

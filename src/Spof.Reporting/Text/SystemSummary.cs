@@ -67,7 +67,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
     /// <summary>What the answer lacks comes before what it says.</summary>
     private void WriteMissing()
     {
-        string[] lines = [.. Unread(), .. NotLinked(), .. Unreached(), .. Broken()];
+        string[] lines = [.. Unread(), .. StandIns(), .. NotLinked(), .. Unreached(), .. Broken()];
         foreach (var line in lines)
         {
             output.WriteFilled("  ", line, screen.Width);
@@ -82,7 +82,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
 
     private IEnumerable<string> Unread()
     {
-        var isWhole = _judged.All(t => t.Kind == TargetKind.Code);
+        var isWhole = _judged.All(t => t.Kind == TargetKind.Code || t.StandsInFor is not null);
         foreach (var format in _system.Gaps.Where(g => g.Deploys is not null).GroupBy(g => g.Deploys!))
         {
             var files = format.Sum(g => g.Files);
@@ -90,6 +90,9 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
             yield return $"{format.Key} deploys {(isWhole ? "this system" : "a part of it")} ({places}), and this version does not read it.";
         }
     }
+
+    private IEnumerable<string> StandIns() =>
+        _judged.Where(t => t.StandsInFor is not null).Select(t => $"{t.Id} stands in for it: it shows what needs what, not how many run in production.");
 
     private IEnumerable<string> NotLinked()
     {

@@ -44,6 +44,11 @@ internal static class Gate
             return new GateResult(ExitCode.Incomplete, $"{(wrong == 1 ? "1 statement does" : $"{wrong} statements do")} not apply (--strict)");
         }
 
+        if (Array.Find(judged, t => t.StandsInFor is not null) is { } local)
+        {
+            return new GateResult(ExitCode.Incomplete, $"not judged: {local.StandsInFor} is not read (--target takes the Compose files for production)");
+        }
+
         if (assessment.Basis == AnswerBasis.TooLittle)
         {
             return new GateResult(ExitCode.Incomplete, $"not judged, {Math.Floor((coverage.Share ?? 0) * 100):0} % known (gate.coverage: {assessment.LeastCoverage:0.#} %)");

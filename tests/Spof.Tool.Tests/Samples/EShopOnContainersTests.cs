@@ -14,16 +14,17 @@ public sealed class EShopOnContainersTests
         [.. (await Scanned.CorpusAsync("eshoponcontainers")).Findings.Where(f => f.TargetId == "compose:src")];
 
     [Fact]
-    public async Task The_cluster_is_judged_and_what_it_lacks_is_said()
+    public async Task The_cluster_runs_no_service_and_what_it_lacks_is_said()
     {
         var assessment = await Scanned.CorpusAsync("eshoponcontainers");
 
-        var cluster = Assert.Single(assessment.System.Targets, t => t.Role == TargetRole.Judged);
+        Assert.Equal("compose:src", Assert.Single(assessment.System.Targets, t => t.Role == TargetRole.Judged).Id);
+        var cluster = assessment.System.Targets.Single(t => t.Id == "k8s");
         Assert.Equal("nginx-ingress-controller", Assert.Single(cluster.Components, c => c.CanFail).Name);
         Assert.Equal(["identity", "webmvc"], cluster.Unlinked.Select(u => u.Text));
         Assert.Equal(["k8s:default/Service/rabbitmq-admin", "k8s:default/Service/sql-service"], cluster.Unknowns.Select(u => u.What).Order(StringComparer.Ordinal));
         Assert.Equal(23, assessment.System.Gaps.Count(g => g.Reason.Contains("Helm chart", StringComparison.Ordinal)));
-        Assert.Equal(["SPOF7001"], assessment.Findings.Where(f => f.TargetRole == TargetRole.Judged).Select(f => f.RuleId));
+        Assert.Equal(["SPOF7001"], assessment.Findings.Where(f => f.TargetId == cluster.Id).Select(f => f.RuleId));
     }
 
     [Fact]

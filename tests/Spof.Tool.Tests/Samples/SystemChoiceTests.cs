@@ -171,6 +171,48 @@ public sealed class SystemChoiceTests : IDisposable
         Assert.Equal(judged, await JudgedAsync());
     }
 
+    [Theory]
+    [InlineData("chart/Chart.yaml", "Production", 4)]
+    [InlineData("infra/main.tf", "Development", 4)]
+    [InlineData("infra/main.tf", "Production", 1)]
+    [InlineData("examples/Chart.yaml", "Development", 1)]
+    public async Task Compose_of_a_developer_gives_no_verdict_on_a_production_that_is_not_read(string unread, string environment, int code)
+    {
+        Project("src/Ferry");
+        _folder.With(unread, "name: ferry").With("spof.yml", "gate: { coverage: 1 }")
+            .With("run/compose.yaml", $"services: {{ ferry: {{ image: ferry, ports: ['80:80'], environment: [DOTNET_ENVIRONMENT={environment}] }} }}");
+        Assert.Equal(code, (await Commands.Shop.RunAsync("scan", _folder.Root)).Code);
+        Assert.Equal(code == 1 ? FindingLevel.Error : FindingLevel.Note, await LevelAsync("ferry"));
+        Assert.Equal(1, (await Commands.Shop.RunAsync("scan", _folder.Root, "--target", "compose:run")).Code);
+    }
+
+    [Theory]
+    [InlineData("ferry-migrator", FindingLevel.Note)]
+    [InlineData("migration-permits", FindingLevel.Warning)]
+    public async Task Nobody_misses_the_program_that_migrates_a_database(string name, FindingLevel level)
+    {
+        Project("src/" + name, "Microsoft.NET.Sdk.Worker");
+        Deployment("k8s/all.yaml", name);
+        Assert.Equal(level, await LevelAsync(name));
+    }
+
+    [Theory]
+    [InlineData("mailpit", FindingLevel.Note)]
+    [InlineData("webmail", FindingLevel.Error)]
+    public async Task A_tool_of_the_operators_stays_one_behind_an_ingress(string name, FindingLevel level)
+    {
+        Deployment("k8s/all.yaml", name);
+        _folder.With("k8s/door.yaml", """
+            { apiVersion: v1, kind: Service, metadata: { name: mail }, spec: { selector: { app: main }, ports: [{ port: 80 }] } }
+            ---
+            { apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: { name: door }, spec: { defaultBackend: { service: { name: mail, port: { number: 80 } } } } }
+            """);
+        Assert.Equal(level, await LevelAsync(name));
+    }
+
+    private async Task<FindingLevel> LevelAsync(string node) =>
+        (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF7001" && f.NodeName == node).Level;
+
     private async Task<string> JudgedAsync() =>
         string.Join(' ', (await Scanned.FolderAsync(_folder.Root)).System.Targets.Where(t => t.Role == TargetRole.Judged).Select(t => t.Id));
 
@@ -189,6 +231,6 @@ public sealed class SystemChoiceTests : IDisposable
         apiVersion: apps/v1
         kind: Deployment
         metadata: { name: {{name}} }
-        spec: { template: { spec: { containers: [{ name: main, image: {{image ?? name}} }] } } }
+        spec: { template: { metadata: { labels: { app: main } }, spec: { containers: [{ name: main, image: {{image ?? name}} }] } } }
         """);
 }

@@ -37,8 +37,12 @@ internal sealed class Spof3006() : OperationRule(Rule)
         && (Holder(creation, context, cancellationToken) ?? HolderOfResult(creation, context, cancellationToken)) is { } holder
         && !DevelopmentOnly.Covers(operation)
         && !HttpFacts.IntroducedBy(operation, context, cancellationToken).Any(c => ClientAddresses.AreWithoutDns(c, context))
-            ? Finding(creation.Syntax.GetLocation(), Fix, holder)
+            ? Finding(creation.Syntax.GetLocation(), Fix, holder) with { Severity = IsInHealthCheck(creation, cancellationToken) ? DiagnosticSeverity.Info : Rule.DefaultSeverity }
             : null;
+
+    /// <summary>No request waits for the client of a health check.</summary>
+    private static bool IsInHealthCheck(IOperation creation, CancellationToken cancellationToken) =>
+        creation.SemanticModel?.GetEnclosingSymbol(creation.Syntax.SpanStart, cancellationToken)?.ContainingType?.AllInterfaces is [{ Name: "IHealthCheck" }];
 
     /// <summary>What keeps the client for as long as the process lives: a static member, a member of a singleton, or the container itself.</summary>
     private static string? Holder(IOperation creation, FactContext context, CancellationToken cancellationToken)
