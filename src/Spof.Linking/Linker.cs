@@ -48,6 +48,13 @@ public static class Linker
 
         var together = targets.LinkCodeAlone("code", choice.NotDeployed, TargetRole.Judged);
         var systems = ConnectedPrograms.Divide(choice.NotDeployed, code.Projects, together);
-        return aside.Concat(systems.Count == 1 ? [together] : systems.Select(s => targets.LinkCodeAlone("code:" + s.Name, [.. s.Programs], TargetRole.Judged)));
+
+        // Beside a server, console programs that nothing joins with it and that talk to nothing are its tools.
+        var hasServer = choice.NotDeployed.Any(p => p.Kind != ProjectKind.Console);
+        return aside.Concat(systems.Count == 1 ? [together] :
+            from system in systems
+            let target = targets.LinkCodeAlone("code:" + system.Name, [.. system.Programs], TargetRole.Judged)
+            let isTool = hasServer && system.Programs.All(p => p.Kind == ProjectKind.Console) && target.Coverage.Endpoints == 0
+            select isTool ? target with { Role = TargetRole.Development } : target);
     }
 }

@@ -1,8 +1,8 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Divides programs that nothing deploys into systems. An address, an app host, a solution and a library join them; examples share libraries,
-/// names of hosts and the solution of the whole repository without having to do with each other.
+/// Divides programs that nothing deploys into systems. A call, an app host, a solution and a library join them; examples share libraries
+/// and the solution of the whole repository without having to do with each other.
 /// </summary>
 internal static class ConnectedPrograms
 {
@@ -14,7 +14,6 @@ internal static class ConnectedPrograms
         var closure = new ProjectClosure(projects);
         var ids = programs.Select(p => p.Id).ToHashSet(StringComparer.Ordinal);
         var hasSolutions = programs.Any(p => !p.Solutions.IsEmpty);
-        var vendors = together.Components.Where(c => c.Kind == ComponentKind.ThirdParty).Select(c => c.Id).ToHashSet(StringComparer.Ordinal);
         var called = together.Dependencies.SelectMany(d => d.Targets, (d, to) => (From: Owner(d.From), To: Owner(to))).ToLookup(d => d.From, d => d.To, StringComparer.Ordinal);
         var ties = programs.SelectMany(TiesOf, (p, tie) => (p.Id, Tie: tie)).SelectMany(t => new[] { t, (Id: t.Tie, Tie: t.Id) }).ToLookup(t => t.Id, t => t.Tie, StringComparer.Ordinal);
 
@@ -30,10 +29,10 @@ internal static class ConnectedPrograms
         return [.. systems.GroupBy(NameOf, StringComparer.Ordinal).SelectMany(same => same.Select(s => (same.Count() == 1 ? same.Key : s[0].Path, s)))];
 
         IEnumerable<string> TiesOf(CodeProject program) =>
-            projects.Where(p => p.Kind == ProjectKind.AppHost && p.References.Contains(program.Path)).Select(p => p.Path).Concat(
+            projects.Where(p => p.Kind == ProjectKind.AppHost && p.References.Contains(program.Path)).Select(p => p.Path).Concat(called[program.Id].Where(ids.Contains)).Concat(
                 SideFolders.FolderOf(program.Path) is { Length: > 0 } side
-                    ? [.. called[program.Id].Where(ids.Contains), .. program.Solutions.Where(s => s.StartsWith(side + "/", StringComparison.Ordinal) && s.LastIndexOf('/') > side.Length)]
-                    : [.. called[program.Id].Except(vendors), .. program.Solutions.DefaultIfEmpty(hasSolutions ? "in " + program.Path.Split('/')[0] : ""), .. closure.WithReferences(program).Select(p => p.Id)]);
+                    ? [.. program.Solutions.Where(s => s.StartsWith(side + "/", StringComparison.Ordinal) && s.LastIndexOf('/') > side.Length)]
+                    : [.. program.Solutions.DefaultIfEmpty(hasSolutions ? "in " + program.Path.Split('/')[0] : ""), .. closure.WithReferences(program).Select(p => p.Id)]);
 
         static string Owner(string id) => id.Split('#')[0];
     }

@@ -28,7 +28,7 @@ public sealed record Assessment
     {
         get
         {
-            var isDeployed = System.Targets.Any(t => t is { Role: TargetRole.Judged, Kind: not TargetKind.Code });
+            var isDeployed = System.IsProductionRead;
             var isUnread = System.Gaps.Any(g => g.Deploys is not null);
             var standsIn = System.Targets.Any(t => t.StandsInFor is not null);
             return LeastCoverage > 0 && (standsIn || (!isDeployed && isUnread) || (isDeployed && System.Coverage.Share * 100 < LeastCoverage)) ? AnswerBasis.TooLittle

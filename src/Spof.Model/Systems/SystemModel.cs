@@ -28,6 +28,10 @@ public sealed record SystemModel
 
     public ImmutableArray<CodeFinding> CodeFindings { get; init; } = [];
 
+    /// <summary>True when a judged target says how the system runs in production.</summary>
+    [JsonIgnore]
+    public bool IsProductionRead => Targets.Any(t => t is { Role: TargetRole.Judged, Kind: not TargetKind.Code, StandsInFor: null });
+
     /// <summary>Sum over the judged targets, or over all where none is judged, with what was not read.</summary>
     public Coverage Coverage
     {

@@ -40,7 +40,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
         output.WriteLine(screen.Bold(left) + (left.Length + 3 + right.Length <= screen.Width ? "   " : "\n") + right);
         if (_system.Targets.Where(t => t.Role != TargetRole.Judged).OrderByDescending(t => t.Components.Length).Select(t => t.Id).ToArray() is [_, ..] others)
         {
-            output.WriteFilled("", $"Not judged, unless --target names it: {Words.List(others, 3)}", screen.Width);
+            output.WriteFilled("", $"Not judged, unless --target names it: {Words.List(others, 2)}", screen.Width);
         }
 
         output.WriteLine();
@@ -82,7 +82,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
 
     private IEnumerable<string> Unread()
     {
-        var isWhole = _judged.All(t => t.Kind == TargetKind.Code || t.StandsInFor is not null);
+        var isWhole = !_system.IsProductionRead;
         foreach (var format in _system.Gaps.Where(g => g.Deploys is not null).GroupBy(g => g.Deploys!))
         {
             var files = format.Sum(g => g.Files);

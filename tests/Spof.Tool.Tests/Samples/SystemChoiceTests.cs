@@ -210,6 +210,46 @@ public sealed class SystemChoiceTests : IDisposable
         Assert.Equal(level, await LevelAsync(name));
     }
 
+    [Theory]
+    [InlineData("app-a", "k8s:a k8s:b k8s:c k8s:d")]
+    [InlineData("app-d", "k8s")]
+    public async Task Folders_that_explain_themselves_and_cannot_be_applied_together_are_a_collection(string last, string judged)
+    {
+        foreach (var folder in "abcd")
+        {
+            _folder.With($"{folder}/README.md", "How to run it");
+            Deployment($"{folder}/all.yaml", folder == 'd' ? last : $"app-{folder}");
+        }
+
+        Assert.Equal(judged, await JudgedAsync());
+    }
+
+    [Theory]
+    [InlineData("Console.WriteLine();", "code:Ferry")]
+    [InlineData("await new HttpClient().GetAsync(\"http://tides/today\");", "code:Ferry code:Words")]
+    public async Task A_console_program_that_has_to_do_with_nothing_is_a_tool(string code, string judged)
+    {
+        Project("src/Ferry");
+        Solution("Ferry.slnx", ["src/Ferry"]);
+        Project("texts/Words", "Microsoft.NET.Sdk", "<PropertyGroup><OutputType>Exe</OutputType></PropertyGroup>");
+        _folder.With("texts/Words/Program.cs", code);
+        Assert.Equal(judged, await JudgedAsync());
+    }
+
+    [Theory]
+    [InlineData(true, FindingLevel.Warning)]
+    [InlineData(false, FindingLevel.Note)]
+    public async Task Health_in_development_only_is_a_note_while_no_deployment_is_read(bool isRead, FindingLevel level)
+    {
+        Project("src/Ferry");
+        Deployment(isRead ? "k8s/all.yaml" : "chart/templates/all.yaml", "ferry");
+        _folder.With("chart/Chart.yaml", "name: ferry").With("src/Ferry/Program.cs", """
+            var app = WebApplication.Create(args);
+            if (app.Environment.IsDevelopment()) app.MapHealthChecks("/well");
+            """);
+        Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF5002").Level);
+    }
+
     private async Task<FindingLevel> LevelAsync(string node) =>
         (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF7001" && f.NodeName == node).Level;
 

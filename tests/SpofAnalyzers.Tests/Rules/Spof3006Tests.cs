@@ -85,4 +85,14 @@ public sealed class Spof3006Tests
     public Task The_fix_renews_connections(string before, string after) =>
         new FixTest<DefaultRulesAnalyzer, Spof3006CodeFix>("SPOF3006").VerifyAsync(
             Program($"static readonly HttpClient Client = {before};"), Program($"static readonly HttpClient Client = {after};"));
+
+    [Theory]
+    [InlineData("Microsoft.Extensions.Diagnostics.HealthChecks.IHealthCheck", Microsoft.CodeAnalysis.DiagnosticSeverity.Info)]
+    [InlineData("IDisposable", Microsoft.CodeAnalysis.DiagnosticSeverity.Warning)]
+    public async Task The_client_of_a_health_check_is_a_note(string contract, Microsoft.CodeAnalysis.DiagnosticSeverity severity)
+    {
+        var test = new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3006" };
+        var found = await test.RunAsync(Program($"interface IAsk : {contract} {{ static readonly HttpClient Client = new HttpClient(); }}"));
+        Assert.Equal(severity, Assert.Single(found).Severity);
+    }
 }
