@@ -28,7 +28,7 @@ public sealed class PresetTests(PackedPackage package)
         ["minimal"] = rule => Flagships.Contains(rule.Id) ? "default" : "none",
         ["default"] = _ => null,
         // "default" keeps the severity that the rule chooses for the case, and takes it out of what is set for a whole category.
-        ["recommended"] = rule => rule.IsEnabledByDefault ? "default" : "none",
+        ["recommended"] = rule => rule.Id == "SPOF3015" ? "warning" : rule.IsEnabledByDefault ? "default" : "none",
         ["strict"] = rule => rule.IsEnabledByDefault ? "warning" : "none",
         ["strict-errors"] = rule => rule.IsEnabledByDefault ? "error" : "none",
     };

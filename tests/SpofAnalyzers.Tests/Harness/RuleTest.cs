@@ -102,6 +102,9 @@ internal sealed class RuleTest
         Assert.Equal(string.Join("\n", expected), string.Join("\n", actual));
     }
 
+    /// <summary>For a case and its near miss: the marks count only where it is to be reported.</summary>
+    public Task VerifyAsync(bool isReported, string markedSource) => VerifyAsync(isReported ? markedSource : MarkedSource.Parse(markedSource).Text);
+
     /// <summary>Rules that are off by default run as if a team had switched them on.</summary>
     private IEnumerable<KeyValuePair<string, ReportDiagnostic>> SwitchedOn() =>
         Others.Append(Analyzer).SelectMany(a => a.SupportedDiagnostics).Where(d => !d.IsEnabledByDefault).Select(d => KeyValuePair.Create(d.Id, ReportDiagnostic.Info));

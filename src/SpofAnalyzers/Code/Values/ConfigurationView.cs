@@ -93,6 +93,11 @@ internal sealed class ConfigurationView
     /// <summary>True when a file, of whatever environment, has such a key.</summary>
     public bool HasKey(Func<string, bool> predicate) => _folders.SelectMany(f => f).SelectMany(f => f.Settings.Keys).Any(predicate);
 
+    /// <summary>True when a file, of whatever environment, points the key at this machine: at something that developers run themselves.</summary>
+    public bool IsLocalAnywhere(string key) =>
+        _folders.SelectMany(f => f).Any(f => f.Settings.TryGetValue(ConfigurationKey.Normalize(key), out var setting)
+            && !string.IsNullOrWhiteSpace(setting.Value) && !IsEvidence(setting.Value, isOverlay: false));
+
     /// <summary>The value in one environment: the app's own files win over <c>appsettings</c>, an overlay over its base.</summary>
     private static ConfigurationValue? Effective(IReadOnlyList<File> folder, string? environment, string key)
     {

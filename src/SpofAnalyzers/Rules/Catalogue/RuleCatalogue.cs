@@ -36,6 +36,7 @@ internal static class RuleCatalogue
         new Spof2015(),
         new Spof2016(),
         new Spof2017(),
+        new Spof2018(),
 
         // SPOF3xxx calls of others
         new Spof3001(),
@@ -52,6 +53,8 @@ internal static class RuleCatalogue
         new Spof3012(),
         new Spof3013(),
         new Spof3014(),
+        new Spof3015(),
+        new Spof3016(),
 
         // SPOF4xxx in-process state
         new Spof4001(),
@@ -81,5 +84,6 @@ internal static class RuleCatalogue
         new Spof5006(),
         new Spof5007(),
         new Spof5008(),
+        new Spof5009(),
     ];
 }

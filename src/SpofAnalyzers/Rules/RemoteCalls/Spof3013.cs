@@ -21,24 +21,11 @@ internal sealed class Spof3013() : OperationRule(Rule)
         ["Migrate", "MigrateAsync", "EnsureCreated", "EnsureCreatedAsync", "Open", "OpenAsync", "CreateConnection", "CreateConnectionAsync", .. HttpMethods.Names];
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        operation is IInvocationOperation call && Remote(call, context) is { } remote
+        operation is IInvocationOperation call && RemoteWork.Needed(call, context) is { } remote
         && CodePhase.PhaseOfOperation(call, context, cancellationToken) == UsePhase.Startup
         && IsFatal(call, MaxCallers, context, cancellationToken) && !DevelopmentOnly.Covers(call)
             ? Finding(call.NameLocation(), Fix, call.TargetMethod.Name, remote).With("dependencyKind", remote == "the other service" ? "http" : "connection")
             : null;
-
-    private static string? Remote(IInvocationOperation call, FactContext context)
-    {
-        var type = call.TargetMethod.ContainingType;
-        return call.TargetMethod.Name switch
-        {
-            "Migrate" or "MigrateAsync" => context.Is(type, "Microsoft.EntityFrameworkCore.RelationalDatabaseFacadeExtensions") ? "the database" : null,
-            "EnsureCreated" or "EnsureCreatedAsync" => context.Is(type, "Microsoft.EntityFrameworkCore.Infrastructure.DatabaseFacade") ? "the database" : null,
-            "Open" or "OpenAsync" => context.IsOrInherits(type, "System.Data.Common.DbConnection") && type.Name is not "SqliteConnection" ? "the database" : null,
-            "CreateConnection" or "CreateConnectionAsync" => context.IsOrInherits(type, "RabbitMQ.Client.IConnectionFactory") ? "the broker" : null,
-            _ => HttpMethods.IsCall(call, context) ? "the other service" : null,
-        };
-    }
 
     /// <summary>True when its failure leaves the method, and the methods that lead here, uncaught and untried.</summary>
     private static bool IsFatal(IInvocationOperation call, int hops, FactContext context, CancellationToken cancellationToken)

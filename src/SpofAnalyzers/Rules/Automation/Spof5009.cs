@@ -1,0 +1,33 @@
+using SpofAnalyzers.Resilience;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>SPOF5009: what a background service throws stops its host. A dependency of one loop then becomes one of every request that the process answers.</summary>
+internal sealed class Spof5009() : TypeRule(Rule)
+{
+    private const string Fix = "Catch the failure inside the loop, log it, and wait before the next round.";
+
+    private static readonly DiagnosticDescriptor Rule = Describe(
+        "SPOF5009",
+        DiagnosticSeverity.Info,
+        "A failed remote call of a background service stops the host",
+        "Nothing in the loop of '{0}' catches a failure of '{1}': while that server is away, the whole process stops, in every instance",
+        "Since .NET 6 an exception that leaves a background service stops the host.");
+
+    public override IReadOnlyList<string> Bases => ["BackgroundService"];
+
+    public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
+    {
+        if (BackgroundLoop.Body(type, context, cancellationToken) is not { } body
+            || NamesInCode.NamesInCompilation(context).Mentions("BackgroundServiceExceptionBehavior", cancellationToken))
+        {
+            return null;
+        }
+
+        var work = new RemoteWork(context, cancellationToken);
+        return body.InThisFunction().Where(o => o is IWhileLoopOperation or IForEachLoopOperation { IsAsynchronous: true } or IForLoopOperation { Condition: null })
+            .Select(work.FailingIn).FirstOrDefault(c => c is not null) is { } call
+            ? Finding(type.Locations[0], Fix, type.Name, call.TargetMethod.Name).AlsoAt(call.NameLocation())
+            : null;
+    }
+}

@@ -1,0 +1,73 @@
+using SpofAnalyzers.Resilience;
+
+namespace SpofAnalyzers.Rules;
+
+/// <summary>Finds a call that leaves the process and whose failure leaves some code, also through the methods of ours that this calls.</summary>
+internal sealed class RemoteWork(FactContext context, CancellationToken cancellationToken)
+{
+    private const int MaxHops = 3;
+
+    private readonly HashSet<ISymbol> _seen = new(SymbolEqualityComparer.Default);
+
+    /// <summary>What a call connects or sends to, as a person would say it; null for all others.</summary>
+    public static string? Needed(IInvocationOperation call, FactContext context) =>
+        HttpMethods.IsCall(call, context) ? "the other service" : Needed(call.TargetMethod, context);
+
+    public static string? Needed(IMethodSymbol method, FactContext context)
+    {
+        var type = method.ContainingType;
+        return method.Name switch
+        {
+            "Migrate" or "MigrateAsync" => context.Is(type, "Microsoft.EntityFrameworkCore.RelationalDatabaseFacadeExtensions") ? "the database" : null,
+            "EnsureCreated" or "EnsureCreatedAsync" => context.Is(type, "Microsoft.EntityFrameworkCore.Infrastructure.DatabaseFacade") ? "the database" : null,
+            "Open" or "OpenAsync" => context.IsOrInherits(type, "System.Data.Common.DbConnection") && type.Name is not "SqliteConnection" ? "the database" : null,
+            "CreateConnection" or "CreateConnectionAsync" => context.IsOrInherits(type, "RabbitMQ.Client.IConnectionFactory") ? "the broker" : null,
+            _ => null,
+        };
+    }
+
+    /// <summary>The first such call in the code; null where none is seen.</summary>
+    public IInvocationOperation? FailingIn(IOperation code) => FailingIn(code, MaxHops);
+
+    private IInvocationOperation? FailingIn(IOperation code, int hops) =>
+        code.InThisFunction().OfType<IInvocationOperation>().Select(call => FailingAt(call, hops)).FirstOrDefault(found => found is not null);
+
+    private IInvocationOperation? FailingAt(IInvocationOperation call, int hops)
+    {
+        var isRemote = Needed(call, context) is not null || AsksServer(call);
+        var isOurs = hops > 0 && !call.TargetMethod.DeclaringSyntaxReferences.IsEmpty;
+        if (!(isRemote || isOurs) || DevelopmentOnly.Covers(call) || Substitutes.Cover(call, context, cancellationToken)
+            || CallProtection.ProtectionOfCall(call, context, cancellationToken) is not { Outcome: CallOutcome.Propagates or CallOutcome.Rethrows, IsPiped: false })
+        {
+            return null;
+        }
+
+        return isRemote ? call
+            : _seen.Add(call.TargetMethod) && Implementation(call.TargetMethod) is { } method
+                && SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken) is { } body ? FailingIn(body, hops - 1)
+            : null;
+    }
+
+    /// <summary>True for what the table of libraries knows to need its server. Clients that fetch work wait for theirs.</summary>
+    private static bool AsksServer(IInvocationOperation call) =>
+        call.TargetMethod is { DeclaringSyntaxReferences.IsEmpty: true, Name: var name, ContainingType: var owner, ContainingAssembly.Name: var assembly }
+        && (owner.Name is "DbContext" or "DbSet" or "EntityFrameworkQueryableExtensions"
+            ? LibraryTable.CallsOfContext(owner.Name).Include(owner.Name, name)
+            : call.Receiver()?.Type?.Name is { } receiver
+                && LibraryTable.Rows.Any(l => l.Calls is { } calls && calls.Include(receiver, name) && !calls.Fetches.Contains(name) && l.Owns(assembly)));
+
+    /// <summary>The method itself, or that of the only class which implements its interface.</summary>
+    private IMethodSymbol? Implementation(IMethodSymbol method)
+    {
+        if (method.ContainingType is not { TypeKind: TypeKind.Interface } contract)
+        {
+            return method;
+        }
+
+        var classes = context.Sources.ThatMayName(contract).SelectMany(c => c.SyntaxTrees).SelectMany(t => NameMentions.MentionsOfName(contract.Name, t, cancellationToken))
+            .Select(m => (m.Parent as BaseTypeSyntax)?.Parent?.Parent).OfType<TypeDeclarationSyntax>().ToList();
+        return classes is [var only]
+            ? context.Model(only.SyntaxTree).GetDeclaredSymbol(only, cancellationToken)?.FindImplementationForInterfaceMember(method.ConstructedFrom) as IMethodSymbol
+            : null;
+    }
+}

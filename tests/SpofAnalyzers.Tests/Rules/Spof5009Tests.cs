@@ -1,0 +1,25 @@
+using SpofAnalyzers.Rules;
+using SpofAnalyzers.Tests.Harness;
+
+namespace SpofAnalyzers.Tests.Rules;
+
+public sealed class Spof5009Tests
+{
+    [Theory]
+    [InlineData(true, "await gauge.Read();")]
+    [InlineData(true, "await log.SaveChangesAsync(end);")]
+    [InlineData(true, "try { await gauge.Read(); } catch (OperationCanceledException) { }")]
+    [InlineData(false, "try { await gauge.Read(); } catch (Exception e) { Console.WriteLine(e); }")]
+    [InlineData(false, "_ = gauge.Read();")]
+    [InlineData(false, "await Task.Delay(5, end);")]
+    public Task A_loop_that_lets_a_remote_failure_through_is_reported(bool isReported, string round) =>
+        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF5009" }.VerifyAsync(isReported, $$"""
+        var builder = WebApplication.CreateBuilder(args);
+        interface IGauge { Task Read(); }
+        class Gauge(HttpClient http) : IGauge { public Task Read() => http.GetAsync("level"); }
+        class [|Watch|](IGauge gauge, Microsoft.EntityFrameworkCore.DbContext log) : BackgroundService
+        {
+            protected override async Task ExecuteAsync(CancellationToken end) { while (!end.IsCancellationRequested) { {{round}} } }
+        }
+        """);
+}
