@@ -120,4 +120,9 @@ public sealed class CallFindingTests
         var startup = new Dependency { From = "shop", Targets = ["vault"], Strength = Strength.Hard, Phase = Phase.Startup, Client = new Resilience { IsUnlimited = true } };
         Assert.Empty(CallSystems.Services("shop", "vault").Depends(startup).Entry("shop").Found("SPOF7022"));
     }
+
+    [Fact]
+    public void Retries_under_a_budget_multiply_nothing() =>
+        Assert.Empty(CallSystems.Services("shop", "orders", "database").Calls("shop", "orders", new Resilience { HasRetry = true, Retries = 3, RetryRatio = 0.1 })
+            .Calls("orders", "database", retries: 3).Entry("shop").Found("SPOF7020"));
 }

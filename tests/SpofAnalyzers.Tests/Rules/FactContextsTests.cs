@@ -38,8 +38,16 @@ public sealed partial class FactContextsTests
         Assert.Equal(ApplicationKind.Tool, Of([], references: [.. ReferenceBag.FrameworkOnly])!.Options.ApplicationKind);
 
     [Fact]
-    public void A_library_is_a_library() =>
-        Assert.Equal(ApplicationKind.Library, Of([], OutputKind.DynamicallyLinkedLibrary)!.Options.ApplicationKind);
+    public void A_library_is_a_layer_of_a_server_when_it_uses_the_container_or_a_store()
+    {
+        Assert.Equal(ApplicationKind.Server, KindOf([], [.. ReferenceBag.All]));
+        Assert.Equal(ApplicationKind.Server, KindOf([], [.. ReferenceBag.FrameworkOnly, Fake("Npgsql")]));
+        Assert.Equal(ApplicationKind.Library, KindOf([], [.. ReferenceBag.FrameworkOnly]));
+        Assert.Equal(ApplicationKind.Library, KindOf(["spof.application_kind = library"], [.. ReferenceBag.All]));
+
+        static ApplicationKind KindOf(string[] options, MetadataReference[] references) =>
+            Of(options, OutputKind.DynamicallyLinkedLibrary, references: references)!.Options.ApplicationKind;
+    }
 
     [Theory]
     [InlineData("build_property.OutputType = WinExe")]

@@ -243,7 +243,8 @@ public sealed class Spof1001Tests
         .VerifyAsync(Program("await http.GetAsync(\"https://orders.shop.com\");"));
 
     [Fact]
-    public Task Libraries() => new RuleTest { Analyzer = new Spof1001Analyzer(), OutputKind = OutputKind.DynamicallyLinkedLibrary }
+    public Task A_library_that_is_packed_for_others_is_not_judged() =>
+        new RuleTest { Analyzer = new Spof1001Analyzer(), OutputKind = OutputKind.DynamicallyLinkedLibrary, Options = ["build_property.GeneratePackageOnBuild = true"] }
         .VerifyAsync(Program("await http.GetAsync(\"https://orders.shop.com\");"));
 
     [Fact]

@@ -74,7 +74,8 @@ public sealed class Spof1002Tests
         "await http.GetAsync(new Erp().Url);", "class Erp { public string Url { get; set; } = \"http://10.20.0.7\"; }"));
 
     [Fact]
-    public Task A_library_is_not_judged() => new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF1002", OutputKind = OutputKind.DynamicallyLinkedLibrary }
+    public Task A_library_that_is_packed_for_others_is_not_judged() =>
+        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF1002", OutputKind = OutputKind.DynamicallyLinkedLibrary, Options = ["build_property.GeneratePackageOnBuild = true"] }
         .VerifyAsync(Program("await http.GetAsync(\"http://10.20.0.7\");"));
 
     [Fact]

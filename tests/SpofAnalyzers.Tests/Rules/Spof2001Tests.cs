@@ -175,7 +175,8 @@ public sealed class Spof2001Tests
         .VerifyAsync(Sql("Server=sql01.corp", fires: false));
 
     [Fact]
-    public Task Library_projects_are_silent() => new RuleTest { Analyzer = new Spof2001Analyzer(), OutputKind = OutputKind.DynamicallyLinkedLibrary }
+    public Task A_library_that_is_packed_for_others_is_not_judged() =>
+        new RuleTest { Analyzer = new Spof2001Analyzer(), OutputKind = OutputKind.DynamicallyLinkedLibrary, Options = ["build_property.GeneratePackageOnBuild = true"] }
         .VerifyAsync("class A { void M() { using var c = new Npgsql.NpgsqlConnection(\"Host=10.0.0.5\"); } }");
 
     [Fact]

@@ -26,7 +26,8 @@ public sealed class Spof2009Tests
     [InlineData("services.[|AddStackExchangeRedisCache|](o => o.Configuration = \"cache.contoso.com:6379\");")]
     [InlineData("services.[|AddStackExchangeRedisCache|](o => o.ConfigurationOptions = new ConfigurationOptions { EndPoints = { { \"cache.contoso.com\", 6379 } } });")]
     [InlineData("services.[|AddStackExchangeRedisOutputCache|](o => o.Configuration = \"cache.contoso.com:6379\");")]
-    [InlineData("var options = new ConfigurationOptions(); options.EndPoints.Add(\"cache.contoso.com\", 6379); ConnectionMultiplexer.[|Connect|](options);")]
+    [InlineData("var options = new ConfigurationOptions(); options.EndPoints.Add([|\"cache.contoso.com\"|], 6379); ConnectionMultiplexer.Connect(options);")]
+    [InlineData("ConnectionMultiplexer.[|Connect|](\"tides-2:6379\");")]
     public Task One_machine_is_reported(string statements) => Rule().VerifyAsync(Program(statements));
 
     [Theory]

@@ -462,7 +462,8 @@ public sealed class Spof3001Tests
         """), Gateway);
 
     [Fact]
-    public Task Libraries() => new RuleTest { Analyzer = new Spof3001Analyzer(), OutputKind = OutputKind.DynamicallyLinkedLibrary }
+    public Task A_library_that_is_packed_for_others_is_not_judged() =>
+        new RuleTest { Analyzer = new Spof3001Analyzer(), OutputKind = OutputKind.DynamicallyLinkedLibrary, Options = ["build_property.GeneratePackageOnBuild = true"] }
         .VerifyAsync("""
             class Captcha { static readonly HttpClient Http = new(); public async Task Check() => await Http.GetStringAsync("https://api.github.com/"); }
             """);

@@ -48,7 +48,7 @@ public sealed class Spof3002Tests
     public Task A_fallback_or_another_destination_is_not(string name, string url, string chain) => Client(name, url, chain);
 
     [Theory]
-    [InlineData("try { await http.PostAsync(\"v1/charges\", null); } catch (HttpRequestException) { Console.WriteLine(\"later\"); }")]
+    [InlineData("try { await http.PostAsync(\"v1/charges\", null); } catch (Exception e) when (e is HttpRequestException or ExecutionRejectedException) { Console.WriteLine(\"later\"); }")]
     [InlineData("_ = http.PostAsync(\"v1/charges\", null);")]
     public Task A_call_with_a_substitute_is_not(string call) => Client("AddHttpClient<Gateway>", "https://api.stripe.com", ".AddStandardResilienceHandler()", call);
 
@@ -60,4 +60,12 @@ public sealed class Spof3002Tests
     public Task Development_only_code_is_not() => VerifyAsync("""
         if (builder.Environment.IsDevelopment()) { builder.Services.AddHttpClient<Gateway>(c => c.BaseAddress = new Uri("https://api.stripe.com")).AddStandardResilienceHandler(); }
         """, "public class Gateway(HttpClient http) { public Task Pay() => http.PostAsync(\"v1/charges\", null); } class Till(Gateway gateway) { public Gateway Gateway => gateway; }");
+
+    [Theory]
+    [InlineData(".AddStandardResilienceHandler()", "[|catch|] (HttpRequestException) { }")]
+    [InlineData(".AddStandardResilienceHandler()", "[|catch|] (HttpRequestException) { } catch (Polly.Timeout.TimeoutRejectedException) { }")]
+    [InlineData(".AddStandardResilienceHandler()", "catch (Exception) { }")]
+    [InlineData(".AddTransientHttpErrorPolicy(p => p.RetryAsync(2))", "catch (HttpRequestException) { }")]
+    public Task A_handler_must_take_what_the_pipeline_throws(string chain, string handlers) =>
+        Client("AddHttpClient<Gateway>", "https://api.mapbox.com", chain, $"try {{ {Call} }} {handlers}");
 }

@@ -113,4 +113,14 @@ public sealed class Spof3003Tests
         var program = Program("builder.Services.AddHttpClient(\"stock\").[|AddPolicyHandler|](Policy.NoOpAsync<HttpResponseMessage>()).SetHandlerLifetime(TimeSpan.FromMinutes(3));");
         return new FixTest<DefaultRulesAnalyzer, Spof3003CodeFix>("SPOF3003").VerifyAsync(program, program);
     }
+
+    [Theory]
+    [InlineData(true, "")]
+    [InlineData(false, ".AddServiceDiscovery()")]
+    public Task A_grpc_channel_asks_the_handler_only_behind_discovery(bool isReported, string more) =>
+        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3003" }.VerifyAsync(isReported, $$"""
+        var builder = WebApplication.CreateBuilder(args);
+        builder.Services.AddGrpcClient<Pilots>(o => o.Address = new("http://pilots")){{more}}.[|AddStandardResilienceHandler|]();
+        class Pilots;
+        """);
 }

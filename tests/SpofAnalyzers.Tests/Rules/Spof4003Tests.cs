@@ -178,4 +178,18 @@ public sealed class Spof4003Tests
         new FixTest<DefaultRulesAnalyzer, Spof4003CodeFix>("SPOF4003").VerifyAsync(
             Program("builder.Services.[|AddDistributedMemoryCache|]();", app: ""),
             Program("builder.Services.AddStackExchangeRedisCache(options => options.Configuration = builder.Configuration.GetConnectionString(\"Redis\"));", app: ""));
+
+    [Theory]
+    [InlineData(true, "if (args.Length == 0) services.[|AddDistributedMemoryCache|](); else services.AddStackExchangeRedisCache(_ => { });")]
+    [InlineData(true, "if (args.Length > 0) { services.AddStackExchangeRedisCache(_ => { }); return; } services.[|AddDistributedMemoryCache|]();")]
+    [InlineData(false, "if (builder.Environment.IsProduction()) services.AddStackExchangeRedisCache(_ => { }); else services.[|AddDistributedMemoryCache|]();")]
+    [InlineData(false, "if (args.Length == 0) services.[|AddDistributedMemoryCache|](); services.AddStackExchangeRedisCache(_ => { });")]
+    public Task Memory_in_one_arm_is_reported_there(bool isReported, string choice) =>
+        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4003" }.VerifyAsync(isReported, $$"""
+        var builder = WebApplication.CreateBuilder(args);
+        var services = builder.Services.AddSession();
+        Choose();
+        builder.Build().UseSession();
+        void Choose() { {{choice}} }
+        """);
 }

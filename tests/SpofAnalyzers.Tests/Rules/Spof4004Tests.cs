@@ -60,7 +60,7 @@ public sealed class Spof4004Tests
     [InlineData("if (builder.Environment.IsDevelopment()) { builder.Services.AddDataProtection().UseEphemeralDataProtectionProvider(); }")]
     [InlineData("var keys = builder.Services.AddDataProtection(); if (args.Length == 0) { keys.UseEphemeralDataProtectionProvider(); } else { keys.PersistKeysToFileSystem(new DirectoryInfo(@\"\\\\files\\keys\")); }")]
     [InlineData("builder.Services.AddDataProtection().PersistKeysToFileSystem(new DirectoryInfo(@\"\\\\files\\keys\"));")]
-    [InlineData("var keys = builder.Services.AddDataProtection(); if (args.Length > 0) { keys.PersistKeysToFileSystem(new DirectoryInfo(\"/keys\")); } else { keys.PersistKeysToStackExchangeRedis(() => null!, \"keys\"); }")]
+    [InlineData("var keys = builder.Services.AddDataProtection(); if (!builder.Environment.IsProduction()) { keys.PersistKeysToFileSystem(new DirectoryInfo(\"/keys\")); } else { keys.PersistKeysToStackExchangeRedis(() => null!, \"keys\"); }")]
     public Task Shared_keys_and_applications_without_cookies_are_not(string services) => Test.VerifyAsync(Program(services));
 
     [Fact]
@@ -91,5 +91,20 @@ public sealed class Spof4004Tests
         {
             public static void AddKeys(this IServiceCollection services) => services.AddDataProtection().PersistKeysToStackExchangeRedis(() => null!, "keys");
         }
+        """);
+
+    [Theory]
+    [InlineData(true, "var keys = builder.Services.AddDataProtection(); if (args.Length > 0) keys.[|PersistKeysToFileSystem|](new(\"/keys\")); else keys.PersistKeysToStackExchangeRedis(() => null!, \"keys\");")]
+    [InlineData(true, "new OpenIddictServerBuilder().[|AddEphemeralSigningKey|]();")]
+    [InlineData(false, "if (builder.Environment.IsDevelopment()) new OpenIddictServerBuilder().AddEphemeralSigningKey();")]
+    [InlineData(true, "builder.Services.[|AddMvc|](); class Quay : Controller { public object Get() => View(); }")]
+    [InlineData(false, "builder.Services.AddMvc(); class Quay : Controller { public object Get() => Ok(); }")]
+    [InlineData(false, "class Maker : Microsoft.EntityFrameworkCore.Design.IDesignTimeDbContextFactory<DbContext> { public DbContext CreateDbContext(string[] a) { new ServiceCollection().AddDataProtection(); return null!; } }")]
+    public Task Keys_count_where_production_uses_them(bool isReported, string code) =>
+        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4004" }.VerifyAsync(isReported, $$"""
+        using Microsoft.AspNetCore.DataProtection; using Microsoft.AspNetCore.Mvc; using Microsoft.EntityFrameworkCore;
+        var builder = WebApplication.CreateBuilder(args);
+        {{code}}
+        class OpenIddictServerBuilder { public OpenIddictServerBuilder AddEphemeralSigningKey() => this; }
         """);
 }
