@@ -47,6 +47,9 @@ internal sealed class DeploymentForm
     /// <summary>False where all of it is known to be made by others: stores, proxies, dashboards.</summary>
     public bool RunsServices => _services.Count > 0;
 
+    public bool HasWebServer => !Target.Routes.IsEmpty
+        || Target.Workloads.SelectMany(w => w.Containers).Any(c => c.Image is { } image && ProductImages.ProductFromImage(image)?.Kind == ComponentKind.Gateway);
+
     public bool RunsProduct => Projects.Any(p => SideFolders.PurposeOf(p.Path) == Purpose.Product);
 
     /// <summary>True where nothing shows that it runs anything of the repository, and most of it is known not to.</summary>

@@ -59,7 +59,7 @@ internal sealed class SystemChoice
     /// <summary>True for the containers that a developer or a test starts beside code that runs elsewhere, or nowhere.</summary>
     private static bool OnlyServes(DeploymentForm form, CodeProject[] projects)
     {
-        if (!form.IsLocal || !form.IsMostlyOffTheShelf || !form.Target.Routes.IsEmpty)
+        if (!form.IsLocal || !form.IsMostlyOffTheShelf || form.HasWebServer)
         {
             return false;
         }
