@@ -27,7 +27,8 @@ public sealed class ShippedLibraryTests
     {
         var real = Assemblies(Bag);
         var shipped = Assemblies(Bag.Where(p => p.Contains(".App.Ref", StringComparison.Ordinal)).Concat(
-            Index.GroupBy(l => l[0]).SelectMany(versions => versions.Last()[2].Split(',', StringSplitOptions.RemoveEmptyEntries)).Distinct()
+            Index.SelectMany(l => l[2].Split(',', StringSplitOptions.RemoveEmptyEntries)).Distinct()
+                .Where(a => Path.GetFileName(a) == a) // A second version lies in a folder of its own.
                 .Select(a => Path.Join(ShippedLibraries.Folder, a))));
         var compared = 0;
         foreach (var assembly in shipped.Where(a => real.ContainsKey(a.Key)))

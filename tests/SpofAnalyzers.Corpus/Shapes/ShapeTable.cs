@@ -6,7 +6,7 @@ internal static class ShapeTable
     public static IReadOnlyList<Shape> All { get; } =
     [
         new("01-client-per-call", "new `HttpClient` for each call to an address in the code", ["SPOF1001", "SPOF3001"], "address from options, client of the factory, last known value"),
-        new("02-client-of-private-address", "named client of a private IP address", ["SPOF1002"], "logical name through service discovery"),
+        new("02-client-of-private-address", "named client of a private IP address", ["SPOF1002", "SPOF3015"], "logical name through service discovery"),
         new("03-typed-client-without-handler", "typed client of a configured third party, no handler", ["SPOF3001"], "resilience for all clients by default"),
         new("04-third-party-without-fallback", "payment client that retries and has no fallback", ["SPOF3002"], "charged later from a table"),
         new("05-infinite-timeout", "client that waits for ever", ["SPOF3007"], "time limits in the pipeline"),

@@ -17,7 +17,8 @@ public sealed class Spof3001AddressTests
     public Task Each_call_is_judged_by_its_own_address(bool isReported, string calls) =>
         new RuleTest { Analyzer = new FactRulesAnalyzer(), Rule = "SPOF3001", AdditionalFiles = [("appsettings.json", Sites)] }.VerifyAsync(isReported, $$"""
         var builder = WebApplication.CreateBuilder(args);
-        var (http, settings) = ([|new HttpClient()|], builder.Configuration);
+        var http = [|new HttpClient()|];
+        var settings = builder.Configuration;
         {{calls}}
         """);
 

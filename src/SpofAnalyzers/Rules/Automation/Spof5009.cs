@@ -14,11 +14,13 @@ internal sealed class Spof5009() : TypeRule(Rule)
         "Nothing in the loop of '{0}' catches a failure of '{1}': while that server is away, the whole process stops, in every instance",
         "Since .NET 6 an exception that leaves a background service stops the host.");
 
+    private static readonly string[] WebHosts = ["WebApplication", "IApplicationBuilder", "WebHost"];
+
     public override IReadOnlyList<string> Bases => ["BackgroundService"];
 
     public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
     {
-        if (BackgroundLoop.Body(type, context, cancellationToken) is not { } body
+        if (!AnswersRequests(context, cancellationToken) || BackgroundLoop.Body(type, context, cancellationToken) is not { } body
             || NamesInCode.NamesInCompilation(context).Mentions("BackgroundServiceExceptionBehavior", cancellationToken))
         {
             return null;
@@ -30,4 +32,9 @@ internal sealed class Spof5009() : TypeRule(Rule)
             ? Finding(type.Locations[0], Fix, type.Name, call.TargetMethod.Name).AlsoAt(call.NameLocation())
             : null;
     }
+
+    /// <summary>A process that only runs its loop may as well end and be started again.</summary>
+    private static bool AnswersRequests(FactContext context, CancellationToken cancellationToken) =>
+        context.Options.IsLayer
+        || context.Sources.Users.Prepend(context.Compilation).SelectMany(c => c.SyntaxTrees).Any(t => WebHosts.Any(n => NameMentions.MentionsOfName(n, t, cancellationToken).Any()));
 }

@@ -41,7 +41,7 @@ public sealed class StripePayments(HttpClient http, PaymentContext context)
             answer.EnsureSuccessStatusCode();
             return ChargeResult.Paid;
         }
-        catch (HttpRequestException)
+        catch (Exception e) when (e is HttpRequestException or Polly.ExecutionRejectedException)
         {
             context.Waiting.Add(charge);
             await context.SaveChangesAsync();
