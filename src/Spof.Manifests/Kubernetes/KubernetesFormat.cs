@@ -28,7 +28,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         var sides = byEnvironment[null].Except(unused).ToLookup(f => SideOf(f.Path, overlays, reading), StringComparer.Ordinal);
         foreach (var side in sides)
         {
-            foreach (var (folder, files) in SiblingSystems.Split([.. side], overlays, reading.Files))
+            foreach (var (folder, files) in SiblingSystems.Split([.. side], overlays))
             {
                 ReadTarget(folder.Length == 0 && sides.Count > 1 ? side.Key : folder, files, environment: null, overlays, reading);
             }

@@ -11,21 +11,9 @@ namespace Spof.Manifests.Kubernetes;
 internal static class SiblingSystems
 {
     /// <summary>Folder of each system, relative to the root, with its files; the empty folder for those of no such system.</summary>
-    public static IEnumerable<(string Folder, IReadOnlyList<ManifestFile> Files)> Split(IReadOnlyList<ManifestFile> files, Overlays overlays, FileSet all)
+    public static IEnumerable<(string Folder, IReadOnlyList<ManifestFile> Files)> Split(IReadOnlyList<ManifestFile> files, Overlays overlays)
     {
-        var workloads = (
-            from file in files
-            from document in file.Yaml.Documents
-            let kind = document["kind"]?.Text
-            let name = document.Find("metadata", "name")?.Text
-            where kind is not null && name is not null && ObjectReader.IsController(kind)
-            group file.Path by (kind, document.Find("metadata", "namespace")?.Text, name) into paths
-            select paths.ToArray()).ToArray();
-        HashSet<string> folders =
-        [
-            .. workloads.SelectMany(paths => paths.Skip(1).SelectMany(path => Siblings(paths[0], path, overlays) is var (one, other) ? new[] { one, other } : [])),
-            .. OfCollection(workloads, all),
-        ];
+        var folders = Folders(files, overlays);
         if (folders.Count == 0)
         {
             return [("", files)];
@@ -36,18 +24,29 @@ internal static class SiblingSystems
             .Select(g => (g.Key, (IReadOnlyList<ManifestFile>)g.ToList()));
     }
 
-    /// <summary>
-    /// Many folders that each explain themselves are a collection when some of their workloads bear the same name: they were never applied
-    /// together. Where half of them do, the folders are copies of one system.
-    /// </summary>
-    private static string[] OfCollection(string[][] workloads, FileSet all)
+    private static HashSet<string> Folders(IReadOnlyList<ManifestFile> files, Overlays overlays)
     {
-        const int Many = 4;
-        var homes = Array.ConvertAll(workloads, paths => paths.Select(Home).OfType<string>().Distinct().ToArray());
-        var twice = homes.Count(h => h.Length > 1);
-        return twice > 0 && twice * 2 < workloads.Length && homes.SelectMany(h => h).Distinct().ToArray() is { Length: >= Many } folders ? folders : [];
+        var folders = new HashSet<string>(StringComparer.Ordinal);
+        var firsts = new Dictionary<(string, string?, string), string>();
+        foreach (var file in files)
+        {
+            foreach (var document in file.Yaml.Documents)
+            {
+                if (document["kind"]?.Text is not { } kind || !ObjectReader.IsController(kind) || document.Find("metadata", "name")?.Text is not { } name)
+                {
+                    continue;
+                }
 
-        string? Home(string path) => Enumerable.Range(0, path.Length).Where(i => path[i] == '/').Select(i => path[..i]).FirstOrDefault(f => all.Contains(f + "/README.md"));
+                var key = (kind, document.Find("metadata", "namespace")?.Text, name);
+                if (!firsts.TryAdd(key, file.Path) && Siblings(firsts[key], file.Path, overlays) is var (one, other))
+                {
+                    folders.Add(one);
+                    folders.Add(other);
+                }
+            }
+        }
+
+        return folders;
     }
 
     /// <summary>The two folders in which paths differ, when they are such siblings.</summary>

@@ -211,20 +211,6 @@ public sealed class SystemChoiceTests : IDisposable
     }
 
     [Theory]
-    [InlineData("app-a", "k8s:a k8s:b k8s:c k8s:d")]
-    [InlineData("app-d", "k8s")]
-    public async Task Folders_that_explain_themselves_and_cannot_be_applied_together_are_a_collection(string last, string judged)
-    {
-        foreach (var folder in "abcd")
-        {
-            _folder.With($"{folder}/README.md", "How to run it");
-            Deployment($"{folder}/all.yaml", folder == 'd' ? last : $"app-{folder}");
-        }
-
-        Assert.Equal(judged, await JudgedAsync());
-    }
-
-    [Theory]
     [InlineData("Console.WriteLine();", "code:Ferry")]
     [InlineData("await new HttpClient().GetAsync(\"http://tides/today\");", "code:Ferry code:Words")]
     public async Task A_console_program_that_has_to_do_with_nothing_is_a_tool(string code, string judged)
