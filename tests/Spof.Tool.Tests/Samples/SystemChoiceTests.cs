@@ -236,6 +236,28 @@ public sealed class SystemChoiceTests : IDisposable
         Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF5002").Level);
     }
 
+    [Theory]
+    [InlineData("Tides.AskAsync()", FindingLevel.Warning)]
+    [InlineData("1", FindingLevel.Note)]
+    public async Task A_client_that_no_request_waits_for_is_a_note(string answer, FindingLevel level)
+    {
+        Project("src/Ferry");
+        Deployment("k8s/all.yaml", "ferry");
+        _folder.With("src/Ferry/Program.cs", $$"""
+            var builder = WebApplication.CreateBuilder(args);
+            builder.Services.AddHostedService<Tides>();
+            var app = builder.Build();
+            app.MapGet("/", () => {{answer}});
+            class Tides : BackgroundService
+            {
+                static readonly HttpClient Client = new HttpClient();
+                public static Task<string> AskAsync() => Client.GetStringAsync("http://tides/today");
+                protected override async Task ExecuteAsync(CancellationToken stop) => await AskAsync();
+            }
+            """);
+        Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF3006").Level);
+    }
+
     private async Task<FindingLevel> LevelAsync(string node) =>
         (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF7001" && f.NodeName == node).Level;
 

@@ -192,4 +192,14 @@ public sealed class Spof4003Tests
         builder.Build().UseSession();
         void Choose() { {{choice}} }
         """);
+
+    [Theory]
+    [InlineData("HttpContext.Session.Id", DiagnosticSeverity.Warning)]
+    [InlineData("HttpContext.TraceIdentifier", DiagnosticSeverity.Info)]
+    public async Task A_session_that_no_page_names_is_a_note(string answer, DiagnosticSeverity severity)
+    {
+        var program = Program(
+            "builder.Services.AddDistributedMemoryCache().AddSession();", types: $"class Home : Microsoft.AspNetCore.Mvc.Controller {{ public string Index() => {answer}; }}");
+        Assert.Equal(severity, Assert.Single(await new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4003" }.RunAsync(program)).Severity);
+    }
 }

@@ -9,6 +9,8 @@ internal sealed class Spof4003() : OperationRule(Rule)
     private const string Cached = "what is put into the distributed cache";
     private const string Fix = "Register a cache that all replicas share, such as AddStackExchangeRedisCache.";
 
+    private static readonly string[] Uses = ["Session", "ISession", "AddSessionStateTempDataProvider", "AddSessionTokenCaches"];
+
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4003", DiagnosticSeverity.Warning,
         "Session state lives in process memory",
@@ -49,9 +51,16 @@ internal sealed class Spof4003() : OperationRule(Rule)
             ? FindingAt(call, "sessions", $"since the only distributed cache is the one that '{memory.TargetMethod.Name}' registers") with
             {
                 AdditionalLocations = ImmutableArray.Create(memory.NameLocation()),
+                Severity = IsUnused(context, cancellationToken) ? DiagnosticSeverity.Info : Rule.DefaultSeverity,
             }
             : null;
     }
+
+    /// <summary>True where the pages of the program are at hand and none names the session. A package may still fill it.</summary>
+    private static bool IsUnused(FactContext context, CancellationToken cancellationToken) =>
+        CallSearch.Mentions(context, cancellationToken, "Controller", "PageModel")
+        && !context.Sources.Others.Prepend(context.Compilation).SelectMany(c => c.SyntaxTrees)
+            .Any(tree => Array.Exists(Uses, name => NameMentions.MentionsOfName(name, tree, cancellationToken).Any()));
 
     private RuleFinding FindingAt(IInvocationOperation call, string what, string why) =>
         Finding(call.NameLocation(), Fix, call.TargetMethod.Name, what, why).With("dependencyKind", "inProcessState");
