@@ -57,7 +57,7 @@ internal sealed class CodeReading
         Parallel.ForEach(_readings.Values, _parallel, reading => Guarded(reading.File, reading.Map));
         if (FollowsEntries)
         {
-            Parallel.ForEach(_readings.Values, _parallel, reading => Guarded(reading.File, () => reading.Entries = ProgramEntries.In(reading, order, _readings, _parallel.CancellationToken)));
+            Parallel.ForEach(_readings.Values, _parallel, reading => Guarded(reading.File, () => ProgramEntries.Follow(reading, order, _readings, _parallel.CancellationToken)));
         }
 
         return new CodeModel
@@ -65,6 +65,7 @@ internal sealed class CodeReading
             Projects = [.. _readings.Values.Select(Project).OrderBy(p => p.Path, StringComparer.Ordinal)],
             Solutions = [.. discovery.Solutions.Select(_root.Relative)],
             Findings = SharedFindings.Join(_readings.Values.SelectMany(r => r.Findings)),
+            OpenFindings = [.. _readings.Values.OrderBy(r => r.File.Path, StringComparer.Ordinal).SelectMany(r => r.OpenFindings)],
             Assumptions = [.. new[] { Suppressions.Note(_readings.Values.SelectMany(r => r.Suppressed)) }.OfType<Assumption>()],
             Gaps =
             [
@@ -228,6 +229,8 @@ internal sealed class CodeReading
         Dependencies = reading.Dependencies,
         State = reading.State,
         Entries = reading.Entries,
+        Messages = reading.Messages,
+        AsksForQuorumQueues = reading.AsksForQuorumQueues,
         OwnEndpoint = reading.Facts.OwnEndpoint is { } endpoint ? EvidenceMap.ToEvidence(endpoint) : null,
         Configuration = reading.Configuration.Files,
         Load = new LoadQuality

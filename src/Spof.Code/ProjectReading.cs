@@ -35,7 +35,13 @@ internal sealed class ProjectReading(ProjectFile file)
     /// <summary>What starts work in it, and what each needs; none for a library.</summary>
     public ImmutableArray<ProgramEntry> Entries { get; set; } = [];
 
+    public ImmutableArray<MessageUse> Messages { get; set; } = [];
+
+    public bool AsksForQuorumQueues { get; set; }
+
     public ImmutableArray<CodeFinding> Findings { get; private set; } = [];
+
+    public ImmutableArray<OpenFinding> OpenFindings { get; private set; } = [];
 
     /// <summary>Rule ids of findings that the code suppresses or a configuration switches off, one for each.</summary>
     public ImmutableArray<string> Suppressed { get; private set; } = [];
@@ -82,6 +88,7 @@ internal sealed class ProjectReading(ProjectFile file)
             [.. users.Select(u => u.Compilation).OfType<CSharpCompilation>()])
         {
             PackagesReferenced = References.PackagesReferenced,
+            MajorsAskedFor = References.MajorsAskedFor,
         };
         Facts = FactExtractor.Extract(context, Sources.Written, cancellationToken);
         State = FactMap.StateOf(Facts, File);
@@ -89,17 +96,16 @@ internal sealed class ProjectReading(ProjectFile file)
             : CatalogueJudge.JudgeCompilation(context, Facts, Sources.Written, Configuration.Texts.Select(t => t.Path), cancellationToken)
                 .Select(f => f.In(Compilation)).OfType<RuleFinding>().ToArray();
         var shown = judged.Select(f => Suppressions.Apply(f, Compilation)).ToArray();
-        Suppressed = [.. judged.Where((_, i) => shown[i] is null).Select(f => f.Rule.Id)];
-        Findings =
-        [
-            .. shown.OfType<RuleFinding>()
-                .Select(f => FindingMap.ToCodeFinding(f, File.LogicalName) with
-                {
-                    Stated = FindingMap.StatedOf(AcceptanceInCode.AcceptanceAt(f.Rule.Id, f.Location, Compilation, context.Model, cancellationToken)),
-                })
-                .OrderBy(f => f.RuleId, StringComparer.Ordinal)
-                .ThenBy(f => f.Evidence.Length > 0 ? f.Evidence[0].At : null),
-        ];
+        Suppressed = [.. judged.Where((f, i) => shown[i] is null && !f.IsOpen).Select(f => f.Rule.Id)];
+        var mapped = shown.OfType<RuleFinding>()
+            .Select(f => (Said: f, Finding: FindingMap.ToCodeFinding(f, File.LogicalName) with
+            {
+                Stated = FindingMap.StatedOf(AcceptanceInCode.AcceptanceAt(f.Rule.Id, f.Location, Compilation, context.Model, cancellationToken)),
+            }))
+            .OrderBy(f => f.Finding.RuleId, StringComparer.Ordinal).ThenBy(f => f.Finding.Evidence.FirstOrDefault()?.At).ToArray();
+        var open = new OpenFindingMap(Compilation, cancellationToken);
+        Findings = [.. mapped.Where(f => !f.Said.IsOpen).Select(f => f.Finding)];
+        OpenFindings = [.. mapped.Select(f => open.ToOpenFinding(f.Said, f.Finding)).OfType<OpenFinding>()];
     }
 
     private FactOptions OptionsOf(FactOptions defaults) =>

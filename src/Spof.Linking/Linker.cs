@@ -31,7 +31,7 @@ public static class Linker
             Remarks = [.. overlay.Unmatched(linked).OrderBy(r => r.At)],
             Assumptions = [.. Assumptions.AssumptionsOfTargets(linked, manifests.Targets), .. code.Assumptions],
             Projects = code.Projects,
-            CodeFindings = [.. code.Findings.Where(f => !overlay.Contradicts(f))],
+            CodeFindings = [.. DeployedFindings.Judge(code, targets.Running, linked).Where(f => !overlay.Contradicts(f))],
         };
     }
 

@@ -11,6 +11,11 @@ internal sealed class TargetLinker(
     private readonly ProjectClosure _closure = new(code.Projects);
     private readonly Dictionary<string, CodeProject> _projects = ByIdOf(code.Projects);
 
+    private readonly List<RunningProgram> _running = [];
+
+    /// <summary>The programs that the targets which were linked so far run.</summary>
+    public IReadOnlyList<RunningProgram> Running => _running;
+
     public DeploymentTarget Link(TargetDeclaration declaration, TargetRole role)
     {
         var graph = new TargetGraph(declaration);
@@ -39,11 +44,19 @@ internal sealed class TargetLinker(
             AddEdges(graph, named.Added[next].Project, named.Added[next].Scope, codeEdges);
         }
 
+        new DestinationEdges(graph, clusters).AddDestinationEdges(SingleCopies(graph));
         RouteEdges.AddRouteEdges(graph, linker);
         AddOpenWays(graph);
         StartEdges.AddStartEdges(graph);
         TrafficEdges.AddTrafficEdges(graph);
         return Finish(graph, role, deployed.Values.SelectMany(d => d).Select(d => d.Project.Id).ToHashSet(StringComparer.Ordinal));
+    }
+
+    private ILookup<string, CodeFinding> SingleCopies(TargetGraph graph)
+    {
+        var byProject = code.Findings.Where(f => f.Stated is null && f.Properties.ContainsKey("destination")).ToLookup(f => f.ProjectId, StringComparer.Ordinal);
+        return graph.Components.SelectMany(c => c.Projects.SelectMany(id => _closure.WithReferences(_projects[id])).SelectMany(p => byProject[p.Id]), (c, f) => (c.Id, Finding: f))
+            .ToLookup(made => made.Id, made => made.Finding, StringComparer.Ordinal);
     }
 
     /// <summary>A proxy whose routes were not read leads somewhere, so that nobody can say that its callers go on.</summary>
@@ -113,6 +126,8 @@ internal sealed class TargetLinker(
                 var closure = _closure.WithReferences(run.Project).ToArray();
                 var configuration = new EffectiveConfiguration(closure.Reverse().SelectMany(p => p.Configuration), container, Environment);
                 read.UnionWith(codeEdges.AddCodeEdges(component, workload.Scope, run, closure, configuration));
+                ProbeEdges.AddProbeEdges(graph, component, container);
+                _running.Add(new RunningProgram(graph, workload, closure, configuration));
 
                 // An address that was not found may be in any variable that nothing else uses.
                 var isUnderstood = closure.All(p => p.Load is { Unknown: 0, PackagesMissing.IsEmpty: true }) && !graph.HasUnlinked(component.Id);
@@ -137,7 +152,9 @@ internal sealed class TargetLinker(
 
         var own = new OwnEndpoints(graph, _projects);
         var entryPoints = overlay.ApplyEntryPoints(graph, new EntryPointFinder(graph, _projects, own).Find());
-        return graph.ToTarget(role, entryPoints, new ReachedComponents(graph).Missed(entryPoints));
+        var unreached = new ReachedComponents(graph).Missed(entryPoints);
+        EventEdges.AddEventEdges(graph, entryPoints);
+        return graph.ToTarget(role, entryPoints, unreached);
     }
 
     /// <summary>

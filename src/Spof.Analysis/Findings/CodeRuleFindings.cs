@@ -2,8 +2,8 @@ namespace Spof.Analysis.Findings;
 
 /// <summary>
 /// Joins what the code rules found with what the system rules found. A third-party client without resilience (SPOF3001) is one more
-/// hop of the finding that its third party stops an entry point, and a rule about state in the process one of what the system rules say of the
-/// same field; everything else stands alone.
+/// hop of the finding that its third party stops an entry point, and a rule about state, a probe or a queue one of what the system rules say of the
+/// same line, unless its owner accepts it in the code; everything else stands alone.
 /// </summary>
 internal static class CodeRuleFindings
 {
@@ -13,20 +13,20 @@ internal static class CodeRuleFindings
     {
         var findings = systemFindings.ToArray();
         var aboutThirdParty = ThirdPartiesByName(system, findings);
-        var aboutState = Enumerable.Range(0, findings.Length)
-            .Where(i => findings[i].Properties.ContainsKey(StateFindings.Held))
-            .SelectMany(i => findings[i].Chain.Where(e => e.Layer == EvidenceLayer.Code), (i, e) => (e.At, Finding: i))
+        var byLine = Enumerable.Range(0, findings.Length)
+            .Where(i => findings[i].Properties.ContainsKey(StateFindings.Held) || findings[i].Properties.ContainsKey(LossFindings.Cause) || findings[i].RuleId == WeaknessFindings.Probe)
+            .SelectMany(i => findings[i].Chain.Where(e => e.Layer == EvidenceLayer.Code), (i, e) => (At: e.At with { Column = 1 }, Finding: i))
             .ToLookup(x => x.At, x => x.Finding);
         var alone = new List<CodeFinding>();
         foreach (var code in system.CodeFindings)
         {
             var isJudged = false;
             var same = code.RuleId == ThirdPartyClient ? NamesIn(code).SelectMany(name => aboutThirdParty[name]).Distinct()
-                : IsAboutState(code) ? aboutState[code.Evidence[0].At]
+                : code is { Stated: null, Evidence: [var first, ..] } ? byLine[first.At with { Column = 1 }].Where(i => SaysTheSame(findings[i], code))
                 : [];
             foreach (var i in same)
             {
-                findings[i] = findings[i] with { Chain = [.. findings[i].Chain.Concat(code.Evidence).Distinct().OrderBy(e => e.Layer)] };
+                findings[i] = findings[i] with { Chain = [.. findings[i].Chain.Concat(code.Evidence).DistinctBy(e => (e.At, e.Text)).OrderBy(e => e.Layer)] };
                 isJudged |= findings[i].TargetRole == TargetRole.Judged;
             }
 
@@ -40,8 +40,10 @@ internal static class CodeRuleFindings
         return findings.Concat(PassOn(alone));
     }
 
-    /// <summary>State that its owner accepts in the code stays a finding of its own, with that acceptance.</summary>
-    private static bool IsAboutState(CodeFinding code) => code is { Stated: null, Evidence.Length: > 0 } && code.RuleId.StartsWith("SPOF40", StringComparison.Ordinal);
+    private static bool SaysTheSame(Finding system, CodeFinding code) =>
+        code.RuleId.StartsWith("SPOF40", StringComparison.Ordinal) ? system.Properties.ContainsKey(StateFindings.Held)
+        : code.RuleId == "SPOF5003" ? system.RuleId == WeaknessFindings.Probe
+        : code.Properties.ContainsKey("destination") && system.Properties.ContainsKey(LossFindings.Cause);
 
     /// <summary>Positions of the findings about the loss of a third party, by every id that it has.</summary>
     private static ILookup<string, int> ThirdPartiesByName(SystemModel system, Finding[] findings)

@@ -1,4 +1,5 @@
 using Spof.Analysis.Graphs;
+using Spof.Text;
 
 namespace Spof.Analysis.Findings;
 
@@ -6,12 +7,18 @@ namespace Spof.Analysis.Findings;
 internal sealed class EvidenceChain
 {
     private readonly TargetIndex _index;
-    private readonly ILookup<int, Dependency> _dependenciesOf;
+    private readonly Dictionary<(int From, int To), List<Dependency>> _between = [];
 
     public EvidenceChain(TargetIndex index)
     {
         _index = index;
-        _dependenciesOf = index.Target.Dependencies.ToLookup(d => index.IndexOf(d.From));
+        foreach (var dependency in index.Target.Dependencies.Where(d => d.Strength != Strength.Soft))
+        {
+            foreach (var target in dependency.Targets)
+            {
+                _between.GetOrNew((index.IndexOf(dependency.From), index.IndexOf(target))).Add(dependency);
+            }
+        }
     }
 
     /// <summary>
@@ -51,14 +58,28 @@ internal sealed class EvidenceChain
         return weakest;
     }
 
+    /// <summary>The setting without which the loss would not get beyond the first that needs what is lost; null where it would.</summary>
+    public Weakness? CauseOf(ImmutableArray<string> witness, Mode mode) =>
+        witness is [var lost, var first, ..]
+        && HopOf(first, lost, mode)?.Weakness is { Kind: WeaknessKind.NoFailover or WeaknessKind.TooFewCopies or WeaknessKind.ReadinessOfOptional } weakness ? weakness : null;
+
     public Component? ComponentOf(string id) => _index.IndexOf(id) is >= 0 and var c ? _index.Components[c] : null;
 
     private Dependency? HopOf(string from, string to, Mode mode)
     {
         var target = _index.IndexOf(to);
-        return _dependenciesOf[_index.IndexOf(from)]
-            .Where(d => d.Strength != Strength.Soft && Serves(d, mode) && d.Targets.Any(t => _index.IndexOf(t) == target))
-            .MaxBy(d => (d.Strength == Strength.Hard, Confidences.WeakestHop(d.Evidence)));
+        Dependency? best = null;
+        foreach (var dependency in _between.GetValueOrDefault((_index.IndexOf(from), target)) ?? [])
+        {
+            if (Serves(dependency, mode) && (best is null || Rank(dependency).CompareTo(Rank(best)) > 0))
+            {
+                best = dependency;
+            }
+        }
+
+        return best;
+
+        static (bool, Confidence) Rank(Dependency d) => (d.Strength == Strength.Hard, Confidences.WeakestHop(d.Evidence));
     }
 
     private static bool Serves(Dependency dependency, Mode mode) => mode switch

@@ -47,6 +47,10 @@ internal static class Fixes
 
     public const string VolumeFirst = "Give it a persistent volume first: without one its data ends with the container. ";
 
+    public const string VolumeOfOneHost =
+        "Move the data from the volume to a database server or an object store. Only one host can attach that volume (ReadWriteOnce), so an instance on another host "
+        + "would never start; until then, keep a backup of it.";
+
     public const string OnlyCopy =
         "Run a replica of it that takes over by itself, and let both write their data to disk: who uses it has no other place to read from. An asynchronous "
         + "replica lacks the last writes, and data on disk is as old as its last snapshot.";

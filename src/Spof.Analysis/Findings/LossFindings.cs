@@ -7,6 +7,9 @@ namespace Spof.Analysis.Findings;
 /// <summary>Findings about a single loss: SPOF7001, 7003, 7004, 7005 and 7006.</summary>
 internal sealed class LossFindings
 {
+    /// <summary>Property of a finding whose cure is a setting: the kind of its <see cref="Weakness"/>.</summary>
+    public const string Cause = "cause";
+
     private readonly TargetAnalysis _analysis;
     private readonly DeploymentTarget _target;
     private readonly ImmutableArray<EntryPoint> _entryPoints;
@@ -132,7 +135,10 @@ internal sealed class LossFindings
         var until = isManual
             ? "until a person fails over" + (component.Failover.Seconds is { } s ? $" (about {Math.Ceiling(s / 60)} min)" : "")
             : null;
+        var causes = impacts.Own.Where(i => i.Mode != Mode.Start).Select(i => _evidence.CauseOf(i.Cut.Witness, i.Mode));
+        var cause = causes.Contains(null) ? null : causes.FirstOrDefault();
         var fix = startOnly ? Fixes.StartUp
+            : cause is not null ? cause.Fix
             : _members.ClusterOf(component) is not null ? Fixes.OneMemberNamed
             : isManual ? Fixes.ManualFailover
             : onlyPrimary ? Fixes.PrimaryWithoutFailover
@@ -148,8 +154,9 @@ internal sealed class LossFindings
             : Fixes.OfSingleInstance(component.Kind);
         return Build(new Lost(isManual ? "SPOF7006" : "SPOF7001", failureClass, nodeId, component.Name, impacts, fix)
         {
-            Message = Messages.Losing(lost, impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length, until),
-            Properties = Properties(component),
+            Message = Messages.Losing(lost, impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length, until)
+                + (cause is not null ? " " + cause.Reason : component.Repair == SelfRepair.None ? " Nothing starts it again when it ends." : ""),
+            Properties = cause is null ? Properties(component) : Properties(component).Add(Cause, cause.Kind.ToString()),
         });
     }
 
@@ -182,7 +189,8 @@ internal sealed class LossFindings
         var lost = certain
             ? $"the {word} that holds {placement.Together.Min} of {component.Instances} instances of '{component.Name}'"
             : $"one {word} with several instances of '{component.Name}'";
-        return Build(new Lost(RuleOf(classes[0]), classes[0], nodeId, component.Name, impacts, Fixes.OfDomain(classes[0], _target.Kind))
+        var fix = certain && classes[0] == FailureClass.Host && component.Relocation == Relocation.WithVolume ? Fixes.VolumeOfOneHost : Fixes.OfDomain(classes[0], _target.Kind);
+        return Build(new Lost(RuleOf(classes[0]), classes[0], nodeId, component.Name, impacts, fix)
         {
             Message = Messages.Losing(lost, impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length)
                 + (certain ? "" : $" Nothing keeps them on different {string.Join(" or ", classes.Select(c => WordOf(c) + "s"))}."),

@@ -17,6 +17,7 @@ internal static class SystemFindings
             found.AddRange(new PairFindings(target, evidence).All());
             found.AddRange(new UpdateFindings(target).All());
             found.AddRange(new DrainFindings(target).All());
+            found.AddRange(new WeaknessFindings(target).All());
             found.AddRange(new ColdStartFindings(target).All());
             found.AddRange(new CapacityFindings(target, evidence).All());
             found.AddRange(new AvailabilityFindings(target).All());

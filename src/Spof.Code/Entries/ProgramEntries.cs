@@ -1,5 +1,6 @@
 using Spof.Code.Mapping;
 using Spof.Code.Sources;
+using Spof.Text;
 using SpofAnalyzers.Entries;
 
 namespace Spof.Code.Entries;
@@ -7,19 +8,26 @@ namespace Spof.Code.Entries;
 /// <summary>Finds what starts work in the programs of a scan, each with the source of all projects that run in its process.</summary>
 internal static class ProgramEntries
 {
-    public static ImmutableArray<ProgramEntry> In(ProjectReading program, ProjectOrder order, IReadOnlyDictionary<string, ProjectReading> readings,
+    public static void Follow(ProjectReading program, ProjectOrder order, IReadOnlyDictionary<string, ProjectReading> readings,
         CancellationToken cancellationToken)
     {
         if (program.File.Kind is not (ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console))
         {
-            return [];
+            return;
         }
 
         ProjectReading[] parts = [program, .. order.ClosureOf(program.File).Select(p => readings[p.Path])];
         var trees = parts.SelectMany(p => p.Sources.All).Distinct().ToArray();
         var dependencies = parts.SelectMany(CalledDependencies.In).ToArray();
-        return [.. EntryFacts.Extract(trees, program.Sources.All, dependencies, cancellationToken).Select(Map)
-            .OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)];
+        var code = new ProgramCode(trees, dependencies, cancellationToken);
+        program.Entries = [.. EntryFacts.Extract(code, program.Sources.All).Select(Map).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)];
+        var messages = new MessageFacts(code);
+        program.AsksForQuorumQueues = messages.AsksForQuorumQueues();
+        program.Messages =
+        [
+            .. messages.Find().Select(m =>
+                new MessageUse(m.IsSent, [.. m.Names.Where(n => ShownText.TextToShow(n, true) == n)], EvidenceMap.ToEvidence(m.At.GetLocation())!)),
+        ];
     }
 
     private static ProgramEntry Map(EntryFact fact) => new(

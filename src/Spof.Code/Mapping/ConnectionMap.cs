@@ -45,7 +45,7 @@ internal static class ConnectionMap
 
     private static Strength StrengthOf(ConnectionFact connection) => connection switch
     {
-        { Use: not ClientUse.Used } => Strength.Unknown,
+        { Use: not ClientUse.Used } or { Library.Doubt: not null } => Strength.Unknown,
         { FailsCaller: true } => Strength.Hard,
         { FailsCaller: false } => Strength.Soft,
         _ => Strength.Unknown,
@@ -53,7 +53,7 @@ internal static class ConnectionMap
 
     /// <summary>Why it is open whether anything needs the connection; null where something does, as far as the code shows.</summary>
     private static string? DoubtOf(ConnectionFact connection) =>
-        connection.Use == ClientUse.Used ? null
+        connection.Use == ClientUse.Used ? connection.Library?.Doubt
         : connection.UnusedType is { } type ? $"nothing in the code that was read uses '{type}'"
         : $"'{connection.Name}' is set up but nothing in the code that was read uses it";
 }

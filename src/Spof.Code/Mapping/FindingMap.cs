@@ -12,7 +12,7 @@ internal static class FindingMap
         var properties = finding.Properties
             .Where(p => !string.IsNullOrEmpty(p.Value))
             .ToImmutableSortedDictionary(p => p.Key, p => Redaction.Text(p.Value!), StringComparer.Ordinal);
-        var message = string.Format(
+        var message = finding is { IsOpen: true, Connection: not null } ? "" : string.Format(
             CultureInfo.InvariantCulture, finding.Rule.MessageFormat.ToString(CultureInfo.InvariantCulture), [.. finding.Arguments.Cast<object>()]);
         return new CodeFinding(
             finding.Rule.Id,

@@ -5,8 +5,9 @@ namespace Spof.Code.References;
 /// <summary>Chooses packages among those that lie on this machine.</summary>
 internal static class PackageVersions
 {
-    /// <summary>What a reference asks for; any version where it names none, or none that is one.</summary>
-    public static VersionRange ParseRange(string? text) => VersionRange.TryParse(text?.Trim() ?? "", allowFloating: true, out var range) ? range : VersionRange.All;
+    /// <summary>What a reference asks for; any version where it names none, the newest ("*"), or none that is one.</summary>
+    public static VersionRange ParseRange(string? text) =>
+        text?.Trim() is { } written and not ("*" or "*-*") && VersionRange.TryParse(written, allowFloating: true, out var range) ? range : VersionRange.All;
 
     public static NuGetVersion? Parse(string text) => NuGetVersion.TryParse(text, out var version) ? version : null;
 

@@ -20,6 +20,9 @@ internal sealed record ResolvedReferences
     /// <summary>Ids of all packages that the project or one that it references asks for.</summary>
     public ImmutableArray<string> PackagesReferenced { get; init; } = [];
 
+    /// <summary>The major version that is asked for of each package that another version may stand in for.</summary>
+    public ImmutableArray<(string Id, int Major)> MajorsAskedFor { get; init; } = [];
+
     /// <summary>The packages that lie in a local folder, where it was for us to find them.</summary>
     public ImmutableArray<PackageFolder> Packages { get; init; } = [];
 
@@ -129,6 +132,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         {
             References = [.. assemblies.Paths.Select(Metadata)],
             PackagesReferenced = [.. direct.Select(r => r.Id)],
+            MajorsAskedFor = [.. missing.Where(r => r.Version.MinVersion?.Major > 0).Select(r => (r.Id, r.Version.MinVersion!.Major))],
             Packages = [.. packages],
             PackagesResolved = found.Count,
             PackagesStubbed = [.. stoodIn[true]],

@@ -44,7 +44,7 @@ public static class ConfiguredPrograms
     }
 
     /// <summary>Null where the value is not known. An empty one is left for somebody else to fill: a key or a password stands in no file.</summary>
-    private static bool? Holds(SettingCondition when, Setting? setting)
+    internal static bool? Holds(SettingCondition when, Setting? setting)
     {
         if (setting is null or { UnknownReason: not null } or { Plain.Length: 0 })
         {

@@ -41,6 +41,9 @@ internal sealed class EffectiveConfiguration
 
     public Setting? Find(string key) => _values.GetValueOrDefault(key);
 
+    /// <summary>True for a value that the deployment gives, and no file of the project.</summary>
+    public bool IsDeployed(Setting setting) => ReferenceEquals(FindVariable(setting.Key), setting);
+
     public Setting? FindVariable(string name) => _variables.GetValueOrDefault(name);
 
     /// <summary>The value that an address is read from: that of the key itself, or the only one below it (a section read as an options class of one address).</summary>

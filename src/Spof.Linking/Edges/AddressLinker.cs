@@ -14,7 +14,8 @@ internal sealed record LinkedAddress(ImmutableArray<string> Targets, Access Reac
 /// <param name="Scope">Scope in which it looks up short names.</param>
 /// <param name="Technology">What it speaks; null where nothing says it.</param>
 /// <param name="IsSoft">True where no request fails for want of an answer.</param>
-internal sealed record Caller(string From, string Scope, string? Technology = null, bool IsSoft = false);
+/// <param name="IsDirect">True where it is told to stay with the member that it names.</param>
+internal sealed record Caller(string From, string Scope, string? Technology = null, bool IsSoft = false, bool IsDirect = false);
 
 /// <summary>Joins hosts to components; counts and lists those that lead nowhere.</summary>
 internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IReadOnlyDictionary<string, string> clusterByMember, NamedProjects projects)
@@ -73,7 +74,7 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
             }
         }
 
-        return targets.Count == 0 ? null : new LinkedAddress(Clustered(targets.ToImmutable(), caller.Technology), reaches, isSoft, isByName);
+        return targets.Count == 0 ? null : new LinkedAddress(Clustered(targets.ToImmutable(), caller.IsDirect ? null : caller.Technology), reaches, isSoft, isByName);
     }
 
     /// <summary>

@@ -85,7 +85,8 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
 
         var named = chain.Length - 1;
         chain = chain.AddRange(deployment);
-        if (linker.Link(endpoints, new Caller(component.Id, scope, dependency.Technology, IsSoft(dependency)), chain) is not { } linked)
+        var caller = new Caller(component.Id, scope, dependency.Technology, IsSoft(dependency), IsDirect: setting?.Options.Contains("directConnection") == true);
+        if (linker.Link(endpoints, caller, chain) is not { } linked)
         {
             return null;
         }

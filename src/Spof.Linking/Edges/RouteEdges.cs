@@ -32,9 +32,32 @@ internal static class RouteEdges
         if (targets.Length > 0)
         {
             var evidence = linked.Select(b => Resolved(b.Backend.At)).ToImmutableArray();
-            var clustered = linker.Clustered(targets);
-            var needed = route.IsSplit ? clustered.Length : 1;
-            graph.AddDependency(new Dependency { From = route.Id, Targets = clustered, Needed = needed, Strength = Strength.Hard, Client = route.Client ?? new Resilience(), Evidence = evidence });
+
+            // A proxy that never turns away from a member of a cluster needs that member.
+            var clustered = route.Weakness?.Kind == WeaknessKind.NoFailover ? targets : linker.Clustered(targets);
+            graph.AddDependency(new Dependency
+            {
+                From = route.Id,
+                Targets = clustered,
+                Needed = route.IsSplit ? clustered.Length : 1,
+                Strength = Strength.Hard,
+                Client = route.Client ?? new Resilience(),
+                Weakness = route.Weakness,
+                Evidence = evidence,
+            });
+        }
+
+        // The name of a container goes with it; that of a Service of Kubernetes stays.
+        if (graph.Declaration.Kind == TargetKind.Compose && route.ViaWorkloadId is { } via && graph.Find(via) is { } proxy)
+        {
+            foreach (var (backend, link) in linked.Where(b => b.Backend.IsResolvedAtStart && !b.Link!.Targets[0].StartsWith("host:", StringComparison.Ordinal)))
+            {
+                var doubt = new Unknown(Unknown.Strength, $"'{proxy.Name}' does not start while no container has the name '{backend.Address.Host}'", backend.At.At);
+                graph.AddDependency(new Dependency
+                {
+                    From = proxy.Id, Targets = link!.Targets, Strength = Strength.Unknown, Phase = Phase.Startup, Evidence = [backend.At], Unknowns = [doubt],
+                });
+            }
         }
     }
 

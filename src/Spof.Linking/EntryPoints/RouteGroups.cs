@@ -89,7 +89,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         return groups.Length > MaxGroups || routes.All(r => r.Kind == EntryKind.Other) ? [] : [.. groups.Select((g, i) => groups.Take(i).Any(before => before.Key == g.Key) ? g with { Key = $"{g.Key} ({i + 1})" } : g)];
     }
 
-    private static bool AnswersRequests(ProgramEntry entry) => entry.Kind is EntryKind.Route or EntryKind.GrpcMethod or EntryKind.HubMethod or EntryKind.Other;
+    public static bool AnswersRequests(ProgramEntry entry) => entry.Kind is EntryKind.Route or EntryKind.GrpcMethod or EntryKind.HubMethod or EntryKind.Other;
 
     /// <summary>The routes that requests of the entry point can mean: those below its path, where a proxy hands it on as it is.</summary>
     private IEnumerable<RouteGroup> Behind(EntryPoint entryPoint, IReadOnlyList<RouteGroup> groups)
@@ -144,7 +144,9 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             Strength = strength,
             Phase = Phase.Request,
             Evidence = [.. need.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code)],
-            Unknowns = strength == Strength.Unknown ? [new Unknown(Unknown.Strength, need.Reason ?? "nothing shows what follows when it fails", need.Chain.FirstOrDefault()?.At)] : [],
+            Unknowns = strength != Strength.Unknown ? []
+                : need.Reason is null && !edge.Unknowns.IsEmpty ? edge.Unknowns
+                : [new Unknown(Unknown.Strength, need.Reason ?? "nothing shows what follows when it fails", need.Chain.FirstOrDefault()?.At)],
         };
     }
 

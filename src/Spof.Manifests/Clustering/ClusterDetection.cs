@@ -21,14 +21,14 @@ internal sealed class ClusterDetection
     /// <summary>Places that show a cluster; more would say the same.</summary>
     private const int MaxEvidence = 8;
 
-    private readonly IReadOnlyList<ContainerView> _containers;
+    private readonly IReadOnlyList<ContainerView> _marked;
     private readonly ILookup<string, ContainerView> _byWorkload;
     private readonly HostNames _hosts;
     private readonly List<ContainerView> _sentinels;
 
     private ClusterDetection(IReadOnlyList<ContainerView> containers, HostNames hosts)
     {
-        _containers = containers;
+        _marked = [.. containers.Where(c => Array.Exists(ClusterMark.All, mark => ToldBy.Find(mark, c) is not null))];
         _byWorkload = containers.ToLookup(c => c.WorkloadId, StringComparer.Ordinal);
         _hosts = hosts;
         _sentinels = [.. containers.Where(Sentinels.IsSentinel)];
@@ -51,7 +51,7 @@ internal sealed class ClusterDetection
 
     private IEnumerable<(string Id, ClusterMembership Membership)> Find(ClusterMark mark)
     {
-        var told = _containers.Select(c => ToldBy.Find(mark, c)).OfType<ToldBy>()
+        var told = _marked.Select(c => ToldBy.Find(mark, c)).OfType<ToldBy>()
             .Where(t => mark.Meaning != MarkMeaning.Primary || !_sentinels.Contains(t.Container)).ToList();
         if (told.Count == 0)
         {
@@ -68,6 +68,7 @@ internal sealed class ClusterDetection
                 Style = isPartedOnly ? ReplicationStyle.Sharded : mark.Style,
                 Failover = isPartedOnly ? Failover.None : mark.Failover,
                 Members = ids,
+                Destinations = [.. evidence.Take(1).SelectMany(e => BrokerDefaults.OfContainer(e.Container))],
                 ClusterName = evidence.SelectMany(e => mark.NameVariables.Select(e.Container.ValueOf)).FirstOrDefault(n => n is { Length: > 0 }),
                 CoordinatorHosts = [.. Coordinators.HostsOfCoordinators(evidence.Select(e => e.Container))],
             };

@@ -9,11 +9,13 @@ namespace Spof.Manifests.Compose;
 internal sealed class ComposeProxies(IReadOnlyList<IProxyConfigParser> parsers, IReadOnlyList<ContainerView> containers, ComposeContext context)
 {
     private readonly ContainerProxies _proxies = new(parsers.Where(p => p is not YarpConfigParser), context.Reading.AddInput);
+    private readonly ProjectGateways _gateways = new(parsers, context.Reading);
 
     public ProxyRoutes RoutesOfService(ComposeService service, ContainerView container)
     {
         var missing = Missing(service);
-        var found = _proxies.Read(container).Append(Yarp(service)).Where(r => !r.Routes.IsEmpty || !r.Gaps.IsEmpty || !r.OwnPorts.IsEmpty).ToList();
+        var found = _proxies.Read(container).Append(service.Build.Declaration is null ? _gateways.Read(container) ?? ProxyRoutes.None : Yarp(service))
+            .Where(r => !r.Routes.IsEmpty || !r.Gaps.IsEmpty || !r.OwnPorts.IsEmpty).ToList();
         if (found.Count == 0)
         {
             return missing.IsEmpty ? WithoutConfiguration(service, container) : ProxyRoutes.None with { Unknowns = missing };

@@ -58,6 +58,7 @@ internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues con
             Environment = [.. MountedSettings.Read(files, settings, EnvironmentName(variables)), .. settings, .. OnCommandLine(arguments, variables)],
             Arguments = ShownArguments.ArgumentsToShow([.. arguments.Select(a => a.Text)]),
             Resources = ResourceReader.ResourcesOfContainer(container),
+            Probes = ProbeReader.ProbesOfContainer(container),
         };
         var view = new ContainerView
         {

@@ -35,6 +35,7 @@ internal static class KindCatalog
         ["PersistentVolume"] = [""],
         ["StorageClass"] = ["storage.k8s.io"],
         ["KafkaNodePool"] = ["kafka.strimzi.io"],
+        ["KafkaTopic"] = ["kafka.strimzi.io"],
     };
 
     private static readonly HashSet<string> ClusterWide = new(StringComparer.Ordinal)

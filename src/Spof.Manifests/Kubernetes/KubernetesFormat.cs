@@ -2,6 +2,7 @@ using Spof.Manifests.Clustering;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Kubernetes.Kustomize;
 using Spof.Manifests.Proxies;
+using Spof.Manifests.Proxies.Yarp;
 using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Kubernetes;

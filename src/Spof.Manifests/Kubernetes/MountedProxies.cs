@@ -1,5 +1,6 @@
 using Spof.Manifests.Containers;
 using Spof.Manifests.Proxies;
+using Spof.Manifests.Proxies.Yarp;
 
 namespace Spof.Manifests.Kubernetes;
 
@@ -43,7 +44,7 @@ internal sealed class MountedProxies(ContainerProxies proxies, ProjectGateways g
             }
         }
 
-        foreach (var routes in gateways.Read(workloads))
+        foreach (var routes in workloads.SelectMany(w => w.Containers).Where(c => !c.Declaration.IsInit).Select(c => gateways.Read(c.View)).OfType<ProxyRoutes>())
         {
             Add(routes);
         }

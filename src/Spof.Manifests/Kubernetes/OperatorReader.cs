@@ -1,4 +1,5 @@
 using System.Globalization;
+using Spof.Manifests.Clustering;
 using Spof.Manifests.Kubernetes.Kustomize;
 
 namespace Spof.Manifests.Kubernetes;
@@ -64,6 +65,7 @@ internal sealed class OperatorReader(ObjectSet objects, Overlays overlays)
                 Members = [id],
                 ClusterName = resource.Name,
                 CoordinatorHosts = part.Suffix == "" ? coordinators : [],
+                Destinations = part.Component == ComponentKind.Broker ? DestinationsOf(resource) : [],
                 SynchronousStandbys = synchronous?.Standbys ?? 0,
                 Evidence = synchronous is { } waits ? [resource.ToEvidence(), waits.At] : [resource.ToEvidence()],
             },
@@ -105,10 +107,20 @@ internal sealed class OperatorReader(ObjectSet objects, Overlays overlays)
         return (number, new Evidence(EvidenceLayer.Manifest, at.At, $"synchronous number: {number}"));
     }
 
+    private ImmutableArray<DestinationCopies> DestinationsOf(KubernetesObject broker) =>
+    [
+        .. objects.OfKind("KafkaTopic").Where(topic => IsPartOf(topic, broker)).Select(topic => new DestinationCopies(
+            topic.Spec?["topicName"]?.Text ?? topic.Name, topic.Spec?["replicas"]?.Integer, topic.Spec?.Find("config", "min.insync.replicas")?.Integer, topic.ToEvidence())),
+        .. BrokerDefaults.OfKafka(key =>
+            broker.Spec?.Find("kafka", "config", key) is { Integer: { } number } set ? (number, new Evidence(EvidenceLayer.Manifest, set.At, $"{key}: {number}")) : null),
+        .. BrokerDefaults.OfRabbit(broker.Spec?.Find("rabbitmq", "additionalConfig")?.Text ?? "", broker.At),
+    ];
+
+    private static bool IsPartOf(KubernetesObject part, KubernetesObject kafka) =>
+        part.Namespace == kafka.Namespace && part.Node.Find("metadata", "labels", "strimzi.io/cluster")?.Text == kafka.Name;
+
     private static bool IsBrokerPoolOf(KubernetesObject pool, KubernetesObject kafka) =>
-        pool.Namespace == kafka.Namespace
-        && pool.Node.Find("metadata", "labels", "strimzi.io/cluster")?.Text == kafka.Name
-        && (pool.Spec?["roles"]?.Items ?? []).Any(r => r.Text == "broker");
+        IsPartOf(pool, kafka) && (pool.Spec?["roles"]?.Items ?? []).Any(r => r.Text == "broker");
 
     private static NameDeclaration Name(KubernetesObject resource, OperatorPart part, string pattern, Access serves)
     {

@@ -32,14 +32,15 @@ internal sealed class RouteCollector(ProxyConfigSource source)
     /// <param name="client">How the proxy calls what answers; null when that is not known.</param>
     /// <param name="sentPath">What it sends in place of the beginning of the path; null where it changes nothing.</param>
     /// <param name="isSplit">True when each backend answers some of the requests and none takes over for another.</param>
+    /// <param name="weakness">What keeps one backend from taking over for another, if there are several.</param>
     public void AddRoute(
         int? port, string? host, string? path, IEnumerable<BackendDeclaration> backends, string? unknownReason,
-        SourcePosition at, string shortText, Resilience? client = null, string? sentPath = null, bool isSplit = false)
+        SourcePosition at, string shortText, Resilience? client = null, string? sentPath = null, bool isSplit = false, Weakness? weakness = null)
     {
         // The text mostly names the path; where that is a pattern, nobody else could tell its parts.
         var shownPath = path is null ? null : Redaction.Path(path);
         var evidence = new Evidence(EvidenceLayer.Manifest, at, Redaction.Text(string.IsNullOrEmpty(path) ? shortText : shortText.Replace(path, shownPath, StringComparison.Ordinal)));
-        _drafts.Add(new Draft(port, host, shownPath, sentPath, [.. backends.Distinct()], client, unknownReason, evidence, isSplit));
+        _drafts.Add(new Draft(port, host, shownPath, sentPath, [.. backends.Distinct()], client, unknownReason, evidence, isSplit, weakness));
     }
 
     /// <summary>Replaces <c>${NAME}</c> and <c>$NAME</c> of the container's environment; other dollar signs are the proxy's own.</summary>
@@ -71,7 +72,8 @@ internal sealed class RouteCollector(ProxyConfigSource source)
                 Path = draft.Path,
                 SentPath = draft.SentPath,
                 Backends = draft.Backends,
-                IsSplit = draft.IsSplit,
+                IsSplit = draft.IsSplit || (draft.Backends.Length > 1 && draft.Weakness?.Kind == WeaknessKind.NoFailover),
+                Weakness = draft.Weakness,
                 Client = draft.Client,
                 At = draft.At,
             });
@@ -94,7 +96,8 @@ internal sealed class RouteCollector(ProxyConfigSource source)
         : new Variable(name, "${" + name + "}", null, new Evidence(EvidenceLayer.Manifest, Source.Origin, name));
 
     private sealed record Draft(
-        int? Port, string? Host, string? Path, string? SentPath, ImmutableArray<BackendDeclaration> Backends, Resilience? Client, string? UnknownReason, Evidence At, bool IsSplit)
+        int? Port, string? Host, string? Path, string? SentPath, ImmutableArray<BackendDeclaration> Backends, Resilience? Client, string? UnknownReason, Evidence At,
+        bool IsSplit, Weakness? Weakness)
     {
         public string ShortLocation => Path ?? (Port is null ? Host ?? "" : ":" + Port);
 

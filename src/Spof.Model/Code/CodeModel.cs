@@ -12,6 +12,9 @@ public sealed record CodeModel
 
     public ImmutableArray<CodeFinding> Findings { get; init; } = [];
 
+    /// <summary>What code rules leave to those who know how the code is deployed.</summary>
+    public ImmutableArray<OpenFinding> OpenFindings { get; init; } = [];
+
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 
     /// <summary>What reading took for granted, such as findings that the code itself accepts.</summary>
@@ -58,6 +61,13 @@ public sealed record CodeProject
 
     /// <summary>What starts work in it, and what each needs, in the order of their names; none for a library, whose code runs in its programs.</summary>
     public ImmutableArray<ProgramEntry> Entries { get; init; } = [];
+
+    /// <summary>The queues, topics and kinds of messages that a program names, with all its libraries; none for a library.</summary>
+    public ImmutableArray<MessageUse> Messages { get; init; } = [];
+
+    /// <summary>True for a program whose code speaks of the replicated queues of RabbitMQ.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AsksForQuorumQueues { get; init; }
 
     /// <summary>The first endpoint that a gateway answers itself beside what it forwards; null for none, and for a program that forwards nothing.</summary>
     public Evidence? OwnEndpoint { get; init; }

@@ -9,7 +9,7 @@ namespace Spof.Model;
 /// <param name="IsAppSpecific">True for <c>{App}.settings*.json</c> (.NET 10) and files that the code adds, which override <c>appsettings*.json</c>.</param>
 public sealed record ConfigurationFile(string Path, string? Environment, ImmutableArray<Setting> Settings, bool IsAppSpecific = false);
 
-/// <summary>A named value of configuration or environment, parsed for endpoints; the raw text is never kept when it may be a secret.</summary>
+/// <summary>A named value of configuration or environment, parsed for endpoints; the raw text is never shown nor written.</summary>
 public sealed record Setting
 {
     /// <summary>Configuration key with ':' separators, or the environment variable's name.</summary>
@@ -24,6 +24,9 @@ public sealed record Setting
     /// </summary>
     [JsonIgnore]
     public string? Plain { get; init; }
+
+    /// <summary>The value where it may be a connection string, secrets included: for the judgements on it alone.</summary>
+    internal string? ConnectionText { get; init; }
 
     /// <summary>What may be shown of the value.</summary>
     public required string Display { get; init; }

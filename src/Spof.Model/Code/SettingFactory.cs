@@ -6,7 +6,7 @@ public static class SettingFactory
     private const int MaxPlainLength = 128;
 
     /// <param name="key">Configuration key with ':' separators, or the environment variable's name.</param>
-    /// <param name="raw">The value as written; it is parsed and dropped.</param>
+    /// <param name="raw">The value as written; it reaches no output.</param>
     /// <param name="evidence">Where it stands; the text of each hop must already be free of the value.</param>
     /// <param name="isSecret">True for values of a Kubernetes Secret and the like: only host, port and database are taken.</param>
     public static Setting Create(string key, string raw, ImmutableArray<Evidence> evidence, bool isSecret = false)
@@ -23,6 +23,7 @@ public static class SettingFactory
             Options = options,
             CommandSeconds = endpoints.IsEmpty ? null : parsed.CommandSeconds,
             Plain = plain,
+            ConnectionText = endpoints.IsEmpty && !raw.Contains('=', StringComparison.Ordinal) ? plain : raw,
             Display = Show(name, raw, endpoints, options, plain),
             Evidence = evidence,
         };

@@ -18,7 +18,7 @@ internal sealed partial class SpofJsonTypes : JsonSerializerContext
         Names<FailoverKind>(), Names<FailureClass>(), Names<FallbackKind>(), Names<FigureGrade>(), Names<FindingLevel>(), Names<FixKind>(),
         Names<GapKind>(), Names<GapSubject>(), Names<JointCause>(), Names<LoadSource>(), Names<LoadVerdict>(), Names<Mode>(), Names<NeedLevel>(), Names<Phase>(), Names<ProjectKind>(),
         Names<Relocation>(), Names<ReplicationStyle>(), Names<SelfRepair>(), Names<SharedPartKind>(), Names<Strength>(),
-        Names<TargetKind>(), Names<TargetRole>(), Names<UpdateStyle>(), Names<Verdict>(),
+        Names<TargetKind>(), Names<TargetRole>(), Names<UpdateStyle>(), Names<Verdict>(), Names<WeaknessKind>(),
     ];
 
     private static JsonStringEnumConverter<T> Names<T>()

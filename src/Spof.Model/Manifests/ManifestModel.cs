@@ -200,7 +200,15 @@ public sealed record ContainerDeclaration
 
     /// <summary>What it requests and what it is held to; null when nothing is declared.</summary>
     public InstanceResources? Resources { get; init; }
+
+    /// <summary>The pages that the platform asks of it again and again.</summary>
+    public ImmutableArray<ProbeDeclaration> Probes { get; init; } = [];
 }
+
+/// <param name="IsLiveness">True where an instance that fails it is restarted; false where it only gets no more requests.</param>
+/// <param name="Path">Path of the page, without a query.</param>
+/// <param name="At">Where it stands.</param>
+public sealed record ProbeDeclaration(bool IsLiveness, string Path, Evidence At);
 
 /// <summary>How an image is built in this repository.</summary>
 /// <param name="Context">Folder relative to the scanned root.</param>
@@ -264,6 +272,9 @@ public sealed record ReplicationDeclaration
 
     /// <summary>Standbys that each write waits for and without which it does not return; 0 when writes go on without them.</summary>
     public int SynchronousStandbys { get; init; }
+
+    /// <summary>What is stated about the copies of a broker's queues and topics.</summary>
+    public ImmutableArray<DestinationCopies> Destinations { get; init; } = [];
 
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 }

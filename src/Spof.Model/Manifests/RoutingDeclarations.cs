@@ -63,6 +63,9 @@ public sealed record RouteDeclaration
     /// </summary>
     public bool IsSplit { get; init; }
 
+    /// <summary>Why one of several backends does not always take over for another; null where it does, or where that is not known.</summary>
+    public Weakness? Weakness { get; init; }
+
     /// <summary>How the proxy calls what answers: its time limit and how often it tries; null when that is not known.</summary>
     public Resilience? Client { get; init; }
 
@@ -76,7 +79,11 @@ public sealed record RouteDeclaration
 /// <param name="Scope">Scope for short names.</param>
 /// <param name="IsBackup">Used only when the others are away.</param>
 /// <param name="At">Where it stands.</param>
-public sealed record BackendDeclaration(EndpointAddress Address, string Scope, bool IsBackup, Evidence At);
+public sealed record BackendDeclaration(EndpointAddress Address, string Scope, bool IsBackup, Evidence At)
+{
+    /// <summary>True where the proxy looks the name up when it starts, and ends if there is none.</summary>
+    public bool IsResolvedAtStart { get; init; }
+}
 
 /// <summary>A proxy answers some requests itself: with static files, a fixed reply.</summary>
 /// <param name="WorkloadId">Workload that runs the proxy.</param>

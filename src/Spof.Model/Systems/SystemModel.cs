@@ -117,6 +117,9 @@ public sealed record Dependency
 
     public Resilience? Client { get; init; }
 
+    /// <summary>The setting that makes it, or makes it worse; null where there is none.</summary>
+    public Weakness? Weakness { get; init; }
+
     /// <summary>The chain code → config → manifest, in this order.</summary>
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 

@@ -31,7 +31,7 @@ internal sealed class FactContext
     private FactContext(FactContext whole, CallArguments arguments)
     {
         (_types, _caches, _models, _whole) = (whole._types, whole._caches, whole._models, whole._whole);
-        (_referencedAssemblies, PackagesReferenced) = (whole._referencedAssemblies, whole.PackagesReferenced);
+        (_referencedAssemblies, PackagesReferenced, MajorsAskedFor) = (whole._referencedAssemblies, whole.PackagesReferenced, whole.MajorsAskedFor);
         (Compilation, Configuration, Options, Sources, Arguments) = (whole.Compilation, whole.Configuration, whole.Options, whole.Sources, arguments);
     }
 
@@ -53,6 +53,13 @@ internal sealed class FactContext
     /// its name, as in the compiler.
     /// </summary>
     public IReadOnlyCollection<string>? PackagesReferenced { get; init; }
+
+    /// <summary>Packages that are not at hand, so that the compilation has another version in their place, with the major version that the project asks for.</summary>
+    public IReadOnlyList<(string Id, int Major)> MajorsAskedFor { get; init; } = [];
+
+    /// <summary>The major version of a library that the program runs with: that of its package, or of one of its family (<c>Npgsql.DependencyInjection</c>).</summary>
+    public int MajorOf(IAssemblySymbol library) =>
+        MajorsAskedFor.Where(p => (p.Id + ".").StartsWith(library.Name + ".", StringComparison.OrdinalIgnoreCase)).Select(p => p.Major).DefaultIfEmpty(library.Identity.Version.Major).Max();
 
     /// <summary>Simple names of the assemblies that the project references.</summary>
     public HashSet<string> ReferencedAssemblies => _referencedAssemblies.Value;

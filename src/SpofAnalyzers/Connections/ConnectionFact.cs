@@ -5,7 +5,7 @@ internal sealed record ConnectionFact
 {
     public required Server Server { get; init; }
 
-    /// <summary>The library that connects; null where only a name tells the call.</summary>
+    /// <summary>The library that connects.</summary>
     public Library? Library { get; init; }
 
     /// <summary>Context type, data source, multiplexer, or the type that opens it.</summary>

@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Connections;
 /// <summary>Failover settings that stand in code next to the address.</summary>
 internal static class ConnectionSettings
 {
-    public static IEnumerable<string> Around(IOperation operation)
+    public static IEnumerable<string> Around(IOperation operation, FactContext context)
     {
         foreach (var argument in operation is IInvocationOperation call ? call.Arguments : ((IObjectCreationOperation)operation).Arguments)
         {
@@ -30,7 +30,7 @@ internal static class ConnectionSettings
             }
         }
 
-        if (TakesNoRoleInText(operation))
+        if (TakesNoRoleInText(operation, context))
         {
             yield return ClientApis.RoleInCode;
         }
@@ -117,10 +117,10 @@ internal static class ConnectionSettings
     }
 
     /// <summary>A data source of several hosts before Npgsql 10: run with 8.0.0, 9.0.2 and 10.0.3. A connection takes the role in each.</summary>
-    private static bool TakesNoRoleInText(IOperation operation)
+    private static bool TakesNoRoleInText(IOperation operation, FactContext context)
     {
         var made = operation is IInvocationOperation call ? call.TargetMethod : ((IObjectCreationOperation)operation).Constructor;
-        return made is { ContainingAssembly: { Name: "Npgsql" or "Npgsql.DependencyInjection", Identity.Version.Major: < 10 } } && made.ContainingType.Name != "NpgsqlConnection";
+        return made is { ContainingAssembly: { Name: "Npgsql" or "Npgsql.DependencyInjection" } library } && context.MajorOf(library) < 10 && made.ContainingType.Name != "NpgsqlConnection";
     }
 
     private static bool IsBuiltForSeveralHosts(IOperation operation) =>

@@ -11,20 +11,12 @@ internal static class ConnectionValues
         _ => [],
     };
 
-    /// <summary>
-    /// True for a host that is one machine as far as its text tells: an address, an own or public name, an internal name with the number of an
-    /// instance. Service names and managed services are left to the tool, which sees what stands behind them.
-    /// </summary>
-    public static bool IsMachine(string host, FactContext context)
-    {
-        var isMachine = HostClassifier.Classify(host, context.Options.Hosts).Class switch
-        {
-            HostClass.PrivateIp or HostClass.PublicIp or HostClass.Own or HostClass.PublicName => true,
-            HostClass.Internal or HostClass.PrivateName => HostClassifier.IsNumbered(host),
-            _ => false,
-        };
-        return isMachine && !HostList.Contains(context.Options.AllowedHosts, host);
-    }
+    /// <summary>True for a host that is one machine as far as its text and the options tell.</summary>
+    public static bool IsMachine(string host, FactContext context) => SingleHost.IsMachine(host, ExemptHosts(context));
+
+    /// <summary>Hosts and suffixes that the options call no single machine.</summary>
+    public static IReadOnlyList<string> ExemptHosts(FactContext context) =>
+        [.. context.Options.AllowedHosts, .. context.Options.Hosts.ManagedSuffixes, .. context.Options.Hosts.ThirdPartyHosts.Select(h => h.Key)];
 
     /// <summary>True for connections that the options exempt, by key or by name.</summary>
     public static bool IsIgnored(string? key, FactContext context)

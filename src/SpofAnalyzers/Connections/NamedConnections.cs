@@ -22,6 +22,7 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
         var fact = new ConnectionFact
         {
             Server = api.Server,
+            Library = api.Library,
             Name = contextType ?? ConnectionNames.NameOfConnection(operation, api.Server, address),
             Address = address,
             Location = operation.NameLocation(),

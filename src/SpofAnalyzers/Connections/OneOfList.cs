@@ -30,7 +30,7 @@ internal sealed record OneOfList(ParsedEndpoint Endpoint, Location Value, Immuta
     public static bool IsOneMachine(string host, FactContext context) =>
         HostClassifier.Classify(host, context.Options.Hosts).Class
             is HostClass.PrivateIp or HostClass.PublicIp or HostClass.Internal or HostClass.Own or HostClass.PublicName
-        && !HostList.Contains(context.Options.AllowedHosts, host);
+        && !HostSuffixes.Contain(context.Options.AllowedHosts, host);
 
     private static OneOfList? OfText(IOperation text, ConnectionProvider provider, FactContext context, CancellationToken cancellationToken)
     {

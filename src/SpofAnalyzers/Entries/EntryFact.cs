@@ -24,6 +24,12 @@ internal sealed record Entry(EntryForm Form, string Name, SyntaxNode At, IReadOn
     /// <summary>Dependencies that it asks by itself, such as the broker of a consumer.</summary>
     public IReadOnlyList<string> Asks { get; init; } = [];
 
+    /// <summary>Why it is open whether all of that runs for it; null where it does.</summary>
+    public string? Doubt { get; init; }
+
+    /// <summary>Dependencies of which it asks some by itself, and the code does not show which.</summary>
+    public IReadOnlyList<string> MayAsk { get; init; } = [];
+
     /// <summary>Why its own code is not among the work; null where it is.</summary>
     public string? Unread { get; init; }
 }

@@ -3,14 +3,10 @@ namespace SpofAnalyzers.Entries;
 /// <summary>Finds what starts work in a program, and what each needs.</summary>
 internal static class EntryFacts
 {
-    /// <param name="trees">All source that runs in the program.</param>
+    /// <param name="code">All source that runs in the program.</param>
     /// <param name="own">Of it, the source of the project that is the program.</param>
-    /// <param name="dependencies">What its code is known to depend on.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
-    public static IReadOnlyList<EntryFact> Extract(
-        IReadOnlyList<SyntaxTree> trees, IReadOnlyList<SyntaxTree> own, IReadOnlyList<CalledDependency> dependencies, CancellationToken cancellationToken)
+    public static IReadOnlyList<EntryFact> Extract(ProgramCode code, IReadOnlyList<SyntaxTree> own)
     {
-        var code = new ProgramCode(trees, dependencies, cancellationToken);
         var work = new EntryWork(code);
         IEntrySource[] sources =
             [
@@ -24,7 +20,7 @@ internal static class EntryFacts
         var further = new WorkGraph(code, others.SelectMany(e => e.Work));
         return
         [
-            .. entries.Select(e => new EntryFact(e, NeedsOf(e, graph, code), graph.IsCutOff)),
+            .. entries.Select(e => new EntryFact(e, Doubted(NeedsOf(e, graph, code), e), graph.IsCutOff)),
             .. others.Select(e => new EntryFact(e, NeedsOf(e, further, code), further.IsCutOff)).Where(f => f.Needs.Count > 0),
         ];
     }
@@ -36,6 +32,13 @@ internal static class EntryFacts
             : new EntryNeedFact(a, Need.Unknown, "nothing that was read tells which of several brokers its messages come from", [entry.At.GetLocation()])),
         .. graph.NeedsOf(entry.Work).Where(n => !entry.Asks.Contains(n.Dependency))
             .OrderByDescending(n => n.Need).ThenBy(n => n.Dependency, StringComparer.Ordinal).Select(n => FactOf(n, entry)),
+    ];
+
+    private static IReadOnlyList<EntryNeedFact> Doubted(IReadOnlyList<EntryNeedFact> needs, Entry entry) => entry is { Doubt: null, MayAsk.Count: 0 } ? needs :
+    [
+        .. needs.Select(n => n.Need == Need.Hard && entry.Doubt is { } doubt ? n with { Need = Need.Unknown, Reason = doubt } : n),
+        .. entry.MayAsk.Except(needs.Select(n => n.Dependency))
+            .Select(id => new EntryNeedFact(id, Need.Unknown, "nothing that was read tells whether one of its checks asks it", [entry.At.GetLocation()])),
     ];
 
     private static EntryNeedFact FactOf(FoundNeed found, Entry entry)

@@ -12,10 +12,14 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
             var frame = work.FrameOf(call);
             if (RouteText.TextOf(call.ArgumentList.Arguments[0].Expression, frame, code) is { } path && new Reachability(code, frame).MayRun(call))
             {
-                var checks = Checks().Where(c => LetsThrough(call, c)).ToArray();
+                var filter = new HealthFilter(call, code, work);
+                var checks = Checks().Where(c => filter.CanFailBy(c) != false).ToArray();
+                var isSure = checks.ToLookup(c => filter.CanFailBy(c) == true && code.Choices.OfSetup(c) is null && IsAddressKnown(c));
                 yield return new Entry(EntryForm.Health, "GET " + RouteText.Join("", path), call, [.. checks.SelectMany(WorkOf)])
                 {
-                    Asks = [.. checks.SelectMany(AskedBy).Distinct()],
+                    Asks = [.. isSure[true].SelectMany(AskedBy).Distinct()],
+                    MayAsk = [.. isSure[false].SelectMany(AskedBy)],
+                    Doubt = isSure[false].SelectMany(WorkOf).Any() ? "nothing that was read tells which checks it runs" : null,
                 };
             }
         }
@@ -53,13 +57,9 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
     private CodeType? TypeOf(InvocationExpressionSyntax check) =>
         RegistrationReader.TypeArgumentsOf(check)?.Arguments.FirstOrDefault() is { } written ? code.Types.Read(written, work.FrameOf(check).Arguments) : null;
 
-    /// <summary>A filter of the page lets checks through by their tags, or none at all.</summary>
-    private static bool LetsThrough(InvocationExpressionSyntax page, InvocationExpressionSyntax check)
-    {
-        var filter = page.ArgumentList.DescendantNodes().OfType<AssignmentExpressionSyntax>()
-            .FirstOrDefault(a => a.Left is IdentifierNameSyntax { Identifier.ValueText: "Predicate" })?.Right;
-        var tags = filter?.DescendantNodes().OfType<LiteralExpressionSyntax>().Select(l => l.Token.Value).OfType<string>().ToArray() ?? [];
-        return filter is not LambdaExpressionSyntax { ExpressionBody: LiteralExpressionSyntax { Token.Value: false } }
-            && (tags.Length == 0 || check.ArgumentList.DescendantNodes().OfType<LiteralExpressionSyntax>().Any(l => l.Token.Value is string tag && tags.Contains(tag)));
-    }
+    /// <summary>A check of a store means the only such store; one of a URL may ask anybody.</summary>
+    private bool IsAddressKnown(InvocationExpressionSyntax check) =>
+        code.Clients.Addressed(null, check.ArgumentList).Intersect(AskedBy(check)).Any()
+        || !HealthCheckCalls.Asked.TryGetValue(TreeNames.NameOf(check)!, out var server)
+        || (!server.IsWeb && code.Clients.All.Where(d => d.Server == server.Name).Select(d => d.Addresses.FirstOrDefault()).Distinct().Count() == 1);
 }

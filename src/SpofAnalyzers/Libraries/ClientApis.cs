@@ -14,7 +14,7 @@ internal static class ClientApis
     public const string HostList = "hostList";
 
     /// <summary>The data source throws when its text names a role; code asks for one.</summary>
-    public const string RoleInCode = "roleInCode";
+    public const string RoleInCode = ConnectionUse.RoleInCode;
 
     /// <summary>Connecting succeeds without a server; the client connects as soon as there is one.</summary>
     public const string ConnectsLater = "abortConnect=false";

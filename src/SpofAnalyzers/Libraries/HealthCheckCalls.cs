@@ -23,4 +23,7 @@ internal static class HealthCheckCalls
 
     /// <summary>Buses that add a check of their own broker by themselves.</summary>
     public static string[] OwnChecks { get; } = ["AddMassTransit"];
+
+    /// <summary>The tags that such a check has (documentation of MassTransit 8).</summary>
+    public static string[] OwnTags { get; } = ["ready", "masstransit"];
 }

@@ -24,6 +24,9 @@ internal sealed record Library(Server Server, string[] Packages, string[] Namesp
     /// <summary>True when everything goes on without the server, only slower.</summary>
     public bool IsSpared { get; init; }
 
+    /// <summary>When the library asks the server by itself, where only some requests fail without it; null where the calls in the code decide.</summary>
+    public string? Doubt { get; init; }
+
     /// <summary>What code writes where it uses the server, by hand or out of sight: tells when it is needed. None where that is not known.</summary>
     public string[] UsedThrough { get; init; } = [];
 

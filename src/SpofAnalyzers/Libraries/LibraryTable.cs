@@ -483,6 +483,16 @@ internal static class LibraryTable
                 """,
         },
         new(Server.WebSocket, [], []) { Clients = "on System.Net.WebSockets.ClientWebSocket ConnectAsync uri" },
+        new(Server.OpenId, ["Authentication.JwtBearer"], ["Microsoft.AspNetCore.Authentication.JwtBearer"])
+        {
+            Clients = "on AuthenticationBuilder AddJwtBearer =MetadataAddress,=Authority +told",
+            Doubt = "tokens are checked by keys of the login server: an instance that has them goes on, one that starts without them refuses every token",
+        },
+        new(Server.OpenId, ["Authentication.OpenIdConnect"], ["Microsoft.AspNetCore.Authentication.OpenIdConnect"])
+        {
+            Clients = "on AuthenticationBuilder AddOpenIdConnect =MetadataAddress,=Authority +told",
+            Doubt = "nobody can sign in without the login server; who has signed in goes on",
+        },
         new(Server.Smtp, [], [])
         {
             Clients = "new System.Net.Mail SmtpClient host,=Host",

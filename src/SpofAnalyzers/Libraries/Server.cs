@@ -79,6 +79,7 @@ internal sealed record Server(string Name, string? Product, ServerKind Kind, Con
     public static readonly Server Http = Row(new("Http", null, ServerKind.Service));
     public static readonly Server Grpc = Row(new("Grpc", null, ServerKind.Service));
     public static readonly Server WebSocket = Row(new("WebSocket", null, ServerKind.Service));
+    public static readonly Server OpenId = Row(new("OpenId", null, ServerKind.Service));
     public static readonly Server Smtp = Row(new("Smtp", "mail server", ServerKind.Service));
     public static readonly Server Ldap = Row(new("Ldap", "directory server", ServerKind.Service));
     public static readonly Server Sftp = Row(new("Sftp", "file server", ServerKind.Service));
@@ -103,7 +104,7 @@ internal sealed record Server(string Name, string? Product, ServerKind Kind, Con
     public bool IsRelational => Text is ConnectionProvider.SqlServer or ConnectionProvider.PostgreSql or ConnectionProvider.MySql;
 
     /// <summary>True for what is called by a URI: a bare word is no host there.</summary>
-    public bool IsWeb => this == Http || this == Grpc || this == WebSocket;
+    public bool IsWeb => this == Http || this == Grpc || this == WebSocket || this == OpenId;
 
     /// <summary>The row of that name, in any case; null when there is none.</summary>
     public static Server? Named(string name) => ByName.TryGetValue(name, out var server) ? server : null;

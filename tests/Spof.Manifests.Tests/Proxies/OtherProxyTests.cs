@@ -88,6 +88,7 @@ public class OtherProxyTests
                     reverse_proxy {
                         to {$FILES_HOST}:80 {$SPARE_HOST:spare}:80
                         lb_policy first
+                        fail_duration 10s
                     }
                 }
                 file_server

@@ -65,12 +65,12 @@ public sealed class SettingsFileTests : IDisposable
     [Theory]
     [InlineData("/", "/srv/shop", true)]
     [InlineData("/srv", "/srv/shop", true)]
-    [InlineData("/srv", "/srv", false)]
+    [InlineData("/srv", "/srv", true)]
     [InlineData("/srv", "/srv2/shop", false)]
     public void What_lies_below_a_folder_is_told_by_whole_names(string folder, string path, bool expected)
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows separates otherwise.");
-        Assert.Equal(expected, RealPath.IsBelow(folder, path));
+        Assert.Equal(expected, Files.ScanRoot.IsBelow(folder, path));
     }
 
     [Fact]

@@ -24,6 +24,7 @@ internal sealed record Shape(string Folder, string Weakness, string[] Rules, str
             Others = AllRules.Analyzers.RemoveAt(0),
             AdditionalFiles = File.Exists(settings) ? [("appsettings.json", await File.ReadAllTextAsync(settings))] : [],
         };
-        return await test.RunAsync(await File.ReadAllTextAsync(Path.Combine(folder, file)));
+        var found = await test.RunAsync(await File.ReadAllTextAsync(Path.Combine(folder, file)));
+        return [.. found.Where(d => AllRules.ById.ContainsKey(d.Id))];
     }
 }

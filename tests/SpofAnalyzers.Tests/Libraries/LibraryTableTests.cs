@@ -15,6 +15,20 @@ public sealed class LibraryTableTests
     {
         { "SqlServer Server=sql", "new Microsoft.Data.SqlClient.SqlConnection(\"Server=sql\")", "", "" },
         { "PostgreSql Host=pg", "Npgsql.NpgsqlDataSource.Create(\"Host=pg\")", "", "" },
+        {
+            "OpenId https://login", "WebApplication.CreateBuilder().Services.AddAuthentication().AddJwtBearer(o => o.Authority = \"https://login\")", "Microsoft.AspNetCore.Authentication.JwtBearer", """
+                namespace Microsoft.Extensions.DependencyInjection;
+                public class JwtBearerOptions { public string Authority { get; set; } = ""; }
+                public static class Setup { public static object AddJwtBearer(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<JwtBearerOptions> configureOptions) => builder; }
+                """
+        },
+        {
+            "OpenId https://login", "WebApplication.CreateBuilder().Services.AddAuthentication().AddOpenIdConnect(o => o.Authority = \"https://login\")", "Microsoft.AspNetCore.Authentication.OpenIdConnect", """
+                namespace Microsoft.Extensions.DependencyInjection;
+                public class OpenIdConnectOptions { public string Authority { get; set; } = ""; }
+                public static class Setup { public static object AddOpenIdConnect(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<OpenIdConnectOptions> configureOptions) => builder; }
+                """
+        },
         { "MySql Server=my", "new MySqlConnector.MySqlConnection { ConnectionString = \"Server=my\" }", "", "" },
         { "MongoDb mongodb://m", "new MongoDB.Driver.MongoClient(\"mongodb://m\")", "", "" },
         { "Cosmos https://a.documents.azure.com", "new Microsoft.Azure.Cosmos.CosmosClient(\"https://a.documents.azure.com\", \"\")", "", "" },
@@ -74,6 +88,20 @@ public sealed class LibraryTableTests
         { "MongoDb mongodb://m", Hangfire("UseMongoStorage(\"mongodb://m\")"), "Hangfire.Mongo", HangfireStorage("UseMongoStorage", "connectionString") },
         { "SqlServer Server=sql", Quartz("UseSqlServer(\"Server=sql\")"), "", "" },
         { "PostgreSql Host=pg", Quartz("UsePostgres(o => o.ConnectionString = \"Host=pg\")"), "", "" },
+        {
+            "OpenId https://login", "WebApplication.CreateBuilder().Services.AddAuthentication().AddJwtBearer(o => o.Authority = \"https://login\")", "Microsoft.AspNetCore.Authentication.JwtBearer", """
+                namespace Microsoft.Extensions.DependencyInjection;
+                public class JwtBearerOptions { public string Authority { get; set; } = ""; }
+                public static class Setup { public static object AddJwtBearer(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<JwtBearerOptions> configureOptions) => builder; }
+                """
+        },
+        {
+            "OpenId https://login", "WebApplication.CreateBuilder().Services.AddAuthentication().AddOpenIdConnect(o => o.Authority = \"https://login\")", "Microsoft.AspNetCore.Authentication.OpenIdConnect", """
+                namespace Microsoft.Extensions.DependencyInjection;
+                public class OpenIdConnectOptions { public string Authority { get; set; } = ""; }
+                public static class Setup { public static object AddOpenIdConnect(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<OpenIdConnectOptions> configureOptions) => builder; }
+                """
+        },
         { "MySql Server=my", Quartz("UseMySqlConnector(o => o.ConnectionString = \"Server=my\")"), "", "" },
         { "Oracle Data Source=ora", Quartz("UseOracle(\"Data Source=ora\")"), "", "" },
         { "Database Server=a", Quartz("UseGenericDatabase(\"a\", o => o.ConnectionString = \"Server=a\")"), "", "" },

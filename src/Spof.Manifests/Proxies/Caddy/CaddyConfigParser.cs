@@ -158,6 +158,7 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
             var path = Matched(arguments, out var taken) ?? outer;
             var upstreams = arguments[taken..].ToList();
             string? reason = null;
+            var first = _at;
             if (line.Opens)
             {
                 while (_at < lines.Count && !lines[_at].Closes)
@@ -195,7 +196,25 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
                 }
             }
 
-            collector.AddRoute(_port, _host, path, backends, reason, line.At, "reverse_proxy");
+            var settings = lines.Take(first.._at).Select(l => l.Words).Where(words => words.Length > 0).ToLookup(words => words[0], StringComparer.Ordinal);
+            var weakness = backends.Count < 2 ? null : FailoverOf(settings);
+            var asksFirstAlone = weakness?.Kind == WeaknessKind.NoFailover && settings["lb_policy"].Any(words => words is [_, "first", ..]);
+            collector.AddRoute(_port, _host, path, asksFirstAlone ? backends[..1] : backends, reason, line.At, "reverse_proxy", weakness: weakness);
+        }
+
+        private static Weakness? FailoverOf(ILookup<string, string[]> settings)
+        {
+            const string Fix = "Add 'health_uri' and 'lb_try_duration' to 'reverse_proxy'. Let the page that is asked need nothing that all upstreams share.";
+            var remembers = settings.Contains("fail_duration");
+
+            // Each try chooses anew: a sticky policy takes the same upstream, and a few tries at random may all meet the dead one.
+            var policy = settings["lb_policy"].FirstOrDefault()?.ElementAtOrDefault(1) ?? "random";
+            var triesAnother = policy.EndsWith("round_robin", StringComparison.Ordinal)
+                ? settings.Contains("lb_try_duration") || settings.Contains("lb_retries")
+                : policy is "random" or "random_choose" or "least_conn" && settings.Contains("lb_try_duration");
+            return settings.Contains("health_uri") || settings.Contains("health_path") || settings.Contains("health_port") || settings.Contains("import") ? null
+                : remembers || triesAnother ? BackendFailover.Partial("Caddy", remembers && settings.Contains("response_header_timeout"), remembers && settings.Contains("unhealthy_status"), Fix)
+                : BackendFailover.None("Caddy", Fix);
         }
 
         private string? Matched(string[] arguments, out int taken)

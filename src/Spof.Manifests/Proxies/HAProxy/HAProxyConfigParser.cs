@@ -138,7 +138,8 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
     private static void Server(
         HAProxySection section, string address, string[] options, SourcePosition at, RouteCollector collector)
     {
-        if (options.Contains("disabled") || address.StartsWith("unix@", StringComparison.Ordinal) || address.StartsWith('/'))
+        if (options.Contains("disabled") || options.AsSpan().IndexOf(["weight", "0"]) >= 0
+            || address.StartsWith("unix@", StringComparison.Ordinal) || address.StartsWith('/'))
         {
             return;
         }
@@ -153,7 +154,8 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
         if (collector.Backend(text, options.Contains("backup"), at) is { } backend)
         {
             section.Servers.Add(backend);
-            section.HasCheckedServer |= options.Contains("check");
+            section.HasUncheckedServer |= !backend.IsBackup
+                && (options.Contains("no-check") || !(section.Limits.ChecksServers || options.Contains("check") || options.Contains("track")));
         }
         else
         {

@@ -25,6 +25,9 @@ internal sealed record HAProxyLimits(bool IsHttp, HAProxyLine? Server, HAProxyLi
     /// <summary>True where a request whose server refuses goes to another one.</summary>
     public bool Redispatches { get; private init; }
 
+    /// <summary>True where a check asks for a page, and not only for a connection.</summary>
+    public bool ChecksPages { get; private init; }
+
     /// <summary>With what a line adds; the same where it speaks of something else.</summary>
     public HAProxyLimits With(HAProxyLine line) => line.Words switch
     {
@@ -32,6 +35,7 @@ internal sealed record HAProxyLimits(bool IsHttp, HAProxyLine? Server, HAProxyLi
         ["timeout", "server", _, ..] => this with { Server = line },
         ["retries", _, ..] => this with { Retries = line },
         ["retry-on", ..] => this with { RetryOn = line },
+        ["option", "httpchk" or "tcp-check" or "external-check", ..] => this with { ChecksPages = true },
         ["option", "redispatch", ..] => this with { Redispatches = true },
         ["no", "option", "redispatch", ..] => this with { Redispatches = false },
         ["default-server", .. var options] => this with { ChecksServers = (ChecksServers || options.Contains("check")) && !options.Contains("no-check") },

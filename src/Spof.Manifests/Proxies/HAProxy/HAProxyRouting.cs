@@ -112,7 +112,7 @@ internal sealed class HAProxyRouting
         var backends = answers.SelectMany(a => a.Answer.Backend.AskedServers, (a, server) => a.IsBackup ? server with { IsBackup = true } : server);
         _collector.AddRoute(
             port, host, path, backends, answers.Select(a => a.Answer.Backend.UnknownReason).FirstOrDefault(r => r is not null), main.At, main.Text, main.Backend.Limits.ToClient(),
-            isSplit: answers.Count(a => !a.IsBackup) > 1 || (answers.Count == 1 && main.Backend.IsSplit));
+            isSplit: answers.Count(a => !a.IsBackup) > 1, weakness: answers.Count == 1 ? main.Backend.Weakness : null);
     }
 
     private Answer AnswerOf(string name, SourcePosition at, string keyword)

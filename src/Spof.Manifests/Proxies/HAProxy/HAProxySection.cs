@@ -3,6 +3,8 @@ namespace Spof.Manifests.Proxies.HAProxy;
 /// <summary>A frontend, backend or listen section.</summary>
 internal sealed class HAProxySection(string kind, string name, SourcePosition at)
 {
+    private const string CheckPages = "Add 'option httpchk', and 'check' to each server. Let the page that is asked need nothing that all servers share.";
+
     /// <summary>frontend, backend or listen.</summary>
     public string Kind { get; } = kind;
 
@@ -14,18 +16,21 @@ internal sealed class HAProxySection(string kind, string name, SourcePosition at
 
     public List<BackendDeclaration> Servers { get; } = [];
 
-    /// <summary>True when a line of a server asks for its health.</summary>
-    public bool HasCheckedServer { get; set; }
+    /// <summary>True where a server that is no backup is never asked for its health.</summary>
+    public bool HasUncheckedServer { get; set; }
 
     /// <summary>
     /// Those that are asked: without a check a server that is lost keeps its share of the requests, and its backup never gets one (run with HAProxy 2.6.12 and 3.4.0).
     /// </summary>
     public IReadOnlyList<BackendDeclaration> AskedServers => NoticesLosses || Servers.TrueForAll(s => s.IsBackup) ? Servers : Servers.FindAll(s => !s.IsBackup);
 
-    /// <summary>True when no server takes over the requests of another.</summary>
-    public bool IsSplit => !NoticesLosses && !Limits.Redispatches && AskedServers.Count > 1;
+    /// <summary>What keeps a server from taking over the requests of another; null where nothing does.</summary>
+    public Weakness? Weakness => Servers.Count < 2 || UnknownReason is not null ? null
+        : !NoticesLosses && (!Limits.Redispatches || AskedServers.Count == 1) ? BackendFailover.None("HAProxy", Limits.IsHttp ? CheckPages : "Add 'check' to each server.")
+        : !Limits.IsHttp || (NoticesLosses && Limits.ChecksPages) ? null
+        : BackendFailover.Partial("HAProxy", noticesFrozen: false, noticesErrors: false, CheckPages);
 
-    private bool NoticesLosses => HasCheckedServer || Limits.ChecksServers || UnknownReason is not null;
+    private bool NoticesLosses => !HasUncheckedServer || UnknownReason is not null;
 
     /// <summary>Why servers of it are not known; null when all are.</summary>
     public string? UnknownReason { get; set; }

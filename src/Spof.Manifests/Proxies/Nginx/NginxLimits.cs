@@ -25,7 +25,23 @@ internal static class NginxLimits
             wait is null ? $"nginx {module}_read_timeout" : null,
             new[] { wait, next, tries }.OfType<NginxDirective>().Select(d => Forwarding.At(d.At, $"{d.Name} {string.Join(' ', d.Arguments)}")));
 
-        NginxDirective? Find(string setting) =>
-            scopes.Select(s => s.LastOrDefault(d => d.Name == $"{module}_{setting}")).FirstOrDefault(d => d is not null);
+        NginxDirective? Find(string setting) => Setting(pass, scopes, setting);
     }
+
+    /// <summary>Without active checks nginx learns of a loss by the requests that fail. A POST that has reached a server goes to no other one unless it is told so.</summary>
+    public static Weakness? FailoverOfPass(NginxDirective pass, IReadOnlyList<IReadOnlyList<NginxDirective>> scopes)
+    {
+        var next = Setting(pass, scopes, "next_upstream")?.Arguments ?? [];
+        var module = pass.Name[..^"_pass".Length];
+        return scopes[0].Any(d => d.Name == "health_check") ? null
+            : BackendFailover.Partial(
+                "nginx", Setting(pass, scopes, "read_timeout") is { } wait && DurationText.Seconds(wait.First) <= BackendFailover.Patience, next.Contains("http_503"),
+                $"Set '{module}_read_timeout' to a few seconds and '{module}_next_upstream error timeout http_503'. Answers that take longer then fail.")
+            ?? (next.Contains("non_idempotent") ? null : new Weakness(
+                WeaknessKind.PartialFailover, "nginx hands no POST to another backend once one has answered it with an error.",
+                $"Add 'non_idempotent' to '{module}_next_upstream' where a POST may run twice without harm."));
+    }
+
+    private static NginxDirective? Setting(NginxDirective pass, IReadOnlyList<IReadOnlyList<NginxDirective>> scopes, string setting) =>
+        scopes.Select(s => s.LastOrDefault(d => d.Name == pass.Name[..^"pass".Length] + setting)).FirstOrDefault(d => d is not null);
 }

@@ -62,7 +62,7 @@ internal sealed class NginxServers(RouteCollector collector)
         }
 
         return collector.Backend(text, isBackup, pass.At) is { } backend
-            ? ([backend], null)
+            ? ([backend with { IsResolvedAtStart = !collector.Expand(written).Text.Contains('$') }], null)
             : ([], $"the address of {pass.Name} cannot be read");
     }
 
@@ -80,7 +80,7 @@ internal sealed class NginxServers(RouteCollector collector)
 
             if (collector.Backend(address.Text, isBackup || server.Arguments.Contains("backup"), server.At) is { } backend)
             {
-                backends.Add(backend);
+                backends.Add(backend with { IsResolvedAtStart = !server.Arguments.Contains("resolve") });
             }
             else
             {
@@ -202,6 +202,7 @@ internal sealed class NginxServers(RouteCollector collector)
         {
             var (backends, reason) = servers.Target(pass, set, isBackup: false);
             var client = http is null ? null : NginxLimits.LimitsOfPass(pass, [.. scopes, http], backends.Count);
+            var weakness = http is null || backends.Count < 2 ? null : NginxLimits.FailoverOfPass(pass, [.. scopes, http]);
             foreach (var errorPage in scopes[0].Where(d => d.Name == "error_page" && d.Arguments.Any(a => a is "502" or "503" or "504")))
             {
                 if (_named.TryGetValue(errorPage.Arguments[^1], out var fallback) && Pass(fallback.Block!) is { } second)
@@ -217,7 +218,7 @@ internal sealed class NginxServers(RouteCollector collector)
             }
             else
             {
-                routes.AddRoute(_port, _host, path, backends, reason, routeAt, path is null ? $"server :{_port}" : $"location {path}", client, SentPath(pass, scopes[0]));
+                routes.AddRoute(_port, _host, path, backends, reason, routeAt, path is null ? $"server :{_port}" : $"location {path}", client, SentPath(pass, scopes[0]), weakness: weakness);
             }
         }
 

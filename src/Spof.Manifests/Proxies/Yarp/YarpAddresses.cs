@@ -2,7 +2,7 @@ using Spof.Manifests.EnvFiles;
 
 namespace Spof.Manifests.Proxies.Yarp;
 
-/// <summary>The destination addresses of a settings file under the names of the environment variables that would set them.</summary>
+/// <summary>The destination addresses and health checks of a settings file under the names of the environment variables that would set them.</summary>
 internal static class YarpAddresses
 {
     public static ImmutableDictionary<string, Variable> AsVariables(string path, string text)
@@ -12,6 +12,15 @@ internal static class YarpAddresses
         {
             foreach (var (cluster, _, clusterNode) in document.Find("ReverseProxy", "Clusters")?.Entries ?? [])
             {
+                foreach (var (kind, _, check) in clusterNode["HealthCheck"]?.Entries ?? [])
+                {
+                    var name = $"ReverseProxy__Clusters__{cluster}__HealthCheck__{kind}__Enabled";
+                    if (check["Enabled"] is { Text: { } isOn } node)
+                    {
+                        variables[name] = new Variable(name, isOn, null, new Evidence(EvidenceLayer.Config, node.At, $"{cluster}: {kind}"));
+                    }
+                }
+
                 foreach (var (destination, _, destinationNode) in clusterNode["Destinations"]?.Entries ?? [])
                 {
                     if (destinationNode["Address"] is not { Text: { } address } node)

@@ -48,6 +48,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             var backends = new List<BackendDeclaration>();
             string? reason = null;
             Resilience? client = null;
+            Weakness? weakness = null;
             if (Key(route, "ClusterId")?.Text is not { } clusterId)
             {
                 reason = "the route names no cluster";
@@ -60,11 +61,28 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             {
                 reason = Destinations(cluster, clusterId, backends, collector);
                 client = ClientOf(route, cluster, collector);
+                weakness = backends.Count < 2 ? null : FailoverOf(cluster, clusterId, client, collector);
             }
 
             var path = match is null ? null : Key(match, "Path")?.Text;
-            collector.AddRoute(null, host, path, backends, reason, at, $"route {name}", client, SentPath(route, "/" + path?.TrimStart('/')));
+            collector.AddRoute(null, host, path, backends, reason, at, $"route {name}", client, SentPath(route, "/" + path?.TrimStart('/')), weakness: weakness);
         }
+    }
+
+    private static Weakness? FailoverOf(YamlNode cluster, string clusterId, Resilience client, RouteCollector collector)
+    {
+        const string Fix = "Switch on 'HealthCheck:Active' for the cluster. Let the page that is asked need nothing that all destinations share.";
+        var (isActive, isPassive) = (Is("true", "HealthCheck", "Active", "Enabled"), Is("true", "HealthCheck", "Passive", "Enabled"));
+        return !isActive && !isPassive ? BackendFailover.None("YARP", Fix)
+            : Is("true", "SessionAffinity", "Enabled") && Is("Return503Error", "SessionAffinity", "FailurePolicy")
+                ? new(WeaknessKind.NoFailover, "YARP answers 503 to all whose session is bound to it.", "Set 'SessionAffinity:FailurePolicy' to 'Redistribute', and keep sessions in a shared store.")
+            : isActive ? null
+            : BackendFailover.Partial("YARP", client.TimeoutSeconds <= BackendFailover.Patience, noticesErrors: false, Fix);
+
+        bool Is(string value, params string[] path) => value.Equals(
+            collector.Source.Environment($"ReverseProxy__Clusters__{clusterId}__{string.Join("__", path)}")?.Text
+                ?? path.Aggregate((YamlNode?)cluster, (node, key) => node is null ? null : Key(node, key))?.Text,
+            StringComparison.OrdinalIgnoreCase);
     }
 
     private static string? SentPath(YamlNode route, string path)

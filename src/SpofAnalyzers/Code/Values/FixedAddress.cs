@@ -19,7 +19,7 @@ internal static class FixedAddress
     /// <param name="context">Options.</param>
     public static HostClass? ClassOfFixedAddress(string host, FactContext context) =>
         HostClassifier.Classify(host, context.Options.Hosts).Class is var kind and (HostClass.PrivateIp or HostClass.PublicIp)
-        && !NoMachine.Contains(host) && !HostList.Contains(context.Options.AllowedHosts, host)
+        && !NoMachine.Contains(host) && !HostSuffixes.Contain(context.Options.AllowedHosts, host)
             ? kind
             : null;
 }

@@ -40,7 +40,8 @@ internal sealed class Spof5008() : FactRule(Rule)
             .. ConnectionFacts.Extract(context, trees, cancellationToken).Facts.Where(c => !c.IsDevelopmentOnly)
                 .Select(c => CalledDependency.FromConnection(c.Address.Key ?? c.Name, c) with { Addresses = c.Address.Key is { } key ? [key] : [] }),
         ];
-        return EntryFacts.Extract(trees, trees, dependencies, cancellationToken).Where(f => f.Needs.Count > 0 && f.Entry.Form != EntryForm.Startup).ToLookup(f => f.Entry.At);
+        return EntryFacts.Extract(new ProgramCode(trees, dependencies, cancellationToken), trees)
+            .Where(f => f.Needs.Count > 0 && f.Entry.Form != EntryForm.Startup).ToLookup(f => f.Entry.At);
     }
 
     private static string WordsOf(EntryNeedFact need) => need switch

@@ -79,7 +79,7 @@ public abstract class CatalogueAnalyzer : SpofAnalyzer
     {
         foreach (var finding in findings)
         {
-            if (finding?.In(facts.Compilation) is { } own)
+            if (finding?.In(facts.Compilation) is { IsOpen: false } own)
             {
                 report(own.ToDiagnostic(facts.Compilation));
             }

@@ -18,7 +18,7 @@ internal static class CatalogueJudge
             yield return finding;
         }
 
-        var table = new RuleTable([.. RuleCatalogue.All.Where(r => r.AppliesTo(context) && IsOn(r, context) && r.IsReferenced(context))]);
+        var table = new RuleTable([.. RuleCatalogue.All.Where(r => r.AppliesTo(context) && (r.IsOnWithSeveralInstances || IsOn(r, context)) && r.IsReferenced(context))]);
         foreach (var tree in trees)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -54,6 +54,11 @@ internal static class CatalogueJudge
             && ((provider.TryGetGlobalDiagnosticValue(rule.Descriptor.Id, default, out var global) && IsReported(global))
                 || context.Compilation.SyntaxTrees.Any(t => provider.TryGetDiagnosticValue(t, rule.Descriptor.Id, default, out var local) && IsReported(local))));
 
+    /// <summary>With a descriptor that is on, because the compiler's filter would drop it; what the user switches off in so many words stays off.</summary>
+    private static RuleFinding? OpenWhereOff(RuleFinding? finding, CodeRule rule, FactContext context) =>
+        finding is not { Rule: var off } || IsOn(rule, context) ? finding
+        : finding with { IsOpen = true, Rule = new(off.Id, off.Title, off.MessageFormat, off.Category, off.DefaultSeverity, isEnabledByDefault: true) };
+
     private static bool IsReported(ReportDiagnostic severity) => severity is not (ReportDiagnostic.Suppress or ReportDiagnostic.Default or ReportDiagnostic.Hidden);
 
     private static IEnumerable<(ExpressionSyntax Node, OperationRule[] Rules)> Named(RuleTable table, TreeNames names) =>
@@ -77,7 +82,7 @@ internal static class CatalogueJudge
         {
             if (context.Model(tree).GetDeclaredSymbol(declaration, cancellationToken) is INamedTypeSymbol { TypeKind: TypeKind.Class } type)
             {
-                foreach (var finding in table.OfType(type).Select(r => r.JudgeType(type, context, cancellationToken)).OfType<RuleFinding>())
+                foreach (var finding in table.OfType(type).Select(r => OpenWhereOff(r.JudgeType(type, context, cancellationToken), r, context)).OfType<RuleFinding>())
                 {
                     yield return finding;
                 }

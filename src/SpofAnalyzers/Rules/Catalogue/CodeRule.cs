@@ -10,6 +10,9 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
     /// <summary>Simple names of assemblies that the rule is about: where the project references none of them it costs nothing. Empty: always.</summary>
     public virtual IReadOnlyList<string> Assemblies => [];
 
+    /// <summary>True for a rule that is off by default, and that the tool reports all the same where several instances run.</summary>
+    public virtual bool IsOnWithSeveralInstances => false;
+
     /// <summary>True when the project references an assembly that the rule is about; without one, nothing that it names can be bound.</summary>
     public bool IsReferenced(FactContext context) => Assemblies.Count == 0 || Assemblies.Any(context.ReferencedAssemblies.Contains);
 

@@ -17,6 +17,20 @@ internal sealed record RuleFinding(
     ImmutableArray<string> Arguments,
     ImmutableDictionary<string, string?> Properties)
 {
+    /// <summary>True where the code alone shows nothing wrong: only the tool reports it, once it knows the deployment.</summary>
+    public bool IsOpen { get; init; }
+
+    /// <summary>The connection whose text a deployment may set; null where there is none.</summary>
+    public (ConnectionUse Use, AddressFact Address)? Connection { get; init; }
+
+    /// <summary>See <see cref="WithSeveralInstances"/>; null where their number does not matter.</summary>
+    public (string Consequence, bool IsCuredByVolume)? Replicated { get; init; }
+
+    /// <summary>The finding with what goes wrong already where several instances run; the tool then warns.</summary>
+    /// <param name="consequence">Ends the sentence "… runs 3 instances:".</param>
+    /// <param name="isCuredByVolume">True where a volume that the instances share may prevent it.</param>
+    public RuleFinding WithSeveralInstances(string consequence, bool isCuredByVolume = false) => this with { Replicated = (consequence, isCuredByVolume) };
+
     /// <summary>The finding with one thing more that is known about it.</summary>
     public RuleFinding With(string property, string? value) => this with { Properties = Properties.Add(property, value) };
 

@@ -36,7 +36,7 @@ internal sealed class Spof1001() : FactRule(Rule)
         // The public server of a protocol that no product of the owner speaks, such as a chat server, has the address that it has.
         var verdict = HostClassifier.Classify(endpoint.Host, context.Options.Hosts, endpoint.Path);
         if ((sink.Server == Server.Tcp && verdict.Class == HostClass.PublicName && !HostOwner.IsShown(endpoint.Host, context)) || verdict.Class is not (HostClass.Own or HostClass.Saas or HostClass.CloudManaged or HostClass.PublicName)
-            || verdict.Category == KnownHosts.Telemetry || KnownHosts.IsIdentifierAuthority(endpoint.Host) || HostList.Contains(context.Options.AllowedHosts, endpoint.Host))
+            || verdict.Category == KnownHosts.Telemetry || KnownHosts.IsIdentifierAuthority(endpoint.Host) || HostSuffixes.Contain(context.Options.AllowedHosts, endpoint.Host))
         {
             return null;
         }

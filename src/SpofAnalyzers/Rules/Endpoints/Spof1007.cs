@@ -118,7 +118,7 @@ internal sealed class Spof1007() : OperationRule(Rule)
     private static string? Host(string text, bool isDiscovered, FactContext context)
     {
         if (EndpointParser.Parse(text) is not { Form: AddressForm.Uri, Endpoints: [{ Scheme: "http" or "https", Host: var host }] }
-            || HostList.Contains(context.Options.AllowedHosts, host))
+            || HostSuffixes.Contain(context.Options.AllowedHosts, host))
         {
             return null;
         }

@@ -75,5 +75,5 @@ internal sealed class Spof1008() : OperationRule(Rule)
     private static bool IsSingle(string host, EndpointSink sink, FactContext context) =>
         HostClassifier.Classify(host, context.Options.Hosts).Class
             is HostClass.PrivateIp or HostClass.PublicIp or HostClass.SingleLabel or HostClass.Internal or HostClass.PrivateName or HostClass.Own or HostClass.PublicName
-        && !(sink.Server.Key == "ldap" && Spof1005.IsDomain(host)) && !HostList.Contains(context.Options.AllowedHosts, host);
+        && !(sink.Server.Key == "ldap" && Spof1005.IsDomain(host)) && !HostSuffixes.Contain(context.Options.AllowedHosts, host);
 }

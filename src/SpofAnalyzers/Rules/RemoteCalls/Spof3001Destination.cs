@@ -36,7 +36,7 @@ internal sealed record Spof3001Destination(string? Host, string? Category, bool 
 
     private static Spof3001Destination? OfText(string? text, FactContext context)
     {
-        if (text is null || HostOf(text) is not { } endpoint || HostList.Contains(context.Options.AllowedHosts, endpoint.Host))
+        if (text is null || HostOf(text) is not { } endpoint || HostSuffixes.Contain(context.Options.AllowedHosts, endpoint.Host))
         {
             return null;
         }

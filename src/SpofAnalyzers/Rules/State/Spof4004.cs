@@ -68,6 +68,9 @@ internal sealed class Spof4004() : OperationRule(Rule)
         Finding(call.NameLocation(), Fix, call.TargetMethod.Name, message) with
         {
             Severity = severity,
+
+            // Many who ask for views render no form.
+            Replicated = call.TargetMethod.Name is "AddMvc" or "AddControllersWithViews" ? null : ("each refuses the cookies and forms of the others now", true),
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
         };
 

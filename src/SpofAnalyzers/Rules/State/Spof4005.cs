@@ -39,7 +39,7 @@ internal sealed class Spof4005() : OperationRule(Rule)
             return null;
         }
 
-        return Finding(
+        var finding = Finding(
             call.NameLocation(),
             isHub ? HubFix : CircuitFix,
             method.Name,
@@ -47,6 +47,7 @@ internal sealed class Spof4005() : OperationRule(Rule)
                 ? "has no backplane: a message reaches only clients that are connected to the replica that sends it, so the service cannot run twice"
                 : "keeps the circuit of each user in the memory of one replica: it ends with the replica, and several replicas need sticky sessions")
             .With("dependencyKind", "inProcessState");
+        return isHub ? finding.WithSeveralInstances("clients miss messages now") : finding;
     }
 
     private static bool HasBackplane(FactContext context, CancellationToken cancellationToken) =>

@@ -9,9 +9,6 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2001() : FactRule(Rule)
 {
-    private const string Fix =
-        "Give the driver an alternative (host list, failover partner, listener with multi-subnet failover), or point it at a name that fails over. A standby must exist first.";
-
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2001", DiagnosticSeverity.Warning,
         "Database connection has no failover",
@@ -47,96 +44,15 @@ internal sealed class Spof2001() : FactRule(Rule)
     private static RuleFinding? JudgeConnection(ConnectionFact fact, FactContext context)
     {
         if (context.Options.ApplicationKind != ApplicationKind.Server || fact.IsDevelopmentOnly || fact.IsDefault || !fact.Server.IsRelational
-            || fact.Options.Any(SettlesFailover) || ConnectionValues.IsIgnored(fact.Address.Key, context))
+            || fact.Options.Any(o => SingleHost.SettlesFailover(o) || o is ClientApis.HostList or ClientApis.Managed or ClientApis.Aspire)
+            || ConnectionValues.IsIgnored(fact.Address.Key, context))
         {
             return null;
         }
 
-        string? host = null;
-        var places = "";
-        var isReadOnly = true;
-        var locations = ImmutableArray.CreateBuilder<Location>();
-        foreach (var value in ConnectionValues.KnownConnectionStrings(fact.Address, context))
-        {
-            if (SingleMachine(value.Text, fact.Server.Text, context) is not var (machine, isReader))
-            {
-                continue;
-            }
-
-            host ??= machine;
-            isReadOnly &= isReader;
-            if (value.Source is { } source)
-            {
-                places = places.Length == 0 ? " (" + ConnectionValues.PlaceOf(source) : places + ", " + ConnectionValues.PlaceOf(source);
-                locations.Add(source.Location);
-            }
-        }
-
-        if (host is null)
-        {
-            return null;
-        }
-
-        if (fact.Address.Location != fact.Location && fact.Address.Location.IsInSource)
-        {
-            locations.Insert(0, fact.Address.Location);
-        }
-
-        if (fact.Registration is { } registration)
-        {
-            locations.Insert(0, registration);
-        }
-
-        return new RuleFinding(
-            Rule,
-            Fix,
-            isReadOnly ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
-            fact.Location,
-            locations.ToImmutable(),
-            ImmutableArray.Create(fact.Name, host, places.Length == 0 ? "" : places + ")", Remedy(fact)),
-            ImmutableDictionary<string, string?>.Empty
-                .Add("dependencyKind", "database")
-                .Add("host", host)
-                .Add("clientName", fact.Name)
-                .Add("configKey", fact.Address.Key));
+        var use = ConnectionTexts.UseOf(ConnectionTexts.DriverOf(fact.Server), fact.Name, fact.Address, fact.Options, context);
+        var finding = ConnectionTexts.Judge(Rule, fact.Location, use, fact.Address, context)?.With("clientName", fact.Name);
+        var inCode = new[] { fact.Registration, fact.Address.Location }.OfType<Location>().Where(l => l.IsInSource && l != fact.Location);
+        return finding?.AlsoAt([.. inCode, .. finding.AdditionalLocations.Where(l => !l.IsInSource)]);
     }
-
-    /// <summary>The host when the string names one machine and no alternative; with whether it is a read-only replica.</summary>
-    private static (string Host, bool IsReader)? SingleMachine(string text, ConnectionProvider provider, FactContext context)
-    {
-        var parsed = EndpointParser.Parse(text, provider);
-        if (parsed.Endpoints.Count != 1 || parsed.Form == AddressForm.None || parsed.Options.Any(SettlesFailover))
-        {
-            return null;
-        }
-
-        var isReader = false;
-        foreach (var option in parsed.Options)
-        {
-            if (option.StartsWith("targetSessionAttributes=", StringComparison.Ordinal))
-            {
-                var role = option.Substring(option.IndexOf('=') + 1);
-                isReader |= role is "standby" or "read-only" or "prefer-standby";
-                if (!isReader && role != "any")
-                {
-                    return null; // One host with a wanted role contradicts itself: more hosts were meant.
-                }
-            }
-
-            isReader |= option == "applicationIntent=readOnly";
-        }
-
-        var host = parsed.Endpoints[0].Host;
-        return ConnectionValues.IsMachine(host, context) ? (host, isReader) : null;
-    }
-
-    private static bool SettlesFailover(string option) =>
-        option is "failoverPartner" or "multiSubnetFailover" or "multiHost" or "failover" or "srv" or "haEvents"
-            or ClientApis.HostList or ClientApis.Managed or ClientApis.Aspire;
-
-    private static string Remedy(ConnectionFact fact) =>
-        fact.Server == Server.SqlServer ? "connect to an availability group listener with 'MultiSubnetFailover=true' or name a 'Failover Partner'"
-        : fact.Server.Driver is { HostList: HostListWorth.OnlyAfterRefusal } ? "connect to a name that fails over (a proxy, a virtual address); a host list does not help when the first host is off"
-        : fact.Options.Contains(ClientApis.RoleInCode) ? "list the standby too ('Host=a,b'), and " + Spof2002Conflict.RoleFromCode
-        : "list the standby too ('Host=a,b;Target Session Attributes=primary')";
 }

@@ -8,15 +8,6 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2002() : OperationRule(Rule)
 {
-    /// <summary>Properties that tell the fix what to change in the text or initializer that the first additional location shows.</summary>
-    public const string RemoveKeyword = "removeKeyword";
-
-    public const string RespellKeyword = "respellKeyword";
-
-    public const string AppendText = "appendText";
-
-    public const string RemoveSetting = "removeSetting";
-
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2002", DiagnosticSeverity.Warning,
         "Failover settings contradict or cancel each other",
@@ -24,10 +15,13 @@ internal sealed class Spof2002() : OperationRule(Rule)
         "Failover settings that exclude each other stop the connection itself, at run time and not before.");
 
     public override IReadOnlyList<string> Calls =>
-        ["UseSqlServer", "AddSqlServer", "UseNpgsql", "AddNpgsql", "AddNpgsqlDataSource", "AddNpgsqlSlimDataSource", "UseMySQL"];
+        ["UseSqlServer", "AddSqlServer", "UseNpgsql", "AddNpgsql", "AddNpgsqlDataSource", "AddNpgsqlSlimDataSource", "UseMySQL", "Create"];
 
     public override IReadOnlyList<string> Creations =>
         ["SqlConnection", "NpgsqlConnection", "NpgsqlDataSourceBuilder", "NpgsqlSlimDataSourceBuilder", "MySqlConnection", "CosmosClientOptions"];
+
+    public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+        node is not InvocationExpressionSyntax call || TreeNames.NameOf(call) != "Create" || call.Expression.ToString().EndsWith("NpgsqlDataSource.Create", StringComparison.Ordinal);
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -42,29 +36,16 @@ internal sealed class Spof2002() : OperationRule(Rule)
             return null;
         }
 
-        foreach (var (text, source) in ConnectionValues.KnownConnectionStrings(fact.Address, context))
-        {
-            if (Spof2002Conflict.In(text, Spof2002Conflict.DriverOf(operation, fact), fact, context) is { } conflict)
-            {
-                return Finding(operation, fact, conflict, source);
-            }
-        }
-
-        return null;
+        var use = ConnectionTexts.UseOf(DriverOf(operation, fact), fact.Name, fact.Address, fact.Options, context);
+        return ConnectionTexts.Judge(Rule, fact.Location, use, fact.Address, context)?.With("clientName", fact.Name);
     }
 
-    private RuleFinding Finding(IOperation operation, ConnectionFact fact, Spof2002Conflict conflict, ConfigurationValue? source)
+    private static ConnectionDriver DriverOf(IOperation operation, ConnectionFact fact)
     {
-        var place = source is null ? "" : " (" + ConnectionValues.PlaceOf(source) + ")";
-        var properties = ImmutableDictionary<string, string?>.Empty
-            .Add("dependencyKind", "database").Add("clientName", fact.Name).Add("configKey", fact.Address.Key);
-        var isEditable = source is null && conflict.Edit is not null && fact.Address.Location.SourceTree == operation.Syntax.SyntaxTree;
-        return Finding(fact.Location, conflict.Fix, fact.Name + place, conflict.Reason) with
-        {
-            Severity = conflict.IsCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
-            AdditionalLocations = ImmutableArray.Create(source?.Location ?? fact.Address.Location),
-            Properties = isEditable ? properties.Add(conflict.Edit!, conflict.EditValue) : properties,
-        };
+        var made = (operation as IObjectCreationOperation)?.Type;
+        return made?.IsInNamespace("System") == true ? ConnectionDriver.OldSqlClient
+            : operation is IInvocationOperation { TargetMethod.Name: "UseMySQL" } || made?.IsInNamespace("MySql") == true ? ConnectionDriver.MySqlData
+            : ConnectionTexts.DriverOf(fact.Server);
     }
 
     /// <summary>True when code next to the text sets the host or the role too, so that the text is not the whole.</summary>
@@ -97,7 +78,7 @@ internal sealed class Spof2002() : OperationRule(Rule)
         return Finding(
             creation.NameLocation(), "Remove '" + losing + "'.", "the Cosmos DB client",
             "'" + losing + "' and '" + other + "' exclude each other, and the client throws when it is made")
-            .With("dependencyKind", "database").With(RemoveSetting, losing);
+            .With("dependencyKind", "database").With(FailoverConflict.RemoveSetting, losing);
     }
 
     private static bool IsConstantTrue(IObjectCreationOperation creation, string property) => ObjectSettings.SettingsOfObject(creation).IsConstant(property, true);

@@ -8,8 +8,6 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2005() : OperationRule(Rule)
 {
-    private const string Fix = "Keep the state of a server in a database that several machines can reach, or declare the service as one node on purpose.";
-
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2005", DiagnosticSeverity.Info,
         "Server state lives in an embedded or attached database file",
@@ -20,13 +18,6 @@ internal sealed class Spof2005() : OperationRule(Rule)
         ["UseSqlite", "UseSqlServer", "UseAzureSql", "UseNpgsql", "UseMySql", "UseMySQL", "UseOracle", "UseCosmos", "UseInMemoryDatabase", "UseFirebird", "UseMongoDB"];
 
     private static readonly string[] Connections = ["SqliteConnection", "SqlConnection", "NpgsqlConnection", "MySqlConnection", "OracleConnection", "LiteDatabase"];
-
-    /// <summary>Words of what can be lost or is local by nature.</summary>
-    private static readonly HashSet<string> Expendable = new(StringComparer.Ordinal)
-    {
-        "cache", "caches", "cached", "caching", "queue", "queues", "outbox", "log", "logs", "logging", "temp", "tmp", "buffer", "spool", "offline", "index", "metrics",
-        "telemetry", "local",
-    };
 
     public override IReadOnlyList<string> Calls => ["UseSqlite", "AddSqlite", "UseSqlServer", "AddSqlServer"];
 
@@ -39,30 +30,17 @@ internal sealed class Spof2005() : OperationRule(Rule)
             return null;
         }
 
-        foreach (var (text, source) in ConnectionValues.KnownConnectionStrings(address, context))
+        var contextType = ConnectionNames.ContextType(operation, context);
+        if (DevelopmentOnly.Covers(operation) || ConnectionNames.IsDesignTime(operation) || SampleProjects.Is(context.Compilation) || IsOneOfSeveral(operation, cancellationToken)
+            || ((contextType ?? operation.EnclosingSymbol()?.ContainingType) is { } type && DatabaseFile.IsExpendable(type.Name)))
         {
-            var place = isEmbedded ? FileOf(text) : Attached(text);
-            if (place is null || DevelopmentOnly.Covers(operation) || ConnectionNames.IsDesignTime(operation) || SampleProjects.Is(context.Compilation))
-            {
-                continue;
-            }
-
-            var type = ConnectionNames.ContextType(operation, context) ?? operation.EnclosingSymbol()?.ContainingType;
-            if (IsExpendable(place) || (type is not null && IsExpendable(type.Name)) || IsOneOfSeveral(operation, cancellationToken))
-            {
-                return null;
-            }
-
-            var name = ConnectionNames.ContextType(operation, context)?.Name ?? ConnectionNames.NameOfConnection(operation, Server.SqlServer, address);
-            return Finding(operation.NameLocation(), Fix, name == Server.SqlServer.Name ? "The service" : name, Describe(place, isEmbedded)) with
-            {
-                Severity = !isEmbedded && source is not null ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
-                AdditionalLocations = ImmutableArray.Create(source?.Location ?? address.Location),
-                Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "database").Add("clientName", name).Add("configKey", address.Key),
-            };
+            return null;
         }
 
-        return null;
+        var name = contextType?.Name ?? ConnectionNames.NameOfConnection(operation, Server.SqlServer, address);
+        var use = ConnectionTexts.UseOf(isEmbedded ? ConnectionDriver.Embedded : ConnectionDriver.SqlClient, name == Server.SqlServer.Name ? "The service" : name, address, [], context);
+        return ConnectionTexts.Judge(Rule, operation.NameLocation(), use, address, context)?.With("clientName", name)
+            .WithSeveralInstances("each has a file of its own, so answers differ now", isCuredByVolume: true);
     }
 
     private static (AddressFact Address, bool IsEmbedded)? AddressOf(IOperation operation, FactContext context, CancellationToken cancellationToken)
@@ -82,32 +60,6 @@ internal sealed class Spof2005() : OperationRule(Rule)
         return ConnectionFacts.From(operation, context, cancellationToken) is { } fact && fact.Server == Server.SqlServer ? (fact.Address, false) : null;
     }
 
-    /// <summary>Path of the file that SQLite or LiteDB opens; LiteDB also takes the path alone.</summary>
-    private static string? FileOf(string text) =>
-        SqliteText.IsMemory(text) || text.Trim() == ":temp:" ? null
-        : text.IndexOf('=') < 0 ? (text.Trim().Length > 0 ? text.Trim() : null)
-        : SqliteText.File(text) is { Length: > 0 } file && file != ":temp:" ? file : null;
-
-    private static string? Attached(string text)
-    {
-        var keywords = ConnectionKeywords.Read(text);
-        return keywords is null ? null
-            : keywords.First("server", "datasource", "address", "addr", "networkaddress")?.StartsWith("(localdb)", StringComparison.OrdinalIgnoreCase) == true ? "(localdb)"
-            : keywords.First("attachdbfilename", "initialfilename", "extendedproperties");
-    }
-
-    private static string Describe(string place, bool isEmbedded)
-    {
-        if (place == "(localdb)")
-        {
-            return "LocalDB, which runs on a developer's machine only";
-        }
-
-        var file = place.Substring(place.LastIndexOfAny(['/', '\\', '|']) + 1);
-        var kind = isEmbedded ? "the database file" : "the attached database file";
-        return file.Length is 0 or > 80 || Redaction.LooksSecret(file) ? kind + " of one machine" : kind + " '" + file + "' of one machine";
-    }
-
     /// <summary>One arm of a provider switch: the type, or the top-level program, has another provider.</summary>
     private static bool IsOneOfSeveral(IOperation operation, CancellationToken cancellationToken)
     {
@@ -118,6 +70,4 @@ internal sealed class Spof2005() : OperationRule(Rule)
         return Providers.Where(p => p != own).Any(p => names.Calls(p).Any(c => scope.Contains(c.Span) && c != operation.Syntax && !c.Span.Contains(operation.Syntax.Span)))
             || Connections.Where(c => c != own).Any(t => names.Creations(t).Any(c => scope.Contains(c.Span) && !operation.Syntax.Span.Contains(c.Span)));
     }
-
-    private static bool IsExpendable(string name) => KeyWords.SplitIntoWords(name).Any(Expendable.Contains);
 }

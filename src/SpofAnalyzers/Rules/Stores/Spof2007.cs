@@ -8,8 +8,6 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2007() : OperationRule(Rule)
 {
-    private const string Fix = "Remove the direct connection and name the members of the replica set ('mongodb://a,b,c/?replicaSet=…') or its DNS seed list ('mongodb+srv://…').";
-
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2007", DiagnosticSeverity.Warning,
         "MongoDB client is bound to one server",
@@ -31,7 +29,7 @@ internal sealed class Spof2007() : OperationRule(Rule)
         _ => null,
     };
 
-    private RuleFinding? OfClient(IObjectCreationOperation creation, FactContext context, CancellationToken cancellationToken)
+    private static RuleFinding? OfClient(IObjectCreationOperation creation, FactContext context, CancellationToken cancellationToken)
     {
         if (creation.Arguments.Length == 0 || DevelopmentOnly.Covers(creation)
             || Spof2007Address.AddressOfArgument(creation.Arguments[0].Value, context, cancellationToken) is not { } address
@@ -40,41 +38,8 @@ internal sealed class Spof2007() : OperationRule(Rule)
             return null;
         }
 
-        foreach (var (text, source) in ConnectionValues.KnownConnectionStrings(address, context))
-        {
-            var parsed = EndpointParser.Parse(text, ConnectionProvider.MongoDb);
-            if (parsed.Endpoints.Count == 0 || parsed.Endpoints.All(e => IsLocal(e.Host, context)))
-            {
-                continue;
-            }
-
-            var host = parsed.Endpoints[0].Host;
-            var place = source is null ? "" : " (" + ConnectionValues.PlaceOf(source) + ")";
-            if (parsed.Options.Contains("directConnection"))
-            {
-                return Bound(creation.NameLocation(), host, place, source?.Location ?? address.Location, address.Key);
-            }
-
-            var isOne = parsed.Endpoints.Count == 1 && !parsed.Options.Any(o => o is "srv" || o.StartsWith("replicaSet", StringComparison.Ordinal))
-                && text.IndexOf("loadBalanced=true", StringComparison.OrdinalIgnoreCase) < 0;
-            if (isOne && ConnectionValues.IsMachine(host, context))
-            {
-                return Bound(creation.NameLocation(), host, place, source?.Location ?? address.Location, address.Key) with
-                {
-                    Severity = DiagnosticSeverity.Info,
-                    Arguments = ImmutableArray.Create("knows '" + host + "'" + place
-                        + " alone as its start-up seed: while that host is away, a process that starts finds no other member; name several, or 'mongodb+srv'"),
-                };
-            }
-        }
-
-        return null;
+        return ConnectionTexts.Judge(Rule, creation.NameLocation(), ConnectionTexts.UseOf(ConnectionDriver.Other, "", address, [], context), address, context);
     }
-
-    private RuleFinding Bound(Location at, string host, string place, Location text, string? key) =>
-        Finding(at, Fix, "is bound to '" + host + "'" + place + " by 'directConnection=true': it does not look for another member when that host is lost or steps down, so nothing takes over")
-            .AlsoAt(text)
-            .With("dependencyKind", "database").With("host", host).With("configKey", key);
 
     private RuleFinding? OfSetting(
         ISimpleAssignmentOperation assignment, IPropertyReferenceOperation target, FactContext context, CancellationToken cancellationToken)
@@ -88,17 +53,14 @@ internal sealed class Spof2007() : OperationRule(Rule)
         // A client of a local server, as far as the object shows where it connects.
         var settings = target.Instance is IInstanceReferenceOperation ? assignment.Parent?.Parent : target.Instance;
         if (settings is not null && Spof2007Address.OfSettings(settings, context, cancellationToken) is { Source: AddressSource.Literal, Text: { } text }
-            && EndpointParser.Parse(text, ConnectionProvider.MongoDb).Endpoints.All(e => IsLocal(e.Host, context)))
+            && EndpointParser.Parse(text, ConnectionProvider.MongoDb).Endpoints.All(e => SingleHost.IsLocal(e.Host)))
         {
             return null;
         }
 
         return Finding(
-            assignment.Syntax.GetLocation(), Fix,
+            assignment.Syntax.GetLocation(), SingleHost.MongoFix,
             "is bound to one server by 'DirectConnection = true': it does not look for another member when that server is lost or steps down, so nothing takes over")
             .With("dependencyKind", "database");
     }
-
-    private static bool IsLocal(string host, FactContext context) =>
-        HostClassifier.Classify(host, context.Options.Hosts).Class is HostClass.Loopback or HostClass.Placeholder or HostClass.Documentation;
 }

@@ -67,7 +67,7 @@ internal sealed class Spof2008() : OperationRule(Rule)
     {
         var parsed = EndpointParser.Parse(text, ConnectionProvider.Redis);
         return parsed.Endpoints.Count == 0 || parsed.Options.Contains(ClientApis.ConnectsLater)
-            || parsed.Endpoints.Any(e => IsAzure(e.Host) || HostList.Contains(context.Options.AllowedHosts, e.Host)
+            || parsed.Endpoints.Any(e => IsAzure(e.Host) || HostSuffixes.Contain(context.Options.AllowedHosts, e.Host)
                 || HostClassifier.Classify(e.Host, context.Options.Hosts).Class is HostClass.Loopback or HostClass.Placeholder or HostClass.Documentation)
             ? null : parsed.Endpoints[0].Host;
     }

@@ -20,7 +20,7 @@ internal sealed class Spof2012() : OperationRule(Rule)
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) => operation switch
     {
         ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value } when IsOne(value) && Kept(target, context) is { } kept =>
-            Report(value, target.Property.Name, kept),
+            Report(value, target.Property.Name, kept)?.With("server", (kept == "topic" ? Server.Kafka : Server.Nats).Name).With("destination", NameOf(target, context, cancellationToken)),
         IInvocationOperation { TargetMethod: { Name: var name, ContainingType: { Name: "ReplicationStrategies" } type }, Arguments: [{ Value: var value }] }
             when type.IsInNamespace("Cassandra") && IsOne(value) => Report(value, name, "keyspace"),
         _ => null,
@@ -28,6 +28,11 @@ internal sealed class Spof2012() : OperationRule(Rule)
 
     private RuleFinding? Report(IOperation value, string setting, string kept) =>
         DevelopmentOnly.Covers(value) || ThisMachine.IsNamedAround(value) ? null : Finding(value.Syntax.GetLocation(), Fix, setting, kept);
+
+    private static string? NameOf(IPropertyReferenceOperation target, FactContext context, CancellationToken cancellationToken) =>
+        (target.Instance is IInstanceReferenceOperation ? target.Parent?.Parent?.Parent : target.Instance) is { } made && ObjectSettings.SettingsOfObject(made) is var settings
+        && (settings["Name"] ?? (settings.Origin as IObjectCreationOperation)?.Arguments.Argument("name")) is { } name
+            ? new AddressWalk(context, cancellationToken).FullText(name) : null;
 
     private static bool IsOne(IOperation value) => value.Core().ConstantValue is { HasValue: true, Value: (short)1 or 1 or 1L };
 

@@ -40,7 +40,7 @@ internal sealed class Spof2015() : OperationRule(Rule)
         };
         return state is null || DevelopmentOnly.Covers(call)
             ? null
-            : Finding(call.NameLocation(), Fix, queue, state, loss!).With("dependencyKind", "queue");
+            : Finding(call.NameLocation(), Fix, queue, state, loss!).With("dependencyKind", "queue").With("destination", queue).With("server", Server.RabbitMq.Name);
     }
 
     /// <summary>The constant that the call gives or leaves to the default; null for one that is not known.</summary>

@@ -1,9 +1,7 @@
 using Spof.Manifests.Containers;
-using Spof.Manifests.Proxies;
-using Spof.Manifests.Proxies.Yarp;
 using Spof.Manifests.Scanning;
 
-namespace Spof.Manifests.Kubernetes;
+namespace Spof.Manifests.Proxies.Yarp;
 
 /// <summary>
 /// Finds the YARP gateways among the workloads: those whose image has the name of a project that holds routes in its settings,
@@ -32,26 +30,11 @@ internal sealed class ProjectGateways
         _foldersByName = named.Where(n => n.Name.Length > 0).Distinct().ToLookup(n => n.Name, n => n.Folder, StringComparer.Ordinal);
     }
 
-    /// <summary>The routes of each gateway; an image that names several projects means none.</summary>
-    public IEnumerable<ProxyRoutes> Read(IReadOnlyList<WorkloadReading> workloads)
-    {
-        if (_parser is null || _foldersByName.Count == 0)
-        {
-            yield break;
-        }
-
-        foreach (var workload in workloads)
-        {
-            foreach (var container in workload.Containers.Where(c => c.Declaration is { IsInit: false, Image: not null }))
-            {
-                if (_foldersByName[Normalise(ImageName.Short(container.Declaration.Image!))].ToList() is [var folder]
-                    && YarpProject.Read(folder, _parser, workload.Declaration.Scope, workload.Declaration.Id, container.View.Variable, _reading) is { } found)
-                {
-                    yield return found with { Routes = [.. found.Routes.Select(ByImageName)] };
-                }
-            }
-        }
-    }
+    /// <summary>Null for what is no gateway; an image that names several projects means none.</summary>
+    public ProxyRoutes? Read(ContainerView container) =>
+        _foldersByName.Count > 0 && _foldersByName[Normalise(container.ImageName)].ToList() is [var folder]
+        && YarpProject.Read(folder, _parser!, container.Scope, container.WorkloadId, container.Variable, _reading) is { } found
+            ? found with { Routes = [.. found.Routes.Select(ByImageName)] } : null;
 
     private static RouteDeclaration ByImageName(RouteDeclaration route) => route with { At = route.At with { How = Certainty.Resolved } };
 

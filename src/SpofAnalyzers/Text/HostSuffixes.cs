@@ -1,9 +1,9 @@
-namespace SpofAnalyzers.Code;
+namespace Spof.Text;
 
 /// <summary>Lists of hosts in the options: an entry means the host itself and what is below it.</summary>
-internal static class HostList
+internal static class HostSuffixes
 {
-    public static bool Contains(IReadOnlyCollection<string> list, string host)
+    public static bool Contain(IReadOnlyCollection<string> list, string host)
     {
         foreach (var entry in list)
         {

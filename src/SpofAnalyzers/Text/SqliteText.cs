@@ -1,4 +1,4 @@
-namespace SpofAnalyzers.Connections;
+namespace Spof.Text;
 
 /// <summary>What a connection string of SQLite opens.</summary>
 internal static class SqliteText

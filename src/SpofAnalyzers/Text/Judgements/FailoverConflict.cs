@@ -1,6 +1,4 @@
-using SpofAnalyzers.Connections;
-
-namespace SpofAnalyzers.Rules;
+namespace Spof.Text;
 
 /// <summary>Settings of one connection string that do not work together, by the driver that reads it.</summary>
 /// <param name="Reason">What happens, for the message; holds keywords only, no value.</param>
@@ -8,20 +6,16 @@ namespace SpofAnalyzers.Rules;
 /// <param name="IsCertain">True when the driver throws; false when the loss of the primary is needed to see it.</param>
 /// <param name="Edit">Which change of the text settles it; null when the owner has to decide.</param>
 /// <param name="EditValue">What to remove, respell (<c>old=new</c>) or append.</param>
-internal sealed record Spof2002Conflict(string Reason, string Fix, bool IsCertain = true, string? Edit = null, string? EditValue = null)
+internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertain = true, string? Edit = null, string? EditValue = null)
 {
-    internal enum Driver
-    {
-        Other,
-        SqlClient,
+    /// <summary>Properties that tell the fix what to change in the text or initializer that the first additional location shows.</summary>
+    public const string RemoveKeyword = "removeKeyword";
 
-        /// <summary>System.Data.SqlClient, which knows one spelling of each keyword only.</summary>
-        OldSqlClient,
-        Npgsql,
+    public const string RespellKeyword = "respellKeyword";
 
-        /// <summary>MySql.Data; MySqlConnector has no settings that exclude each other.</summary>
-        MySqlData,
-    }
+    public const string AppendText = "appendText";
+
+    public const string RemoveSetting = "removeSetting";
 
     /// <summary>Spellings of failover keywords that System.Data.SqlClient rejects, with the one that it takes.</summary>
     private static readonly Dictionary<string, string> OldSpellings = new(StringComparer.OrdinalIgnoreCase)
@@ -38,36 +32,27 @@ internal sealed record Spof2002Conflict(string Reason, string Fix, bool IsCertai
 
     private static readonly string[] ReaderWords = ["read", "replica", "standby", "report", "secondary"];
 
-    public static Driver DriverOf(IOperation operation, ConnectionFact fact)
-    {
-        var made = (operation as IObjectCreationOperation)?.Type;
-        return fact.Server == Server.SqlServer ? made?.IsInNamespace("System") == true ? Driver.OldSqlClient : Driver.SqlClient
-            : fact.Server == Server.PostgreSql ? Driver.Npgsql
-            : operation is IInvocationOperation { TargetMethod.Name: "UseMySQL" } || made?.IsInNamespace("MySql") == true ? Driver.MySqlData
-            : Driver.Other;
-    }
-
     /// <summary>The first conflict in a complete connection string; null when there is none.</summary>
-    public static Spof2002Conflict? In(string text, Driver driver, ConnectionFact fact, FactContext context)
+    public static FailoverConflict? In(string text, ConnectionUse use)
     {
         if (ConnectionKeywords.Read(text) is not { } keywords)
         {
             return null;
         }
 
-        return driver switch
+        return use.Driver switch
         {
-            Driver.SqlClient => OfMirroring(keywords),
-            Driver.OldSqlClient => OfSpelling(text) ?? OfMirroring(keywords),
-            Driver.Npgsql => OfHosts(keywords, fact, context),
-            Driver.MySqlData when keywords.Has("loadbalance") => new(
+            ConnectionDriver.SqlClient => OfMirroring(keywords),
+            ConnectionDriver.OldSqlClient => OfSpelling(text) ?? OfMirroring(keywords),
+            ConnectionDriver.Npgsql => OfHosts(keywords, use),
+            ConnectionDriver.MySqlData when keywords.Has("loadbalance") => new(
                 "MySql.Data does not know the keyword 'Load Balance' and throws when the connection string is read; a host list alone makes it fail over",
-                "Remove 'Load Balance'.", Edit: Spof2002.RemoveKeyword, EditValue: "Load Balance"),
+                "Remove 'Load Balance'.", Edit: RemoveKeyword, EditValue: "Load Balance"),
             _ => null,
         };
     }
 
-    private static Spof2002Conflict? OfMirroring(ConnectionKeywords keywords)
+    private static FailoverConflict? OfMirroring(ConnectionKeywords keywords)
     {
         var isMultiSubnet = keywords.IsTrue("multisubnetfailover");
         if (string.IsNullOrEmpty(keywords["failoverpartner"]))
@@ -84,14 +69,14 @@ internal sealed record Spof2002Conflict(string Reason, string Fix, bool IsCertai
         {
             return new("'Failover Partner' and 'MultiSubnetFailover=true' exclude each other, and the connection throws when it is made",
                 "Keep 'Failover Partner' for a mirrored database, or 'MultiSubnetFailover' for the listener of an availability group.",
-                Edit: Spof2002.RemoveKeyword, EditValue: "MultiSubnetFailover");
+                Edit: RemoveKeyword, EditValue: "MultiSubnetFailover");
         }
 
         if (string.Equals(keywords["applicationintent"], "ReadOnly", StringComparison.OrdinalIgnoreCase))
         {
             return new("'Failover Partner' and 'ApplicationIntent=ReadOnly' exclude each other, and the connection throws when it is made",
                 "Remove 'ApplicationIntent': a mirrored database has no readable secondary.",
-                Edit: Spof2002.RemoveKeyword, EditValue: "ApplicationIntent");
+                Edit: RemoveKeyword, EditValue: "ApplicationIntent");
         }
 
         return string.IsNullOrEmpty(keywords.First("database", "initialcatalog"))
@@ -99,32 +84,32 @@ internal sealed record Spof2002Conflict(string Reason, string Fix, bool IsCertai
             : null;
     }
 
-    private static Spof2002Conflict? OfSpelling(string text)
+    private static FailoverConflict? OfSpelling(string text)
     {
         for (var at = 0; at < text.Length;)
         {
             if (ConnectionKeywords.Next(text, ref at) is var (key, _) && OldSpellings.TryGetValue(key, out var known))
             {
                 return new("System.Data.SqlClient does not know the keyword '" + key + "' and throws when the connection is made; it is spelled '" + known + "'",
-                    "Write '" + known + "'.", Edit: Spof2002.RespellKeyword, EditValue: key + "=" + known);
+                    "Write '" + known + "'.", Edit: RespellKeyword, EditValue: key + "=" + known);
             }
         }
 
         return null;
     }
 
-    private static Spof2002Conflict? OfHosts(ConnectionKeywords keywords, ConnectionFact fact, FactContext context)
+    private static FailoverConflict? OfHosts(ConnectionKeywords keywords, ConnectionUse use)
     {
         var hosts = keywords.First("host", "server");
         var role = keywords["targetsessionattributes"]?.ToLowerInvariant();
-        var isRoleInCode = fact.Options.Contains(ClientApis.RoleInCode);
+        var isRoleInCode = use.Options.Contains(ConnectionUse.RoleInCode);
         if (isRoleInCode && role is not null && hosts?.IndexOf(',') > 0)
         {
             return new("before Npgsql 10 a data source of several hosts takes no 'Target Session Attributes' in its text, and throws when it is built",
                 "Remove them, " + RoleFromCode + ".");
         }
 
-        if (string.IsNullOrEmpty(hosts) || fact.Options.Contains("multiHost"))
+        if (string.IsNullOrEmpty(hosts) || use.Options.Contains("multiHost"))
         {
             return null;
         }
@@ -133,23 +118,23 @@ internal sealed record Spof2002Conflict(string Reason, string Fix, bool IsCertai
         {
             return role is "read-write" or "read-only" or "primary" or "standby" or "prefer-primary" or "prefer-standby"
                 ? new("'Target Session Attributes' needs more than one 'Host', and the data source throws when it is built",
-                    "List the standby as a second host, or remove the attributes.", Edit: Spof2002.RemoveKeyword, EditValue: "Target Session Attributes")
+                    "List the standby as a second host, or remove the attributes.", Edit: RemoveKeyword, EditValue: "Target Session Attributes")
                 : null;
         }
 
         var parsed = EndpointParser.Parse("Host=" + hosts, ConnectionProvider.PostgreSql);
-        var isReader = ReaderWords.Any(w => (fact.Address.Key + fact.Name).IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
+        var isReader = ReaderWords.Any(w => (use.Key + use.Name).IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
         return role is null && !isReader && parsed.Endpoints.Count > 1
-            && parsed.Endpoints.All(e => HostClassifier.Classify(e.Host, context.Options.Hosts).Class is not (HostClass.Loopback or HostClass.Placeholder or HostClass.Documentation))
+            && parsed.Endpoints.All(e => !SingleHost.IsLocal(e.Host))
             ? Roleless(isRoleInCode)
             : null;
     }
 
-    private static Spof2002Conflict Roleless(bool isRoleInCode)
+    private static FailoverConflict Roleless(bool isRoleInCode)
     {
         const string Reason = "several hosts without a wanted role let the driver take a standby once the primary is lost, and every write on it fails";
         return isRoleInCode
             ? new(Reason, char.ToUpperInvariant(RoleFromCode[0]) + RoleFromCode.Substring(1) + ".", IsCertain: false)
-            : new(Reason, "Add 'Target Session Attributes=primary'.", IsCertain: false, Edit: Spof2002.AppendText, EditValue: ";Target Session Attributes=primary");
+            : new(Reason, "Add 'Target Session Attributes=primary'.", IsCertain: false, Edit: AppendText, EditValue: ";Target Session Attributes=primary");
     }
 }

@@ -1,0 +1,44 @@
+using Spof.Analysis.CutSets;
+
+namespace Spof.Analysis.Findings;
+
+/// <summary>
+/// SPOF7009: a probe that fails with a dependency. SPOF7012: a proxy that notices only some failures. Both do harm where no cut set shows it: during a failover,
+/// and while an instance hangs.
+/// </summary>
+internal sealed class WeaknessFindings(TargetAnalysis analysis)
+{
+    public const string Probe = "SPOF7009";
+
+    /// <summary>One for each probe and for each list of backends, however many dependencies or routes it has.</summary>
+    public IEnumerable<Finding> All() => analysis.Index.Target.Dependencies
+        .Where(d => d is { Strength: Strength.Hard, Weakness.Kind: not (WeaknessKind.NoFailover or WeaknessKind.TooFewCopies) })
+        .OrderBy(d => d.Weakness!.Kind).DistinctBy(d => d.Evidence[^1].At).Select(FromDependency);
+
+    private Finding FromDependency(Dependency dependency)
+    {
+        var (kind, reason, fix) = dependency.Weakness!;
+        var component = analysis.Index.Components[analysis.Index.IndexOf(dependency.From)];
+        var isProxy = kind == WeaknessKind.PartialFailover;
+        return new FindingDraft
+        {
+            RuleId = isProxy ? "SPOF7012" : Probe,
+            Level = kind switch
+            {
+                WeaknessKind.Liveness => JudgedLevel.Warning("a short outage of the dependency becomes a long one of all routes"),
+                WeaknessKind.ReadinessOfOptional => JudgedLevel.Warning("the probe alone makes the dependency needed"),
+                WeaknessKind.ReadinessOfSome => JudgedLevel.Note("the program does not do all of its work without the dependency anyway"),
+                _ => JudgedLevel.Note("a backend that has ended is passed over"),
+            },
+            Message = isProxy ? $"The backends of '{component.Name}' are redundant only in part: {reason}" : reason,
+            NodeId = component.Id,
+            NodeName = component.Name,
+            Stops = false,
+            Chain = isProxy ? dependency.Evidence : [dependency.Evidence[^1], .. dependency.Evidence[..^1]],
+            Witness = [component.Id],
+            Confidence = Confidences.WeakestHop(dependency.Evidence),
+            Fix = fix,
+            Discriminator = kind.ToString(),
+        }.In(analysis);
+    }
+}

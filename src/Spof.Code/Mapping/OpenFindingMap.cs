@@ -1,0 +1,36 @@
+using System.Globalization;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using SpofAnalyzers.Entries;
+using SpofAnalyzers.Rules;
+
+namespace Spof.Code.Mapping;
+
+/// <summary>Hands on what rules leave to the deployment.</summary>
+internal sealed class OpenFindingMap(Compilation compilation, CancellationToken cancellationToken)
+{
+    private readonly Lazy<ProgramCode> _code = new(() => new ProgramCode([.. compilation.SyntaxTrees], [], cancellationToken));
+
+    /// <summary>Null where no deployment has a say.</summary>
+    public OpenFinding? ToOpenFinding(RuleFinding finding, CodeFinding mapped)
+    {
+        if (finding is { Connection: null, Replicated: null })
+        {
+            return null;
+        }
+
+        var node = finding.Location.SourceTree!.GetRoot(cancellationToken).FindNode(finding.Location.SourceSpan);
+        var isChosen = node.Ancestors().Any(a => a is IfStatementSyntax or SwitchSectionSyntax or SwitchExpressionArmSyntax or ConditionalExpressionSyntax);
+        var choice = isChosen && _code.Value.Choices.OfSetup(node) is { Key.Length: > 0 } one ? one : null;
+        return new OpenFinding(mapped, IsLevelStated: LevelFor(DiagnosticSeverity.Info) == LevelFor(DiagnosticSeverity.Warning))
+        {
+            // Of a branch that something else chooses, nobody knows whether it runs.
+            WithSeveralInstances = isChosen && choice is null ? null : finding.Replicated?.Consequence,
+            IsCuredByVolume = finding.Replicated?.IsCuredByVolume == true,
+            When = choice is null ? null : new SettingCondition(choice.Key, [.. choice.Values], choice.IsOneOf),
+            Connection = finding.Connection is not var (use, address) ? null : new OpenConnection(
+                AddressMap.ToCodeAddress(address), use.Driver.ToString(), use.Name, [.. use.Options], [.. use.ExemptHosts], finding.Rule.MessageFormat.ToString(CultureInfo.InvariantCulture)),
+        };
+
+        DiagnosticSeverity? LevelFor(DiagnosticSeverity own) => Suppressions.Apply(finding with { Severity = own }, compilation)?.Severity;
+    }
+}

@@ -1,0 +1,81 @@
+using System.Globalization;
+using Spof.Text;
+
+namespace Spof.Linking;
+
+/// <summary>A program in one container of one target.</summary>
+/// <param name="Graph">The target.</param>
+/// <param name="Workload">What runs it.</param>
+/// <param name="Projects">The program and all that it references.</param>
+/// <param name="Configuration">What it sees there.</param>
+internal sealed record RunningProgram(TargetGraph Graph, WorkloadDeclaration Workload, IReadOnlyList<CodeProject> Projects, EffectiveConfiguration Configuration);
+
+/// <summary>Has the code rules judge again, by what the judged deployments show: the text of each connection, the branch that is taken, the number of instances.</summary>
+internal static class DeployedFindings
+{
+    /// <summary>All findings of code rules; those about code that no judged target runs stay as they are.</summary>
+    public static IEnumerable<CodeFinding> Judge(CodeModel code, IEnumerable<RunningProgram> running, IEnumerable<DeploymentTarget> targets)
+    {
+        var judged = targets.Where(t => t.Role == TargetRole.Judged).Select(t => t.Id).ToHashSet(StringComparer.Ordinal);
+        var runs = running.Where(r => judged.Contains(r.Graph.Declaration.Id)).SelectMany(r => r.Projects, (r, p) => (p.Id, Run: r)).ToLookup(r => r.Id, r => r.Run, StringComparer.Ordinal);
+        var open = code.OpenFindings.Where(o => runs.Contains(o.Finding.ProjectId)).ToLookup(o => PlaceOf(o.Finding));
+        var said = code.Findings.ToLookup(PlaceOf);
+        var decided = open.SelectMany(same => same).SelectMany(o => runs[o.Finding.ProjectId].Select(run => Decide(o, said[PlaceOf(o.Finding)].FirstOrDefault(), run))).OfType<CodeFinding>();
+        return code.Findings.Where(f => !open.Contains(PlaceOf(f))).Concat(decided.OrderByDescending(f => f.Level).DistinctBy(PlaceOf));
+    }
+
+    private static (string RuleId, SourcePosition? At, string NodeId) PlaceOf(CodeFinding finding) => (finding.RuleId, finding.Evidence.FirstOrDefault()?.At, finding.NodeId);
+
+    /// <param name="open">What the rule leaves open.</param>
+    /// <param name="said">What it says by the code alone; null for nothing.</param>
+    /// <param name="run">Where the code runs.</param>
+    private static CodeFinding? Decide(OpenFinding open, CodeFinding? said, RunningProgram run)
+    {
+        if (Runs(open.When, run) is var runs and not true)
+        {
+            return runs is null ? said : null;
+        }
+
+        if (open.Connection is { } connection && run.Configuration.SettingOf(run.Configuration.Choose(connection.Address)) is { } setting && run.Configuration.IsDeployed(setting))
+        {
+            // Of a text that is not in the files nothing is known; what it overrides is said as the code alone has it.
+            if (setting.ConnectionText is not { } text)
+            {
+                return said;
+            }
+
+            said = OfText(open, connection, text, setting);
+        }
+
+        return open.WithSeveralInstances is { } consequence && (open.Connection is null ? open.Finding : said) is { } finding
+            && run.Graph.Find(run.Workload.Id) is { Instances.Min: > 1 } component && !(open.IsCuredByVolume && run.Workload.Volumes.Any(v => v.Kind is VolumeKind.Claim or VolumeKind.Host))
+                ? finding with
+                {
+                    Level = open.IsLevelStated ? finding.Level : FindingLevel.Warning,
+                    Message = $"{finding.Message} '{component.Name}' runs {component.Instances} instances: {consequence}.",
+                    Evidence = finding.Evidence.Add(component.Evidence[0]),
+                }
+                : said;
+    }
+
+    /// <summary>Null where it is not known. A value that is written empty stays so where the whole environment of the container is known.</summary>
+    private static bool? Runs(SettingCondition? when, RunningProgram run) =>
+        when is null ? true
+        : run.Configuration.Find(when.Key) is var setting && setting is { Plain.Length: 0, UnknownReason: null } && run.Workload.Unknowns.IsEmpty && when.Values.Contains("") == when.IsOneOf ? true
+        : ConfiguredPrograms.Holds(when, setting);
+
+    private static CodeFinding? OfText(OpenFinding open, OpenConnection connection, string text, Setting setting)
+    {
+        var finding = open.Finding;
+        var use = new ConnectionUse(Enum.Parse<ConnectionDriver>(connection.Driver), connection.Name, connection.Address.Key, connection.Options, connection.ExemptHosts);
+        return use.Judge(finding.RuleId, text, setting.Key) is not { } verdict ? null : finding with
+        {
+            Level = open.IsLevelStated ? finding.Level : verdict.IsWarning ? FindingLevel.Warning : FindingLevel.Note,
+            Message = string.Format(CultureInfo.InvariantCulture, connection.MessageFormat, [.. verdict.Arguments]) + ".",
+            Fix = verdict.Fix,
+            NodeId = verdict.Host is null ? finding.NodeId : "host:" + verdict.Host,
+            Evidence = [.. setting.Evidence.Reverse(), .. finding.Evidence.Where(e => e.Layer == EvidenceLayer.Code)],
+            Properties = verdict.Host is null ? finding.Properties : finding.Properties.SetItem("host", verdict.Host),
+        };
+    }
+}

@@ -1,0 +1,119 @@
+using Spof.Libraries;
+
+namespace Spof.Linking;
+
+/// <summary>
+/// A cluster of brokers survives the loss of a node; a queue or topic does only if it has copies enough. One that has not is a component of its own, which
+/// all need who name it.
+/// </summary>
+/// <param name="graph">The target, with the edges of its code.</param>
+/// <param name="clusterByMember">Clusters of several workloads.</param>
+internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<string, string> clusterByMember)
+{
+    private const string TopicFix = "Give it a replication factor of 3 and 'min.insync.replicas' of 2. The partitions of a topic that exists have to be reassigned for that.";
+
+    /// <param name="singleCopies">What code rules found to be made with one copy, by the component whose code makes it.</param>
+    public void AddDestinationEdges(ILookup<string, CodeFinding> singleCopies)
+    {
+        var clients = graph.Dependencies.Where(d => !d.Code.IsEmpty && d.Phase != Phase.Startup).ToLookup(d => ClusterOf(d.Targets[0]), StringComparer.Ordinal);
+        var clusters = graph.Declaration.Workloads.Where(w => w.Replication is { } r && (r.Members.Length > 1 || w.Instances.Min > 1)).DistinctBy(w => ClusterOf(w.Id));
+        foreach (var workload in clusters.Where(w => graph.Find(w.Id)?.Kind == ComponentKind.Broker))
+        {
+            var broker = graph.Find(ClusterOf(workload.Id))!;
+            var made = clients[broker.Id].SelectMany(e => singleCopies[e.From]).Where(f => Server.Named(f.Properties["server"])?.Product == broker.Technology).ToArray();
+            if (broker.Technology == Server.RabbitMq.Product && made.Length == 0 && workload.Replication!.Destinations.IsEmpty)
+            {
+                DoubtQueues(broker, [.. clients[broker.Id].Where(e => e.Strength != Strength.Soft)]);
+            }
+
+            foreach (var edge in clients[broker.Id])
+            {
+                var used = UsedBy(edge.From, singleCopies[edge.From], broker);
+                foreach (var (name, isSent) in used)
+                {
+                    if (TooFewCopies(broker, name, isSent, workload.Replication!.Destinations, Array.Find(made, f => f.Properties["destination"] == name)) is var (copies, weakness))
+                    {
+                        // Which routes use which of several destinations is not followed.
+                        var at = used.Count > 1 ? copies.At with { How = Certainty.Inferred } : copies.At;
+                        graph.AddDependency(edge with { Targets = [ComponentOf(broker, copies with { At = at })], Weakness = weakness });
+                    }
+                }
+            }
+        }
+    }
+
+    /// <summary>Where nobody asks for another type, the queues are classic ones, unless somebody has set the broker up by hand.</summary>
+    private void DoubtQueues(Component broker, Dependency[] clients)
+    {
+        if (Array.Exists(clients, e => graph.ProgramOf(graph.Find(e.From)!) is { AsksForQuorumQueues: true }))
+        {
+            return;
+        }
+
+        var weakness = new Weakness(
+            WeaknessKind.TooFewCopies, $"A classic queue lives on one of the nodes of '{broker.Name}'.",
+            "Declare the queues as quorum queues, or set 'default_queue_type = quorum' for the broker. The type of a queue that exists cannot be changed in place.");
+        var doubt = new Unknown(Unknown.Strength, "neither the code nor the broker's configuration says of which type its queues are", broker.Evidence[0].At);
+        foreach (var edge in clients)
+        {
+            graph.AddDependency(edge with
+            {
+                Targets = [ComponentOf(broker, new("a queue", 1, null, broker.Evidence[0]))], Strength = Strength.Unknown, Weakness = weakness, Unknowns = [doubt],
+            });
+        }
+    }
+
+    private string ClusterOf(string id) => clusterByMember.GetValueOrDefault(id, id);
+
+    /// <summary>The destinations that a program names or makes, and whether it sends to them.</summary>
+    private Dictionary<string, bool> UsedBy(string program, IEnumerable<CodeFinding> made, Component broker)
+    {
+        var messages = graph.ProgramOf(graph.Find(program)!)?.Messages ?? [];
+        var used = messages.Where(m => !m.Names.IsEmpty).GroupBy(m => m.Names[0]).ToDictionary(g => g.Key, g => g.Any(m => m.IsSent));
+        string[] offsets = broker.Technology == Server.Kafka.Product && messages.Any(m => !m.IsSent) ? [DestinationCopies.ConsumerOffsets] : [];
+        foreach (var name in made.Select(f => f.Properties["destination"]).Concat(offsets))
+        {
+            used.TryAdd(name, false);
+        }
+
+        return used;
+    }
+
+    private static (DestinationCopies Copies, Weakness Weakness)? TooFewCopies(
+        Component broker, string name, bool isSent, ImmutableArray<DestinationCopies> stated, CodeFinding? made)
+    {
+        DestinationCopies[] layers = [.. stated.Where(d => d.Name == name), .. stated.Where(d => d.Name is null && name != DestinationCopies.ConsumerOffsets)];
+        var copies = Array.Find(layers, d => d.Copies is not null);
+        var isQueue = broker.Technology == Server.RabbitMq.Product;
+
+        // A queue that names no type has that of its broker.
+        if (made is not null && (copies is null || (!isQueue && copies.Name is null)))
+        {
+            var reason = $"It is a {(isQueue ? "classic queue" : "single copy")} that lives on one of the nodes of '{broker.Name}'.";
+            return (new(name, 1, null, made.Evidence[0] with { How = isQueue ? Certainty.Inferred : Certainty.Declared }), new(WeaknessKind.TooFewCopies, reason, made.Fix));
+        }
+
+        if (copies is not { Copies: > 0 and { } count } || (count > 1 && !(isSent && Array.Find(layers, d => d.InSync is not null)?.InSync >= count)))
+        {
+            return null;
+        }
+
+        // A topic that no file declares may have been made with other numbers than the defaults.
+        return (copies with { Name = name, At = layers[0].Name is null ? copies.At with { How = Certainty.Inferred } : copies.At }, new(
+            WeaknessKind.TooFewCopies,
+            count == 1 ? $"Each partition of the topic lives on one of the nodes of '{broker.Name}'." : $"The topic takes messages only while all of its {count} copies are in sync.",
+            TopicFix));
+    }
+
+    private string ComponentOf(Component broker, DestinationCopies copies)
+    {
+        var id = $"{broker.Id}#{copies.Name}";
+        if (graph.Find(id) is null)
+        {
+            var all = Count.Exactly(copies.Copies!.Value);
+            graph.AddComponent(ComponentFactory.PodOf(broker, id, $"{copies.Name} on {broker.Name}") with { CanFail = true, Instances = all, Required = all, Evidence = [copies.At] });
+        }
+
+        return id;
+    }
+}

@@ -1,0 +1,54 @@
+namespace Spof.Linking;
+
+/// <summary>What the page of a probe asks, the whole program needs: all instances fail the probe together, and then none gets a request.</summary>
+internal static class ProbeEdges
+{
+    private const string LivenessFix =
+        "Let the liveness probe ask a page without checks of other systems (in 'MapHealthChecks': 'Predicate = _ => false'). A restart mends nothing but the process itself.";
+
+    private const string ReadinessFix =
+        "Leave that check out of the readiness page, or give it 'failureStatus: HealthStatus.Degraded'. Requests that need it then reach the instances and have to fail fast.";
+
+    /// <summary>After the edges of the program's code.</summary>
+    public static void AddProbeEdges(TargetGraph graph, Component component, ContainerDeclaration container)
+    {
+        if (graph.ProgramOf(component) is not { } program)
+        {
+            return;
+        }
+
+        var routes = program.Entries.Where(RouteGroups.AnswersRequests).ToArray();
+        var probed =
+            from probe in container.Probes
+            from page in program.Entries
+            where page.Name.Split(' ', 2) is ["GET" or "ANY", var path] && path.Equals(probe.Path, StringComparison.OrdinalIgnoreCase)
+            from need in page.Needs
+            where need.Level >= NeedLevel.Unknown
+            let needing = routes.Count(r => r.Needs.Any(n => n.Dependency == need.Dependency && n.Level >= NeedLevel.Unknown))
+            where probe.IsLiveness || needing < routes.Length
+            from edge in graph.DependenciesOf(component.Id).Where(d => d.Code.Contains(need.Dependency)).Take(1)
+            orderby need.Level descending, probe.IsLiveness descending
+            select new Dependency
+            {
+                From = component.Id,
+                Targets = edge.Targets,
+                Reaches = edge.Reaches,
+                Strength = EntryNeeds.StrengthOf(need.Level),
+                Weakness = WeaknessOf(probe, component.Name, graph.Find(edge.Targets[0])!.Name, isOptional: needing == 0 && edge.Strength == Strength.Soft),
+                Evidence = [.. need.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code), probe.At],
+                Unknowns = need.Level == NeedLevel.Hard ? [] : [new Unknown(Unknown.Strength, $"a probe asks {probe.Path}, and {need.Reason}", probe.At.At)],
+            };
+        probed.DistinctBy(d => d.Targets[0]).ToList().ForEach(graph.AddDependency);
+    }
+
+    private static Weakness WeaknessOf(ProbeDeclaration probe, string program, string asked, bool isOptional) => probe.IsLiveness
+        ? new(
+            WeaknessKind.Liveness,
+            $"The liveness probe of '{program}' asks {probe.Path}, which fails without '{asked}': while that is away, even for a failover, all instances are restarted again and again.",
+            LivenessFix)
+        : new(
+            isOptional ? WeaknessKind.ReadinessOfOptional : WeaknessKind.ReadinessOfSome,
+            $"The readiness probe of '{program}' asks {probe.Path}, which fails without '{asked}': while that is away no instance gets requests, although "
+                + (isOptional ? "the code goes on without it." : "not all routes ask it."),
+            ReadinessFix);
+}

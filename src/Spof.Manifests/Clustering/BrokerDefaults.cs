@@ -1,0 +1,44 @@
+using System.Text.RegularExpressions;
+using Spof.Manifests.Containers;
+
+namespace Spof.Manifests.Clustering;
+
+/// <summary>What the configuration of a broker says about the copies of queues and topics that say nothing themselves.</summary>
+internal static partial class BrokerDefaults
+{
+    /// <summary>Members that a new quorum queue of RabbitMQ has.</summary>
+    private const int QuorumSize = 3;
+
+    /// <summary>Of a container: the images of Kafka take each setting as a variable.</summary>
+    public static IEnumerable<DestinationCopies> OfContainer(ContainerView container) =>
+        OfKafka(key => key.Replace('.', '_').ToUpperInvariant() is var name && (container.Variable("KAFKA_" + name) ?? container.Variable("KAFKA_CFG_" + name)) is { } variable
+            && int.TryParse(variable.Text, out var number) ? (number, variable.At) : null)
+        .Concat(container.Files.SelectMany(file => OfRabbit(file.Text, file.Origin)));
+
+    /// <param name="setting">The number that a setting of the broker has, and where it stands; null where it has none.</param>
+    public static IEnumerable<DestinationCopies> OfKafka(Func<string, (int Number, Evidence At)?> setting)
+    {
+        if (setting("default.replication.factor") is { } copies)
+        {
+            yield return new(null, copies.Number, null, copies.At);
+        }
+
+        if (setting("min.insync.replicas") is { } inSync)
+        {
+            yield return new(null, null, inSync.Number, inSync.At);
+        }
+
+        if (setting("offsets.topic.replication.factor") is { } offsets)
+        {
+            yield return new(DestinationCopies.ConsumerOffsets, offsets.Number, null, offsets.At);
+        }
+    }
+
+    /// <param name="text">Lines of <c>rabbitmq.conf</c>, or definitions.</param>
+    /// <param name="at">Where they stand.</param>
+    public static IEnumerable<DestinationCopies> OfRabbit(string text, SourcePosition at) =>
+        ReplicatedQueues().IsMatch(text) ? [new(null, QuorumSize, null, new Evidence(EvidenceLayer.Manifest, at, "queues are replicated"))] : [];
+
+    [GeneratedRegex("""(?:^[ \t]*default_queue_type[ \t]*=|"default_queue_type":)[ \t"]*quorum|"ha-mode["]""", RegexOptions.Multiline)]
+    private static partial Regex ReplicatedQueues();
+}

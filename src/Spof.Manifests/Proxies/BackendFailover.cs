@@ -1,0 +1,26 @@
+namespace Spof.Manifests.Proxies;
+
+/// <summary>
+/// What several backends behind a proxy are worth. Measured with one of two refusing, frozen, and answering 503: nginx 1.31.1, HAProxy 2.6.12 and 3.4.0,
+/// YARP 2.3.0, Caddy 2.11.2.
+/// </summary>
+internal static class BackendFailover
+{
+    /// <summary>Seconds after which most clients have left. One that leaves is not counted as a failure, so a longer time limit notices nothing.</summary>
+    public const double Patience = 30;
+
+    /// <summary>A backend that is gone keeps its share of the requests.</summary>
+    public static Weakness None(string proxy, string fix) =>
+        new(WeaknessKind.NoFailover, $"{proxy} goes on sending it its share of the requests, so that the other backends do not take over.", fix);
+
+    /// <summary>A backend that refuses is passed over; null where all other failures are, too.</summary>
+    /// <param name="proxy">Name of the product.</param>
+    /// <param name="noticesFrozen">True where one that accepts and never answers is passed over.</param>
+    /// <param name="noticesErrors">True where one that answers 503 is.</param>
+    /// <param name="fix">What to do.</param>
+    public static Weakness? Partial(string proxy, bool noticesFrozen, bool noticesErrors, string fix) =>
+        noticesFrozen && noticesErrors ? null : new(
+            WeaknessKind.PartialFailover,
+            $"{proxy} passes over a backend that refuses, but not one that {(noticesFrozen ? "answers with errors" : noticesErrors ? "hangs" : "hangs or answers with errors")}.",
+            fix);
+}

@@ -1,0 +1,7 @@
+namespace Spof.Model;
+
+/// <summary>A place where a program sends messages through a broker, or takes them from one.</summary>
+/// <param name="IsSent">True where it sends them.</param>
+/// <param name="Names">The queue, topic or type of message, and the exchanges that the queue is bound to; empty where the code does not show it.</param>
+/// <param name="At">Where it stands.</param>
+public sealed record MessageUse(bool IsSent, ImmutableArray<string> Names, Evidence At);

@@ -1,0 +1,29 @@
+namespace Spof.Model;
+
+/// <summary>What makes a dependency worse than the redundancy behind it.</summary>
+public enum WeaknessKind
+{
+    /// <summary>A proxy goes on sending requests to a backend that is gone.</summary>
+    NoFailover,
+
+    /// <summary>A proxy turns away from a backend that refuses, but not from one that hangs or answers with errors.</summary>
+    PartialFailover,
+
+    /// <summary>A queue or topic has fewer copies than the loss of one node of its broker asks for.</summary>
+    TooFewCopies,
+
+    /// <summary>A liveness probe asks it, so that its loss restarts every instance.</summary>
+    Liveness,
+
+    /// <summary>A readiness probe asks it, so that its loss takes every instance out of rotation; no route needs it.</summary>
+    ReadinessOfOptional,
+
+    /// <summary>The same, where some routes need it and others do not.</summary>
+    ReadinessOfSome,
+}
+
+/// <summary>A setting by which a loss does more harm than it has to. Its cure is that setting, and no further instance.</summary>
+/// <param name="Kind">What it is.</param>
+/// <param name="Reason">What happens, in one sentence that stands alone.</param>
+/// <param name="Fix">What to do.</param>
+public sealed record Weakness(WeaknessKind Kind, string Reason, string Fix);

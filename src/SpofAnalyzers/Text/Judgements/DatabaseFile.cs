@@ -1,0 +1,48 @@
+namespace Spof.Text;
+
+/// <summary>Connection strings that open a file of one machine: SPOF2005.</summary>
+internal static class DatabaseFile
+{
+    private const string Fix = "Keep the state of a server in a database that several machines can reach, or declare the service as one node on purpose.";
+
+    /// <summary>Words of what can be lost or is local by nature.</summary>
+    private static readonly HashSet<string> Expendable = new(StringComparer.Ordinal)
+    {
+        "cache", "caches", "cached", "caching", "queue", "queues", "outbox", "log", "logs", "logging", "temp", "tmp", "buffer", "spool", "offline", "index", "metrics",
+        "telemetry", "local",
+    };
+
+    public static ConnectionVerdict? In(string text, bool isConfigured, ConnectionUse use)
+    {
+        var isEmbedded = use.Driver == ConnectionDriver.Embedded;
+        return (isEmbedded ? FileOf(text) : Attached(text)) is { } place && !IsExpendable(place) ? new(Fix, !isEmbedded && isConfigured, use.Name, Describe(place, isEmbedded)) : null;
+    }
+
+    public static bool IsExpendable(string name) => KeyWords.SplitIntoWords(name).Any(Expendable.Contains);
+
+    /// <summary>Path of the file that SQLite or LiteDB opens; LiteDB also takes the path alone.</summary>
+    private static string? FileOf(string text) =>
+        SqliteText.IsMemory(text) || text.Trim() == ":temp:" ? null
+        : text.IndexOf('=') < 0 ? (text.Trim().Length > 0 ? text.Trim() : null)
+        : SqliteText.File(text) is { Length: > 0 } file && file != ":temp:" ? file : null;
+
+    private static string? Attached(string text)
+    {
+        var keywords = ConnectionKeywords.Read(text);
+        return keywords is null ? null
+            : keywords.First("server", "datasource", "address", "addr", "networkaddress")?.StartsWith("(localdb)", StringComparison.OrdinalIgnoreCase) == true ? "(localdb)"
+            : keywords.First("attachdbfilename", "initialfilename", "extendedproperties");
+    }
+
+    private static string Describe(string place, bool isEmbedded)
+    {
+        if (place == "(localdb)")
+        {
+            return "LocalDB, which runs on a developer's machine only";
+        }
+
+        var file = place.Substring(place.LastIndexOfAny(['/', '\\', '|']) + 1);
+        var kind = isEmbedded ? "the database file" : "the attached database file";
+        return file.Length is 0 or > 80 || Redaction.LooksSecret(file) ? kind + " of one machine" : kind + " '" + file + "' of one machine";
+    }
+}

@@ -1,0 +1,84 @@
+using System.Text;
+using Spof.Model;
+using Spof.Model.Json;
+using static Spof.Tool.Tests.Joins.SmallSystem;
+
+namespace Spof.Tool.Tests.Joins;
+
+/// <summary>A connection string is judged wherever it stands.</summary>
+public sealed class ConnectionTextTests
+{
+    private const string Sql = "new Microsoft.Data.SqlClient.SqlConnection(text).Open()";
+    private const string Postgres = "Npgsql.NpgsqlDataSource.Create(text).OpenConnection()";
+    private const string Mongo = "new MongoDB.Driver.MongoClient(text).ListDatabaseNames()";
+    private const string Conflict = "Server=a.corp;Failover Partner=b.corp;MultiSubnetFailover=true;Database=loans;Password=kN7pw2Lq";
+
+    private static SmallSystem Desk(string call, string npgsql = "10.0.3") => new SmallSystem().Program(
+        "desk", """var text = builder.Configuration.GetConnectionString("Loans")!;""", $"app.MapGet(\"/\", () => {{ {call}; }});", "",
+        "Microsoft.Data.SqlClient", "Npgsql@" + npgsql, "MongoDB.Driver");
+
+    [Theory]
+    [InlineData(Sql, Conflict, "SPOF2002", FindingLevel.Warning)]
+    [InlineData(Sql, "Server=a.corp;Failover Partner=b.corp;Database=loans", "SPOF2002", null)]
+    [InlineData(Postgres, "Host=10.4.0.7;Database=loans", "SPOF2001", FindingLevel.Warning)]
+    [InlineData(Postgres, "Host=loans-rw;Database=loans", "SPOF2001", null)]
+    [InlineData(Postgres, "Host=north.lan,south.lan", "SPOF2002", FindingLevel.Note)]
+    [InlineData(Mongo, "mongodb://books/?directConnection=true", "SPOF2007", FindingLevel.Warning)]
+    [InlineData(Mongo, "mongodb://books/?replicaSet=rs", "SPOF2007", null)]
+    public async Task A_variable_is_judged_at_its_own_line(string call, string text, string rule, FindingLevel? level)
+    {
+        var found = await Desk(call).Deploy("desk", 2, Variable("ConnectionStrings__Loans", text)).FindingAsync(rule);
+        Assert.Equal((level, level is null ? null : "k8s/desk.yaml"), (found?.Level, found?.Chain[0].At.Path));
+    }
+
+    [Fact]
+    public async Task A_Secret_is_judged_and_not_shown()
+    {
+        var assessment = await Desk(Sql).Deploy("desk", 2, "envFrom: [{ secretRef: { name: keys } }]")
+            .Object("v1", "Secret", "keys", $"data: {{ ConnectionStrings__Loans: {Convert.ToBase64String(Encoding.UTF8.GetBytes(Conflict))} }}").ScanAsync();
+        using var written = new MemoryStream();
+        SpofJson.Write(written, assessment);
+
+        Assert.Equal("k8s/Secret-keys.yaml", Assert.Single(assessment.Findings, f => f.RuleId == "SPOF2002").Chain[0].At.Path);
+        Assert.DoesNotContain("kN7pw2Lq", Encoding.UTF8.GetString(written.ToArray()), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("ConnectionStrings__Loans", false)]
+    [InlineData("ConnectionStrings__Other", true)]
+    public async Task A_text_that_the_deployment_overrides_is_not_judged(string variable, bool isReported)
+    {
+        var system = Desk(Sql).File("desk/appsettings.json", $$"""{ "ConnectionStrings": { "Loans": "{{Conflict}}" } }""").Deploy("desk", 2, Variable(variable, "Server=listener"));
+        Assert.Equal(isReported, await system.FindingAsync("SPOF2002") is not null);
+    }
+
+    [Theory]
+    [InlineData("none", null)]
+    [InlineData("suggestion", FindingLevel.Note)]
+    [InlineData("error", FindingLevel.Error)]
+    public async Task The_severity_that_the_user_sets_holds_for_it(string severity, FindingLevel? level)
+    {
+        var system = Desk(Sql).File(".editorconfig", $"[*.cs]\ndotnet_diagnostic.SPOF2002.severity = {severity}").Deploy("desk", 2, Variable("ConnectionStrings__Loans", Conflict));
+        Assert.Equal(level, (await system.FindingAsync("SPOF2002"))?.Level);
+    }
+
+    [Theory]
+    [InlineData("7.0.7", "BuildMultiHost")]
+    [InlineData("10.0.3", "Add 'Target Session Attributes=primary'")]
+    public async Task The_version_that_the_project_asks_for_chooses_the_fix(string version, string fix)
+    {
+        var found = await Desk(Postgres, version).Deploy("desk", 2, Variable("ConnectionStrings__Loans", "Host=north.lan,south.lan")).FindingAsync("SPOF2002");
+        Assert.Contains(fix, found?.Fix, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("mongodb://m1/?directConnection=true", "m1")]
+    [InlineData("mongodb://m1/?replicaSet=rs", "")]
+    [InlineData("mongodb://m2,m3", "")]
+    public async Task A_client_that_is_bound_to_a_member_loses_that_member(string text, string points)
+    {
+        var system = new[] { "m1", "m2", "m3" }.Aggregate(Desk(Mongo), (s, name) => s.Deploy(name, 1, "args: [--replSet, rs]", image: "mongo:8"))
+            .Deploy("desk", 2, Variable("ConnectionStrings__Loans", text));
+        Assert.Equal(points, string.Join(' ', (await system.SinglePointsAsync()).Select(f => f.NodeName)));
+    }
+}

@@ -1,0 +1,74 @@
+using Spof.Model;
+using static Spof.Tool.Tests.Joins.SmallSystem;
+
+namespace Spof.Tool.Tests.Joins;
+
+/// <summary>What a process keeps and does for itself matters by the number of its instances, by their volumes, and by what starts and moves them.</summary>
+public sealed class InstanceTests
+{
+    private const string Page = """app.MapGet("/", () => "open");""";
+    private const string Cookies = "builder.Services.AddAuthentication().AddCookie();";
+    private const string KeyFolder = """builder.Services.AddDataProtection().PersistKeysToFileSystem(new DirectoryInfo("/keys"));""";
+    private const string Claim = "volumes: [{ name: v, persistentVolumeClaim: { claimName: disk } }]";
+
+    [Theory]
+    [InlineData(Cookies, 1, "", FindingLevel.Note)]
+    [InlineData(Cookies, 2, "", FindingLevel.Warning)]
+    [InlineData(KeyFolder, 2, "volumes: [{ name: v, emptyDir: {} }]", FindingLevel.Warning)]
+    [InlineData(KeyFolder, 2, Claim, FindingLevel.Note)]
+    public async Task Keys_of_each_instance_are_a_warning_where_several_run(string setup, int replicas, string pod, FindingLevel level)
+    {
+        var system = new SmallSystem().Program("desk", setup, Page).Imports("desk", "Microsoft.AspNetCore.DataProtection").Deploy("desk", replicas, pod: pod);
+        Assert.Equal(level, (await system.FindingAsync("SPOF4004"))?.Level);
+    }
+
+    [Theory]
+    [InlineData("""await http.PostAsync("http://post/reminders", null);""", 3, FindingLevel.Warning)]
+    [InlineData("""await new System.Net.Mail.SmtpClient("post").SendMailAsync("a", "b", "c", "d");""", 2, FindingLevel.Warning)]
+    [InlineData("""await http.PostAsync("http://post/reminders", null);""", 1, null)]
+    [InlineData("""await http.GetAsync("http://post/prices");""", 3, null)]
+    [InlineData("""if (File.Exists("IsLeader")) await http.PostAsync("http://post/reminders", null);""", 3, null)]
+    public async Task A_round_that_sends_is_done_by_each_instance(string round, int replicas, FindingLevel? level)
+    {
+        var system = new SmallSystem().Deploy("desk", replicas).Program("desk", "builder.Services.AddHostedService<Reminders>();", Page, $$"""
+            class Reminders(HttpClient http) : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken stop)
+                {
+                    using var daily = new PeriodicTimer(TimeSpan.FromDays(1));
+                    while (await daily.WaitForNextTickAsync(stop)) { {{round}} }
+                }
+            }
+            """);
+        Assert.Equal(level, (await system.FindingAsync("SPOF4009"))?.Level);
+    }
+
+    [Theory]
+    [InlineData(2, "", FindingLevel.Warning)]
+    [InlineData(1, Claim, FindingLevel.Note)]
+    public async Task Instances_without_a_common_volume_have_a_database_file_each(int replicas, string pod, FindingLevel level)
+    {
+        var system = new SmallSystem().Imports("desk", "Microsoft.EntityFrameworkCore").Deploy("desk", replicas, Variable("Loans", "Data Source=/v/loans.db"), pod)
+            .Program("desk", """builder.Services.AddDbContext<Loans>(o => o.UseSqlite(builder.Configuration["Loans"]));""", Page, "class Loans : DbContext;", "Microsoft.EntityFrameworkCore.Sqlite");
+        Assert.Equal(level, (await system.FindingAsync("SPOF2005"))?.Level);
+    }
+
+    [Theory]
+    [InlineData("ReadWriteOnce", "Move the data")]
+    [InlineData("ReadWriteMany", "Spread the instances")]
+    public async Task Nobody_is_told_to_spread_what_a_volume_holds_on_one_host(string mode, string fix)
+    {
+        var system = new SmallSystem().Deploy("desk", 3, pod: Claim).Object("v1", "PersistentVolumeClaim", "disk", $"spec: {{ accessModes: [{mode}] }}");
+        Assert.StartsWith(fix, (await system.FindingAsync("SPOF7003"))?.Fix, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("restart: 'no'", true)]
+    [InlineData("restart: unless-stopped", false)]
+    public async Task An_only_instance_without_a_restart_policy_is_said_to_stay_away(string policy, bool stays)
+    {
+        var found = await new SmallSystem().File("compose.yaml", $"services:\n  desk: {{ image: acme/desk, ports: ['80:80'], {policy} }}").FindingAsync("SPOF7001");
+        Assert.Equal(stays, found!.Message.Contains("Nothing starts it again", StringComparison.Ordinal));
+    }
+}

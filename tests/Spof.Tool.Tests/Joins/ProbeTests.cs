@@ -1,0 +1,63 @@
+using Spof.Model;
+using static Spof.Tool.Tests.Joins.SmallSystem;
+
+namespace Spof.Tool.Tests.Joins;
+
+/// <summary>A probe, the checks that its page runs, and what those ask.</summary>
+public sealed class ProbeTests
+{
+    private const string Live = "livenessProbe: { httpGet: { path: /well, port: 80 } }";
+    private const string Ready = "readinessProbe: { httpGet: { path: /well, port: 80 } }";
+    private const string Tagged = """AddCheck<CoverCheck>("covers", tags: ["remote"])""";
+    private const string Needed = "(Covers covers) => covers.GetAsync()";
+    private const string Optional = """async (Covers covers) => { try { return await covers.GetAsync(); } catch (Exception) { return "plain"; } }""";
+
+    private static SmallSystem Desk(string probe, string check, string options, string route) => new SmallSystem()
+        .Imports("desk", "Microsoft.Extensions.Diagnostics.HealthChecks").Deploy("desk", 2, Variable("Covers", "http://covers") + ", " + probe).Deploy("covers", 1)
+        .Program(
+            "desk",
+            $"""
+            builder.Services.AddHttpClient<Covers>(c => c.BaseAddress = new Uri(builder.Configuration["Covers"]!));
+            builder.Services.AddHealthChecks().{check};
+            """,
+            $"""
+            app.MapHealthChecks("/well"{options});
+            app.MapGet("/hours", () => "9 to 5");
+            app.MapGet("/cover", {route});
+            """,
+            """
+            class Covers(HttpClient http) { public Task<string> GetAsync() => http.GetStringAsync("one"); }
+            class CoverCheck(Covers covers) : IHealthCheck
+            {
+                public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken stop)
+                {
+                    try { await covers.GetAsync(); return HealthCheckResult.Healthy(); }
+                    catch (Exception) { return HealthCheckResult.Unhealthy(); }
+                }
+            }
+            """);
+
+    [Theory]
+    [InlineData(Live, Tagged, "", Needed, FindingLevel.Warning)]
+    [InlineData("livenessProbe: { exec: { command: [sh, -c, 'curl -sf http://localhost/well'] } }", Tagged, "", Needed, FindingLevel.Warning)]
+    [InlineData(Live, Tagged, """, new() { Predicate = c => c.Tags.Contains("remote") }""", Needed, FindingLevel.Warning)]
+    [InlineData(Live, Tagged, """, new() { Predicate = c => !c.Tags.Contains("remote") }""", Needed, null)]
+    [InlineData(Live, Tagged, ", new() { Predicate = _ => false }", Needed, null)]
+    [InlineData(Live, Tagged, ", new() { Predicate = c => c.Timeout.Ticks > 0 }", Needed, null)]
+    [InlineData("startupProbe: { httpGet: { path: /well, port: 80 } }", Tagged, "", Needed, null)]
+    [InlineData("livenessProbe: { httpGet: { path: /hours, port: 80 } }", Tagged, "", Needed, null)]
+    [InlineData("livenessProbe: { httpGet: { path: /cover, port: 80 } }", Tagged, "", Needed, FindingLevel.Warning)]
+    [InlineData(Ready, Tagged, "", Optional, FindingLevel.Warning)]
+    [InlineData(Ready, Tagged, "", Needed, FindingLevel.Note)]
+    [InlineData(Ready, """AddUrlGroup(new Uri(builder.Configuration["Covers"]!))""", "", Optional, FindingLevel.Warning)]
+    [InlineData(Ready, """AddUrlGroup(new Uri(builder.Configuration["Covers"]!), failureStatus: HealthStatus.Degraded)""", "", Optional, null)]
+    [InlineData(Ready, """AddUrlGroup(new Uri("http://elsewhere"))""", "", Optional, null)]
+    public async Task A_probe_is_reported_where_it_fails_with_a_dependency(string probe, string check, string options, string route, FindingLevel? level) =>
+        Assert.Equal(level, (await Desk(probe, check, options, route).FindingAsync("SPOF7009"))?.Level);
+
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData(Ready, 2)]
+    public async Task What_a_probe_asks_stops_the_routes_that_do_not_ask_it_too(string probe, int stopped) =>
+        Assert.Equal(stopped, Assert.Single(await Desk(probe, Tagged, "", Needed).SinglePointsAsync()).Stops.Length);
+}

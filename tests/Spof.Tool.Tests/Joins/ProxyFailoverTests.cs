@@ -1,0 +1,87 @@
+using Spof.Model;
+
+namespace Spof.Tool.Tests.Joins;
+
+/// <summary>Two backends, "a" and "b", are redundant, in part or not at all, as the proxy before them is set up.</summary>
+public sealed class ProxyFailoverTests
+{
+    private const string Partly = "in part";
+
+    private static SmallSystem Behind(string image, string path, string text) => new SmallSystem().File("proxy.conf", text).File("compose.yaml", $$"""
+        services:
+          door: { image: {{image}}, ports: ['80:80'], volumes: ['./proxy.conf:{{path}}'] }
+          a: { image: acme/a }
+          b: { image: acme/b }
+        """);
+
+    /// <summary>The backends that are needed each by itself.</summary>
+    private static async Task<string> VerdictAsync(SmallSystem system)
+    {
+        var findings = (await system.ScanAsync()).Findings;
+        var needed = findings.Where(f => f is { RuleId: "SPOF7001", Verdict: Verdict.Certain, NodeName: "a" or "b" }).ToArray();
+        Assert.All(needed, f => Assert.DoesNotContain("instances", f.Fix, StringComparison.Ordinal));
+        return string.Join(' ', needed.Select(f => f.NodeName).Order().Concat(findings.Where(f => f.RuleId == "SPOF7012").Select(_ => Partly)));
+    }
+
+    [Theory]
+    [InlineData("", Partly)]
+    [InlineData("proxy_read_timeout 3s; proxy_next_upstream error timeout http_503;", Partly)]
+    [InlineData("proxy_read_timeout 3s; proxy_next_upstream error timeout http_503 non_idempotent;", "")]
+    public async Task Nginx(string settings, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind(
+        "nginx", "/etc/nginx/conf.d/site.conf", $"upstream both {{ server a; server b; }}\nserver {{ listen 80; location / {{ proxy_pass http://both; {settings} }} }}")));
+
+    [Theory]
+    [InlineData("", "", "", "a b")]
+    [InlineData("option httpchk", "", "", "a b")]
+    [InlineData("option redispatch", "", "backup check", "a")]
+    [InlineData("option redispatch", "", "", Partly)]
+    [InlineData("", "check", "check", Partly)]
+    [InlineData("option httpchk", "check", "backup", "")]
+    public async Task HAProxy(string option, string a, string b, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind(
+        "haproxy", "/usr/local/etc/haproxy/haproxy.cfg", $"listen web\n mode http\n bind :80\n {option}\n server a a:80 {a}\n server b b:80 {b}\n")));
+
+    [Theory]
+    [InlineData("", "a b")]
+    [InlineData("lb_try_duration 4s", Partly)]
+    [InlineData("lb_try_duration 4s\nlb_policy first", "a")]
+    [InlineData("lb_policy cookie\nlb_retries 2", "a b")]
+    [InlineData("lb_retries 1", "a b")]
+    [InlineData("lb_retries 1\nlb_policy round_robin", Partly)]
+    [InlineData("health_uri /well", "")]
+    public async Task Caddy(string settings, string verdict) =>
+        Assert.Equal(verdict, await VerdictAsync(Behind("caddy", "/etc/caddy/Caddyfile", $":80 {{\nreverse_proxy a:80 b:80 {{\n{settings}\n}}\n}}\n")));
+
+    [Theory]
+    [InlineData("", "a b")]
+    [InlineData("""  "HealthCheck": { "Passive": { "Enabled": true } },""", Partly)]
+    [InlineData("""  "HealthCheck": { "Active": { "Enabled": "True" } },""", "")]
+    [InlineData("""  "HealthCheck": { "Active": { "Enabled": true } }, "SessionAffinity": { "Enabled": true, "FailurePolicy": "Return503Error" },""", "a b")]
+    public async Task Yarp(string settings, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind("acme/door", "/unused", "")
+        .Program("door", """builder.Services.AddReverseProxy().LoadFromConfig(builder.Configuration.GetSection("ReverseProxy"));""", "app.MapReverseProxy();", "", "Yarp.ReverseProxy")
+        .File("door/appsettings.json", $$"""
+        { "ReverseProxy": {
+          "Routes": { "all": { "ClusterId": "both", "Match": { "Path": "/" } } },
+          "Clusters": { "both": { {{settings}} "Destinations": { "a": { "Address": "http://a" }, "b": { "Address": "http://b" } } } } } }
+        """)));
+
+    [Theory]
+    [InlineData("proxy_pass http://a;", true)]
+    [InlineData("resolver 127.0.0.11; set $to a; proxy_pass http://$to;", false)]
+    public async Task Nginx_needs_the_names_that_it_looks_up_when_it_starts(string pass, bool isNeeded)
+    {
+        var assessment = await Behind("nginx", "/etc/nginx/conf.d/site.conf", $"server {{ listen 80; location / {{ {pass} }} }}").ScanAsync();
+        Assert.Equal(isNeeded, assessment.System.Targets[0].Dependencies.Any(d => d.Phase == Phase.Startup));
+    }
+
+    [Theory]
+    [InlineData("Production", "")]
+    [InlineData("Staging", "a b")]
+    public async Task Yarp_has_the_checks_of_its_environment(string environment, string verdict) => Assert.Equal(verdict, await VerdictAsync(
+        new SmallSystem().Deploy("desk", 2).Deploy("a", 1).Deploy("b", 1).Program("desk", "builder.Services.AddReverseProxy();", "app.MapReverseProxy();", "", "Yarp.ReverseProxy")
+            .File($"desk/appsettings.{environment}.json", """{ "ReverseProxy": { "Clusters": { "both": { "HealthCheck": { "Active": { "Enabled": true } } } } } }""")
+            .File("desk/appsettings.json", """
+                { "ReverseProxy": {
+                  "Routes": { "all": { "ClusterId": "both", "Match": { "Path": "/" } } },
+                  "Clusters": { "both": { "Destinations": { "a": { "Address": "http://a" }, "b": { "Address": "http://b" } } } } } }
+                """)));
+}
