@@ -11,7 +11,8 @@ public sealed class Spof4003CodeFix() : SpofCodeFix("SPOF4003")
     {
         var memory = diagnostic.AdditionalLocations.FirstOrDefault(l => l.SourceTree == root.SyntaxTree) is { } other ? Call(root.FindNode(other.SourceSpan)) : null;
         var isNamed = Name(memory) == "AddDistributedMemoryCache";
-        if ((isNamed ? memory : Call(node)) is not { Expression: MemberAccessExpressionSyntax access } call
+        if (diagnostic.Properties.ContainsKey("branch") // That arm is taken where there is no Redis.
+            || (isNamed ? memory : Call(node)) is not { Expression: MemberAccessExpressionSyntax access } call
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
             || model.Compilation.GetTypeByMetadataName("Microsoft.Extensions.DependencyInjection.StackExchangeRedisCacheServiceCollectionExtensions") is null
             || ConfigurationInScope.ConnectionString("Redis", call, model) is not { } connection)

@@ -25,8 +25,7 @@ internal sealed class Failure
 
     /// <summary>Of a method of a Refit interface, in the version that the project references and unless its settings say otherwise.</summary>
     public static Failure OfRefit(FactContext context, CancellationToken cancellationToken) =>
-        context.Type(Wrapped._types[0]) is not null
-        && !context.StoodIn.Any(p => p.Key.Split('.')[0].Equals("Refit", StringComparison.OrdinalIgnoreCase) && p.Value < FirstRefitThatWraps)
+        context.Type(Wrapped._types[0]) is { } wrapper && context.MajorOf(wrapper.ContainingAssembly) >= FirstRefitThatWraps
         && !NamesInCode.NamesInCompilation(context).Mentions("TransportExceptionFactory", cancellationToken)
             ? Wrapped
             : Usual;
