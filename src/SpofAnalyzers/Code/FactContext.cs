@@ -31,7 +31,7 @@ internal sealed class FactContext
     private FactContext(FactContext whole, CallArguments arguments)
     {
         (_types, _caches, _models, _whole) = (whole._types, whole._caches, whole._models, whole._whole);
-        (_referencedAssemblies, PackagesReferenced, StoodIn) = (whole._referencedAssemblies, whole.PackagesReferenced, whole.StoodIn);
+        (_referencedAssemblies, PackagesReferenced, MajorsAskedFor) = (whole._referencedAssemblies, whole.PackagesReferenced, whole.MajorsAskedFor);
         (Compilation, Configuration, Options, Sources, Arguments) = (whole.Compilation, whole.Configuration, whole.Options, whole.Sources, arguments);
     }
 
@@ -54,8 +54,12 @@ internal sealed class FactContext
     /// </summary>
     public IReadOnlyCollection<string>? PackagesReferenced { get; init; }
 
-    /// <summary>Major versions that the project asks for, of packages that are not at hand: what stands in for them may be newer.</summary>
-    public IReadOnlyDictionary<string, int> StoodIn { get; init; } = ImmutableDictionary<string, int>.Empty;
+    /// <summary>Packages that are not at hand, so that the compilation has another version in their place, with the major version that the project asks for.</summary>
+    public IReadOnlyList<(string Id, int Major)> MajorsAskedFor { get; init; } = [];
+
+    /// <summary>The major version of a library that the program runs with: that of its package, or of one of its family (<c>Npgsql.DependencyInjection</c>).</summary>
+    public int MajorOf(IAssemblySymbol library) =>
+        MajorsAskedFor.Where(p => (p.Id + ".").StartsWith(library.Name + ".", StringComparison.OrdinalIgnoreCase)).Select(p => p.Major).DefaultIfEmpty(library.Identity.Version.Major).Max();
 
     /// <summary>Simple names of the assemblies that the project references.</summary>
     public HashSet<string> ReferencedAssemblies => _referencedAssemblies.Value;
