@@ -86,6 +86,11 @@ internal sealed class Spof4004() : OperationRule(Rule)
         Finding(call.NameLocation(), Fix, call.TargetMethod.Name, message) with
         {
             Severity = severity,
+
+            // Many who ask for views render no form, and a deployment may take another arm.
+            Replicated = call.TargetMethod.Name is "AddMvc" or "AddControllersWithViews" || RegistrationBranch.IsConditional(call.Syntax)
+                ? null
+                : ("each refuses the cookies and forms of the others now", true),
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
         };
 
@@ -127,6 +132,6 @@ internal sealed class Spof4004() : OperationRule(Rule)
             call,
             "lets each instance make its own key for tokens: another replica refuses them, and replacing this one signs everybody out",
             isCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info);
-        return finding with { Fix = "Give all replicas the same certificate: AddSigningCredential, AddSigningCertificate, AddEncryptionCertificate." };
+        return finding with { Fix = "Give all replicas the same certificate: AddSigningCredential, AddSigningCertificate, AddEncryptionCertificate.", Replicated = null };
     }
 }
