@@ -37,5 +37,5 @@ internal static class ConnectionValues
 
     /// <summary>True for one member of a cluster: a machine, or a container or pod with the number of an instance.</summary>
     public static bool IsMember(string host, FactContext context) =>
-        IsMachine(host, context) || (InstanceName.Is(host, context) && !HostList.Contains(context.Options.AllowedHosts, host));
+        IsMachine(host, context) || (InstanceName.Is(host, context) && !HostSuffixes.Contain(context.Options.AllowedHosts, host));
 }

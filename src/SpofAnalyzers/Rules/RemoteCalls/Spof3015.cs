@@ -33,7 +33,7 @@ internal sealed class Spof3015() : BareClientRule(Rule)
 
         return HostClassifier.Classify(host, context.Options.Hosts).Class switch
         {
-            _ when HostList.Contains(context.Options.AllowedHosts, host) => null,
+            _ when HostSuffixes.Contain(context.Options.AllowedHosts, host) => null,
             HostClass.SingleLabel or HostClass.KubernetesService or HostClass.Consul or HostClass.Internal or HostClass.PrivateName or HostClass.PrivateIp
                 or HostClass.Own => $"'{host}'",
             HostClass.PublicName when HostOwner.IsLikely(host, context) => $"'{host}'",
