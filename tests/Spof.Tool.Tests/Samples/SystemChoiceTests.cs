@@ -258,6 +258,20 @@ public sealed class SystemChoiceTests : IDisposable
         Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF3006").Level);
     }
 
+    [Theory]
+    [InlineData("src/Ferry", FindingLevel.Warning)]
+    [InlineData("samples/Ferry", FindingLevel.Note)]
+    public async Task A_sample_may_keep_its_data_in_memory(string folder, FindingLevel level)
+    {
+        Project(folder, more: """<ItemGroup><PackageReference Include="Microsoft.EntityFrameworkCore.InMemory" Version="10.0.0" /></ItemGroup>""");
+        _folder.With(folder + "/Program.cs", """
+            using Microsoft.EntityFrameworkCore;
+            WebApplication.CreateBuilder(args).Services.AddDbContext<Tickets>(o => o.UseInMemoryDatabase("tickets"));
+            class Tickets : DbContext;
+            """);
+        Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF2006").Level);
+    }
+
     private async Task<FindingLevel> LevelAsync(string node) =>
         (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF7001" && f.NodeName == node).Level;
 

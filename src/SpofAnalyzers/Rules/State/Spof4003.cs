@@ -9,7 +9,7 @@ internal sealed class Spof4003() : OperationRule(Rule)
     private const string Cached = "what is put into the distributed cache";
     private const string Fix = "Register a cache that all replicas share, such as AddStackExchangeRedisCache.";
 
-    private static readonly string[] Uses = ["Session", "ISession", "AddSessionStateTempDataProvider", "AddSessionTokenCaches"];
+    private static readonly string[] Uses = ["Session", "AddSessionStateTempDataProvider", "AddSessionTokenCaches"];
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4003", DiagnosticSeverity.Warning,
