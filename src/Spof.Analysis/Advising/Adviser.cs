@@ -49,8 +49,7 @@ internal sealed class Adviser
 
     /// <summary>True for a finding about a certain single point of failure, which a change may remove.</summary>
     public static bool IsCurable(Finding finding) =>
-        finding.Verdict == Verdict.Certain && (finding.Class is not null || finding.RuleId == "SPOF7010") && finding.Nodes.IsEmpty
-        && !finding.Properties.ContainsKey(Findings.LossFindings.Cause);
+        finding.Verdict == Verdict.Certain && (finding.Class is not null || finding.RuleId == "SPOF7010") && finding.Nodes.IsEmpty;
 
     /// <summary>
     /// Every change that removes a single point of failure. First come those that cure an error, by how many entry points of the most critical tier

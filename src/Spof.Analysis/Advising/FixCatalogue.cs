@@ -11,6 +11,7 @@ internal sealed class FixCatalogue
     private readonly HashSet<string> _ambiguous;
     private readonly ProcessState _state;
     private readonly Lazy<Needs> _needs;
+    private readonly Lazy<ILookup<string, Dependency>> _hardNeeds;
     private readonly ClusterMembers _members;
 
     /// <param name="index">The target.</param>
@@ -22,6 +23,7 @@ internal sealed class FixCatalogue
         _ambiguous = [.. NamedNode.AllInTarget(_target).GroupBy(n => n.Name, StringComparer.Ordinal).Where(g => g.Count() > 1).Select(g => g.Key)];
         _state = new ProcessState(projects);
         _needs = new Lazy<Needs>(() => new Needs(index));
+        _hardNeeds = new(() => _target.Dependencies.Where(d => d.Strength == Strength.Hard).SelectMany(d => d.Targets, (d, to) => (to, d)).ToLookup(n => n.to, n => n.d, StringComparer.Ordinal));
         _members = new ClusterMembers(index);
     }
 
@@ -39,6 +41,20 @@ internal sealed class FixCatalogue
     private IEnumerable<Fix> ForComponent(Component component)
     {
         var (id, name) = (component.Id, component.Name);
+        var needs = _hardNeeds.Value[id];
+        if (needs.FirstOrDefault() is { Weakness: { } cause } first && needs.All(d => d.Weakness is { IsCause: true }))
+        {
+            // One change cures all backends of a proxy. A backup that is never asked is not in the graph, and counts as a second instance.
+            var sentences = cause.Fix.TrimEnd('.').Split(". ", 2);
+            var hasBackup = cause.Kind == WeaknessKind.NoFailover && first.Targets.Length == 1;
+            yield return new(FixKind.Setting, id, name, sentences[0] + ".", sentences is [_, var caution] ? caution + "." : cause.Reason,
+                target => hasBackup ? ModelChanges.RunAtLeast(2, target, id) : ModelChanges.ChangeSetting(target, id))
+            {
+                Id = Fix.IdOf(FixKind.Setting, _index.Components[_index.IndexOf(first.Targets[0])].Name),
+            };
+            yield break;
+        }
+
         if (IsNeeded(component, Phase.Startup))
         {
             yield return new(FixKind.StartWithout, id, name,

@@ -3,6 +3,16 @@ namespace Spof.Analysis.Advising;
 /// <summary>Fixes as changes of a deployment target. Each gives a target in which only the named nodes differ.</summary>
 internal static class ModelChanges
 {
+    /// <summary>A proxy takes any of its backends; what only a probe or a missing copy made needed is needed no more.</summary>
+    public static DeploymentTarget ChangeSetting(DeploymentTarget target, string id) => target with
+    {
+        Dependencies =
+        [
+            .. target.Dependencies.Select(d => d.Weakness is not { IsCause: true } cause || !d.Targets.Contains(id) ? d
+                : cause.Kind == WeaknessKind.NoFailover ? d with { Needed = 1 } : d with { Strength = Strength.Soft }),
+        ],
+    };
+
     private const string Further = "another";
 
     /// <summary>At least so many instances, the further ones on hosts of their own.</summary>

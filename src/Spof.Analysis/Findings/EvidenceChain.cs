@@ -60,8 +60,7 @@ internal sealed class EvidenceChain
 
     /// <summary>The setting without which the loss would not get beyond the first that needs what is lost; null where it would.</summary>
     public Weakness? CauseOf(ImmutableArray<string> witness, Mode mode) =>
-        witness is [var lost, var first, ..]
-        && HopOf(first, lost, mode)?.Weakness is { Kind: WeaknessKind.NoFailover or WeaknessKind.TooFewCopies or WeaknessKind.ReadinessOfOptional } weakness ? weakness : null;
+        witness is [var lost, var first, ..] && HopOf(first, lost, mode)?.Weakness is { IsCause: true } weakness ? weakness : null;
 
     public Component? ComponentOf(string id) => _index.IndexOf(id) is >= 0 and var c ? _index.Components[c] : null;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
+using SpofAnalyzers.Code;
 using SpofAnalyzers.Entries;
 using SpofAnalyzers.Rules;
 
@@ -19,7 +19,7 @@ internal sealed class OpenFindingMap(Compilation compilation, CancellationToken 
         }
 
         var node = finding.Location.SourceTree!.GetRoot(cancellationToken).FindNode(finding.Location.SourceSpan);
-        var isChosen = node.Ancestors().Any(a => a is IfStatementSyntax or SwitchSectionSyntax or SwitchExpressionArmSyntax or ConditionalExpressionSyntax);
+        var isChosen = RegistrationBranch.IsConditional(node);
         var choice = isChosen && _code.Value.Choices.OfSetup(node) is { Key.Length: > 0 } one ? one : null;
         return new OpenFinding(mapped, IsLevelStated: LevelFor(DiagnosticSeverity.Info) == LevelFor(DiagnosticSeverity.Warning))
         {

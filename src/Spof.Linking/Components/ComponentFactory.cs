@@ -73,6 +73,8 @@ internal static class ComponentFactory
         Failover = Failover.None,
         Placements = [],
         Capacity = null,
+        DrainBlockedBy = null,
+        UpdateAt = null,
         SharedParts = [],
         Unknowns = [],
     };

@@ -36,7 +36,7 @@ internal static class DeployedFindings
             return runs is null ? said : null;
         }
 
-        if (open.Connection is { } connection && run.Configuration.SettingOf(run.Configuration.Choose(connection.Address)) is { } setting && run.Configuration.IsDeployed(setting))
+        if (open.Connection is { } connection && run.Configuration.SettingOf(run.Configuration.Choose(connection.Address)) is { } setting && IsNewTo(open.Finding, setting, run))
         {
             // Of a text that is not in the files nothing is known; what it overrides is said as the code alone has it.
             if (setting.ConnectionText is not { } text)
@@ -57,6 +57,10 @@ internal static class DeployedFindings
                 }
                 : said;
     }
+
+    /// <summary>True for a value that the rule has not seen: one of the deployment, and for a library one of its program, a developer's default aside.</summary>
+    private static bool IsNewTo(CodeFinding finding, Setting setting, RunningProgram run) =>
+        run.Configuration.IsDeployed(setting) || (finding.ProjectId != run.Projects[0].Id && setting.Endpoints.Any(e => !SingleHost.IsLocal(e.Host)));
 
     /// <summary>Null where it is not known. A value that is written empty stays so where the whole environment of the container is known.</summary>
     private static bool? Runs(SettingCondition? when, RunningProgram run) =>

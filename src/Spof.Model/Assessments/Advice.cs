@@ -29,6 +29,9 @@ public enum FixKind
 
     /// <summary>Instances run in several failure domains of a kind.</summary>
     Spread,
+
+    /// <summary>The setting of a proxy, a probe or a queue that makes it needed is changed.</summary>
+    Setting,
 }
 
 /// <summary>One change of the system, tried out on its model: what it cures, wins, costs and leaves.</summary>

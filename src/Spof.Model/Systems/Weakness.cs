@@ -25,5 +25,9 @@ public enum WeaknessKind
 /// <summary>A setting by which a loss does more harm than it has to. Its cure is that setting, and no further instance.</summary>
 /// <param name="Kind">What it is.</param>
 /// <param name="Reason">What happens, in one sentence that stands alone.</param>
-/// <param name="Fix">What to do.</param>
-public sealed record Weakness(WeaknessKind Kind, string Reason, string Fix);
+/// <param name="Fix">What to do, in one sentence, and what to mind.</param>
+public sealed record Weakness(WeaknessKind Kind, string Reason, string Fix)
+{
+    /// <summary>True where the loss of one instance would stop nothing without the setting.</summary>
+    public bool IsCause => Kind is WeaknessKind.NoFailover or WeaknessKind.TooFewCopies or WeaknessKind.ReadinessOfOptional;
+}

@@ -13,7 +13,7 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame)
     };
 
     /// <summary>Calls that end the work with an error, beside those that answer with one.</summary>
-    private static readonly HashSet<string> Ends = new(StringComparer.Ordinal) { "Throw", "ThrowError", "AddError", "AddModelError", "SendErrorsAsync", "Unhealthy", "Exit", "FailFast",
+    private static readonly HashSet<string> Ends = new(StringComparer.Ordinal) { "Throw", "ThrowError", "AddError", "AddModelError", "SendErrorsAsync", "Exit", "FailFast",
         "StopApplication" };
 
     /// <summary>Types whose work is what they do with what they fetched: when that fails and is only written down, the work is not done.</summary>
@@ -48,7 +48,7 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame)
         var inside = handler.Block.DescendantNodes(n => n is not AnonymousFunctionExpressionSyntax).ToArray();
         if (inside.Any(n => n is ThrowStatementSyntax or ThrowExpressionSyntax
             || (n is InvocationExpressionSyntax call && TreeNames.NameOf(call) is { } name && (FailureHandling.ErrorResults.Contains(name) || Ends.Contains(name)))
-            || n is LiteralExpressionSyntax { Token.Value: >= 500 and < 600 }
+            || n is LiteralExpressionSyntax { Token.Value: >= 500 and < 600 } or IdentifierNameSyntax { Identifier.ValueText: "Unhealthy" or "FailureStatus" }
                 || (n is IdentifierNameSyntax status && status.Identifier.ValueText.StartsWith("Status5", StringComparison.Ordinal))))
         {
             return (Need.Hard, null);

@@ -71,4 +71,18 @@ public sealed class InstanceTests
         var found = await new SmallSystem().File("compose.yaml", $"services:\n  desk: {{ image: acme/desk, ports: ['80:80'], {policy} }}").FindingAsync("SPOF7001");
         Assert.Equal(stays, found!.Message.Contains("Nothing starts it again", StringComparison.Ordinal));
     }
+
+    [Theory]
+    [InlineData("Sessions", "memory", FindingLevel.Warning)]
+    [InlineData("Sessions", "redis", null)]
+    [InlineData("Other", "memory", FindingLevel.Note)]
+    public async Task The_deployment_chooses_the_branch_that_keeps_sessions(string variable, string value, FindingLevel? level)
+    {
+        var system = new SmallSystem().Deploy("desk", 2, Variable(variable, value)).Program("desk", """
+            if (builder.Configuration["Sessions"] == "redis") builder.Services.AddStackExchangeRedisCache(o => o.Configuration = "sessions");
+            else builder.Services.AddDistributedMemoryCache();
+            builder.Services.AddSession();
+            """, """app.UseSession(); app.MapGet("/", (HttpContext c) => c.Session.SetString("shelf", "4"));""", "", "Microsoft.Extensions.Caching.StackExchangeRedis");
+        Assert.Equal(level, (await system.FindingAsync("SPOF4003"))?.Level);
+    }
 }

@@ -17,9 +17,11 @@ public sealed class ProxyFailoverTests
     /// <summary>The backends that are needed each by itself.</summary>
     private static async Task<string> VerdictAsync(SmallSystem system)
     {
-        var findings = (await system.ScanAsync()).Findings;
+        var assessment = await system.ScanAsync();
+        var findings = assessment.Findings;
         var needed = findings.Where(f => f is { RuleId: "SPOF7001", Verdict: Verdict.Certain, NodeName: "a" or "b" }).ToArray();
         Assert.All(needed, f => Assert.DoesNotContain("instances", f.Fix, StringComparison.Ordinal));
+        Assert.Equal(needed.Select(f => f.NodeId).Order(), assessment.Targets[0].Advice.SingleOrDefault(a => a.Kind == FixKind.Setting)?.Effect.Removes ?? []);
         return string.Join(' ', needed.Select(f => f.NodeName).Order().Concat(findings.Where(f => f.RuleId == "SPOF7012").Select(_ => Partly)));
     }
 
@@ -35,6 +37,7 @@ public sealed class ProxyFailoverTests
     [InlineData("option httpchk", "", "", "a b")]
     [InlineData("option redispatch", "", "backup check", "a")]
     [InlineData("option redispatch", "", "", Partly)]
+    [InlineData("", "check", "", "b")]
     [InlineData("", "check", "check", Partly)]
     [InlineData("option httpchk", "check", "backup", "")]
     public async Task HAProxy(string option, string a, string b, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind(

@@ -154,8 +154,10 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
         if (collector.Backend(text, options.Contains("backup"), at) is { } backend)
         {
             section.Servers.Add(backend);
-            section.HasUncheckedServer |= !backend.IsBackup
-                && (options.Contains("no-check") || !(section.Limits.ChecksServers || options.Contains("check") || options.Contains("track")));
+            if (!backend.IsBackup && (options.Contains("no-check") || !(section.Limits.ChecksServers || options.Contains("check") || options.Contains("track"))))
+            {
+                section.Unchecked.Add(backend);
+            }
         }
         else
         {

@@ -16,13 +16,13 @@ internal sealed class HAProxySection(string kind, string name, SourcePosition at
 
     public List<BackendDeclaration> Servers { get; } = [];
 
-    /// <summary>True where a server that is no backup is never asked for its health.</summary>
-    public bool HasUncheckedServer { get; set; }
+    /// <summary>Servers that are no backups and are never asked for their health.</summary>
+    public List<BackendDeclaration> Unchecked { get; } = [];
 
     /// <summary>
-    /// Those that are asked: without a check a server that is lost keeps its share of the requests, and its backup never gets one (run with HAProxy 2.6.12 and 3.4.0).
+    /// Those that decide: without a check a server that is lost keeps its share of the requests, and its backup never gets one (run with HAProxy 2.6.12 and 3.4.0).
     /// </summary>
-    public IReadOnlyList<BackendDeclaration> AskedServers => NoticesLosses || Servers.TrueForAll(s => s.IsBackup) ? Servers : Servers.FindAll(s => !s.IsBackup);
+    public IReadOnlyList<BackendDeclaration> AskedServers => NoticesLosses ? Servers : Limits.Redispatches ? Servers.FindAll(s => !s.IsBackup) : Unchecked;
 
     /// <summary>What keeps a server from taking over the requests of another; null where nothing does.</summary>
     public Weakness? Weakness => Servers.Count < 2 || UnknownReason is not null ? null
@@ -30,7 +30,7 @@ internal sealed class HAProxySection(string kind, string name, SourcePosition at
         : !Limits.IsHttp || (NoticesLosses && Limits.ChecksPages) ? null
         : BackendFailover.Partial("HAProxy", noticesFrozen: false, noticesErrors: false, CheckPages);
 
-    private bool NoticesLosses => !HasUncheckedServer || UnknownReason is not null;
+    private bool NoticesLosses => Unchecked.Count == 0 || UnknownReason is not null;
 
     /// <summary>Why servers of it are not known; null when all are.</summary>
     public string? UnknownReason { get; set; }

@@ -33,8 +33,9 @@ internal sealed class Spof4003() : OperationRule(Rule)
         var isSession = type.Name == Spof4003Caches.SessionExtensions;
         if (!isSession && Spof4003Caches.IsOneArm(call.Syntax, context, cancellationToken))
         {
-            return FindingAt(call, hasSession ? "sessions" : Cached, "wherever this branch is taken in place of the shared cache")
+            var arm = FindingAt(call, hasSession ? "sessions" : Cached, "wherever this branch is taken in place of the shared cache")
                 .With("branch", hasSession ? "sessions" : "cache") with { Severity = DiagnosticSeverity.Info };
+            return hasSession ? arm.WithSeveralInstances("they take this branch, so answers differ now") : arm;
         }
 
         if (isSession != hasSession || Spof4003Caches.HasOther(context, cancellationToken))

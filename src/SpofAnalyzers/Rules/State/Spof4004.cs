@@ -87,10 +87,8 @@ internal sealed class Spof4004() : OperationRule(Rule)
         {
             Severity = severity,
 
-            // Many who ask for views render no form, and a deployment may take another arm.
-            Replicated = call.TargetMethod.Name is "AddMvc" or "AddControllersWithViews" || RegistrationBranch.IsConditional(call.Syntax)
-                ? null
-                : ("each refuses the cookies and forms of the others now", true),
+            // Many who ask for views render no form.
+            Replicated = call.TargetMethod.Name is "AddMvc" or "AddControllersWithViews" ? null : ("each refuses the cookies and forms of the others now", true),
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
         };
 
