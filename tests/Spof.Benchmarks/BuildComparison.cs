@@ -13,9 +13,6 @@ namespace Spof.Benchmarks;
 /// <param name="output">Where the table goes.</param>
 internal sealed class BuildComparison(string oldTool, string newTool, TextWriter output)
 {
-    /// <summary>Runs of work that takes long.</summary>
-    private const int LongRuns = 1;
-
     public async Task RunAsync(string folder, string sample, int documents, int repetitions)
     {
         var one = SingleManifest.Write(folder, sample);
@@ -28,14 +25,15 @@ internal sealed class BuildComparison(string oldTool, string newTool, TextWriter
         await CompareAsync("the same again, nothing changed", sample, repetitions, folder, []);
         await CompareAsync("one manifest, no C#", one, repetitions, folder, ["--no-cache"]);
         await CompareAsync("the same again, nothing changed", one, repetitions, folder, []);
-        await CompareAsync(string.Create(CultureInfo.InvariantCulture, $"{written:N0} documents, result to a file"), cluster, Math.Min(repetitions, LongRuns), folder, ["--no-cache", "-o", Path.Join(folder, "result.json")]);
+        await CompareAsync(string.Create(CultureInfo.InvariantCulture, $"{written:N0} documents, result to a file"), cluster, repetitions, folder, ["--no-cache", "-o", Path.Join(folder, "result.json")]);
     }
 
     private async Task CompareAsync(string work, string scanned, int repetitions, string folder, string[] options)
     {
         var (before, after) = (new Best(), new Best());
-        // Short runs are preceded by one that fills the cache of the tool and that of the operating system.
-        var first = repetitions > LongRuns ? 0 : 1;
+
+        // A scan that may use the cache is preceded by one that fills it.
+        var first = options.Contains("--no-cache") ? 1 : 0;
         for (var i = first; i <= repetitions; i++)
         {
             foreach (var (tool, best) in new[] { (oldTool, before), (newTool, after) })

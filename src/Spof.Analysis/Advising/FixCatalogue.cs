@@ -72,7 +72,8 @@ internal sealed class FixCatalogue
         {
             yield return new(FixKind.WholeCluster, id, name,
                 $"Name all members of '{cluster.Name}' in the connection of each caller, so that another one is asked when '{name}' is away.",
-                "A client that asks the first member at every connection waits for its time limit each time: keep that short.",
+                component.Technology == Libraries.Server.MongoDb.Product ? "Remove 'directConnection' first: with it the driver takes one host only."
+                    : "A client that asks the first member at every connection waits for its time limit each time: keep that short.",
                 target => ModelChanges.NameWholeCluster(target, id, cluster.Id));
             yield break;
         }

@@ -14,7 +14,7 @@ internal sealed class DrainFindings(TargetAnalysis analysis)
     {
         RuleId = "SPOF7008",
         Level = JudgedLevel.Note("a blocked drain stops nothing by itself"),
-        Message = $"The disruption budget of '{component.Name}' ({budget.Text}) lets {(component.Instances.Max == 1 ? "its only instance" : "none of its instances")} go: each "
+        Message = $"The disruption budget of '{component.Name}' ({budget.Text}) {(component.Instances.Max == 1 ? "never lets its only instance" : "lets none of its instances")} go: each "
             + "drain of a node that runs one hangs, and with it the upgrade of the cluster, until somebody forces it.",
         NodeId = component.Id,
         NodeName = component.Name,

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Spof.Text;
 using SpofAnalyzers.Connections;
 
 namespace Spof.Code.Mapping;
@@ -27,6 +28,7 @@ internal static class ConnectionMap
             Strength = StrengthOf(connection),
             Phase = PhaseMap.ToPhase(connection.Phase, kind),
             IsOfOwnEndpoints = connection.IsOfOwnEndpoints,
+            IsDirect = connection.Options.Concat(EndpointParser.Parse(connection.Address.Text ?? "", connection.Server.Text).Options).Contains(ConnectionOptions.Direct),
             Evidence = EvidenceMap.ToEvidence(connection.IsMatchedByName, [connection.Location, connection.Registration]),
             Unknowns = DoubtOf(connection) is { } doubt ? [new Unknown(Unknown.Strength, doubt, EvidenceMap.ToEvidence(connection.Location)?.At)] : [],
         };

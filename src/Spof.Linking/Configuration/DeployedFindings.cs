@@ -48,15 +48,21 @@ internal static class DeployedFindings
         }
 
         return open.WithSeveralInstances is { } consequence && (open.Connection is null ? open.Finding : said) is { } finding
-            && run.Graph.Find(run.Workload.Id) is { Instances.Min: > 1 } component && !(open.IsCuredByVolume && run.Workload.Volumes.Any(v => v.Kind is VolumeKind.Claim or VolumeKind.Host))
+            && run.Graph.Find(run.Workload.Id) is { } component && InstancesOf(component, run.Graph) is > 1 and var instances
+            && !(open.IsCuredByVolume && run.Workload.Volumes.Any(v => v.Kind is VolumeKind.Claim or VolumeKind.Host))
                 ? finding with
                 {
                     Level = open.IsLevelStated ? finding.Level : FindingLevel.Warning,
-                    Message = $"{finding.Message} '{component.Name}' runs {component.Instances} instances: {consequence}.",
+                    Message = $"{finding.Message} '{component.Name}' runs {instances} instances: {consequence}.",
                     Evidence = finding.Evidence.Add(component.Evidence[0]),
                 }
                 : said;
     }
+
+    /// <summary>Its own, and those of workloads that run the same program behind the same proxy or name.</summary>
+    private static long InstancesOf(Component component, TargetGraph graph) =>
+        graph.Dependencies.Where(d => d.Targets.Contains(component.Id)).SelectMany(d => d.Targets).Append(component.Id).Distinct()
+            .Select(graph.Find).Where(c => c?.Projects.SequenceEqual(component.Projects) == true).Sum(c => (long)(c!.Instances.Min ?? 0));
 
     /// <summary>True for a value that the rule has not seen: one of the deployment, and for a library one of its program, a developer's default aside.</summary>
     private static bool IsNewTo(CodeFinding finding, Setting setting, RunningProgram run) =>

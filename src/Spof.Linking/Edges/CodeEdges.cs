@@ -85,7 +85,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
 
         var named = chain.Length - 1;
         chain = chain.AddRange(deployment);
-        var caller = new Caller(component.Id, scope, dependency.Technology, IsSoft(dependency), IsDirect: setting?.Options.Contains("directConnection") == true);
+        var caller = new Caller(component.Id, scope, dependency.Technology, IsSoft(dependency), dependency.IsDirect || setting?.Options.Contains(ConnectionOptions.Direct) == true);
         if (linker.Link(endpoints, caller, chain) is not { } linked)
         {
             return null;

@@ -148,7 +148,7 @@ internal sealed class ComposeMounts(ComposeContext context)
 
     private void AddMount(YamlNode node, string target, string? source, VolumeKind kind, string? name = null) =>
         AddMount(new ComposeMount(
-            target, source, null, null, new VolumeDeclaration(name ?? target, kind, ComposeContext.At(node.At, $"volume {target}"))));
+            target, source, null, null, new VolumeDeclaration(name ?? target, kind, ComposeContext.At(node.At, $"volume {target}")) { MountPath = target }));
 
     private void AddMount(ComposeMount mount) => _mounts.Add(mount);
 

@@ -1,3 +1,4 @@
+using System.IO.Enumeration;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Proxies;
 
@@ -54,12 +55,16 @@ internal sealed class ContainerFiles
     {
         foreach (var source in copy.Sources)
         {
-            if (RootedPath.Resolve(context, source.TrimStart('/')) is not { } path || path.Contains('*') || path.Contains('$'))
+            if (RootedPath.Resolve(context, source.TrimStart('/')) is not { } path || path.Contains('$'))
             {
                 continue;
             }
 
-            if (_context.Reading.Files.Contains(path))
+            if (path.Contains('*'))
+            {
+                AddMatches(path, copy.Destination);
+            }
+            else if (_context.Reading.Files.Contains(path))
             {
                 AddFile(path, copy.IsFolder || ProxyConfigurationPath.IsFolder(copy.Destination) ? ImagePath.Combine(copy.Destination, RootedPath.FileName(path)) : copy.Destination);
             }
@@ -71,6 +76,16 @@ internal sealed class ContainerFiles
             {
                 _missing.Add(new MissingFile(copy.Destination, $"'{path}' is missing", copy.At));
             }
+        }
+    }
+
+    private void AddMatches(string pattern, string target)
+    {
+        var folder = RootedPath.Folder(pattern);
+        var files = IsConfigurationFolder(target) ? ScannedFolder.Paths(_context.Reading.Files, folder) : [];
+        foreach (var path in files.Where(p => RootedPath.Folder(p) == folder && FileSystemName.MatchesSimpleExpression(pattern, p, ignoreCase: false)).Take(MaxFilesOfFolder))
+        {
+            AddFile(path, ImagePath.Combine(target, RootedPath.FileName(path)));
         }
     }
 

@@ -30,6 +30,16 @@ internal sealed class DisruptionBudgets(ObjectSet objects)
         return null;
     }
 
+    /// <summary>A budget counts the pods of all workloads that it selects together.</summary>
+    public static IReadOnlyList<WorkloadReading> WithSharedBudgets(List<WorkloadReading> workloads)
+    {
+        var covered = workloads.Select(w => w.Declaration).Where(w => w.DisruptionBudget is not null).ToLookup(w => w.DisruptionBudget!, w => w.Instances);
+        return workloads.ConvertAll(w => w.Declaration.DisruptionBudget is { } budget && covered[budget].ToArray() is [_, _, ..] all
+            ? w with { Declaration = w.Declaration with { DisruptionBudget = budget with { Covered = Sum(all) } } } : w);
+
+        static Count Sum(Count[] all) => all.All(c => c.IsExact) ? Count.Exactly((int)Math.Min(all.Sum(c => (long)c.Max!.Value), int.MaxValue)) : Count.Unknown("the number of pods varies");
+    }
+
     private static (string, string, string) FirstLabel(string ns, IReadOnlyList<YamlEntry> wanted) =>
         wanted.Count == 0 ? (ns, "", "") : (ns, wanted[0].Key, wanted[0].Value.Text ?? "");
 }

@@ -26,18 +26,21 @@ internal sealed class VolumeReader(ObjectSet objects)
             }
 
             taken.Add(name);
-            volumes.Add(new VolumeDeclaration(name, KindOfClaim(template["spec"], null), Shown(at.At, $"volumeClaimTemplate {name}")));
+            volumes.Add(new VolumeDeclaration(name, KindOfClaim(template["spec"], null), Shown(at.At, $"volumeClaimTemplate {name}")) { MountPath = MountPathOf(name) });
         }
 
         foreach (var volume in podSpec["volumes"]?.Items ?? [])
         {
             if (volume["name"]?.Text is { } name && !taken.Contains(name) && Declaration(ns, name, volume) is { } declared)
             {
-                volumes.Add(declared);
+                volumes.Add(declared with { MountPath = MountPathOf(name) });
             }
         }
 
         return volumes;
+
+        string? MountPathOf(string name) =>
+            (podSpec["containers"]?.Items ?? []).SelectMany(c => c["volumeMounts"]?.Items ?? []).Where(m => m["name"]?.Text == name).ToArray() is [var only] ? only["mountPath"]?.Text : null;
     }
 
     /// <summary>

@@ -42,7 +42,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
         }
 
         gaps.AddRange(workloads.SelectMany(MissingConfiguration));
-        return (workloads, gaps);
+        return (DisruptionBudgets.WithSharedBudgets(workloads), gaps);
     }
 
     // Secrets are kept elsewhere for good reason; what a proxy lacks is told with its routes.

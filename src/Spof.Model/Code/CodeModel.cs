@@ -161,6 +161,10 @@ public sealed record CodeDependency
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfOwnEndpoints { get; init; }
 
+    /// <summary>True where the code tells the client to stay with the member of a cluster that it names.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsDirect { get; init; }
+
     /// <summary>
     /// The place in the code that shows it, the registration or construction first, then call sites; where only calls name the host,
     /// these first.

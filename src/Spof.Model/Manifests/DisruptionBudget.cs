@@ -8,6 +8,9 @@ namespace Spof.Model;
 /// <param name="At">Where it stands.</param>
 public sealed record DisruptionBudget(bool IsLeast, string Value, Evidence At)
 {
+    /// <summary>The instances of all workloads that it selects; null where that is one workload.</summary>
+    public Count? Covered { get; init; }
+
     /// <summary>
     /// True when not one of so many instances may go. Shares are rounded up, both of those that stay and of those that may go, as Kubernetes does
     /// it; where the number of instances varies, only what holds for every number counts.

@@ -21,6 +21,10 @@ internal static class ConnectionSettings
                     yield return option;
                 }
             }
+            else if (argument.Value.Type?.Name == "MongoClientSettings" && ObjectSettings.SettingsOfObject(argument.Value).IsConstant("DirectConnection", true))
+            {
+                yield return ConnectionOptions.Direct;
+            }
             else if (argument.Value.Type?.Name is "NpgsqlConnectionStringBuilder" or "String")
             {
                 foreach (var option in OfBuilder(argument.Value))

@@ -15,7 +15,8 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
                 var filter = new HealthFilter(call, code, work);
                 var checks = Checks().Where(c => filter.CanFailBy(c) != false).ToArray();
                 var isSure = checks.ToLookup(c => filter.CanFailBy(c) == true && code.Choices.OfSetup(c) is null && IsAddressKnown(c));
-                yield return new Entry(EntryForm.Health, "GET " + RouteText.Join("", path), call, [.. checks.SelectMany(WorkOf)])
+                var prefix = call.Expression is MemberAccessExpressionSyntax { Expression: var group } ? RouteGroups.PrefixOf(group, frame, code) : "";
+                yield return new Entry(EntryForm.Health, "GET " + RouteText.Join(prefix, path), call, [.. checks.SelectMany(WorkOf)])
                 {
                     Asks = [.. isSure[true].SelectMany(AskedBy).Distinct()],
                     MayAsk = [.. isSure[false].SelectMany(AskedBy)],

@@ -3,6 +3,9 @@ namespace Spof.Text;
 /// <summary>Picks what decides about failover out of keywords and query parameters and spells it in one way.</summary>
 internal static class ConnectionOptions
 {
+    /// <summary>The client stays with the member of a cluster that it names.</summary>
+    public const string Direct = "directConnection";
+
     private static readonly Dictionary<string, string> Names = new(StringComparer.Ordinal)
     {
         ["multisubnetfailover"] = "multiSubnetFailover",
@@ -22,7 +25,7 @@ internal static class ConnectionOptions
         ["abortconnect"] = "abortConnect",
         ["servicename"] = "serviceName",
         ["replicaset"] = "replicaSet",
-        ["directconnection"] = "directConnection",
+        ["directconnection"] = Direct,
         ["readpreference"] = "readPreference",
         ["w"] = "w",
         ["retrywrites"] = "retryWrites",

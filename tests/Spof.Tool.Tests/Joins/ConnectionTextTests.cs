@@ -74,10 +74,11 @@ public sealed class ConnectionTextTests
     [Theory]
     [InlineData("mongodb://m1/?directConnection=true", "m1")]
     [InlineData("mongodb://m1/?replicaSet=rs", "")]
+    [InlineData("mongodb://m3", "m3", "var s = MongoDB.Driver.MongoClientSettings.FromConnectionString(text); s.DirectConnection = true; new MongoDB.Driver.MongoClient(s).ListDatabaseNames()")]
     [InlineData("mongodb://m2,m3", "")]
-    public async Task A_client_that_is_bound_to_a_member_loses_that_member(string text, string points)
+    public async Task A_client_that_is_bound_to_a_member_loses_that_member(string text, string points, string call = Mongo)
     {
-        var system = new[] { "m1", "m2", "m3" }.Aggregate(Desk(Mongo), (s, name) => s.Deploy(name, 1, "args: [--replSet, rs]", image: "mongo:8"))
+        var system = new[] { "m1", "m2", "m3" }.Aggregate(Desk(call), (s, name) => s.Deploy(name, 1, "args: [--replSet, rs]", image: "mongo:8"))
             .Deploy("desk", 2, Variable("ConnectionStrings__Loans", text));
         Assert.Equal(points, string.Join(' ', (await system.SinglePointsAsync()).Select(f => f.NodeName)));
     }

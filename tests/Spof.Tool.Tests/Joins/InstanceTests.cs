@@ -85,4 +85,33 @@ public sealed class InstanceTests
             """, """app.UseSession(); app.MapGet("/", (HttpContext c) => c.Session.SetString("shelf", "4"));""", "", "Microsoft.Extensions.Caching.StackExchangeRedis");
         Assert.Equal(level, (await system.FindingAsync("SPOF4003"))?.Level);
     }
+
+    [Theory]
+    [InlineData("server a; server b;", FindingLevel.Warning)]
+    [InlineData("server a;", FindingLevel.Note)]
+    public async Task Workloads_of_one_program_behind_one_proxy_are_its_instances(string servers, FindingLevel level)
+    {
+        var system = new SmallSystem().Program("desk", Cookies, Page).File("site.conf", $"upstream all {{ {servers} }}\nserver {{ location / {{ proxy_pass http://all; }} }}")
+            .File("compose.yaml", "services:\n  door: { image: nginx, ports: ['80:80'], volumes: ['./site.conf:/etc/nginx/conf.d/site.conf'] }\n  a: { image: desk }\n  b: { image: desk }");
+        Assert.Equal(level, (await system.FindingAsync("SPOF4004"))?.Level);
+    }
+
+    [Theory]
+    [InlineData("/srv/backup", true)]
+    [InlineData("/var/lib/postgresql/data", false)]
+    public async Task A_volume_for_backups_keeps_no_database(string path, bool lacksOne)
+    {
+        var system = new SmallSystem().Deploy("desk", 2, Variable("DB_HOST", "loans")).Deploy("loans", 1, $"volumeMounts: [{{ name: v, mountPath: {path} }}]", Claim, "postgres:17");
+        Assert.Equal(lacksOne, (await system.FindingAsync("SPOF7001"))!.Fix.Contains("persistent volume", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(2, false)]
+    [InlineData(3, true)]
+    public async Task A_budget_counts_all_pods_that_it_selects(int least, bool blocks)
+    {
+        var system = new SmallSystem().Deploy("desk", 2).Deploy("canary", 1).Object(
+            "policy/v1", "PodDisruptionBudget", "all", $"spec: {{ minAvailable: {least}, selector: {{ matchExpressions: [{{ key: app, operator: Exists }}] }} }}");
+        Assert.Equal(blocks, (await system.ScanAsync()).Findings.Any(f => f.RuleId == "SPOF7008"));
+    }
 }

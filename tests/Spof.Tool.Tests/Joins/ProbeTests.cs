@@ -22,6 +22,7 @@ public sealed class ProbeTests
             """,
             $"""
             app.MapHealthChecks("/well"{options});
+            app.MapGroup("/inner").MapHealthChecks("/all");
             app.MapGet("/hours", () => "9 to 5");
             app.MapGet("/cover", {route});
             """,
@@ -47,6 +48,7 @@ public sealed class ProbeTests
     [InlineData("startupProbe: { httpGet: { path: /well, port: 80 } }", Tagged, "", Needed, null)]
     [InlineData("livenessProbe: { httpGet: { path: /hours, port: 80 } }", Tagged, "", Needed, null)]
     [InlineData("livenessProbe: { httpGet: { path: /cover, port: 80 } }", Tagged, "", Needed, FindingLevel.Warning)]
+    [InlineData("livenessProbe: { httpGet: { path: /inner/all, port: 80 } }", Tagged, "", Needed, FindingLevel.Warning)]
     [InlineData(Ready, Tagged, "", Optional, FindingLevel.Warning)]
     [InlineData(Ready, Tagged, "", Needed, FindingLevel.Note)]
     [InlineData(Ready, """AddUrlGroup(new Uri(builder.Configuration["Covers"]!))""", "", Optional, FindingLevel.Warning)]

@@ -87,4 +87,12 @@ public sealed class ProxyFailoverTests
                   "Routes": { "all": { "ClusterId": "both", "Match": { "Path": "/" } } },
                   "Clusters": { "both": { "Destinations": { "a": { "Address": "http://a" }, "b": { "Address": "http://b" } } } } } }
                 """)));
+
+    [Theory]
+    [InlineData("max_fails=0", "a b")]
+    [InlineData("", Partly)]
+    public async Task Nginx_that_neither_tries_again_nor_counts_failures_needs_each(string server, string verdict) => Assert.Equal(verdict, await VerdictAsync(new SmallSystem()
+        .File("compose.yaml", "services:\n  door: { build: ., ports: ['80:80'] }\n  a: { image: acme/a }\n  b: { image: acme/b }")
+        .File("Dockerfile", "FROM nginx\nCOPY sites/*.conf /etc/nginx/conf.d/")
+        .File("sites/one.conf", $"upstream both {{ server a {server}; server b {server}; }}\nserver {{ listen 80; location / {{ proxy_pass http://both; proxy_next_upstream off; }} }}")));
 }

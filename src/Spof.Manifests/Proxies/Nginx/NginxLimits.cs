@@ -29,11 +29,13 @@ internal static class NginxLimits
     }
 
     /// <summary>Without active checks nginx learns of a loss by the requests that fail. A POST that has reached a server goes to no other one unless it is told so.</summary>
-    public static Weakness? FailoverOfPass(NginxDirective pass, IReadOnlyList<IReadOnlyList<NginxDirective>> scopes)
+    public static Weakness? FailoverOfPass(NginxDirective pass, IReadOnlyList<IReadOnlyList<NginxDirective>> scopes, NginxDirective? upstream)
     {
         var next = Setting(pass, scopes, "next_upstream")?.Arguments ?? [];
         var module = pass.Name[..^"_pass".Length];
         return scopes[0].Any(d => d.Name == "health_check") ? null
+            : next.Contains("off") && upstream?.Block!.Where(d => d.Name == "server").All(d => d.Arguments.Contains("max_fails=0")) == true
+                ? BackendFailover.None("nginx", $"Remove '{module}_next_upstream off' or 'max_fails=0'. Without the first, a GET may reach two backends.")
             : BackendFailover.Partial(
                 "nginx", Setting(pass, scopes, "read_timeout") is { } wait && DurationText.Seconds(wait.First) <= BackendFailover.Patience, next.Contains("http_503"),
                 $"Set '{module}_read_timeout' to a few seconds and '{module}_next_upstream error timeout http_503'. Answers that take longer then fail.")

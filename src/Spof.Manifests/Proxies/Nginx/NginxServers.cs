@@ -91,6 +91,8 @@ internal sealed class NginxServers(RouteCollector collector)
         return (backends, reason);
     }
 
+    private NginxDirective? UpstreamOf(BackendDeclaration backend) => _upstreams.Values.FirstOrDefault(u => u.Block!.Any(d => d.At == backend.At.At));
+
     /// <summary>In "http://api:80$request_uri" the path of the request follows the port at once.</summary>
     private static string WithoutRequestPath(string text)
     {
@@ -202,7 +204,7 @@ internal sealed class NginxServers(RouteCollector collector)
         {
             var (backends, reason) = servers.Target(pass, set, isBackup: false);
             var client = http is null ? null : NginxLimits.LimitsOfPass(pass, [.. scopes, http], backends.Count);
-            var weakness = http is null || backends.Count < 2 ? null : NginxLimits.FailoverOfPass(pass, [.. scopes, http]);
+            var weakness = http is null || backends.Count < 2 ? null : NginxLimits.FailoverOfPass(pass, [.. scopes, http], servers.UpstreamOf(backends[0]));
             foreach (var errorPage in scopes[0].Where(d => d.Name == "error_page" && d.Arguments.Any(a => a is "502" or "503" or "504")))
             {
                 if (_named.TryGetValue(errorPage.Arguments[^1], out var fallback) && Pass(fallback.Block!) is { } second)

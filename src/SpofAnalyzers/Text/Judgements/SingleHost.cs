@@ -30,7 +30,7 @@ internal static class SingleHost
         }
 
         var host = parsed.Endpoints[0].Host;
-        var isDirect = parsed.Options.Contains("directConnection");
+        var isDirect = parsed.Options.Contains(ConnectionOptions.Direct);
         var isOnlySeed = parsed.Endpoints.Count == 1 && !parsed.Options.Any(o => o is "srv" || o.StartsWith("replicaSet", StringComparison.Ordinal))
             && text.IndexOf("loadBalanced=true", StringComparison.OrdinalIgnoreCase) < 0 && IsMachine(host, use.ExemptHosts);
         var reason = isDirect
