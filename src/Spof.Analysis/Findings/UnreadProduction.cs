@@ -6,7 +6,7 @@ internal static class UnreadProduction
     private const string NoAnswerToProbes = "SPOF5002";
 
     public static Finding Weigh(Finding finding, SystemModel system) =>
-        Doubt(finding, system) is { } reason ? finding with { Level = FindingLevel.Note, LevelReason = reason } : finding;
+        Doubt(finding, system) is { } reason && !finding.Properties.ContainsKey(CodeFinding.LevelStated) ? finding with { Level = FindingLevel.Note, LevelReason = reason } : finding;
 
     private static string? Doubt(Finding finding, SystemModel system) => finding switch
     {

@@ -21,7 +21,7 @@ internal sealed class OpenFindingMap(Compilation compilation, CancellationToken 
         var node = finding.Location.SourceTree!.GetRoot(cancellationToken).FindNode(finding.Location.SourceSpan);
         var isChosen = RegistrationBranch.IsConditional(node);
         var choice = isChosen && _code.Value.Choices.OfSetup(node) is { Key.Length: > 0 } one ? one : null;
-        return new OpenFinding(mapped, IsLevelStated: LevelFor(DiagnosticSeverity.Info) == LevelFor(DiagnosticSeverity.Warning))
+        return new OpenFinding(mapped)
         {
             // Of a branch that something else chooses, nobody knows whether it runs.
             WithSeveralInstances = isChosen && choice is null ? null : finding.Replicated?.Consequence,
@@ -30,7 +30,5 @@ internal sealed class OpenFindingMap(Compilation compilation, CancellationToken 
             Connection = finding.Connection is not var (use, address) ? null : new OpenConnection(
                 AddressMap.ToCodeAddress(address), use.Driver.ToString(), use.Name, [.. use.Options], [.. use.ExemptHosts], finding.Rule.MessageFormat.ToString(CultureInfo.InvariantCulture)),
         };
-
-        DiagnosticSeverity? LevelFor(DiagnosticSeverity own) => Suppressions.Apply(finding with { Severity = own }, compilation)?.Severity;
     }
 }

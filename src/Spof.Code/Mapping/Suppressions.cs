@@ -13,8 +13,17 @@ internal static class Suppressions
     /// <summary>The finding with its level; null when it is suppressed or switched off.</summary>
     public static RuleFinding? Apply(RuleFinding finding, Compilation compilation)
     {
-        var effective = CompilationWithAnalyzers.GetEffectiveDiagnostics([finding.ToDiagnostic(compilation)], compilation).FirstOrDefault();
-        return effective is null or { IsSuppressed: true } or { Severity: DiagnosticSeverity.Hidden } ? null : finding with { Severity = effective.Severity };
+        if (Effective(finding.Severity) is not { IsSuppressed: false, Severity: not DiagnosticSeverity.Hidden and var severity })
+        {
+            return null;
+        }
+
+        // What the user sets comes out whatever goes in.
+        var isStated = Effective(DiagnosticSeverity.Hidden)?.Severity == severity;
+        return (isStated ? finding.With(CodeFinding.LevelStated, "true") : finding) with { Severity = severity };
+
+        Diagnostic? Effective(DiagnosticSeverity own) =>
+            CompilationWithAnalyzers.GetEffectiveDiagnostics([(finding with { Severity = own }).ToDiagnostic(compilation)], compilation).FirstOrDefault();
     }
 
     /// <summary>Says what is not shown, so that nothing is lost silently; null when everything is.</summary>

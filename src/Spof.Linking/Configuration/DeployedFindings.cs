@@ -52,7 +52,7 @@ internal static class DeployedFindings
             && !(open.IsCuredByVolume && run.Workload.Volumes.Any(v => v.Kind is VolumeKind.Claim or VolumeKind.Host))
                 ? finding with
                 {
-                    Level = open.IsLevelStated ? finding.Level : FindingLevel.Warning,
+                    Level = open.LevelFor(FindingLevel.Warning),
                     Message = $"{finding.Message} '{component.Name}' runs {instances} instances: {consequence}.",
                     Evidence = finding.Evidence.Add(component.Evidence[0]),
                 }
@@ -80,7 +80,7 @@ internal static class DeployedFindings
         var use = new ConnectionUse(Enum.Parse<ConnectionDriver>(connection.Driver), connection.Name, connection.Address.Key, connection.Options, connection.ExemptHosts);
         return use.Judge(finding.RuleId, text, setting.Key) is not { } verdict ? null : finding with
         {
-            Level = open.IsLevelStated ? finding.Level : verdict.IsWarning ? FindingLevel.Warning : FindingLevel.Note,
+            Level = open.LevelFor(verdict.IsWarning ? FindingLevel.Warning : FindingLevel.Note),
             Message = string.Format(CultureInfo.InvariantCulture, connection.MessageFormat, [.. verdict.Arguments]) + ".",
             Fix = verdict.Fix,
             NodeId = verdict.Host is null ? finding.NodeId : "host:" + verdict.Host,

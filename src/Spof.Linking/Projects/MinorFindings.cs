@@ -7,7 +7,8 @@ internal sealed class MinorFindings(IEnumerable<CodeProject> deployed)
         .SelectMany(e => e.Needs, (e, need) => (need.Dependency, e.Kind)).ToLookup(n => n.Dependency, n => n.Kind, StringComparer.Ordinal);
 
     public CodeFinding Weigh(CodeFinding finding) =>
-        finding.Level == FindingLevel.Warning && WhyMinor(finding) is { } reason ? finding with { Level = FindingLevel.Note, Message = $"{finding.Message} {reason}" } : finding;
+        finding.Level == FindingLevel.Warning && !finding.Properties.ContainsKey(CodeFinding.LevelStated) && WhyMinor(finding) is { } reason
+            ? finding with { Level = FindingLevel.Note, Message = $"{finding.Message} {reason}" } : finding;
 
     private string? WhyMinor(CodeFinding finding) => finding.RuleId switch
     {

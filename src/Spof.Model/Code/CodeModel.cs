@@ -319,6 +319,9 @@ public sealed record CodeFinding(
     ImmutableArray<Evidence> Evidence,
     ImmutableSortedDictionary<string, string> Properties)
 {
+    /// <summary>Property of a finding whose severity the user has set, so that nothing that is known of the system changes it.</summary>
+    public const string LevelStated = "levelStated";
+
     /// <summary>What the code itself says about taking the risk; null when it says nothing.</summary>
     public StatedAcceptance? Stated { get; init; }
 }

@@ -2,9 +2,11 @@ namespace Spof.Model;
 
 /// <summary>What a code rule has to say once it is known how the code is deployed. Linking decides it.</summary>
 /// <param name="Finding">The finding as far as the code shows it.</param>
-/// <param name="IsLevelStated">True where the user has set its severity, which no deployment changes.</param>
-public sealed record OpenFinding(CodeFinding Finding, bool IsLevelStated)
+public sealed record OpenFinding(CodeFinding Finding)
 {
+    /// <summary>The level that the deployment asks for, unless the user has set one.</summary>
+    public FindingLevel LevelFor(FindingLevel deployed) => Finding.Properties.ContainsKey(CodeFinding.LevelStated) ? Finding.Level : deployed;
+
     /// <summary>What goes wrong already where several instances run, in one sentence; null where their number does not matter.</summary>
     public string? WithSeveralInstances { get; init; }
 

@@ -22,7 +22,8 @@ internal sealed class Spof2018() : OperationRule(Rule)
     public override IReadOnlyList<string> Calls => ["Get", "GetAsync", "GetString", "GetStringAsync", "StringGet", "StringGetAsync"];
 
     public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
-        Caches.Append("GetDatabase").Any(TreeSummary.SummaryOfFile(node.SyntaxTree, cancellationToken).MayMention);
+        Caches.Append("GetDatabase").Any(TreeSummary.SummaryOfFile(node.SyntaxTree, cancellationToken).MayMention)
+        && !node.Ancestors().Any(a => a is BlockSyntax { Parent: TryStatementSyntax { Catches: var handlers } } && handlers.Any(GoesOn));
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -40,6 +41,11 @@ internal sealed class Spof2018() : OperationRule(Rule)
                 .AlsoAt(source.NameLocation()).With("dependencyKind", "cache")
             : null;
     }
+
+    /// <summary>By syntax, so that code which does it right is not bound for this rule.</summary>
+    private static bool GoesOn(CatchClauseSyntax handler) =>
+        (handler.Declaration is null || TreeNames.NameOf(handler.Declaration.Type) is "Exception" or "RedisException" or "RedisConnectionException")
+        && !handler.DescendantNodes().Any(n => n is ThrowStatementSyntax or ReturnStatementSyntax);
 
     private static bool IsOfCache(IInvocationOperation call) => Caches.Contains(call.Receiver()?.Type?.Name);
 
