@@ -16,7 +16,8 @@ internal static class DeployedFindings
     /// <summary>All findings of code rules; those about code that no judged target runs stay as they are.</summary>
     public static IEnumerable<CodeFinding> Judge(CodeModel code, IEnumerable<RunningProgram> running, IEnumerable<DeploymentTarget> targets)
     {
-        var judged = targets.Where(t => t.Role == TargetRole.Judged).Select(t => t.Id).ToHashSet(StringComparer.Ordinal);
+        // What a developer's form sets says nothing of the production that it stands in for.
+        var judged = targets.Where(t => t is { Role: TargetRole.Judged, StandsInFor: null }).Select(t => t.Id).ToHashSet(StringComparer.Ordinal);
         var runs = running.Where(r => judged.Contains(r.Graph.Declaration.Id)).SelectMany(r => r.Projects, (r, p) => (p.Id, Run: r)).ToLookup(r => r.Id, r => r.Run, StringComparer.Ordinal);
         var open = code.OpenFindings.Where(o => runs.Contains(o.Finding.ProjectId)).ToLookup(o => PlaceOf(o.Finding));
         var said = code.Findings.ToLookup(PlaceOf);

@@ -82,4 +82,14 @@ public sealed class ConnectionTextTests
             .Deploy("desk", 2, Variable("ConnectionStrings__Loans", text));
         Assert.Equal(points, string.Join(' ', (await system.SinglePointsAsync()).Select(f => f.NodeName)));
     }
+    [Theory]
+    [InlineData("chart/Chart.yaml", true)]
+    [InlineData("chart/About.txt", false)]
+    public async Task Compose_overrides_nothing_for_a_chart_that_is_not_read(string path, bool isReported)
+    {
+        var system = Desk(Sql).File("desk/appsettings.json", $$"""{ "ConnectionStrings": { "Loans": "{{Conflict}}" } }""")
+            .File("compose.yaml", "services: { desk: { build: desk, ports: ['80:80'], environment: { ConnectionStrings__Loans: Server=listener } } }")
+            .File(path, "apiVersion: v2\nname: desk\nversion: 1.0.0");
+        Assert.Equal(isReported, await system.FindingAsync("SPOF2002") is not null);
+    }
 }
