@@ -20,7 +20,6 @@ public static class Linker
                 : t with { Role = t.Id == asked || t.Name == asked ? TargetRole.Judged : TargetRole.Development }))
             .OrderBy(t => t.Role).ThenBy(t => t.Id, StringComparer.Ordinal)
             .ToImmutableArray();
-        var minor = new MinorFindings(choice.Judged.SelectMany(f => f.Projects));
         var aside = code.Projects.Where(p => !choice.Counts(p)).Select(p => p.Id).ToHashSet(StringComparer.Ordinal);
 
         return new SystemModel
@@ -34,7 +33,7 @@ public static class Linker
             Remarks = [.. overlay.Unmatched(linked).OrderBy(r => r.At)],
             Assumptions = [.. Assumptions.AssumptionsOfTargets(linked, manifests.Targets), .. code.Assumptions],
             Projects = code.Projects,
-            CodeFindings = [.. DeployedFindings.Judge(code, targets.Running, linked).Where(f => !overlay.Contradicts(f) && !aside.Contains(f.ProjectId)).Select(minor.Weigh)],
+            CodeFindings = [.. DeployedFindings.Judge(code, targets.Running, linked).Where(f => !overlay.Contradicts(f) && !aside.Contains(f.ProjectId))],
         };
     }
 

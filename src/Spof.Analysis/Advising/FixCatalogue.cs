@@ -45,9 +45,8 @@ internal sealed class FixCatalogue
         if (needs.FirstOrDefault() is { Weakness: { } cause } first && needs.All(d => d.Weakness is { IsCause: true }))
         {
             // One change cures all backends of a proxy. A backup that is never asked is not in the graph, and counts as a second instance.
-            var sentences = cause.Fix.TrimEnd('.').Split(". ", 2);
             var hasBackup = cause.Kind == WeaknessKind.NoFailover && first.Targets.Length == 1;
-            yield return new(FixKind.Setting, id, name, sentences[0] + ".", sentences is [_, var caution] ? caution + "." : cause.Reason,
+            yield return new(FixKind.Setting, id, name, cause.Fix.Change, cause.Fix.Caution ?? cause.Reason,
                 target => hasBackup ? ModelChanges.RunAtLeast(2, target, id) : ModelChanges.ChangeSetting(target, id))
             {
                 Id = Fix.IdOf(FixKind.Setting, _index.Components[_index.IndexOf(first.Targets[0])].Name),

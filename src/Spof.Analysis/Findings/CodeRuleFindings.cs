@@ -37,7 +37,7 @@ internal static class CodeRuleFindings
             }
         }
 
-        return findings.Concat(PassOn(alone));
+        return findings.Concat(PassOn(alone, new CodeLevels(system)));
     }
 
     private static bool SaysTheSame(Finding system, CodeFinding code) =>
@@ -60,7 +60,7 @@ internal static class CodeRuleFindings
     private static IEnumerable<string> NamesIn(CodeFinding code) =>
         code.Properties.TryGetValue("host", out var host) ? [code.NodeId, "host:" + host] : [code.NodeId];
 
-    private static IEnumerable<Finding> PassOn(List<CodeFinding> findings)
+    private static IEnumerable<Finding> PassOn(List<CodeFinding> findings, CodeLevels levels)
     {
         var groups = findings
             .GroupBy(f => (f.RuleId, f.NodeId, f.ProjectId))
@@ -70,20 +70,20 @@ internal static class CodeRuleFindings
             var number = 0;
             foreach (var finding in group)
             {
-                yield return FromCodeRule(finding, ++number);
+                yield return FromCodeRule(finding, levels.LevelOf(finding), ++number);
             }
         }
     }
 
     // Several findings of one rule about one node are told apart by their order, which moving the file as a whole keeps.
-    private static Finding FromCodeRule(CodeFinding code, int number)
+    private static Finding FromCodeRule(CodeFinding code, JudgedLevel level, int number)
     {
         var confidence = Confidences.WeakestHop(code.Evidence);
         return new Finding
         {
             RuleId = code.RuleId,
-            Level = code.Level,
-            LevelReason = "the severity of the rule, or the one that an .editorconfig gives it",
+            Level = level.Level,
+            LevelReason = level.Reason,
             Message = code.Message,
             NodeId = code.NodeId,
             NodeName = code.Properties.TryGetValue("clientName", out var name)
@@ -94,7 +94,7 @@ internal static class CodeRuleFindings
             Verdict = Verdict.Certain,
             Fix = code.Fix,
             Fingerprint = Fingerprints.FingerprintOf(code.RuleId, code.NodeId, number == 1 ? code.ProjectId : $"{code.ProjectId}#{number}"),
-            Rank = Ranks.OfCode(code.Level, confidence),
+            Rank = Ranks.OfCode(level.Level, confidence),
             Properties = code.Properties.SetItem("project", code.ProjectId),
             Stated = code.Stated,
         };

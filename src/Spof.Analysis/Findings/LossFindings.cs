@@ -138,7 +138,7 @@ internal sealed class LossFindings
         var causes = impacts.Own.Where(i => i.Mode != Mode.Start).Select(i => _evidence.CauseOf(i.Cut.Witness, i.Mode));
         var cause = causes.Contains(null) ? null : causes.FirstOrDefault();
         var fix = startOnly ? Fixes.StartUp
-            : cause is not null ? cause.Fix
+            : cause is not null ? cause.Fix.ToString()
             : _members.ClusterOf(component) is not null ? Fixes.OneMemberNamed
             : isManual ? Fixes.ManualFailover
             : onlyPrimary ? Fixes.PrimaryWithoutFailover

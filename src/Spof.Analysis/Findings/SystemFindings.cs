@@ -27,8 +27,7 @@ internal static class SystemFindings
 
         return
         [
-            .. CodeRuleFindings.Join(system, found)
-                .Select(f => UnreadProduction.Weigh(f, system))
+            .. CodeRuleFindings.Join(system, found.ConvertAll(f => OfStandIn(f, system)))
                 .OrderByDescending(f => f.Rank)
                 .ThenBy(f => f.RuleId, StringComparer.Ordinal)
                 .ThenBy(f => f.NodeId, StringComparer.Ordinal)
@@ -36,4 +35,10 @@ internal static class SystemFindings
                 .ThenBy(f => f.Fingerprint, StringComparer.Ordinal),
         ];
     }
+
+    /// <summary>Nobody runs two of anything on a developer's machine; a third party is the same in production.</summary>
+    private static Finding OfStandIn(Finding finding, SystemModel system) =>
+        finding is { Level: > FindingLevel.Note, Class: not FailureClass.ThirdParty } && system.Targets.FirstOrDefault(t => t.Id == finding.TargetId)?.StandsInFor is { } format
+            ? finding with { Level = FindingLevel.Note, LevelReason = $"it is so in development; {format}, which deploys to production, is not read" }
+            : finding;
 }

@@ -37,7 +37,7 @@ internal sealed class WeaknessFindings(TargetAnalysis analysis)
             Chain = isProxy ? dependency.Evidence : [dependency.Evidence[^1], .. dependency.Evidence[..^1]],
             Witness = [component.Id],
             Confidence = Confidences.WeakestHop(dependency.Evidence),
-            Fix = fix,
+            Fix = fix.ToString(),
             Discriminator = kind.ToString(),
         }.In(analysis);
     }

@@ -22,7 +22,7 @@ internal static class DeployedFindings
         var open = code.OpenFindings.Where(o => runs.Contains(o.Finding.ProjectId)).ToLookup(o => PlaceOf(o.Finding));
         var said = code.Findings.ToLookup(PlaceOf);
         var decided = open.SelectMany(same => same).SelectMany(o => runs[o.Finding.ProjectId].Select(run => Decide(o, said[PlaceOf(o.Finding)].FirstOrDefault(), run))).OfType<CodeFinding>();
-        return code.Findings.Where(f => !open.Contains(PlaceOf(f))).Concat(decided.OrderByDescending(f => f.Level).DistinctBy(PlaceOf));
+        return code.Findings.Where(f => !open.Contains(PlaceOf(f))).Concat(decided.OrderByDescending(f => f.IsReplicated).ThenByDescending(f => f.Level).DistinctBy(PlaceOf));
     }
 
     private static (string RuleId, SourcePosition? At, string NodeId) PlaceOf(CodeFinding finding) => (finding.RuleId, finding.Evidence.FirstOrDefault()?.At, finding.NodeId);
@@ -53,7 +53,7 @@ internal static class DeployedFindings
             && !(open.IsCuredByVolume && run.Workload.Volumes.Any(v => v.Kind is VolumeKind.Claim or VolumeKind.Host))
                 ? finding with
                 {
-                    Level = open.LevelFor(FindingLevel.Warning),
+                    IsReplicated = true,
                     Message = $"{finding.Message} '{component.Name}' runs {instances} instances: {consequence}.",
                     Evidence = finding.Evidence.Add(component.Evidence[0]),
                 }
@@ -81,7 +81,7 @@ internal static class DeployedFindings
         var use = new ConnectionUse(Enum.Parse<ConnectionDriver>(connection.Driver), connection.Name, connection.Address.Key, connection.Options, connection.ExemptHosts);
         return use.Judge(finding.RuleId, text, setting.Key) is not { } verdict ? null : finding with
         {
-            Level = open.LevelFor(verdict.IsWarning ? FindingLevel.Warning : FindingLevel.Note),
+            Level = finding.Properties.ContainsKey(CodeFinding.LevelStated) ? finding.Level : verdict.IsWarning ? FindingLevel.Warning : FindingLevel.Note,
             Message = string.Format(CultureInfo.InvariantCulture, connection.MessageFormat, [.. verdict.Arguments]) + ".",
             Fix = verdict.Fix,
             NodeId = verdict.Host is null ? finding.NodeId : "host:" + verdict.Host,

@@ -10,7 +10,8 @@ namespace Spof.Linking;
 /// <param name="clusterByMember">Clusters of several workloads.</param>
 internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<string, string> clusterByMember)
 {
-    private const string TopicFix = "Give it a replication factor of 3 and 'min.insync.replicas' of 2. The partitions of a topic that exists have to be reassigned for that.";
+    private static readonly Remedy TopicFix = new(
+        "Give it a replication factor of 3 and 'min.insync.replicas' of 2.", "The partitions of a topic that exists have to be reassigned for that.");
 
     /// <param name="singleCopies">What code rules found to be made with one copy, by the component whose code makes it.</param>
     public void AddDestinationEdges(ILookup<string, CodeFinding> singleCopies)
@@ -52,7 +53,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
 
         var weakness = new Weakness(
             WeaknessKind.TooFewCopies, $"A classic queue lives on one of the nodes of '{broker.Name}'.",
-            "Declare the queues as quorum queues, or set 'default_queue_type = quorum' for the broker. The type of a queue that exists cannot be changed in place.");
+            new("Declare the queues as quorum queues, or set 'default_queue_type = quorum' for the broker.", "The type of a queue that exists cannot be changed in place."));
         var doubt = new Unknown(Unknown.Strength, "neither the code nor the broker's configuration says of which type its queues are", broker.Evidence[0].At);
         foreach (var edge in clients)
         {
@@ -90,7 +91,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         if (made is not null && (copies is null || (!isQueue && copies.Name is null)))
         {
             var reason = $"It is a {(isQueue ? "classic queue" : "single copy")} that lives on one of the nodes of '{broker.Name}'.";
-            return (new(name, 1, null, made.Evidence[0] with { How = isQueue ? Certainty.Inferred : Certainty.Declared }), new(WeaknessKind.TooFewCopies, reason, made.Fix));
+            return (new(name, 1, null, made.Evidence[0] with { How = isQueue ? Certainty.Inferred : Certainty.Declared }), new(WeaknessKind.TooFewCopies, reason, new(made.Fix)));
         }
 
         if (copies is not { Copies: > 0 and { } count } || (count > 1 && !(isSent && Array.Find(layers, d => d.InSync is not null)?.InSync >= count)))

@@ -3,11 +3,11 @@ namespace Spof.Linking;
 /// <summary>What the page of a probe asks, the whole program needs: all instances fail the probe together, and then none gets a request.</summary>
 internal static class ProbeEdges
 {
-    private const string LivenessFix =
-        "Let the liveness probe ask a page without checks of other systems (in 'MapHealthChecks': 'Predicate = _ => false'). A restart mends nothing but the process itself.";
+    private static readonly Remedy LivenessFix = new(
+        "Let the liveness probe ask a page without checks of other systems (in 'MapHealthChecks': 'Predicate = _ => false').", "A restart mends nothing but the process itself.");
 
-    private const string ReadinessFix =
-        "Leave that check out of the readiness page, or give it 'failureStatus: HealthStatus.Degraded'. Requests that need it then reach the instances and have to fail fast.";
+    private static readonly Remedy ReadinessFix = new(
+        "Leave that check out of the readiness page, or give it 'failureStatus: HealthStatus.Degraded'.", "Requests that need it then reach the instances and have to fail fast.");
 
     /// <summary>After the edges of the program's code.</summary>
     public static void AddProbeEdges(TargetGraph graph, Component component, ContainerDeclaration container)

@@ -322,6 +322,10 @@ public sealed record CodeFinding(
     /// <summary>Property of a finding whose severity the user has set, so that nothing that is known of the system changes it.</summary>
     public const string LevelStated = "levelStated";
 
+    /// <summary>True where the code suits one instance alone, and several run.</summary>
+    [JsonIgnore]
+    public bool IsReplicated { get; init; }
+
     /// <summary>What the code itself says about taking the risk; null when it says nothing.</summary>
     public StatedAcceptance? Stated { get; init; }
 }

@@ -4,9 +4,6 @@ namespace Spof.Model;
 /// <param name="Finding">The finding as far as the code shows it.</param>
 public sealed record OpenFinding(CodeFinding Finding)
 {
-    /// <summary>The level that the deployment asks for, unless the user has set one.</summary>
-    public FindingLevel LevelFor(FindingLevel deployed) => Finding.Properties.ContainsKey(CodeFinding.LevelStated) ? Finding.Level : deployed;
-
     /// <summary>What goes wrong already where several instances run, in one sentence; null where their number does not matter.</summary>
     public string? WithSeveralInstances { get; init; }
 

@@ -22,11 +22,20 @@ public enum WeaknessKind
     ReadinessOfSome,
 }
 
+/// <summary>A change of a setting.</summary>
+/// <param name="Change">What to do, in one sentence.</param>
+/// <param name="Caution">What to mind; null where there is nothing.</param>
+public sealed record Remedy(string Change, string? Caution = null)
+{
+    /// <summary>Both, as a person reads them.</summary>
+    public override string ToString() => Caution is null ? Change : $"{Change} {Caution}";
+}
+
 /// <summary>A setting by which a loss does more harm than it has to. Its cure is that setting, and no further instance.</summary>
 /// <param name="Kind">What it is.</param>
 /// <param name="Reason">What happens, in one sentence that stands alone.</param>
-/// <param name="Fix">What to do, in one sentence, and what to mind.</param>
-public sealed record Weakness(WeaknessKind Kind, string Reason, string Fix)
+/// <param name="Fix">What to do.</param>
+public sealed record Weakness(WeaknessKind Kind, string Reason, Remedy Fix)
 {
     /// <summary>True where the loss of one instance would stop nothing without the setting.</summary>
     public bool IsCause => Kind is WeaknessKind.NoFailover or WeaknessKind.TooFewCopies or WeaknessKind.ReadinessOfOptional;

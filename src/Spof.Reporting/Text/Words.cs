@@ -60,7 +60,8 @@ internal static class Words
     /// <param name="name">What is remedied.</param>
     public static string FirstStep(string remedy, string name)
     {
-        var fix = remedy.Replace($" of '{name}'", "", StringComparison.Ordinal).Replace($" to '{name}'", "", StringComparison.Ordinal).Replace($"'{name}'", "it", StringComparison.Ordinal);
+        var fix = remedy.Replace($" of '{name}'", "", StringComparison.Ordinal).Replace($" to '{name}'", "", StringComparison.Ordinal)
+            .Replace($"zone '{name}'", "it", StringComparison.Ordinal).Replace($"region '{name}'", "it", StringComparison.Ordinal).Replace($"'{name}'", "it", StringComparison.Ordinal);
         var end = Pauses.Select(p => fix.IndexOf(p, StringComparison.Ordinal)).Where(at => at > 0).DefaultIfEmpty(fix.TrimEnd('.').Length).Min();
         return char.ToLowerInvariant(fix[0]) + fix[1..end];
     }

@@ -9,24 +9,26 @@ internal sealed record MessageFact(bool IsSent, IReadOnlyList<string> Names, Syn
 /// <summary>Finds the queues, topics and types of messages that a program names.</summary>
 internal sealed class MessageFacts(ProgramCode code)
 {
+    private static readonly string[] QuorumWords = [.. LibraryTable.Rows.SelectMany(l => l.QuorumWords)];
+
     private readonly EntryWork _work = new(code);
 
     public IEnumerable<MessageFact> Find() => code.Clients.Brokers.Count == 0 ? [] : OfCalls().Concat(OfConsumers());
 
     /// <summary>True where a name or a text of the program speaks of quorum queues.</summary>
     public bool AsksForQuorumQueues() => code.Clients.Brokers.Count > 0 && code.Declared.Trees
-        .Where(tree => MessageCalls.QuorumWords.Any(TreeSummary.SummaryOfFile(tree, code.CancellationToken).MayMention))
-        .Any(tree => tree.GetRoot(code.CancellationToken).DescendantTokens().Any(token => MessageCalls.QuorumWords.Contains(token.ValueText)));
+        .Where(tree => QuorumWords.Any(TreeSummary.SummaryOfFile(tree, code.CancellationToken).MayMention))
+        .Any(tree => tree.GetRoot(code.CancellationToken).DescendantTokens().Any(token => QuorumWords.Contains(token.ValueText)));
 
     private IEnumerable<MessageFact> OfCalls() =>
-        from known in MessageCalls.ByName
+        from known in LibraryTable.Rows.SelectMany(l => l.Messages)
         from call in CallsOf(known.Method)
         where code.Calls.Find(call, _work.FrameOf(call)).Receiver is not { } receiver || !PassingCalls.Mediators.Contains(receiver.Name)
         let name = known.Parameters.Select((p, i) => TextOf(call, p, i)).FirstOrDefault(text => text != "") ?? MessageTypeOf(call)
         select new MessageFact(known.IsSent, name is null ? [] : known.IsSent ? [name] : [name, .. ExchangesOf(name)], call);
 
     private IEnumerable<MessageFact> OfConsumers() =>
-        from contract in MessageCalls.Consumers
+        from contract in PassingCalls.Consumers
         from written in code.Declared.Extending(contract).SelectMany(type => type.Bases)
         where written.Type is GenericNameSyntax { TypeArgumentList.Arguments.Count: 1 } generic && generic.Identifier.ValueText == contract
         select new MessageFact(IsSent: false, TreeNames.NameOf(((GenericNameSyntax)written.Type).TypeArgumentList.Arguments[0]) is { } name ? [name] : [], written);

@@ -7,10 +7,10 @@ namespace SpofAnalyzers.Entries;
 internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own, ISet<DeclaredType> reached) : IEntrySource
 {
     /// <summary>Bases of what runs for no request, and of what other sources of entries know, with whether it is registered at all.</summary>
-    private static readonly HashSet<string> Aside = new(StringComparer.Ordinal)
+    private static readonly HashSet<string> Aside = new(PassingCalls.Consumers, StringComparer.Ordinal)
     {
         "Migration", "ModelSnapshot", "IDesignTimeDbContextFactory", "Exception", "Attribute", "IHealthCheck", "ICommand", "Command",
-        "IHostedService", "BackgroundService", "IConsumer", "IHandleMessages", "IJob", "IInvocable", "IRequestHandler", "INotificationHandler", "IPipelineBehavior",
+        "IHostedService", "BackgroundService", "IJob", "IInvocable", "IRequestHandler", "INotificationHandler", "IPipelineBehavior",
     };
 
     /// <summary>Interfaces that say what a class can do, and not who starts it.</summary>

@@ -15,6 +15,15 @@ internal sealed record Library(Server Server, string[] Packages, string[] Namesp
     /// <summary>The calls that need the server; null where it is needed when the connection is opened, or where that is not known.</summary>
     public ServerCalls? Calls { get; init; }
 
+    /// <summary>The methods that connect at once, each after the full name of the type that declares it or of one that this extends.</summary>
+    public string[] Opens { get; init; } = [];
+
+    /// <summary>The calls that name a queue or topic.</summary>
+    public MessageCall[] Messages { get; init; } = [];
+
+    /// <summary>Words by which code asks for queues with several copies.</summary>
+    public string[] QuorumWords { get; init; } = [];
+
     /// <summary>True when the host does not start without the server, because the library asks it while it starts.</summary>
     public bool IsNeededAtStart { get; init; }
 
@@ -39,6 +48,12 @@ internal sealed record Library(Server Server, string[] Packages, string[] Namesp
     /// <summary>True for an assembly or a package that is the library or brings it.</summary>
     public bool Owns(string package) => Array.Exists(Packages, word => package.IndexOf(word, StringComparison.OrdinalIgnoreCase) >= 0);
 }
+
+/// <summary>A method by which code names what it sends through a broker, or takes from one.</summary>
+/// <param name="Method">Its name, which may be followed by "Async".</param>
+/// <param name="IsSent">True where it sends.</param>
+/// <param name="Parameters">Its first parameters, of which the first that is not empty names the destination.</param>
+internal sealed record MessageCall(string Method, bool IsSent, params string[] Parameters);
 
 /// <summary>The calls that need what a client connects to: those that reach out when they are made.</summary>
 /// <param name="receivers">Simple names of the types that they are made on.</param>

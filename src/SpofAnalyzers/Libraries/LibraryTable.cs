@@ -169,7 +169,15 @@ internal static class LibraryTable
         },
 
         // A provider that is named by a text: which database it is, the code does not show.
-        new(Server.Database, [], []) { Clients = "on System.Data.Common.DbProviderFactory CreateConnection =ConnectionString" },
+        new(Server.Database, [], [])
+        {
+            Clients = "on System.Data.Common.DbProviderFactory CreateConnection =ConnectionString",
+            Opens =
+            [
+                "System.Data.Common.DbConnection Open OpenAsync", "Microsoft.EntityFrameworkCore.RelationalDatabaseFacadeExtensions Migrate MigrateAsync",
+                "Microsoft.EntityFrameworkCore.Infrastructure.DatabaseFacade EnsureCreated EnsureCreatedAsync",
+            ],
+        },
         new(Server.SqlServer, ["Hangfire"], ["Hangfire"])
         {
             Clients = """
@@ -278,6 +286,9 @@ internal static class LibraryTable
                 new  RabbitMQ.Client                AmqpTcpEndpoint                         hostName
                 """,
             Services = ["IConnection", "IConnectionFactory"],
+            Opens = ["RabbitMQ.Client.IConnectionFactory CreateConnection CreateConnectionAsync"],
+            Messages = [new("BasicPublish", true, "exchange", "routingKey"), new("BasicConsume", false, "queue")],
+            QuorumWords = ["quorum", "Quorum", "SetQuorumQueue", "UseQuorumQueues"],
         },
         new(Server.Kafka, ["Kafka"], ["Confluent.Kafka"])
         {
@@ -288,6 +299,7 @@ internal static class LibraryTable
                 """,
             Calls = new("IProducer IConsumer", "Produce ProduceAsync Flush InitTransactions CommitTransaction", "Consume"),
             Services = ["IProducer", "IConsumer"],
+            Messages = [new("Produce", true, "topic"), new("Subscribe", false, "topic")],
         },
         new(Server.Nats, ["NATS."], ["NATS"])
         {
@@ -299,6 +311,7 @@ internal static class LibraryTable
                 """,
             Calls = new("INatsConnection NatsConnection INatsClient NatsClient INatsJSContext NatsJSContext", "PublishAsync RequestAsync", "SubscribeAsync ConsumeAsync"),
             Services = ["INatsConnection", "NatsConnection", "INatsClient", "NatsClient", "INatsJSContext"],
+            Messages = [new("Publish", true, "subject")],
         },
         new(Server.Mqtt, ["MQTTnet"], ["MQTTnet"])
         {
@@ -321,6 +334,7 @@ internal static class LibraryTable
                 "SendMessageAsync SendMessagesAsync ScheduleMessageAsync ScheduleMessagesAsync CreateMessageBatchAsync",
                 "ReceiveMessageAsync ReceiveMessagesAsync StartProcessingAsync"),
             Services = ["ServiceBusClient", "ServiceBusSender", "ServiceBusReceiver", "ServiceBusProcessor"],
+            Messages = [new("CreateSender", true, "queueOrTopicName"), new("CreateProcessor", false, "queueName"), new("CreateReceiver", false, "queueName")],
         },
         new(Server.AzureStorage, ["Storage"], ["Azure.Storage.Blobs"])
         {

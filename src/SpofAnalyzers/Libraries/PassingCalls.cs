@@ -6,6 +6,9 @@ namespace Spof.Libraries;
 /// </summary>
 internal static class PassingCalls
 {
+    /// <summary>Interfaces by which a bus hands a message to its consumer; their type argument is the message.</summary>
+    public static string[] Consumers { get; } = ["IConsumer", "IHandleMessages"];
+
     /// <summary>Members of clients that give what is at hand: neither they nor what they give ask the server.</summary>
     public static HashSet<string> AtHand { get; } = Words("""
         Entry Local ChangeTracker Model Entries ToString GetType Equals GetHashCode

@@ -204,7 +204,7 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
 
         private static Weakness? FailoverOf(ILookup<string, string[]> settings)
         {
-            const string Fix = "Add 'health_uri' and 'lb_try_duration' to 'reverse_proxy'. Let the page that is asked need nothing that all upstreams share.";
+            var fix = BackendFailover.HealthCheck("Add 'health_uri' and 'lb_try_duration' to 'reverse_proxy'.");
             var remembers = settings.Contains("fail_duration");
 
             // Each try chooses anew: a sticky policy takes the same upstream, and a few tries at random may all meet the dead one.
@@ -213,8 +213,8 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
                 ? settings.Contains("lb_try_duration") || settings.Contains("lb_retries")
                 : policy is "random" or "random_choose" or "least_conn" && settings.Contains("lb_try_duration");
             return settings.Contains("health_uri") || settings.Contains("health_path") || settings.Contains("health_port") || settings.Contains("import") ? null
-                : remembers || triesAnother ? BackendFailover.Partial("Caddy", remembers && settings.Contains("response_header_timeout"), remembers && settings.Contains("unhealthy_status"), Fix)
-                : BackendFailover.None("Caddy", Fix);
+                : remembers || triesAnother ? BackendFailover.Partial("Caddy", remembers && settings.Contains("response_header_timeout"), remembers && settings.Contains("unhealthy_status"), fix)
+                : BackendFailover.None("Caddy", fix);
         }
 
         private string? Matched(string[] arguments, out int taken)

@@ -3,7 +3,7 @@ namespace Spof.Manifests.Proxies.HAProxy;
 /// <summary>A frontend, backend or listen section.</summary>
 internal sealed class HAProxySection(string kind, string name, SourcePosition at)
 {
-    private const string CheckPages = "Add 'option httpchk', and 'check' to each server. Let the page that is asked need nothing that all servers share.";
+    private static readonly Remedy CheckPages = BackendFailover.HealthCheck("Add 'option httpchk', and 'check' to each server.");
 
     /// <summary>frontend, backend or listen.</summary>
     public string Kind { get; } = kind;
@@ -26,7 +26,7 @@ internal sealed class HAProxySection(string kind, string name, SourcePosition at
 
     /// <summary>What keeps a server from taking over the requests of another; null where nothing does.</summary>
     public Weakness? Weakness => Servers.Count < 2 || UnknownReason is not null ? null
-        : !NoticesLosses && (!Limits.Redispatches || AskedServers.Count == 1) ? BackendFailover.None("HAProxy", Limits.IsHttp ? CheckPages : "Add 'check' to each server.")
+        : !NoticesLosses && (!Limits.Redispatches || AskedServers.Count == 1) ? BackendFailover.None("HAProxy", Limits.IsHttp ? CheckPages : new("Add 'check' to each server."))
         : !Limits.IsHttp || (NoticesLosses && Limits.ChecksPages) ? null
         : BackendFailover.Partial("HAProxy", noticesFrozen: false, noticesErrors: false, CheckPages);
 

@@ -35,13 +35,13 @@ internal static class NginxLimits
         var module = pass.Name[..^"_pass".Length];
         return scopes[0].Any(d => d.Name == "health_check") ? null
             : next.Contains("off") && upstream?.Block!.Where(d => d.Name == "server").All(d => d.Arguments.Contains("max_fails=0")) == true
-                ? BackendFailover.None("nginx", $"Remove '{module}_next_upstream off' or 'max_fails=0'. Without the first, a GET may reach two backends.")
+                ? BackendFailover.None("nginx", new($"Remove '{module}_next_upstream off' or 'max_fails=0'.", "Without the first, a GET may reach two backends."))
             : BackendFailover.Partial(
                 "nginx", Setting(pass, scopes, "read_timeout") is { } wait && DurationText.Seconds(wait.First) <= BackendFailover.Patience, next.Contains("http_503"),
-                $"Set '{module}_read_timeout' to a few seconds and '{module}_next_upstream error timeout http_503'. Answers that take longer then fail.")
+                new($"Set '{module}_read_timeout' to a few seconds and '{module}_next_upstream error timeout http_503'.", "Answers that take longer then fail."))
             ?? (next.Contains("non_idempotent") ? null : new Weakness(
                 WeaknessKind.PartialFailover, "nginx hands no POST to another backend once one has answered it with an error.",
-                $"Add 'non_idempotent' to '{module}_next_upstream' where a POST may run twice without harm."));
+                new($"Add 'non_idempotent' to '{module}_next_upstream' where a POST may run twice without harm.")));
     }
 
     private static NginxDirective? Setting(NginxDirective pass, IReadOnlyList<IReadOnlyList<NginxDirective>> scopes, string setting) =>

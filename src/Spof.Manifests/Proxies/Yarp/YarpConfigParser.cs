@@ -71,13 +71,14 @@ internal sealed class YarpConfigParser : IProxyConfigParser
 
     private static Weakness? FailoverOf(YamlNode cluster, string clusterId, Resilience client, RouteCollector collector)
     {
-        const string Fix = "Switch on 'HealthCheck:Active' for the cluster. Let the page that is asked need nothing that all destinations share.";
+        var fix = BackendFailover.HealthCheck("Switch on 'HealthCheck:Active' for the cluster.");
         var (isActive, isPassive) = (Is("true", "HealthCheck", "Active", "Enabled"), Is("true", "HealthCheck", "Passive", "Enabled"));
-        return !isActive && !isPassive ? BackendFailover.None("YARP", Fix)
+        return !isActive && !isPassive ? BackendFailover.None("YARP", fix)
             : Is("true", "SessionAffinity", "Enabled") && Is("Return503Error", "SessionAffinity", "FailurePolicy")
-                ? new(WeaknessKind.NoFailover, "YARP answers 503 to all whose session is bound to it.", "Set 'SessionAffinity:FailurePolicy' to 'Redistribute', and keep sessions in a shared store.")
+                ? new(WeaknessKind.NoFailover, "YARP answers 503 to all whose session is bound to it.",
+                    new("Set 'SessionAffinity:FailurePolicy' to 'Redistribute', and keep sessions in a shared store."))
             : isActive ? null
-            : BackendFailover.Partial("YARP", client.TimeoutSeconds <= BackendFailover.Patience, noticesErrors: false, Fix);
+            : BackendFailover.Partial("YARP", client.TimeoutSeconds <= BackendFailover.Patience, noticesErrors: false, fix);
 
         bool Is(string value, params string[] path) => value.Equals(
             collector.Source.Environment($"ReverseProxy__Clusters__{clusterId}__{string.Join("__", path)}")?.Text

@@ -9,22 +9,19 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
 
     private readonly HashSet<ISymbol> _seen = new(SymbolEqualityComparer.Default);
 
+    /// <summary>The methods that connect at once, by name.</summary>
+    public static ILookup<string, (string Type, Server Server)> Opening { get; } =
+        (from library in LibraryTable.Rows from words in library.Opens.Select(o => o.Split(' ')) from name in words.Skip(1) select (name, Type: words[0], library.Server))
+        .ToLookup(o => o.name, o => (o.Type, o.Server));
+
     /// <summary>What a call connects or sends to, as a person would say it; null for all others.</summary>
     public static string? Needed(IInvocationOperation call, FactContext context) =>
         HttpMethods.IsCall(call, context) ? "the other service" : Needed(call.TargetMethod, context);
 
-    public static string? Needed(IMethodSymbol method, FactContext context)
-    {
-        var type = method.ContainingType;
-        return method.Name switch
-        {
-            "Migrate" or "MigrateAsync" => context.Is(type, "Microsoft.EntityFrameworkCore.RelationalDatabaseFacadeExtensions") ? "the database" : null,
-            "EnsureCreated" or "EnsureCreatedAsync" => context.Is(type, "Microsoft.EntityFrameworkCore.Infrastructure.DatabaseFacade") ? "the database" : null,
-            "Open" or "OpenAsync" => context.IsOrInherits(type, "System.Data.Common.DbConnection") && type.Name is not "SqliteConnection" ? "the database" : null,
-            "CreateConnection" or "CreateConnectionAsync" => context.IsOrInherits(type, "RabbitMQ.Client.IConnectionFactory") ? "the broker" : null,
-            _ => null,
-        };
-    }
+    public static string? Needed(IMethodSymbol method, FactContext context) =>
+        method.ContainingType.Name != "SqliteConnection" && Opening[method.Name].FirstOrDefault(o => context.IsOrInherits(method.ContainingType, o.Type)).Server is { } server
+            ? server == Server.Database ? "the database" : server.Product
+            : null;
 
     /// <summary>The first such call in the code; null where none is seen.</summary>
     public IInvocationOperation? FailingIn(IOperation code) => FailingIn(code, MaxHops);

@@ -12,7 +12,7 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
 {
     private const int MaxHops = 4;
 
-    private static readonly string[] BackgroundInterfaces = ["IHostedService", "IConsumer", "IHandleMessages", "ICapSubscribe", "IJob", "IInvocable"];
+    private static readonly string[] BackgroundInterfaces = ["IHostedService", .. PassingCalls.Consumers, "ICapSubscribe", "IJob", "IInvocable"];
 
     public static RetryUse RetriesOfPolicy(IOperation policy, FactContext context, CancellationToken cancellationToken) => RetriesOfPolicy(policy, context, MaxHops, cancellationToken);
 

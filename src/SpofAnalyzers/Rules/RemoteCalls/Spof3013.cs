@@ -17,8 +17,7 @@ internal sealed class Spof3013() : OperationRule(Rule)
         "'{0}' runs while the host starts and nothing catches its failure: as long as {1} is away, no instance of this service can start",
         "What start-up needs, every restart needs. A dependency of start-up stops the repair of the service, not only its requests.", isEnabledByDefault: false);
 
-    public override IReadOnlyList<string> Calls =>
-        ["Migrate", "MigrateAsync", "EnsureCreated", "EnsureCreatedAsync", "Open", "OpenAsync", "CreateConnection", "CreateConnectionAsync", .. HttpMethods.Names];
+    public override IReadOnlyList<string> Calls => [.. RemoteWork.Opening.Select(o => o.Key), .. HttpMethods.Names];
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation is IInvocationOperation call && RemoteWork.Needed(call, context) is { } remote

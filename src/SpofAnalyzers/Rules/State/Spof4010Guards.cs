@@ -6,7 +6,7 @@ internal sealed class Spof4010Guards() : TypeRule(Spof4010.Rule)
     /// <summary>Flags that say what happened once in this process, and are true of this process only.</summary>
     private static readonly string[] Local = ["init", "dispos", "warn", "log", "metric", "ready", "warm", "cache"];
 
-    public override IReadOnlyList<string> Bases => ["ControllerBase", "Hub", "PageModel", "BackgroundService", "IHostedService", "IJob", "IConsumer", "IHandleMessages"];
+    public override IReadOnlyList<string> Bases => ["ControllerBase", "Hub", "PageModel", "BackgroundService", "IHostedService", "IJob", .. PassingCalls.Consumers];
 
     public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
     {
