@@ -42,6 +42,7 @@ internal sealed class TargetLinker(
 
         new DestinationEdges(graph, clusters).AddDestinationEdges(SingleCopies(graph));
         RouteEdges.AddRouteEdges(graph, linker);
+        SharedHosts.PlaceAlternatives(graph);
         AddOpenWays(graph);
         StartEdges.AddStartEdges(graph);
         TrafficEdges.AddTrafficEdges(graph);

@@ -102,6 +102,14 @@ internal sealed class FixCatalogue
 
         if ((component.Instances.Min ?? 1) > 1)
         {
+            if (component.Relocation == Relocation.WithVolume && component.Placements.Any(p => p is { Kind: DomainKind.Host, Shares.IsEmpty: true, Together.Min: > 1 }))
+            {
+                yield return new(FixKind.Spread, id, name,
+                    $"Move the data of '{name}' to a store or a volume that several hosts can reach, and then keep its instances on different hosts.",
+                    "A file system over the network is slower, and one more thing that can be lost.",
+                    target => ModelChanges.RunAtLeast(2, target, id));
+            }
+
             if (component.Capacity is { } capacity && Redundancy.OfComponent(component, Reading.Favourable) is { LoadDecides: true, Threshold: 1, Instances: var instances })
             {
                 var enough = capacity.NeededFor(capacity.Load) + 1;

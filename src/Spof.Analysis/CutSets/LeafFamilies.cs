@@ -68,7 +68,7 @@ internal static class LeafFamilies
         var threshold = DomainThreshold(graph, function);
         if (threshold == Redundancy.Never || graph.Index.Components[component].Placements.IsEmpty)
         {
-            leaves.AddFamily([], []);
+            leaves.AddFamily(MembersMayShare(graph, component, events.DomainKind) ? [events.UnnamedEvent[component]] : [], []);
             return;
         }
 
@@ -137,6 +137,10 @@ internal static class LeafFamilies
             && !(graph.IsPrimary(function) && redundancy.PrimaryDecides)
             && InOneUnnamed(graph, component, kind) >= redundancy.Threshold;
     }
+
+    /// <summary>True for a name or cluster, which has no instances of its own, where one domain may hold too many of the workloads behind it.</summary>
+    public static bool MembersMayShare(FunctionGraph graph, int component, DomainKind kind) =>
+        !graph.Index.Components[component].CanFail && InOneUnnamed(graph, component, kind) > 1;
 
     /// <summary>Instances of a component that one domain of this kind which no input names may hold; 0 where each one is named.</summary>
     public static int InOneUnnamed(FunctionGraph graph, int component, DomainKind kind)

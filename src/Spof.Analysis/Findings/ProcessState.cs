@@ -1,18 +1,20 @@
 namespace Spof.Analysis.Findings;
 
-/// <summary>Critical state that the code of a component keeps in its process, so that a second instance would have another one.</summary>
+/// <summary>Critical state that the code of a component, its libraries included, keeps in its process, so that a second instance would have another one.</summary>
 internal sealed class ProcessState(IEnumerable<CodeProject> projects)
 {
     private const int NamesShown = 3;
 
-    private readonly ILookup<string, string> _byProject = projects
-        .SelectMany(p => p.State.Where(s => s.IsCritical), (p, s) => (p.Id, s.Name))
-        .ToLookup(s => s.Id, s => s.Name, StringComparer.Ordinal);
+    private readonly ILookup<string, CodeProject> _byId = projects.ToLookup(p => p.Id, StringComparer.Ordinal);
+    private readonly ProjectClosure _closure = new([.. projects]);
+
+    public StateHolder[] HoldersIn(Component component) => component.Projects.IsEmpty ? []
+        : [.. component.Projects.SelectMany(id => _byId[id]).SelectMany(_closure.WithReferences).SelectMany(p => p.State).Where(s => s.IsCritical).DistinctBy(s => s.Id)];
 
     /// <summary>Names, such as "SeatMap._holds"; null where none is known.</summary>
     public string? StateNames(Component component)
     {
-        string[] names = [.. component.Projects.SelectMany(p => _byProject[p]).Distinct()];
+        string[] names = [.. HoldersIn(component).Select(s => s.Name).Distinct()];
         return names.Length == 0 ? null
             : string.Join(", ", names.Take(NamesShown)) + (names.Length > NamesShown ? $" and {names.Length - NamesShown} more" : "");
     }

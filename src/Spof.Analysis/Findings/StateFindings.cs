@@ -15,14 +15,14 @@ internal sealed class StateFindings
     private const string RuleId = "SPOF7060";
     private readonly TargetAnalysis _analysis;
     private readonly DeploymentTarget _target;
-    private readonly ILookup<string, CodeProject> _projects;
+    private readonly ProcessState _state;
     private readonly AffectedEntryPoints _affected;
 
-    public StateFindings(TargetAnalysis analysis, ILookup<string, CodeProject> projects)
+    public StateFindings(TargetAnalysis analysis, ProcessState state)
     {
         _analysis = analysis;
         _target = analysis.Index.Target;
-        _projects = projects;
+        _state = state;
         _affected = new AffectedEntryPoints(analysis);
     }
 
@@ -31,15 +31,7 @@ internal sealed class StateFindings
         for (var c = 0; c < _analysis.Index.Components.Length; c++)
         {
             var component = _analysis.Index.Components[c];
-            StateHolder[] holders =
-            [
-                .. component.Projects
-                    .SelectMany(p => _projects[p])
-                    .SelectMany(p => p.State)
-                    .Where(s => s.IsCritical)
-                    .DistinctBy(s => s.Id),
-            ];
-            if (holders.Length > 0)
+            if (_state.HoldersIn(component) is { Length: > 0 } holders)
             {
                 yield return FromStateHolders(c, component, holders);
             }

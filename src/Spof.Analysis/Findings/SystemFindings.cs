@@ -7,13 +7,12 @@ internal static class SystemFindings
 {
     public static ImmutableArray<Finding> FindInSystem(SystemModel system, IEnumerable<TargetAnalysis> targets)
     {
-        var projects = system.Projects.ToLookup(p => p.Id, StringComparer.Ordinal);
         var state = new ProcessState(system.Projects);
         var found = new List<Finding>();
         foreach (var target in targets)
         {
             var evidence = new EvidenceChain(target.Index);
-            found.AddRange(StateFindings.JoinWithLoss([.. new LossFindings(target, evidence, state).All(), .. new StateFindings(target, projects).All()]));
+            found.AddRange(StateFindings.JoinWithLoss([.. new LossFindings(target, evidence, state).All(), .. new StateFindings(target, state).All()]));
             found.AddRange(new PairFindings(target, evidence).All());
             found.AddRange(new UpdateFindings(target).All());
             found.AddRange(new DrainFindings(target).All());

@@ -1,6 +1,8 @@
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Code.Mapping;
 using Spof.Code.Sources;
 using Spof.Text;
+using SpofAnalyzers.Code;
 using SpofAnalyzers.Entries;
 
 namespace Spof.Code.Entries;
@@ -8,6 +10,8 @@ namespace Spof.Code.Entries;
 /// <summary>Finds what starts work in the programs of a scan, each with the source of all projects that run in its process.</summary>
 internal static class ProgramEntries
 {
+    private static readonly string[] Servers = ["WebApplication", "WebHost", "ConfigureWebHost", "ConfigureWebHostDefaults", "WebHostBuilder"];
+
     public static void Follow(ProjectReading program, ProjectOrder order, IReadOnlyDictionary<string, ProjectReading> readings,
         CancellationToken cancellationToken)
     {
@@ -20,7 +24,12 @@ internal static class ProgramEntries
         var trees = parts.SelectMany(p => p.Sources.All).Distinct().ToArray();
         var dependencies = parts.SelectMany(CalledDependencies.In).ToArray();
         var code = new ProgramCode(trees, dependencies, cancellationToken);
-        program.Entries = [.. EntryFacts.Extract(code, program.Sources.All).Select(Map).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)];
+
+        // A worker that starts no server answers none of the routes that its libraries declare.
+        var serves = program.File.Kind != ProjectKind.Worker
+            || Servers.Any(name => trees.Any(t => NameMentions.MentionsOfName(name, t, cancellationToken).Any(n => n.Parent is ExpressionSyntax)));
+        var entries = EntryFacts.Extract(code, program.Sources.All).Where(e => serves || e.Entry.Form != EntryForm.Route);
+        program.Entries = [.. entries.Select(Map).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)];
         var messages = new MessageFacts(code);
         program.AsksForQuorumQueues = messages.AsksForQuorumQueues();
         program.Messages =

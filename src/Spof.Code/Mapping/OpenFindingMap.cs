@@ -25,7 +25,7 @@ internal sealed class OpenFindingMap(Compilation compilation, CancellationToken 
         {
             // Of a branch that something else chooses, nobody knows whether it runs.
             WithSeveralInstances = isChosen && choice is null ? null : finding.Replicated?.Consequence,
-            IsCuredByVolume = finding.Replicated?.IsCuredByVolume == true,
+            SharedPath = finding.Replicated?.Path,
             When = choice is null ? null : new SettingCondition(choice.Key, [.. choice.Values], choice.IsOneOf),
             Connection = finding.Connection is not var (use, address) ? null : new OpenConnection(
                 AddressMap.ToCodeAddress(address), use.Driver.ToString(), use.Name, [.. use.Options], [.. use.ExemptHosts], finding.Rule.MessageFormat.ToString(CultureInfo.InvariantCulture)),

@@ -35,9 +35,9 @@ internal static class ShownCode
     {
         var shown = new StringBuilder(Math.Min(line.Length, 200));
         var end = -1;
-        for (var token = tree.GetRoot().FindToken(line.Start); token.RawKind != 0 && token.SpanStart < line.End; token = token.GetNextToken())
+        foreach (var token in tree.GetRoot().DescendantTokens(line))
         {
-            if (token.Span.End <= line.Start)
+            if (!token.Span.OverlapsWith(line))
             {
                 continue;
             }

@@ -37,6 +37,7 @@ internal static class DeployedFindings
             return runs is null ? said : null;
         }
 
+        var path = open.SharedPath;
         if (open.Connection is { } connection && run.Configuration.SettingOf(run.Configuration.Choose(connection.Address)) is { } setting && IsNewTo(open.Finding, setting, run))
         {
             // Of a text that is not in the files nothing is known; what it overrides is said as the code alone has it.
@@ -46,11 +47,12 @@ internal static class DeployedFindings
             }
 
             said = OfText(open, connection, text, setting);
+            path = path is null ? null : ConnectionKeywords.Read(text)?.First("datasource", "filename") ?? path;
         }
 
         return open.WithSeveralInstances is { } consequence && (open.Connection is null ? open.Finding : said) is { } finding
             && run.Graph.Find(run.Workload.Id) is { } component && InstancesOf(component, run.Graph) is > 1 and var instances
-            && !(open.IsCuredByVolume && run.Workload.Volumes.Any(v => v.Kind is VolumeKind.Claim or VolumeKind.Host))
+            && !(path is not null && MayShare(path, run.Workload))
                 ? finding with
                 {
                     IsReplicated = true,
@@ -58,6 +60,15 @@ internal static class DeployedFindings
                     Evidence = finding.Evidence.Add(component.Evidence[0]),
                 }
                 : said;
+    }
+
+    /// <summary>False where no volume that all instances see can hold the path. The home folder is that of root or of the user of the .NET images.</summary>
+    private static bool MayShare(string path, WorkloadDeclaration workload)
+    {
+        string[] meant = path.StartsWith('~') ? ["/root" + path[1..], "/home/app" + path[1..]] : [path];
+        return workload.Volumes
+            .Where(v => v.Kind is VolumeKind.Claim or VolumeKind.Host && (!v.IsPerInstance || (v.Kind == VolumeKind.Host && workload.Placement.Host is not null)))
+            .Any(v => v.MountPath is not { } mount || meant.Any(p => !p.StartsWith('/') || $"{p}/".StartsWith(mount.TrimEnd('/') + "/", StringComparison.Ordinal)));
     }
 
     /// <summary>Its own, and those of workloads that run the same program behind the same proxy or name.</summary>

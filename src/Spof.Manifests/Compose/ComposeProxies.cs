@@ -14,7 +14,7 @@ internal sealed class ComposeProxies(IReadOnlyList<IProxyConfigParser> parsers, 
     public ProxyRoutes RoutesOfService(ComposeService service, ContainerView container)
     {
         var missing = Missing(service);
-        var found = _proxies.Read(container).Append(service.Build.Declaration is null ? _gateways.Read(container) ?? ProxyRoutes.None : Yarp(service))
+        var found = _proxies.Read(container, containers).Append(service.Build.Declaration is null ? _gateways.Read(container) ?? ProxyRoutes.None : Yarp(service))
             .Where(r => !r.Routes.IsEmpty || !r.Gaps.IsEmpty || !r.OwnPorts.IsEmpty).ToList();
         if (found.Count == 0)
         {
@@ -76,9 +76,7 @@ internal sealed class ComposeProxies(IReadOnlyList<IProxyConfigParser> parsers, 
             return ToPatroni(service, container, members);
         }
 
-        var reason = proxy == "traefik"
-            ? "traefik takes its routes from container labels, which this version does not read"
-            : $"the configuration of {proxy} is not in the scanned files";
+        var reason = $"the configuration of {proxy} is not in the scanned files";
         return ProxyRoutes.None with { Unknowns = [new Unknown($"routes of {service.Id}", reason, service.At) { LeadsFrom = service.Id }] };
     }
 

@@ -51,16 +51,18 @@ internal sealed record ComposeService
     public required ContainerFiles Files { get; init; }
 
     /// <summary>The container as clustering and proxies see it.</summary>
-    public ContainerView ToView(string project) => new()
+    public ContainerView ToView(ComposeContext context) => new()
     {
         WorkloadId = Id,
-        Scope = project,
+        Scope = context.Project,
         Instances = Instances,
         Image = Image?.Text,
         Build = Build.Declaration is { } build ? (build.Context, build.Dockerfile) : null,
         Arguments = [.. Words.Select(w => new CommandArgument(w, WordsAt))],
         Variable = Environment.Find,
         Files = Files.All,
+        Labels = new[] { Node["labels"], Node.Find("deploy", "labels") }.OfType<YamlNode>().SelectMany(l => ComposeMerge.KeyedList(l).Entries)
+            .Select(label => (label.Key, context.Expand(label.Value).Text, label.KeyAt)),
     };
 }
 

@@ -14,7 +14,7 @@ internal sealed class ComposeTargetReader(
     public TargetDeclaration Read()
     {
         var services = Services();
-        var views = services.ConvertAll(s => s.ToView(project));
+        var views = services.ConvertAll(s => s.ToView(_context));
         var names = ComposeNames.NamesOfServices(services, _context);
         var clusters = ClusterDetection.Find(views, new HostNames(names));
         var jobs = services.SelectMany(s => s.DependsOn).Where(d => d.Condition == StartCondition.Completed).Select(d => d.TargetId)

@@ -12,7 +12,7 @@ internal sealed class ContainerFiles
 {
     private const int MaxFilesOfFolder = 200;
 
-    private static readonly string[] ConfigurationFolders = ["/etc/", "/usr/local/etc/", "/opt/bitnami/", "/config"];
+    private static readonly string[] ConfigurationFolders = ["/etc/", "/usr/local/etc/", "/opt/bitnami/", "/usr/local/apache2/conf/", "/config", "/dynamic/"];
 
     private readonly List<MissingFile> _missing = [];
     private readonly SortedDictionary<string, IncludedConfig> _files = new(StringComparer.Ordinal);

@@ -31,6 +31,9 @@ internal sealed record ContainerView
     /// <summary>Configuration files that it sees.</summary>
     public IReadOnlyList<IncludedConfig> Files { get; init; } = [];
 
+    /// <summary>Labels of the container itself, which Kubernetes has none of.</summary>
+    public IEnumerable<(string Key, string Value, SourcePosition At)> Labels { get; init; } = [];
+
     /// <summary>Name of the image without registry, folders, tag and digest; empty when it is only built.</summary>
     public string ImageName => Image is null ? "" : Spof.Model.ImageName.Short(Image);
 

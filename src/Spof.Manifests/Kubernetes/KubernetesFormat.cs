@@ -76,7 +76,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         mounted.Read(workloads);
         reading.AddGaps(mounted.Gaps);
 
-        var declared = workloads.Select(w => clusters.GetValueOrDefault(w.Declaration.Id)?.Complete(w.Declaration) ?? w.Declaration).Concat(operators.Select(o => o.Workload))
+        var declared = workloads.Select(pods.WithAvoided).Select(w => clusters.GetValueOrDefault(w.Id)?.Complete(w) ?? w).Concat(operators.Select(o => o.Workload))
             .OrderBy(w => w.Id, StringComparer.Ordinal).ToImmutableArray();
         var routes = ingresses.Routes.Concat(gateways.Routes).Concat(mounted.Routes)
             .OrderBy(r => r.Id, StringComparer.Ordinal).ToImmutableArray();

@@ -22,7 +22,7 @@ internal sealed class MountedProxies(ContainerProxies proxies, ProjectGateways g
         {
             foreach (var container in workload.Containers.Where(c => !c.Declaration.IsInit))
             {
-                var read = proxies.Read(container.View).ToList();
+                var read = proxies.Read(container.View, []).ToList();
                 if (read.Count == 0 && !container.Missing.Any(m => ProxyConfigurationPath.IsAt(m.Path)) && ProxyIn(container.View) is { } proxy)
                 {
                     var reason = $"the configuration of {proxy} is not in the scanned files";

@@ -44,6 +44,14 @@ internal sealed class PlacementReader
         return reader.Result();
     }
 
+    /// <summary>The selectors of required anti-affinity, and of spread constraints that leave no room for two pods on one host.</summary>
+    public static YamlNode[] AvoidedPods(YamlNode podSpec) => podSpec["affinity"] is null && podSpec["topologySpreadConstraints"] is null ? [] :
+    [
+        .. (podSpec.Find("affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution")?.Items ?? [])
+            .Concat(podSpec["topologySpreadConstraints"]?.Items.Where(c => c["minDomains"]?.Integer > 1 && c["maxSkew"]?.Integer == 1) ?? [])
+            .Where(term => Topology.KindOf(term["topologyKey"]?.Text) is not null).Select(term => term["labelSelector"]).OfType<YamlNode>(),
+    ];
+
     private void ReadLimits(YamlNode? nodeSelector, YamlNode? nodeAffinity)
     {
         ReadNodeSelector(nodeSelector);

@@ -26,7 +26,11 @@ internal sealed class VolumeReader(ObjectSet objects)
             }
 
             taken.Add(name);
-            volumes.Add(new VolumeDeclaration(name, KindOfClaim(template["spec"], null), Shown(at.At, $"volumeClaimTemplate {name}")) { MountPath = MountPathOf(name) });
+            volumes.Add(new VolumeDeclaration(name, KindOfClaim(template["spec"], null), Shown(at.At, $"volumeClaimTemplate {name}"))
+            {
+                MountPath = MountPathOf(name),
+                IsPerInstance = true,
+            });
         }
 
         foreach (var volume in podSpec["volumes"]?.Items ?? [])
@@ -94,7 +98,7 @@ internal sealed class VolumeReader(ObjectSet objects)
             case "emptyDir" or "ephemeral":
                 return Declared(VolumeKind.Ephemeral);
             case "hostPath" or "local":
-                return Declared(VolumeKind.Host);
+                return Declared(VolumeKind.Host) with { IsPerInstance = true };
             case "configMap" or "secret" or "projected" or "downwardAPI" or "image":
                 return Declared(VolumeKind.Configuration);
             case "persistentVolumeClaim":

@@ -7,7 +7,11 @@ namespace Spof.Manifests.Kubernetes;
 /// <param name="Declaration">What goes into the model; replication is settled when all workloads are known.</param>
 /// <param name="Labels">Labels of its pods.</param>
 /// <param name="Containers">Its containers.</param>
-internal sealed record WorkloadReading(WorkloadDeclaration Declaration, YamlNode? Labels, IReadOnlyList<ContainerReading> Containers);
+internal sealed record WorkloadReading(WorkloadDeclaration Declaration, YamlNode? Labels, IReadOnlyList<ContainerReading> Containers)
+{
+    /// <summary>Selectors of the pods that its own may not share a host with.</summary>
+    public IReadOnlyList<YamlNode> Avoids { get; init; } = [];
+}
 
 /// <summary>Reads everything that has a pod template.</summary>
 internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues configuration, Overlays overlays, string environment)
@@ -122,7 +126,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
             Variants = [.. source.Variants.Select(v => v.ToEvidence())],
             Unknowns = [.. unknowns],
         };
-        return new WorkloadReading(declaration, labels, containers);
+        return new WorkloadReading(declaration, labels, containers) { Avoids = PlacementReader.AvoidedPods(podSpec!) };
     }
 
     /// <summary>Only a bare pod and a job may ask for anything but Always.</summary>

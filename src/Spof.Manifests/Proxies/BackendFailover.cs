@@ -2,7 +2,7 @@ namespace Spof.Manifests.Proxies;
 
 /// <summary>
 /// What several backends behind a proxy are worth. Measured with one of two refusing, frozen, and answering 503: nginx 1.31.1, HAProxy 2.6.12 and 3.4.0,
-/// YARP 2.3.0, Caddy 2.11.2.
+/// YARP 2.3.0, Caddy 2.11.2, Traefik 3.7.1, Apache httpd 2.4.72, Varnish 7.1.1, PgBouncer 1.18.0.
 /// </summary>
 internal static class BackendFailover
 {

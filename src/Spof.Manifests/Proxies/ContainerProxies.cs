@@ -1,5 +1,6 @@
 using Spof.Files;
 using Spof.Manifests.Containers;
+using Spof.Manifests.Proxies.Traefik;
 
 namespace Spof.Manifests.Proxies;
 
@@ -9,15 +10,20 @@ namespace Spof.Manifests.Proxies;
 internal sealed class ContainerProxies(IEnumerable<IProxyConfigParser> parsers, Action<string, string> onRead)
 {
     /// <summary>Proxies whose image routes nothing without a configuration of its own.</summary>
-    private static readonly string[] Proxies = ["haproxy", "envoy", "traefik", "caddy", "nginx-proxy"];
+    private static readonly string[] Proxies = ["haproxy", "envoy", "traefik", "caddy", "varnish", "nginx-proxy"];
 
     /// <summary>The proxy that the container runs and that needs a configuration; null for everything else.</summary>
     public static string? ProxyIn(ContainerView container) =>
         Array.Find(Proxies, p => container.ImageName.Contains(p, StringComparison.OrdinalIgnoreCase) || container.Starts(p));
 
     /// <summary>What each proxy in the container forwards; empty where it has no configuration of one.</summary>
-    public IEnumerable<ProxyRoutes> Read(ContainerView container)
+    public IEnumerable<ProxyRoutes> Read(ContainerView container, IEnumerable<ContainerView> neighbours)
     {
+        if (ProxyIn(container) == "traefik" && TraefikRoutes.Read(container, neighbours, onRead) is { } routers)
+        {
+            yield return routers;
+        }
+
         var files = WithRendered(container.Files);
         foreach (var parser in parsers)
         {

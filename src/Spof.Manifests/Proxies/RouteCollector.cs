@@ -40,7 +40,10 @@ internal sealed class RouteCollector(ProxyConfigSource source)
         // The text mostly names the path; where that is a pattern, nobody else could tell its parts.
         var shownPath = path is null ? null : Redaction.Path(path);
         var evidence = new Evidence(EvidenceLayer.Manifest, at, Redaction.Text(string.IsNullOrEmpty(path) ? shortText : shortText.Replace(path, shownPath, StringComparison.Ordinal)));
-        _drafts.Add(new Draft(port, host, shownPath, sentPath, [.. backends.Distinct()], client, unknownReason, evidence, isSplit, weakness));
+
+        // Where no loss is noticed, no backup is ever asked.
+        var asked = weakness?.Kind == WeaknessKind.NoFailover ? backends.Where(b => !b.IsBackup) : backends;
+        _drafts.Add(new Draft(port, host, shownPath, sentPath, [.. asked.Distinct()], client, unknownReason, evidence, isSplit, weakness));
     }
 
     /// <summary>Replaces <c>${NAME}</c> and <c>$NAME</c> of the container's environment; other dollar signs are the proxy's own.</summary>

@@ -1,10 +1,13 @@
 using Spof.Manifests.Compose;
 using Spof.Manifests.Kubernetes;
 using Spof.Manifests.Proxies;
+using Spof.Manifests.Proxies.Apache;
 using Spof.Manifests.Proxies.Caddy;
 using Spof.Manifests.Proxies.Envoy;
 using Spof.Manifests.Proxies.HAProxy;
 using Spof.Manifests.Proxies.Nginx;
+using Spof.Manifests.Proxies.PgBouncer;
+using Spof.Manifests.Proxies.Varnish;
 using Spof.Manifests.Proxies.Yarp;
 
 namespace Spof.Manifests.Scanning;
@@ -16,6 +19,7 @@ internal static class ManifestFormats
     public static IReadOnlyList<IProxyConfigParser> Proxies { get; } =
     [
         new NginxConfigParser(), new HAProxyConfigParser(), new EnvoyConfigParser(), new CaddyConfigParser(), new YarpConfigParser(),
+        new ApacheConfigParser(), new VarnishConfigParser(), new PgBouncerConfigParser(),
     ];
 
     public static IReadOnlyList<IManifestFormat> All { get; } = [new KubernetesFormat(Proxies), new ComposeFormat(Proxies)];

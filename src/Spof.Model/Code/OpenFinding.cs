@@ -7,8 +7,8 @@ public sealed record OpenFinding(CodeFinding Finding)
     /// <summary>What goes wrong already where several instances run, in one sentence; null where their number does not matter.</summary>
     public string? WithSeveralInstances { get; init; }
 
-    /// <summary>True where that does not hold for instances that share a volume.</summary>
-    public bool IsCuredByVolume { get; init; }
+    /// <summary>The path at which a volume that all instances share ends that; empty where the code does not show it, null where no volume does.</summary>
+    public string? SharedPath { get; init; }
 
     /// <summary>What a setting has to be for the code to run; null where no setting has a say.</summary>
     public SettingCondition? When { get; init; }

@@ -242,6 +242,9 @@ public sealed record VolumeDeclaration(string Name, VolumeKind Kind, Evidence At
     /// <summary>Where containers see it; null where that is not known, or where they see it in several places.</summary>
     public string? MountPath { get; init; }
 
+    /// <summary>True where each instance has one of its own: a claim from a template, a folder of whichever node it runs on.</summary>
+    public bool IsPerInstance { get; init; }
+
     /// <summary>True where it outlives an instance, and does not lie where backups, logs or settings do.</summary>
     public bool MayKeepData => Kind is VolumeKind.Claim or VolumeKind.Host && !Array.Exists(NoData, word => $"{MountPath}/".Contains(word, StringComparison.OrdinalIgnoreCase));
 }
@@ -304,6 +307,9 @@ public sealed record PlacementDeclaration
     public ImmutableArray<string> Regions { get; init; } = [];
 
     public ImmutableArray<SpreadDeclaration> Spread { get; init; } = [];
+
+    /// <summary>Ids of other workloads from whose hosts the scheduler must keep the instances.</summary>
+    public ImmutableArray<string> ApartFrom { get; init; } = [];
 
     /// <summary>What limits the instances to the host, zones or regions above.</summary>
     public ImmutableArray<LimitDeclaration> LimitedBy { get; init; } = [];

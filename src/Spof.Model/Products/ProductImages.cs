@@ -53,6 +53,8 @@ internal static class ProductImages
         ("nginx", ComponentKind.Gateway, "nginx"),
         ("traefik", ComponentKind.Gateway, "Traefik"),
         ("envoy", ComponentKind.Gateway, "Envoy"),
+        ("varnish", ComponentKind.Gateway, "Varnish"),
+        ("httpd", ComponentKind.Gateway, "Apache httpd"),
         ("kong", ComponentKind.Gateway, "Kong"),
         ("pgbouncer", ComponentKind.LoadBalancer, "PgBouncer"),
         ("pgpool", ComponentKind.LoadBalancer, "Pgpool-II"),

@@ -114,4 +114,45 @@ public sealed class InstanceTests
             "policy/v1", "PodDisruptionBudget", "all", $"spec: {{ minAvailable: {least}, selector: {{ matchExpressions: [{{ key: app, operator: Exists }}] }} }}");
         Assert.Equal(blocks, (await system.ScanAsync()).Findings.Any(f => f.RuleId == "SPOF7008"));
     }
+
+    [Theory]
+    [InlineData(KeyFolder, "/keys", Claim, FindingLevel.Note)]
+    [InlineData(KeyFolder, "/uploads", Claim, FindingLevel.Warning)]
+    [InlineData(KeyFolder, "/keys", "volumes: [{ name: v, hostPath: { path: /keys } }]", FindingLevel.Warning)]
+    [InlineData(Cookies, "/home/app/.aspnet", Claim, FindingLevel.Note)]
+    [InlineData(Cookies, "/keys", Claim, FindingLevel.Warning)]
+    public async Task Only_a_volume_that_all_share_and_that_holds_the_keys_is_their_cure(string setup, string mount, string pod, FindingLevel level)
+    {
+        var system = new SmallSystem().Program("desk", setup, Page).Imports("desk", "Microsoft.AspNetCore.DataProtection")
+            .Deploy("desk", 2, $"volumeMounts: [{{ name: v, mountPath: {mount} }}]", pod);
+
+        Assert.Equal(level, (await system.FindingAsync("SPOF4004"))?.Level);
+    }
+
+    [Theory]
+    [InlineData("track: blue", Verdict.Possible)]
+    [InlineData("app: desk", null)]
+    public async Task Two_deployments_behind_one_service_may_share_a_host_unless_one_avoids_the_other(string avoided, Verdict? verdict)
+    {
+        var system = new SmallSystem().Deploy("desk", 1).Object("apps/v1", "Deployment", "blue", $$"""
+            spec:
+              template:
+                metadata: { labels: { app: desk, track: blue } }
+                spec:
+                  containers: [{ name: main, image: acme/desk }]
+                  affinity:
+                    podAntiAffinity:
+                      requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { {{avoided}} } } }]
+            """);
+
+        Assert.Equal(verdict, (await system.FindingAsync("SPOF7003"))?.Verdict);
+    }
+
+    [Fact]
+    public async Task The_advice_for_a_volume_of_one_host_moves_its_data()
+    {
+        var assessment = await new SmallSystem().Deploy("desk", 3, pod: Claim).Object("v1", "PersistentVolumeClaim", "disk", "spec: { accessModes: [ReadWriteOnce] }").ScanAsync();
+
+        Assert.Equal(FixKind.Spread, Assert.Single(assessment.Targets[0].Advice).Kind);
+    }
 }

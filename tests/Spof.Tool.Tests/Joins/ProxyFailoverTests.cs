@@ -95,4 +95,76 @@ public sealed class ProxyFailoverTests
         .File("compose.yaml", "services:\n  door: { build: ., ports: ['80:80'] }\n  a: { image: acme/a }\n  b: { image: acme/b }")
         .File("Dockerfile", "FROM nginx\nCOPY sites/*.conf /etc/nginx/conf.d/")
         .File("sites/one.conf", $"upstream both {{ server a {server}; server b {server}; }}\nserver {{ listen 80; location / {{ proxy_pass http://both; proxy_next_upstream off; }} }}")));
+
+    [Theory]
+    [InlineData("loadBalancer: { servers: *both }", "", "a b")]
+    [InlineData("loadBalancer: { servers: *both }", "again", Partly)]
+    [InlineData("loadBalancer: { servers: *both, sticky: { cookie: {} } }", "again", "a b")]
+    [InlineData("loadBalancer: { servers: *both, healthCheck: { path: /well } }", "", "")]
+    [InlineData("weighted: { services: [{ name: one }, { name: two }] }", "", "a b")]
+    [InlineData("weighted: { healthCheck: {}, services: [{ name: one }, { name: two }] }", "", "")]
+    [InlineData("failover: { service: one, fallback: two }", "", "")]
+    public async Task Traefik(string service, string middleware, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind("traefik", "/etc/traefik/routes.yml", $$"""
+        http:
+          routers: { all: { rule: 'PathPrefix(`/`)', service: shop, middlewares: [{{middleware}}] } }
+          middlewares: { again: { retry: { attempts: 2 } } }
+          services:
+            unused: { loadBalancer: { servers: &both [{ url: 'http://a' }, { url: 'http://b' }] } }
+            one: { loadBalancer: { servers: [{ url: 'http://a' }], healthCheck: { path: / } } }
+            two: { loadBalancer: { servers: [{ url: 'http://b' }], healthCheck: { path: / } } }
+            shop: { {{service}} }
+        """)));
+
+    [Theory]
+    [InlineData("true", "door")]
+    [InlineData("false", "a door")]
+    public async Task Containers_whose_labels_name_one_service_of_Traefik_stand_in_for_each_other(string isEnabled, string needed)
+    {
+        var found = await new SmallSystem().File("compose.yaml", $$"""
+            services:
+              door: { image: traefik, ports: ['80:80'], command: [--providers.docker] }
+              a: { image: acme/a, labels: ['traefik.http.routers.shop.rule=Host(`shop.test`)', traefik.http.services.shop.loadbalancer.server.port=80] }
+              b: { image: acme/b, labels: { traefik.enable: '{{isEnabled}}', traefik.http.services.shop.loadbalancer.server.port: 80 } }
+            """).SinglePointsAsync();
+
+        Assert.Equal(needed, string.Join(' ', found.Select(f => f.NodeName)));
+    }
+
+    [Theory]
+    [InlineData("", 0, "a b")]
+    [InlineData("", 1, "a")]
+    [InlineData("outlier_detection: {}", 1, "")]
+    public async Task Envoy(string setting, int priority, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind("envoyproxy/envoy", "/etc/envoy/envoy.yaml", $$"""
+        static_resources:
+          listeners: [{ address: { socket_address: { port_value: 80 } }, filter_chains: [{ filters: [{ typed_config: { cluster: both } }] }] }]
+          clusters:
+          - name: both
+            {{setting}}
+            load_assignment:
+              endpoints:
+              - { lb_endpoints: [{ endpoint: { address: { socket_address: { address: a } } } }] }
+              - { priority: {{priority}}, lb_endpoints: [{ endpoint: { address: { socket_address: { address: b } } } }] }
+        """)));
+
+    [Theory]
+    [InlineData("", Partly)]
+    [InlineData("hcmethod=GET", "")]
+    public async Task Apache(string setting, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind(
+        "httpd", "/usr/local/apache2/conf/httpd.conf",
+        $"<Proxy \"balancer://both\">\nBalancerMember http://a {setting}\nBalancerMember http://b {setting}\n</Proxy>\nProxyPass / balancer://both/")));
+
+    [Theory]
+    [InlineData("round_robin", "", "a b")]
+    [InlineData("fallback", "", "a")]
+    [InlineData("round_robin", ".probe = well;", "")]
+    public async Task Varnish(string director, string probe, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind("varnish", "/etc/varnish/default.vcl", $$"""
+        backend one { .host = "a"; .port = "80"; {{probe}} } # .probe comes later
+        backend two { .host = "b"; {{probe}} }
+        sub vcl_init { new both = directors.{{director}}(); both.add_backend(one); both.add_backend(two); }
+        sub vcl_recv { set req.backend_hint = both.backend(); }
+        """)));
+
+    [Fact]
+    public async Task A_host_list_of_PgBouncer_is_no_failover() => Assert.Equal(Partly, await VerdictAsync(
+        Behind("pgbouncer", "/etc/pgbouncer/pgbouncer.ini", "[databases]\nshop = host=a,b password=x\n[pgbouncer]\nlisten_port = 80")));
 }

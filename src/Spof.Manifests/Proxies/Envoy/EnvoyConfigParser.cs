@@ -125,7 +125,20 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                 }
             }
 
-            collector.AddRoute(port, host, path, backends, reason, at, path is null ? $"cluster {string.Join(", ", names)}" : $"route {path}", client, action["prefix_rewrite"]?.Text);
+            var weakness = reason is null && backends.Count > 1 && names is [var only] ? FailoverOf(_clusters[only], action, client, backends) : null;
+            collector.AddRoute(
+                port, host, path, backends, reason, at, path is null ? $"cluster {string.Join(", ", names)}" : $"route {path}", client, action["prefix_rewrite"]?.Text,
+                isSplit: names.Count > 1 && names.Count == backends.Count, weakness: weakness);
+        }
+
+        /// <summary>By the documentation of Envoy (health checking, outlier detection, priority levels), not run: without either, every endpoint counts as healthy.</summary>
+        private static Weakness? FailoverOf(YamlNode cluster, YamlNode action, Resilience? client, List<BackendDeclaration> backends)
+        {
+            var fix = BackendFailover.HealthCheck("Give the cluster 'health_checks' or 'outlier_detection'.");
+            return cluster["health_checks"] is not null || cluster["outlier_detection"] is not null ? null
+                : (client?.HasRetry == true || action["max_connect_attempts"]?.Integer > 1) && backends.Count(b => !b.IsBackup) > 1
+                    ? BackendFailover.Partial("Envoy", noticesFrozen: false, noticesErrors: false, fix)
+                : BackendFailover.None("Envoy", fix);
         }
 
         /// <summary>Time limit and retries of a route (config.route.v3.RouteAction): 15 s and none where it says nothing; a timeout of 0 is none.</summary>

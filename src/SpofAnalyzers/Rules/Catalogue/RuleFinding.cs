@@ -24,12 +24,12 @@ internal sealed record RuleFinding(
     public (ConnectionUse Use, AddressFact Address)? Connection { get; init; }
 
     /// <summary>See <see cref="WithSeveralInstances"/>; null where their number does not matter.</summary>
-    public (string Consequence, bool IsCuredByVolume)? Replicated { get; init; }
+    public (string Consequence, string? Path)? Replicated { get; init; }
 
     /// <summary>The finding with what goes wrong already where several instances run; the tool then warns.</summary>
     /// <param name="consequence">Ends the sentence "… runs 3 instances:".</param>
-    /// <param name="isCuredByVolume">True where a volume that the instances share may prevent it.</param>
-    public RuleFinding WithSeveralInstances(string consequence, bool isCuredByVolume = false) => this with { Replicated = (consequence, isCuredByVolume) };
+    /// <param name="path">Where a volume that all instances share ends that; empty where the code does not show it, null where none does.</param>
+    public RuleFinding WithSeveralInstances(string consequence, string? path = null) => this with { Replicated = (consequence, path) };
 
     /// <summary>The finding with one thing more that is known about it.</summary>
     public RuleFinding With(string property, string? value) => this with { Properties = Properties.Add(property, value) };

@@ -8,6 +8,10 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Base of the rules about a client that nothing protects. They differ in whom it calls.</summary>
 internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRule(descriptor)
 {
+    /// <summary>What sets a client up and protects no call.</summary>
+    private static readonly string[] Harmless =
+        ["AddServiceDiscovery", "UseServiceDiscovery", "ConfigureHttpClient", "SetHandlerLifetime", "RemoveAllLoggers", "AddDefaultLogger", "AddHeaderPropagation", "RedactLoggedHeaders"];
+
     /// <summary>What no rule judges takes part in the system all the same, where its confidence counts.</summary>
     public override IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context) =>
         JudgeClients(facts.Clients.Where(c => c.IsJudged), context, CancellationToken.None);
@@ -36,8 +40,10 @@ internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRu
             .SelectMany(client => client.Calls.Where(c => c is { IsPiped: false, IsAlternative: false, Outcome: CallOutcome.Propagates or CallOutcome.Rethrows })
                 .Select(c => JudgeCall(client, c, context, cancellationToken)).OfType<RuleFinding>().OrderByDescending(f => f.Severity).Take(1));
 
-    /// <summary>True for a library whose programs set up all clients of the factory.</summary>
+    /// <summary>True for a library whose programs may give resilience to all clients of the factory.</summary>
     private static bool HaveUsersDefaults(FactContext context, CancellationToken cancellationToken) =>
         context.Sources.Users.Count > 0
-        && context.Sources.Others.SelectMany(c => c.SyntaxTrees).Any(t => NameMentions.MentionsOfName("ConfigureHttpClientDefaults", t, cancellationToken).Any());
+        && context.Sources.Others.SelectMany(c => c.SyntaxTrees).SelectMany(t => NameMentions.MentionsOfName("ConfigureHttpClientDefaults", t, cancellationToken))
+            .Any(name => TreeNames.InvocationOf(name)?.ArgumentList.Arguments is not [{ Expression: LambdaExpressionSyntax setup }]
+                || setup.Body.DescendantNodesAndSelf(n => n is not ArgumentListSyntax).OfType<InvocationExpressionSyntax>().Any(c => !Harmless.Contains(TreeNames.NameOf(c))));
 }

@@ -76,19 +76,19 @@ internal sealed class Spof4004() : OperationRule(Rule)
     {
         var path = call.Arguments.Argument("directory")?.Core() is IObjectCreationOperation { Arguments: [{ Value: var given }] } ? given.ConstantValue : default;
         return path is { HasValue: true, Value: string folder }
-            ? folder.StartsWith(@"\\", StringComparison.Ordinal) ? null : FindingAt(call, Message("'" + folder + "'"), DiagnosticSeverity.Info)
-            : FindingAt(call, Message("a folder"), DiagnosticSeverity.Info);
+            ? folder.StartsWith(@"\\", StringComparison.Ordinal) ? null : FindingAt(call, Message("'" + folder + "'"), DiagnosticSeverity.Info, folder)
+            : FindingAt(call, Message("a folder"), DiagnosticSeverity.Info, "");
 
         static string Message(string where) => $"keeps the keys in {where}: another replica can read the cookies only if that is a volume that all replicas share";
     }
 
-    private RuleFinding FindingAt(IInvocationOperation call, string message, DiagnosticSeverity severity) =>
+    private RuleFinding FindingAt(IInvocationOperation call, string message, DiagnosticSeverity severity, string folder = "~/.aspnet/DataProtection-Keys") =>
         Finding(call.NameLocation(), Fix, call.TargetMethod.Name, message) with
         {
             Severity = severity,
 
             // Many who ask for views render no form.
-            Replicated = call.TargetMethod.Name is "AddMvc" or "AddControllersWithViews" ? null : ("each refuses the cookies and forms of the others now", true),
+            Replicated = call.TargetMethod.Name is "AddMvc" or "AddControllersWithViews" ? null : ("each refuses the cookies and forms of the others now", folder),
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
         };
 

@@ -40,7 +40,7 @@ internal sealed class Spof2005() : OperationRule(Rule)
         var name = contextType?.Name ?? ConnectionNames.NameOfConnection(operation, Server.SqlServer, address);
         var use = ConnectionTexts.UseOf(isEmbedded ? ConnectionDriver.Embedded : ConnectionDriver.SqlClient, name == Server.SqlServer.Name ? "The service" : name, address, [], context);
         return ConnectionTexts.Judge(Rule, operation.NameLocation(), use, address, context)?.With("clientName", name)
-            .WithSeveralInstances("each has a file of its own, so answers differ now", isCuredByVolume: true);
+            .WithSeveralInstances("each has a file of its own, so answers differ now", path: "");
     }
 
     private static (AddressFact Address, bool IsEmbedded)? AddressOf(IOperation operation, FactContext context, CancellationToken cancellationToken)

@@ -1,7 +1,7 @@
-namespace Spof.Linking;
+namespace Spof.Model;
 
 /// <summary>A deployable depends on what its own code and all libraries that it references depend on.</summary>
-internal sealed class ProjectClosure(ImmutableArray<CodeProject> projects)
+public sealed class ProjectClosure(ImmutableArray<CodeProject> projects)
 {
     private readonly Dictionary<string, CodeProject> _byPath = Index(projects);
 

@@ -1,0 +1,136 @@
+using Spof.Manifests.Containers;
+using Spof.Manifests.Scanning;
+
+namespace Spof.Manifests.Proxies.Traefik;
+
+/// <summary>The routers of one Traefik (versions 2 and 3): those of its YAML files, and those in the labels of the containers beside it.</summary>
+internal sealed class TraefikRoutes
+{
+    private const string LabelStart = "traefik.";
+
+    private static readonly string[] Protocols = ["http", "tcp"];
+
+    private readonly TraefikSettings _settings;
+    private readonly RouteCollector _collector;
+
+    private TraefikRoutes(ContainerView proxy)
+    {
+        var start = new SourcePosition("traefik", 1);
+        _settings = new(start);
+        _collector = new(new ProxyConfigSource("traefik", "", start, proxy.Scope, proxy.WorkloadId) { Environment = proxy.Variable });
+    }
+
+    /// <summary>Null where no router is found.</summary>
+    public static ProxyRoutes? Read(ContainerView proxy, IEnumerable<ContainerView> neighbours, Action<string, string> onRead)
+    {
+        var reader = new TraefikRoutes(proxy);
+        foreach (var (text, at) in proxy.Arguments.Where(a => a.Text.StartsWith("--", StringComparison.Ordinal)))
+        {
+            var pair = text[2..].Split('=', 2);
+            reader._settings.Set(pair[0], pair.ElementAtOrDefault(1), at);
+        }
+
+        foreach (var file in proxy.Files)
+        {
+            reader.IncludeFile(file, onRead);
+        }
+
+        foreach (var container in neighbours)
+        {
+            reader.IncludeLabels(container);
+        }
+
+        foreach (var protocol in Protocols)
+        {
+            reader.AddRouters(protocol);
+        }
+
+        return reader._collector.ToRoutes() is { Routes.IsEmpty: false } routes ? routes : null;
+    }
+
+    private void IncludeFile(IncludedConfig file, Action<string, string> onRead)
+    {
+        if (FileNames.IsYaml(file.FileName) && YamlReader.Read(file.Origin.Path, file.Text) is { Errors: [], Documents: [var document] })
+        {
+            onRead(file.Origin.Path, "traefik");
+            _settings.Include(document, file.Origin);
+        }
+        else if (file.Text.Contains("routers", StringComparison.Ordinal))
+        {
+            _collector.AddRoute(null, null, null, [], "of the files of Traefik only plain YAML is read", file.Origin, "routers");
+        }
+    }
+
+    /// <summary>A container is a server of each service that its labels name, or else of one of its own; its routers mean that one.</summary>
+    private void IncludeLabels(ContainerView container)
+    {
+        var own = new TraefikSettings(_settings.At);
+        var labels = container.Labels.Where(l => l.Key.StartsWith(LabelStart, StringComparison.OrdinalIgnoreCase)).ToList();
+        labels.ForEach(l => own.Set(l.Key[LabelStart.Length..], l.Value, l.At));
+        if ("false".Equals((own["enable"] ?? _settings["providers.docker.exposedByDefault"])?.Text, StringComparison.OrdinalIgnoreCase))
+        {
+            return;
+        }
+
+        labels.ForEach(l => _settings.Set(l.Key[LabelStart.Length..], l.Value, l.At));
+        var host = RootedPath.FileName(container.WorkloadId);
+        var key = host.Replace('.', '-');
+        foreach (var protocol in Protocols.Where(own.Parts.ContainsKey))
+        {
+            string[] services = [.. own.PartsOf($"{protocol}.services").Keys.DefaultIfEmpty(key)];
+            foreach (var balancer in services.Select(name => $"{protocol}.services.{name}.loadBalancer"))
+            {
+                var port = own[$"{balancer}.server.port"];
+                _settings.Set($"{balancer}.servers.{key}.container", port is null ? host : $"{host}:{port.Text}", (port ?? own[protocol]!).At);
+            }
+
+            foreach (var (name, router) in own.PartsOf($"{protocol}.routers").Where(r => r.Value["service"] is null))
+            {
+                _settings.Set($"{protocol}.routers.{name}.service", services[0], router.At);
+            }
+        }
+    }
+
+    private void AddRouters(string protocol)
+    {
+        var (services, middlewares) = (_settings.PartsOf($"{protocol}.services"), _settings.PartsOf($"{protocol}.middlewares"));
+        foreach (var (name, router) in _settings.PartsOf($"{protocol}.routers").Where(r => r.Value["service"]?.Text?.EndsWith("@internal", StringComparison.Ordinal) != true))
+        {
+            var steps = (router["middlewares"]?.Names ?? []).Select(middlewares.GetValueOrDefault).OfType<TraefikSettings>().ToList();
+            var port = router["entryPoints"]?.Names.ToArray() is [var entry] ? BackendAddress.ListenPort(_settings[$"entryPoints.{entry}.address"]?.Text ?? "") : null;
+            var rule = router["rule"]?.Text ?? "";
+            var path = protocol == "http" ? Matched(rule, "PathPrefix") ?? Matched(rule, "Path") ?? "/" : null;
+            var stripped = steps.SelectMany(s => s["stripPrefix.prefixes"]?.Names ?? []).FirstOrDefault(p => path?.StartsWith(p, StringComparison.Ordinal) == true);
+            var service = Named(router["service"]);
+            var main = Named(service?["failover.service"]);
+            TraefikSettings?[] parts = main is not null ? [main, Named(service!["failover.fallback"])]
+                : service?["weighted"] is { } weighted ? [.. weighted.PartsOf("services").Values.Where(s => s["weight"]?.Text != "0").Select(s => Named(s["name"]))]
+                : [Named(service?["mirroring.service"]) ?? service];
+            var backends = parts.SelectMany(part => (part?.PartsOf("loadBalancer.servers").Values.AsEnumerable() ?? []).Select(server => _collector.Backend(
+                (server["url"] ?? server["address"] ?? server["container"])?.Text ?? "", isBackup: main is not null && part != main, server.At)).DefaultIfEmpty()).ToList();
+            var reason = backends.Contains(null) || backends.Count == 0 ? "the servers of its service are not all in the scanned files" : null;
+            _collector.AddRoute(
+                port, Matched(rule, "Host"), path, backends.OfType<BackendDeclaration>(), reason, router.At, $"router {name}",
+                sentPath: stripped is null ? null : "/" + path![stripped.Length..].TrimStart('/'),
+                weakness: reason is null && backends.Count > 1 ? FailoverOf(service!, main is null ? [.. parts.OfType<TraefikSettings>()] : [main], steps.Exists(s => s["retry"] is not null)) : null);
+        }
+
+        TraefikSettings? Named(TraefikSettings? name) => services.GetValueOrDefault(name?.Names.FirstOrDefault() ?? "");
+    }
+
+    /// <summary>A weighted service learns of its parts only where it has a check of its own. A container that has ended is taken out by the engine.</summary>
+    private static Weakness? FailoverOf(TraefikSettings service, TraefikSettings[] parts, bool retries)
+    {
+        var isBlind = parts.Length > 1 && service["weighted.healthCheck"] is null && parts.Any(p => p.PartsOf("loadBalancer.servers").Count == 1);
+        var fix = BackendFailover.HealthCheck($"Give the load balancer a 'healthCheck'{(isBlind ? ", and the weighted service 'healthCheck: {}'" : "")}.");
+        var passesOverRefusal = (retries && service["failover"] is null && parts.All(p => p["loadBalancer.sticky"] is null))
+            || service["loadBalancer.passiveHealthCheck"] is not null || service.PartsOf("loadBalancer.servers").Values.Any(s => s["container"] is not null);
+        return !isBlind && parts.All(p => p["loadBalancer.healthCheck"] is not null) ? null
+            : passesOverRefusal ? BackendFailover.Partial("Traefik", noticesFrozen: false, noticesErrors: false, fix)
+            : BackendFailover.None("Traefik", fix);
+    }
+
+    /// <summary>The argument of a matcher that the rule has once, and does not negate.</summary>
+    private static string? Matched(string rule, string matcher) =>
+        rule.Split(matcher + "(") is [not [.., '!'], var rest] && rest.Split('`', '"') is ["", var argument, ..] && !argument.Contains('$') ? argument : null;
+}
