@@ -28,6 +28,7 @@ internal sealed class TargetLinker(
         var clusters = Clusters.Join(graph, hosts);
         var named = new NamedProjects(graph, matcher);
         var linker = new AddressLinker(graph, hosts, clusters, named);
+        RouteEdges.AddRoutes(graph);
         var codeEdges = new CodeEdges(graph, linker);
         var environmentEdges = new EnvironmentEdges(graph, hosts, linker);
         foreach (var workload in declaration.Workloads)
@@ -42,6 +43,7 @@ internal sealed class TargetLinker(
 
         new DestinationEdges(graph, clusters).AddDestinationEdges(SingleCopies(graph));
         RouteEdges.AddRouteEdges(graph, linker);
+        ProxiedCalls.AddProxiedCalls(graph);
         SharedHosts.PlaceAlternatives(graph);
         AddOpenWays(graph);
         StartEdges.AddStartEdges(graph);

@@ -143,7 +143,7 @@ public sealed class ComponentTests
         var shop = Given.Workload("shop", containers: Given.Container("shop", "acme/shop:1", ("Baskets", address)));
         var linked = Given.Link(Given.Cluster([baskets, shop], [Given.Service("baskets", baskets)]), Given.Project("Shop", dependencies: Given.Reads("Baskets", technology)));
 
-        Assert.Equal(target, Assert.Single(Assert.Single(linked.From("code:Shop")).Targets));
+        Assert.Equal(target, Assert.Single(Assert.Single(linked.From("code:Shop"), d => d.Phase != Phase.Startup).Targets));
     }
 
     [Fact]

@@ -71,7 +71,7 @@ public sealed class OwnEndpointTests
 
         Assert.Equal(["gw", "tracking"], Needs(target, "gw /track"));
         Assert.Equal(["gw", "pg"], Needs(target, "gw own endpoints"));
-        Assert.Equal(["code:Gw#own endpoints"], Assert.Single(target.From(_caller.Id)).Targets);
+        Assert.Equal(["code:Gw#own endpoints"], Assert.Single(target.From(_caller.Id), d => d.Strength == Strength.Hard).Targets);
     }
 
     [Fact]

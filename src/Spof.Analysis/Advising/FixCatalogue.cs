@@ -54,7 +54,7 @@ internal sealed class FixCatalogue
             yield break;
         }
 
-        if (IsNeeded(component, Phase.Startup))
+        if (IsNeeded(component, Phase.Startup) && _members.ClusterOf(component) is null)
         {
             yield return new(FixKind.StartWithout, id, name,
                 $"Let services start without '{name}': connect on first use and retry with a delay.",
@@ -72,6 +72,7 @@ internal sealed class FixCatalogue
             yield return new(FixKind.WholeCluster, id, name,
                 $"Name all members of '{cluster.Name}' in the connection of each caller, so that another one is asked when '{name}' is away.",
                 component.Technology == Libraries.Server.MongoDb.Product ? "Remove 'directConnection' first: with it the driver takes one host only."
+                    : cluster.Kind == ComponentKind.Cache ? Fixes.AskSentinels
                     : "A client that asks the first member at every connection waits for its time limit each time: keep that short.",
                 target => ModelChanges.NameWholeCluster(target, id, cluster.Id));
             yield break;
@@ -102,7 +103,8 @@ internal sealed class FixCatalogue
 
         if ((component.Instances.Min ?? 1) > 1)
         {
-            if (component.Relocation == Relocation.WithVolume && component.Placements.Any(p => p is { Kind: DomainKind.Host, Shares.IsEmpty: true, Together.Min: > 1 }))
+            if (component.Relocation is Relocation.WithVolume or Relocation.None
+                && component.Placements.Any(p => p is { Kind: DomainKind.Host, Shares.IsEmpty: true, Together.Min: > 1 }))
             {
                 yield return new(FixKind.Spread, id, name,
                     $"Move the data of '{name}' to a store or a volume that several hosts can reach, and then keep its instances on different hosts.",
@@ -141,7 +143,7 @@ internal sealed class FixCatalogue
                 break;
             case ComponentKind.Cache when IsOnlyCopy(component):
                 yield return new(FixKind.Standby, id, name,
-                    $"Add a standby with automatic failover to '{name}', and let both write their data to disk: who uses it has no other place to read from.",
+                    $"Add a standby with automatic failover to '{name}', and let both write their data to a persistent volume: who uses it has no other place to read from.",
                     "An asynchronous standby lacks the last writes, and data on disk is as old as its last snapshot.",
                     target => ModelChanges.AddStandby(target, id));
                 break;

@@ -109,7 +109,7 @@ internal sealed class EventTable
 
         for (var c = 0; c < index.Components.Length; c++)
         {
-            var mayShare = index.Components[c].Placements.Any(p => p.Kind == kind && p.Shares.IsEmpty);
+            var mayShare = index.Components[c].Placements.Any(p => p.Kind == kind && p.Shares.IsEmpty && (index.Components[c].CanFail || p.IsOfMembers));
             table.UnnamedEvent[c] = mayShare ? table.Count : -1;
             if (mayShare)
             {

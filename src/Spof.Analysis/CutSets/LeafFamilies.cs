@@ -140,7 +140,7 @@ internal static class LeafFamilies
 
     /// <summary>True for a name or cluster, which has no instances of its own, where one domain may hold too many of the workloads behind it.</summary>
     public static bool MembersMayShare(FunctionGraph graph, int component, DomainKind kind) =>
-        !graph.Index.Components[component].CanFail && InOneUnnamed(graph, component, kind) > 1;
+        graph.Index.Components[component].Placements is [{ IsOfMembers: true }] && InOneUnnamed(graph, component, kind) > 1;
 
     /// <summary>Instances of a component that one domain of this kind which no input names may hold; 0 where each one is named.</summary>
     public static int InOneUnnamed(FunctionGraph graph, int component, DomainKind kind)

@@ -2,7 +2,7 @@ namespace Spof.Analysis.Findings;
 
 /// <summary>
 /// Joins what the code rules found with what the system rules found. A third-party client without resilience (SPOF3001) is one more
-/// hop of the finding that its third party stops an entry point, and a rule about state, a probe or a queue one of what the system rules say of the
+/// hop of the finding that its third party stops an entry point, and a rule about state, a start, a probe or a queue one of what the system rules say of the
 /// same line, unless its owner accepts it in the code; everything else stands alone.
 /// </summary>
 internal static class CodeRuleFindings
@@ -14,7 +14,6 @@ internal static class CodeRuleFindings
         var findings = systemFindings.ToArray();
         var aboutThirdParty = ThirdPartiesByName(system, findings);
         var byLine = Enumerable.Range(0, findings.Length)
-            .Where(i => findings[i].Properties.ContainsKey(StateFindings.Held) || findings[i].Properties.ContainsKey(LossFindings.Cause) || findings[i].RuleId == WeaknessFindings.Probe)
             .SelectMany(i => findings[i].Chain.Where(e => e.Layer == EvidenceLayer.Code), (i, e) => (At: e.At with { Column = 1 }, Finding: i))
             .ToLookup(x => x.At, x => x.Finding);
         var alone = new List<CodeFinding>();
@@ -22,7 +21,8 @@ internal static class CodeRuleFindings
         {
             var isJudged = false;
             var same = code.RuleId == ThirdPartyClient ? NamesIn(code).SelectMany(name => aboutThirdParty[name]).Distinct()
-                : code is { Stated: null, Evidence: [var first, ..] } ? byLine[first.At with { Column = 1 }].Where(i => SaysTheSame(findings[i], code))
+                : code.Stated is null && code.Evidence.FirstOrDefault(e => e.Layer == EvidenceLayer.Code) is { } first
+                    ? byLine[first.At with { Column = 1 }].Where(i => SaysTheSame(findings[i], code))
                 : [];
             foreach (var i in same)
             {
@@ -42,6 +42,7 @@ internal static class CodeRuleFindings
 
     private static bool SaysTheSame(Finding system, CodeFinding code) =>
         code.RuleId.StartsWith("SPOF40", StringComparison.Ordinal) ? system.Properties.ContainsKey(StateFindings.Held)
+        : code.RuleId == "SPOF2008" ? system is { RuleId: "SPOF7001", Verdict: Verdict.Certain, Modes: [Mode.Start] }
         : code.RuleId == "SPOF5003" ? system.RuleId == WeaknessFindings.Probe
         : code.Properties.ContainsKey("destination") && system.Properties.ContainsKey(LossFindings.Cause);
 

@@ -17,6 +17,8 @@ internal static class Fixes
         "Lower the number of instances that are needed, or give each part of the data a replica of its own. More instances alone make it "
         + "worse: each one is needed.";
 
+    public const string AskSentinels = "Where sentinels watch them, name the sentinels instead, with 'serviceName': they know which member is the primary.";
+
     public const string OneMemberNamed =
         "Name all members of the cluster in the connection of each caller, so that another one is asked when this one is away. A client that asks the first "
         + "member at every connection waits for its time limit each time: keep that short.";
@@ -52,7 +54,7 @@ internal static class Fixes
         + "would never start; until then, keep a backup of it.";
 
     public const string OnlyCopy =
-        "Run a replica of it that takes over by itself, and let both write their data to disk: who uses it has no other place to read from. An asynchronous "
+        "Run a replica of it that takes over by itself, and let both write their data to a persistent volume: who uses it has no other place to read from. An asynchronous "
         + "replica lacks the last writes, and data on disk is as old as its last snapshot.";
 
     public const string Pair =

@@ -137,9 +137,9 @@ internal sealed class LossFindings
             : null;
         var causes = impacts.Own.Where(i => i.Mode != Mode.Start).Select(i => _evidence.CauseOf(i.Cut.Witness, i.Mode));
         var cause = causes.Contains(null) ? null : causes.FirstOrDefault();
-        var fix = startOnly ? Fixes.StartUp
+        var fix = startOnly && _members.ClusterOf(component) is null ? Fixes.StartUp
             : cause is not null ? cause.Fix.ToString()
-            : _members.ClusterOf(component) is not null ? Fixes.OneMemberNamed
+            : _members.ClusterOf(component) is { } cluster ? Fixes.OneMemberNamed + (cluster.Kind == ComponentKind.Cache ? " " + Fixes.AskSentinels : "")
             : isManual ? Fixes.ManualFailover
             : onlyPrimary ? Fixes.PrimaryWithoutFailover
             : component is { Replication: ReplicationStyle.Unknown, Instances.Min: > 1 } ? Fixes.UnknownReplication
@@ -189,7 +189,7 @@ internal sealed class LossFindings
         var lost = certain
             ? $"the {word} that holds {placement.Together.Min} of {component.Instances} instances of '{component.Name}'"
             : $"one {word} with several instances of '{component.Name}'";
-        var fix = certain && classes[0] == FailureClass.Host && component.Relocation == Relocation.WithVolume ? Fixes.VolumeOfOneHost : Fixes.OfDomain(classes[0], _target.Kind);
+        var fix = certain && classes[0] == FailureClass.Host && component.Relocation is Relocation.WithVolume or Relocation.None ? Fixes.VolumeOfOneHost : Fixes.OfDomain(classes[0], _target.Kind);
         return Build(new Lost(RuleOf(classes[0]), classes[0], nodeId, component.Name, impacts, fix)
         {
             Message = Messages.Losing(lost, impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length)

@@ -35,7 +35,11 @@ internal static class ProgramEntries
         program.Messages =
         [
             .. messages.Find().Select(m =>
-                new MessageUse(m.IsSent, [.. m.Names.Where(n => ShownText.TextToShow(n, true) == n)], EvidenceMap.ToEvidence(m.At.GetLocation())!)),
+                new MessageUse(m.IsSent, [.. m.Names.Where(n => ShownText.TextToShow(n, true) == n)], EvidenceMap.ToEvidence(m.At.GetLocation())!)
+                {
+                    IsDeclaredByBus = m.At is BaseTypeSyntax,
+                    Key = m.Key,
+                }),
         ];
     }
 

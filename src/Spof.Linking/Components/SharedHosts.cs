@@ -15,7 +15,7 @@ internal static class SharedHosts
             if (together is not null)
             {
                 var reason = $"nothing keeps {string.Join(" and ", together.Take(3).Select(w => $"'{w.Name}'"))} from sharing one host";
-                graph.Replace(graph.Find(need.From)! with { Placements = [new() { Kind = DomainKind.Host, Together = Count.Between(1, together.Count, reason) }] });
+                graph.Replace(graph.Find(need.From)! with { Placements = [new() { Kind = DomainKind.Host, IsOfMembers = true, Together = Count.Between(1, together.Count, reason) }] });
             }
         }
     }

@@ -5,8 +5,11 @@ public static class ConfiguredPrograms
 {
     /// <param name="program">The program, whose entries may need something only where a setting says so.</param>
     /// <param name="configuration">What it is configured with in one place.</param>
-    internal static CodeProject Decide(CodeProject program, EffectiveConfiguration configuration) =>
-        program with { Entries = [.. program.Entries.Select(e => e with { Needs = [.. e.Needs.Select(n => Decide(n, configuration))] })] };
+    internal static CodeProject Decide(CodeProject program, EffectiveConfiguration configuration) => program with
+    {
+        Entries = [.. program.Entries.Select(e => e with { Needs = [.. e.Needs.Select(n => Decide(n, configuration))] })],
+        Messages = [.. program.Messages.Select(m => m.Key is { } key && configuration.Find(key)?.Plain is { Length: > 0 } name ? m with { Names = [name] } : m)],
+    };
 
     /// <summary>The same by the configuration files that the programs bring along; each with the dependencies of all its projects.</summary>
     /// <param name="projects">All projects of a system.</param>

@@ -67,7 +67,7 @@ internal static class DeployedFindings
     {
         string[] meant = path.StartsWith('~') ? ["/root" + path[1..], "/home/app" + path[1..]] : [path];
         return workload.Volumes
-            .Where(v => v.Kind is VolumeKind.Claim or VolumeKind.Host && (!v.IsPerInstance || (v.Kind == VolumeKind.Host && workload.Placement.Host is not null)))
+            .Where(v => v is { Kind: VolumeKind.Claim or VolumeKind.Host, MountPath: not "" } && (!v.IsPerInstance || (v.Kind == VolumeKind.Host && workload.Placement.Host is not null)))
             .Any(v => v.MountPath is not { } mount || meant.Any(p => !p.StartsWith('/') || $"{p}/".StartsWith(mount.TrimEnd('/') + "/", StringComparison.Ordinal)));
     }
 

@@ -7,7 +7,11 @@ namespace Spof.Linking;
 /// <param name="Reaches">What the address reaches of a store with roles.</param>
 /// <param name="IsSoft">True when no request fails for want of them: they receive telemetry, or are the primary that the caller follows.</param>
 /// <param name="IsByName">True when nothing but the name of a project shows where one of them leads.</param>
-internal sealed record LinkedAddress(ImmutableArray<string> Targets, Access Reaches, bool IsSoft, bool IsByName);
+internal sealed record LinkedAddress(ImmutableArray<string> Targets, Access Reaches, bool IsSoft, bool IsByName)
+{
+    /// <summary>The only member from which the client can learn of the others of its cluster; null where there is no such one.</summary>
+    public string? Seed { get; init; }
+}
 
 /// <summary>What is known of a call besides its address.</summary>
 /// <param name="From">Id of the component that calls.</param>
@@ -21,6 +25,7 @@ internal sealed record Caller(string From, string Scope, string? Technology = nu
 internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IReadOnlyDictionary<string, string> clusterByMember, NamedProjects projects)
 {
     private readonly NamedPods _pods = new(graph);
+    private readonly ILookup<string?, RouteDeclaration> _routesByHost = graph.Declaration.Routes.Where(r => r.IsPublic).ToLookup(r => r.Host, StringComparer.OrdinalIgnoreCase);
 
     private enum Match
     {
@@ -74,7 +79,8 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
             }
         }
 
-        return targets.Count == 0 ? null : new LinkedAddress(Clustered(targets.ToImmutable(), caller.IsDirect ? null : caller.Technology), reaches, isSoft, isByName);
+        var clustered = Clustered(targets.ToImmutable(), caller.IsDirect ? null : caller.Technology);
+        return targets.Count == 0 ? null : new LinkedAddress(clustered, reaches, isSoft, isByName) { Seed = targets is [var only] && clustered[0] != only ? only : null };
     }
 
     /// <summary>
@@ -86,6 +92,13 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
         if (hosts.Find(endpoint.Host, caller.Scope) is { } found)
         {
             return (graph.Find(found)!.Id, Match.Declared);
+        }
+
+        // Only where code calls it: a variable with a public address mostly serves for links.
+        if (caller.Technology is not null && endpoint.Host.Contains('.')
+            && _routesByHost[endpoint.Host].Where(r => RequestPath.FromPattern(r.Path).Covers(RequestPath.FromPattern(endpoint.Path))).MaxBy(r => r.Path?.Length) is { } route)
+        {
+            return (route.Id, Match.Declared);
         }
 
         var isPlatformName = hosts.IsPlatformName(endpoint.Host);

@@ -107,6 +107,11 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         }
 
         var strength = StrengthOf(dependency, linked);
+        if (linked.Seed is { } seed && strength == Strength.Hard)
+        {
+            graph.AddDependency(new Dependency { From = component.Id, Targets = [seed], Strength = strength, Phase = Phase.Startup, Evidence = chain });
+        }
+
         return new Dependency
         {
             From = component.Id,
@@ -132,6 +137,12 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
     /// <summary>Hosts of the value; a bare word counts where an address is wanted. A list of values is a list of hosts.</summary>
     private static ImmutableArray<EndpointAddress> EndpointsOf(Setting setting, EffectiveConfiguration configuration, HashSet<string> read)
     {
+        if (setting is { Endpoints.IsEmpty: true, Plain: { } url } && url.Contains("://", StringComparison.Ordinal))
+        {
+            // Its key (an issuer, an audience) speaks of no address, but the code takes it for one.
+            return SettingFactory.Create("Url", url, []).Endpoints;
+        }
+
         if (setting.Endpoints.IsEmpty)
         {
             return setting.Plain is { Length: > 0 } word && HostClassifier.Classify(word, HostContext.Empty).Class != HostClass.None && !word.Contains(' ', StringComparison.Ordinal)

@@ -27,12 +27,15 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
                 DoubtQueues(broker, [.. clients[broker.Id].Where(e => e.Strength != Strength.Soft)]);
             }
 
+            // Code that makes its topics says how many copies they have.
+            var isDecidedInCode = clients[broker.Id].Any(e => graph.ProgramOf(graph.Find(e.From)!) is { AsksForQuorumQueues: true });
+            var stated = workload.Replication!.Destinations.RemoveAll(d => isDecidedInCode && d is { Name: null, Copies: 1 });
             foreach (var edge in clients[broker.Id])
             {
                 var used = UsedBy(edge.From, singleCopies[edge.From], broker);
                 foreach (var (name, isSent) in used)
                 {
-                    if (TooFewCopies(broker, name, isSent, workload.Replication!.Destinations, Array.Find(made, f => f.Properties["destination"] == name)) is var (copies, weakness))
+                    if (TooFewCopies(broker, name, isSent, stated, Array.Find(made, f => f.Properties["destination"] == name)) is var (copies, weakness))
                     {
                         // Which routes use which of several destinations is not followed.
                         var at = used.Count > 1 ? copies.At with { How = Certainty.Inferred } : copies.At;
@@ -43,7 +46,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         }
     }
 
-    /// <summary>Where nobody asks for another type, the queues are classic ones, unless somebody has set the broker up by hand.</summary>
+    /// <summary>Where nobody asks for another type, the queues are classic ones, unless somebody has made them by hand. A bus makes its own.</summary>
     private void DoubtQueues(Component broker, Dependency[] clients)
     {
         if (Array.Exists(clients, e => graph.ProgramOf(graph.Find(e.From)!) is { AsksForQuorumQueues: true }))
@@ -51,18 +54,19 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
             return;
         }
 
-        var weakness = new Weakness(
-            WeaknessKind.TooFewCopies, $"A classic queue lives on one of the nodes of '{broker.Name}'.",
-            new("Declare the queues as quorum queues, or set 'default_queue_type = quorum' for the broker.", "The type of a queue that exists cannot be changed in place."));
+        var weakness = ClassicQueue(broker);
         var doubt = new Unknown(Unknown.Strength, "neither the code nor the broker's configuration says of which type its queues are", broker.Evidence[0].At);
         foreach (var edge in clients)
         {
-            graph.AddDependency(edge with
-            {
-                Targets = [ComponentOf(broker, new("a queue", 1, null, broker.Evidence[0]))], Strength = Strength.Unknown, Weakness = weakness, Unknowns = [doubt],
-            });
+            var consumer = graph.ProgramOf(graph.Find(edge.From)!)?.Messages.FirstOrDefault(m => m.IsDeclaredByBus);
+            var need = edge with { Targets = [ComponentOf(broker, new("a queue", 1, null, broker.Evidence[0] with { How = Certainty.Inferred }))], Weakness = weakness };
+            graph.AddDependency(consumer is null ? need with { Strength = Strength.Unknown, Unknowns = [doubt] } : need);
         }
     }
+
+    private static Weakness ClassicQueue(Component broker) => new(
+        WeaknessKind.TooFewCopies, $"A classic queue lives on one of the nodes of '{broker.Name}'.",
+        new("Declare the queues as quorum queues, or set 'default_queue_type = quorum' for the broker.", "The type of a queue that exists cannot be changed in place."));
 
     private string ClusterOf(string id) => clusterByMember.GetValueOrDefault(id, id);
 
@@ -88,9 +92,9 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         var isQueue = broker.Technology == Server.RabbitMq.Product;
 
         // A queue that names no type has that of its broker.
-        if (made is not null && (copies is null || (!isQueue && copies.Name is null)))
+        if (made is not null && (copies is null || (copies.Name is null && (!isQueue || made.Properties.ContainsKey("queueType")))))
         {
-            var reason = $"It is a {(isQueue ? "classic queue" : "single copy")} that lives on one of the nodes of '{broker.Name}'.";
+            var reason = $"It is a {(isQueue ? "classic queue" : "topic or stream of a single copy")} that lives on one of the nodes of '{broker.Name}'.";
             return (new(name, 1, null, made.Evidence[0] with { How = isQueue ? Certainty.Inferred : Certainty.Declared }), new(WeaknessKind.TooFewCopies, reason, new(made.Fix)));
         }
 
@@ -100,7 +104,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         }
 
         // A topic that no file declares may have been made with other numbers than the defaults.
-        return (copies with { Name = name, At = layers[0].Name is null ? copies.At with { How = Certainty.Inferred } : copies.At }, new(
+        return (copies with { Name = name, At = layers[0].Name is null ? copies.At with { How = Certainty.Inferred } : copies.At }, isQueue ? ClassicQueue(broker) : new(
             WeaknessKind.TooFewCopies,
             count == 1 ? $"Each partition of the topic lives on one of the nodes of '{broker.Name}'." : $"The topic takes messages only while all of its {count} copies are in sync.",
             TopicFix));

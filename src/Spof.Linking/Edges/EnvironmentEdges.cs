@@ -32,7 +32,8 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
                 continue;
             }
 
-            AddVariableEdge(component, workload, variable, code, isObserving: ConfigurationKey.IsTelemetry(key) || HealthProbe.IsKey(key), unread);
+            AddVariableEdge(component, workload, WithItsList(variable, workload, container), code,
+                isObserving: ConfigurationKey.IsTelemetry(key) || HealthProbe.IsKey(key), unread);
         }
 
         var isOnlyOne = unread.SelectMany(d => d.Targets).Distinct(StringComparer.Ordinal).Count() == 1;
@@ -40,6 +41,18 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         {
             graph.AddDependency(isOnlyOne ? dependency with { Strength = Strength.Hard, Unknowns = [] } : dependency);
         }
+    }
+
+    /// <summary>Numbered variables that name members of one cluster are one list of hosts.</summary>
+    private Setting WithItsList(Setting variable, WorkloadDeclaration workload, ContainerDeclaration container)
+    {
+        if (variable is not { Endpoints.IsEmpty: false, Key: [.. var list, >= '0' and <= '9'] } || !list.EndsWith("__", StringComparison.Ordinal))
+        {
+            return variable;
+        }
+
+        ImmutableArray<EndpointAddress> all = [.. container.Environment.Where(v => v.Key.StartsWith(list, StringComparison.Ordinal)).SelectMany(v => v.Endpoints)];
+        return linker.Clustered([.. all.Select(e => hosts.Find(e.Host, workload.Scope) ?? e.Host).Distinct()]).Length == 1 ? variable with { Endpoints = all } : variable;
     }
 
     /// <summary>Adds the edge to the graph, or to the list where only code that was not read could say how strong it is.</summary>

@@ -3,16 +3,19 @@ namespace Spof.Linking;
 /// <summary>Makes each route a component that stops when its proxy or what answers behind it does.</summary>
 internal static class RouteEdges
 {
+    /// <summary>Before the edges of the code, which may call a route by its public host.</summary>
+    public static void AddRoutes(TargetGraph graph)
+    {
+        foreach (var route in graph.Declaration.Routes.Where(r => graph.Find(r.Id) is null))
+        {
+            graph.AddComponent(ComponentFactory.Virtual(route.Id, NameOf(graph, route), ComponentKind.Route, null, [route.At]));
+        }
+    }
+
     public static void AddRouteEdges(TargetGraph graph, AddressLinker linker)
     {
-        foreach (var route in graph.Declaration.Routes)
+        foreach (var route in graph.Declaration.Routes.DistinctBy(r => r.Id))
         {
-            if (graph.Find(route.Id) is not null)
-            {
-                continue;
-            }
-
-            graph.AddComponent(ComponentFactory.Virtual(route.Id, NameOf(graph, route), ComponentKind.Route, null, [route.At]));
             if (route.ViaWorkloadId is { } via && graph.Find(via) is { } proxy)
             {
                 graph.AddDependency(new Dependency { From = route.Id, Targets = [proxy.Id], Strength = Strength.Hard, Evidence = [route.At] });

@@ -7,6 +7,7 @@ namespace Spof.Linking;
 internal sealed class NamedPods(TargetGraph graph)
 {
     private readonly Dictionary<string, string> _workloads = new(StringComparer.Ordinal);
+    private readonly ILookup<string, string> _selected = graph.Declaration.Names.Where(n => n.Pod is not null).ToLookup(n => n.Name, n => n.Pod!, StringComparer.Ordinal);
 
     /// <summary>Id of the pod where the host names one of several; else that of the workload.</summary>
     /// <param name="workload">Id of the component that the host leads to.</param>
@@ -14,6 +15,7 @@ internal sealed class NamedPods(TargetGraph graph)
     /// <param name="caller">Who names it; a pod names its neighbours to join them.</param>
     public string Named(string workload, string host, Caller caller)
     {
+        host = _selected.Count > 0 && _selected[host.Split('.')[0]].FirstOrDefault() is { } selected ? $"{selected}.{host}" : host;
         if (graph.Declaration.Kind != TargetKind.Kubernetes || caller.From == workload || host.Split('.') is not [var name, _, ..]
             || graph.Find(workload) is not { CanFail: true, Instances: not { IsExact: true, Max: <= 1 } } component
             || !name.StartsWith(component.Name + "-", StringComparison.OrdinalIgnoreCase) || !int.TryParse(name.AsSpan(component.Name.Length + 1), out _))

@@ -7,13 +7,22 @@ namespace Spof.Manifests.Clustering;
 internal static partial class BrokerDefaults
 {
     /// <summary>Members that a new quorum queue of RabbitMQ has.</summary>
-    private const int QuorumSize = 3;
+    public const int QuorumSize = 3;
 
     /// <summary>Of a container: the images of Kafka take each setting as a variable.</summary>
     public static IEnumerable<DestinationCopies> OfContainer(ContainerView container) =>
         OfKafka(key => key.Replace('.', '_').ToUpperInvariant() is var name && (container.Variable("KAFKA_" + name) ?? container.Variable("KAFKA_CFG_" + name)) is { } variable
             && int.TryParse(variable.Text, out var number) ? (number, variable.At) : null)
         .Concat(container.Files.SelectMany(file => OfRabbit(file.Text, file.Origin)));
+
+    /// <summary>Topics that the command of a container makes with the script of Kafka.</summary>
+    public static IEnumerable<DestinationCopies> OfCommand(ContainerView container) =>
+        from command in string.Join(' ', container.Arguments.Select(a => a.Text)).Split("kafka-topics").Skip(1)
+        let one = container with { Arguments = [container.Arguments[0] with { Text = command }] }
+        let name = one.Option("--topic")?.Value
+        let copies = int.TryParse(one.Option("--replication-factor")?.Value, out var stated) ? stated : 0
+        where name is not null && copies > 0
+        select new DestinationCopies(name, copies, null, new Evidence(EvidenceLayer.Manifest, container.Arguments[0].At, $"--replication-factor {copies}"));
 
     /// <param name="setting">The number that a setting of the broker has, and where it stands; null where it has none.</param>
     public static IEnumerable<DestinationCopies> OfKafka(Func<string, (int Number, Evidence At)?> setting)

@@ -25,12 +25,14 @@ internal sealed class ClusterDetection
     private readonly ILookup<string, ContainerView> _byWorkload;
     private readonly HostNames _hosts;
     private readonly List<ContainerView> _sentinels;
+    private readonly IEnumerable<DestinationCopies> _topics;
 
     private ClusterDetection(IReadOnlyList<ContainerView> containers, HostNames hosts)
     {
         _marked = [.. containers.Where(c => Array.Exists(ClusterMark.All, mark => ToldBy.Find(mark, c) is not null))];
         _byWorkload = containers.ToLookup(c => c.WorkloadId, StringComparer.Ordinal);
         _hosts = hosts;
+        _topics = containers.SelectMany(BrokerDefaults.OfCommand);
         _sentinels = [.. containers.Where(Sentinels.IsSentinel)];
     }
 
@@ -68,7 +70,7 @@ internal sealed class ClusterDetection
                 Style = isPartedOnly ? ReplicationStyle.Sharded : mark.Style,
                 Failover = isPartedOnly ? Failover.None : mark.Failover,
                 Members = ids,
-                Destinations = [.. evidence.Take(1).SelectMany(e => BrokerDefaults.OfContainer(e.Container))],
+                Destinations = [.. mark.Products.Contains("kafka") ? _topics : [], .. evidence.Take(1).SelectMany(e => BrokerDefaults.OfContainer(e.Container))],
                 ClusterName = evidence.SelectMany(e => mark.NameVariables.Select(e.Container.ValueOf)).FirstOrDefault(n => n is { Length: > 0 }),
                 CoordinatorHosts = [.. Coordinators.HostsOfCoordinators(evidence.Select(e => e.Container))],
             };

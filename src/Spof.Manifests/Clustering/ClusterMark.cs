@@ -53,7 +53,6 @@ internal sealed record ClusterMark(string[] Products, MarkMeaning Meaning, Repli
         new(["kafka"], MarkMeaning.Members, ReplicationStyle.Quorum, Failover.Automatic)
         {
             Variables = ["KAFKA_CONTROLLER_QUORUM_VOTERS", "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS", "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"],
-            NameVariables = ["CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"],
             DataUnknown = "each topic has its own replication factor",
         },
         new(["kafka"], MarkMeaning.Shared, ReplicationStyle.MultiPrimary, Failover.Automatic)

@@ -35,6 +35,7 @@ internal static class KindCatalog
         ["PersistentVolume"] = [""],
         ["StorageClass"] = ["storage.k8s.io"],
         ["KafkaNodePool"] = ["kafka.strimzi.io"],
+        ["Queue"] = ["rabbitmq.com"],
         ["KafkaTopic"] = ["kafka.strimzi.io"],
     };
 

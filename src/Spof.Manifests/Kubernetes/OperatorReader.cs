@@ -111,6 +111,8 @@ internal sealed class OperatorReader(ObjectSet objects, Overlays overlays)
     [
         .. objects.OfKind("KafkaTopic").Where(topic => IsPartOf(topic, broker)).Select(topic => new DestinationCopies(
             topic.Spec?["topicName"]?.Text ?? topic.Name, topic.Spec?["replicas"]?.Integer, topic.Spec?.Find("config", "min.insync.replicas")?.Integer, topic.ToEvidence())),
+        .. objects.OfKind("Queue").Where(q => q.Spec?.Find("rabbitmqClusterReference", "name")?.Text == broker.Name && q.Spec["type"] is not null).Select(queue => new DestinationCopies(
+            queue.Spec!["name"]?.Text ?? queue.Name, queue.Spec["type"]!.Text == "classic" ? 1 : BrokerDefaults.QuorumSize, null, queue.ToEvidence())),
         .. BrokerDefaults.OfKafka(key =>
             broker.Spec?.Find("kafka", "config", key) is { Integer: { } number } set ? (number, new Evidence(EvidenceLayer.Manifest, set.At, $"{key}: {number}")) : null),
         .. BrokerDefaults.OfRabbit(broker.Spec?.Find("rabbitmq", "additionalConfig")?.Text ?? "", broker.At),

@@ -28,7 +28,10 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
     {
         var selector = service.Spec?["selector"]?.Entries ?? [];
         var isExternal = service.Spec?["type"]?.Text == "ExternalName";
-        var behind = isExternal ? [] : WithPorts(service, pods.Select(service.Namespace, selector));
+        var pod = service.Spec?.Find("selector", "statefulset.kubernetes.io/pod-name")?.Text;
+        var behind = isExternal ? []
+            : pod is not null ? [.. pods.AllOf(service.Namespace).Where(w => w.Declaration.SourceKind == "StatefulSet" && pod.TrimEnd([.. "0123456789"]) == w.Declaration.Name + "-")]
+            : WithPorts(service, pods.Select(service.Namespace, selector));
         var serves = Access.Both;
         if (behind.IsEmpty && !isExternal)
         {
@@ -60,6 +63,7 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
             Scope = service.Namespace,
             OtherNames = ServiceNames.HostsOfService(service.Name, service.Namespace),
             WorkloadIds = ids,
+            Pod = pod,
             External = external,
             Serves = serves,
             Ports = Ports(service, behind),

@@ -15,6 +15,7 @@ internal sealed class VolumeReader(ObjectSet objects)
     public IReadOnlyList<VolumeDeclaration> Read(string ns, YamlNode podSpec, YamlNode? claimTemplates)
     {
         var volumes = new List<VolumeDeclaration>();
+        var mounts = (podSpec["containers"]?.Items ?? []).SelectMany(c => c["volumeMounts"]?.Items ?? []).ToLookup(m => m["name"]?.Text);
         var taken = new HashSet<string>(StringComparer.Ordinal);
 
         // A claim template takes the place of a volume with its name.
@@ -43,8 +44,12 @@ internal sealed class VolumeReader(ObjectSet objects)
 
         return volumes;
 
-        string? MountPathOf(string name) =>
-            (podSpec["containers"]?.Items ?? []).SelectMany(c => c["volumeMounts"]?.Items ?? []).Where(m => m["name"]?.Text == name).ToArray() is [var only] ? only["mountPath"]?.Text : null;
+        string? MountPathOf(string name) => mounts[name].ToArray() switch
+        {
+            [var only] => only["mountPath"]?.Text,
+            [] when mounts.Count > 0 => "",
+            _ => null,
+        };
     }
 
     /// <summary>

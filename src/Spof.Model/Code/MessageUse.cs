@@ -4,4 +4,11 @@ namespace Spof.Model;
 /// <param name="IsSent">True where it sends them.</param>
 /// <param name="Names">The queue, topic or type of message, and the exchanges that the queue is bound to; empty where the code does not show it.</param>
 /// <param name="At">Where it stands.</param>
-public sealed record MessageUse(bool IsSent, ImmutableArray<string> Names, Evidence At);
+public sealed record MessageUse(bool IsSent, ImmutableArray<string> Names, Evidence At)
+{
+    /// <summary>True where a bus declares the queue for a consumer by itself.</summary>
+    public bool IsDeclaredByBus { get; init; }
+
+    /// <summary>The setting that holds the name; null where there is none.</summary>
+    public string? Key { get; init; }
+}

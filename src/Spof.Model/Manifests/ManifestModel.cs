@@ -239,14 +239,15 @@ public sealed record VolumeDeclaration(string Name, VolumeKind Kind, Evidence At
 {
     private static readonly string[] NoData = ["backup", "dump", "initdb", "/var/log/", "/etc/"];
 
-    /// <summary>Where containers see it; null where that is not known, or where they see it in several places.</summary>
+    /// <summary>Where containers see it; empty where they mount only others; null where that is not known, or where they see it in several places.</summary>
     public string? MountPath { get; init; }
 
     /// <summary>True where each instance has one of its own: a claim from a template, a folder of whichever node it runs on.</summary>
     public bool IsPerInstance { get; init; }
 
     /// <summary>True where it outlives an instance, and does not lie where backups, logs or settings do.</summary>
-    public bool MayKeepData => Kind is VolumeKind.Claim or VolumeKind.Host && !Array.Exists(NoData, word => $"{MountPath}/".Contains(word, StringComparison.OrdinalIgnoreCase));
+    public bool MayKeepData => Kind is VolumeKind.Claim or VolumeKind.Host && MountPath != ""
+        && !Array.Exists(NoData, word => $"{MountPath}/".Contains(word, StringComparison.OrdinalIgnoreCase));
 }
 
 public enum StartCondition

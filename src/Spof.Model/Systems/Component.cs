@@ -178,6 +178,10 @@ public sealed record Placement
     /// </summary>
     public Count Together { get; init; } = Count.Unknown("placement is not constrained");
 
+    /// <summary>True where it is about the workloads behind a name or cluster, which stops when so many of them are lost together.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOfMembers { get; init; }
+
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 }
 

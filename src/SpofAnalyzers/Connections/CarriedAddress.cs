@@ -8,7 +8,8 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
 
     /// <summary>What the client's own properties are set to, else what it is given; null when neither holds an address.</summary>
     public AddressFact? AddressOfClient(IOperation client, IReadOnlyCollection<IArgumentOperation> given) => OfSettings(client, isOwn: true) ?? OfArguments(given, MaxDepth)
-        ?? given.Select(a => ObjectSettings.Lambda(a.Value) is { Symbol.Parameters: [.., { Type.Name: var options }] } lambda ? OfSettings(ObjectSettings.OfLambda(lambda, options)) : null)
+        ?? given.Select(a => ObjectSettings.Lambda(a.Value) is { Symbol.Parameters: [.., { Type.Name: var options }] } lambda
+                ? OfSettings(ObjectSettings.OfLambda(lambda, options)) ?? OfBinding(lambda) : null)
             .FirstOrDefault(a => a is not null);
 
     /// <summary>True for settings whose creation is a connection of its own.</summary>
@@ -122,6 +123,20 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
         }
 
         return null;
+    }
+
+    /// <summary>The setting that <c>section.Bind(options)</c> fills the address from: the one that a file has, else that of the last and usual property.</summary>
+    private AddressFact? OfBinding(IAnonymousFunctionOperation setup)
+    {
+        var walk = new AddressWalk(context, cancellationToken);
+        var keys = (from call in setup.Descendants().OfType<IInvocationOperation>()
+                    where call.TargetMethod.Name == "Bind" && call.Arguments.Argument("instance")?.Core() is IParameterReferenceOperation
+                    let section = new[] { walk.Section(call.Arguments[0].Value.Core()), call.Arguments.Argument("key") is { } key ? walk.FullText(key) : "" }
+                    where !section.Contains(null)
+                    from carrier in api.Carriers.Where(c => c[0] == '=')
+                    select string.Join(":", section.Where(s => s != "").Append(carrier.Substring(1)))).ToList();
+        return (keys.Find(k => context.Configuration.Lookup(k).Any()) ?? keys.LastOrDefault()) is { } meant
+            ? new() { Source = AddressSource.ConfigurationKey, Key = meant, Location = setup.Syntax.GetLocation() } : null;
     }
 
     /// <summary>A list of hosts that are objects of the library.</summary>

@@ -36,6 +36,5 @@ internal static class ConnectionValues
         value.Environment ?? value.Path.Substring(value.Path.LastIndexOfAny(['/', '\\']) + 1);
 
     /// <summary>True for one member of a cluster: a machine, or a container or pod with the number of an instance.</summary>
-    public static bool IsMember(string host, FactContext context) =>
-        IsMachine(host, context) || (InstanceName.Is(host, context) && !HostSuffixes.Contain(context.Options.AllowedHosts, host));
+    public static bool IsMember(string host, FactContext context) => SingleHost.IsMember(host, ExemptHosts(context));
 }

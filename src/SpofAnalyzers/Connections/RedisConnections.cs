@@ -5,6 +5,11 @@ internal static class RedisConnections
 {
     public static MadeConnection? Made(IInvocationOperation call, ClientApi api, FactContext context, CancellationToken cancellationToken)
     {
+        if (api.Name == "ConnectGroupAsync")
+        {
+            return new(api, OfGroup(call, context, cancellationToken), [ClientApis.HostList], call);
+        }
+
         var options = new List<string>();
         AddressFact? address = null;
         foreach (var argument in call.Arguments)
@@ -54,6 +59,16 @@ internal static class RedisConnections
         }
 
         return EndPoints(settings, options, context, cancellationToken);
+    }
+
+    /// <summary>Run with StackExchange.Redis 3.4.35: a group turns to its next member after some seconds, which has the data only where Redis copies it.</summary>
+    private static AddressFact OfGroup(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        var members = call.Root().Descendants().OfType<IObjectCreationOperation>().Where(c => c.Type?.Name == "ConnectionGroupMember")
+            .Select(c => AddressResolver.Resolve(c.Arguments[0].Value, context, cancellationToken)).ToList();
+        return members.Count > 0 && members.TrueForAll(m => m is { Source: AddressSource.Literal, Text: not null })
+            ? members[0] with { Text = string.Join(",", members.Select(m => m.Text)) }
+            : AddressFact.Unknown("each member of the group has an address of its own", call.Syntax.GetLocation());
     }
 
     /// <summary>A <c>ConfigurationOptions</c>: parsed from text, or with its end points set one by one.</summary>

@@ -56,6 +56,10 @@ internal sealed class DependencyClients
         return string.Join("|", possible.Select(d => d.Id).Distinct());
     }
 
+    /// <summary>True for clients of one address: whichever of them is meant, the same server is asked.</summary>
+    public bool LeadToOneServer(string[] ids) => ids.Length == 1
+        || All.Where(d => ids.Contains(d.Id)).Select(d => (d.Server, Address: string.Join(" ", d.Addresses))).Distinct().ToArray() is [{ Address.Length: > 0 }];
+
     /// <summary>Id of the dependency whose client a call or construction makes; null for all others, and for lines that only set a client up.</summary>
     public string? MadeBy(ExpressionSyntax made) => _byPlace.TryGetValue((made.SyntaxTree, NameOf(made).SpanStart), out var id) ? id : null;
 

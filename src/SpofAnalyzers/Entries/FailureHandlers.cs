@@ -29,10 +29,21 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame)
             {
                 return After(attempt, handler);
             }
+
+            if (at is AnonymousFunctionExpressionSyntax { Parent.Parent.Parent: InvocationExpressionSyntax cached } && IsFailSafe(cached))
+            {
+                return (Need.Unknown, "the cache answers with the old value, where it has had one");
+            }
         }
 
         return (Need.Hard, null);
     }
+
+    /// <summary>Run with FusionCache 2.9.0: only with fail-safe does an entry that has expired stand in for a factory that throws. HybridCache 11.0.1 has none.</summary>
+    private bool IsFailSafe(InvocationExpressionSyntax call) => TreeNames.NameOf(call) is "GetOrSet" or "GetOrSetAsync"
+        && code.Declared.CallsNamed("SetFailSafe").SelectMany(c => c.ArgumentList.Arguments.Take(1)).Select(a => a.Expression)
+            .Concat(code.Declared.Trees.SelectMany(t => TreeNames.NamesInFile(t, code.CancellationToken).Assignments("IsFailSafeEnabled")).Select(a => a.Right))
+            .Any(value => !value.IsKind(SyntaxKind.FalseLiteralExpression));
 
     private bool Takes(CatchClauseSyntax handler) =>
         (handler.Declaration is null || (TreeNames.NameOf(handler.Declaration.Type) is { } type && !OwnAffairs.Contains(type) && code.Declared.Named(type).Count == 0))

@@ -4,7 +4,11 @@ namespace SpofAnalyzers.Entries;
 /// <param name="IsSent">True where it sends them.</param>
 /// <param name="Names">The queue, topic or type of message, and the exchanges that the queue is bound to; empty where the code does not show it.</param>
 /// <param name="At">Where it stands.</param>
-internal sealed record MessageFact(bool IsSent, IReadOnlyList<string> Names, SyntaxNode At);
+internal sealed record MessageFact(bool IsSent, IReadOnlyList<string> Names, SyntaxNode At)
+{
+    /// <summary>The setting that holds the name; null where there is none.</summary>
+    public string? Key { get; init; }
+}
 
 /// <summary>Finds the queues, topics and types of messages that a program names.</summary>
 internal sealed class MessageFacts(ProgramCode code)
@@ -12,6 +16,7 @@ internal sealed class MessageFacts(ProgramCode code)
     private static readonly string[] QuorumWords = [.. LibraryTable.Rows.SelectMany(l => l.QuorumWords)];
 
     private readonly EntryWork _work = new(code);
+    private readonly SettingPaths _settings = new(code);
 
     public IEnumerable<MessageFact> Find() => code.Clients.Brokers.Count == 0 ? [] : OfCalls().Concat(OfConsumers());
 
@@ -25,7 +30,11 @@ internal sealed class MessageFacts(ProgramCode code)
         from call in CallsOf(known.Method)
         where code.Calls.Find(call, _work.FrameOf(call)).Receiver is not { } receiver || !PassingCalls.Mediators.Contains(receiver.Name)
         let name = known.Parameters.Select((p, i) => TextOf(call, p, i)).FirstOrDefault(text => text != "") ?? MessageTypeOf(call)
-        select new MessageFact(known.IsSent, name is null ? [] : known.IsSent ? [name] : [name, .. ExchangesOf(name)], call);
+        select new MessageFact(known.IsSent, name is null ? [] : known.IsSent ? [name] : [name, .. ExchangesOf(name)], call)
+        {
+            Key = name is not null ? null : known.Parameters.Select((p, i) => TextOf(call, p, i) == "" ? null : ArgumentOf(call, p, i)).OfType<ExpressionSyntax>()
+                .Select(given => _settings.PathOf(given, _work.FrameOf(call))).FirstOrDefault(),
+        };
 
     private IEnumerable<MessageFact> OfConsumers() =>
         from contract in PassingCalls.Consumers
@@ -43,10 +52,12 @@ internal sealed class MessageFacts(ProgramCode code)
 
     private IEnumerable<InvocationExpressionSyntax> CallsOf(string method) => code.Declared.CallsNamed(method).Concat(code.Declared.CallsNamed(method + "Async"));
 
+    private static ExpressionSyntax? ArgumentOf(InvocationExpressionSyntax call, string parameter, int position) =>
+        (call.ArgumentList.Arguments.FirstOrDefault(a => a.NameColon?.Name.Identifier.ValueText == parameter) ?? call.ArgumentList.Arguments.ElementAtOrDefault(position))?.Expression;
+
     private string? TextOf(InvocationExpressionSyntax call, string parameter, int position)
     {
-        var arguments = call.ArgumentList.Arguments;
-        var given = (arguments.FirstOrDefault(a => a.NameColon?.Name.Identifier.ValueText == parameter) ?? arguments.ElementAtOrDefault(position))?.Expression;
+        var given = ArgumentOf(call, parameter, position);
         return given is null ? null
             : given is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Empty" } ? ""
             : RouteText.TextOf(given, _work.FrameOf(call), code) is { } text && !text.Contains('{') ? text : null;

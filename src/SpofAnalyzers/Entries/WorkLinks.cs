@@ -220,10 +220,10 @@ internal sealed class WorkLinks(ProgramCode code)
     }
 
     /// <summary>Several ids stand together where it is open which of them the client means.</summary>
-    private static IEnumerable<Link> Asked(string client, SyntaxNode at)
+    private IEnumerable<Link> Asked(string client, SyntaxNode at)
     {
         var ids = client.Split('|');
-        return ids.Select(id => new Link(null, id, ids.Length == 1 ? Need.Hard : Need.Unknown, ids.Length == 1 ? null
-            : "the code does not show which of several connections it uses", at));
+        var isSure = code.Clients.LeadToOneServer(ids);
+        return ids.Select(id => new Link(null, id, isSure ? Need.Hard : Need.Unknown, isSure ? null : "the code does not show which of several connections it uses", at));
     }
 }

@@ -17,7 +17,7 @@ internal static class ClientApis
     public const string RoleInCode = ConnectionUse.RoleInCode;
 
     /// <summary>Connecting succeeds without a server; the client connects as soon as there is one.</summary>
-    public const string ConnectsLater = "abortConnect=false";
+    public const string ConnectsLater = RedisConnection.ConnectsLater;
 
     /// <summary>A setting that cannot be seen decides whether connecting succeeds without a server.</summary>
     public const string MayConnectLater = "abortConnect=unknown";

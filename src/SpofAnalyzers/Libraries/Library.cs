@@ -21,7 +21,7 @@ internal sealed record Library(Server Server, string[] Packages, string[] Namesp
     /// <summary>The calls that name a queue or topic.</summary>
     public MessageCall[] Messages { get; init; } = [];
 
-    /// <summary>Words by which code asks for queues with several copies.</summary>
+    /// <summary>Words by which code asks for queues or topics with several copies.</summary>
     public string[] QuorumWords { get; init; } = [];
 
     /// <summary>True when the host does not start without the server, because the library asks it while it starts.</summary>

@@ -225,7 +225,7 @@ internal static class LibraryTable
         new(Server.Redis, ["Redis"], ["StackExchange.Redis"])
         {
             Clients = """
-                static StackExchange.Redis.ConnectionMultiplexer Connect,ConnectAsync,SentinelConnect,SentinelConnectAsync configuration
+                static StackExchange.Redis.ConnectionMultiplexer Connect,ConnectAsync,SentinelConnect,SentinelConnectAsync,ConnectGroupAsync configuration
                 on   IHostApplicationBuilder        AddRedisClient,AddKeyedRedisClient      connectionName +abortConnect=false
                 """,
             Calls = new("IDatabase IDatabaseAsync", """
@@ -300,6 +300,7 @@ internal static class LibraryTable
             Calls = new("IProducer IConsumer", "Produce ProduceAsync Flush InitTransactions CommitTransaction", "Consume"),
             Services = ["IProducer", "IConsumer"],
             Messages = [new("Produce", true, "topic"), new("Subscribe", false, "topic")],
+            QuorumWords = ["ReplicationFactor"],
         },
         new(Server.Nats, ["NATS."], ["NATS"])
         {

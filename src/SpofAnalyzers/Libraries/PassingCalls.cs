@@ -21,6 +21,7 @@ internal static class PassingCalls
         Where OrderBy OrderByDescending ThenBy ThenByDescending Select SelectMany Include ThenInclude Skip Take GroupBy Join Distinct Concat Union Reverse OfType Cast
         AsNoTracking AsNoTrackingWithIdentityResolution AsTracking AsSplitQuery AsSingleQuery AsQueryable AsEnumerable AsAsyncEnumerable IgnoreQueryFilters TagWith FromSql FromSqlRaw FromSqlInterpolated
         WithCancellation ConfigureAwait DefaultIfEmpty CreateExecutionStrategy SetCommandTimeout GetConnectionString GetDbConnection CurrentTransaction
+        CreateJetStreamContext CreateKeyValueStoreContext CreateObjectStoreContext WithRetry
         GetDatabase GetSubscriber GetServer GetEndPoints GetCollection GetContainer GetBlobContainerClient GetBlobClient GetQueueClient GetTableClient CreateSender
         CreateReceiver CreateProcessor CreateCommand CreateBatch CreateParameter Parameters AddWithValue AddParameter CommandText CommandType Connection
         CreateClient DefaultRequestHeaders BaseAddress Timeout IsConnected State SetBasePath Eq In Filter Match Sort Limit Project

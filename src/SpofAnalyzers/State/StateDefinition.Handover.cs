@@ -18,8 +18,9 @@ internal sealed partial class StateDefinition
     /// <summary>What is handed over, as a person would say it; null where nothing is.</summary>
     private string? HandedOver(StateMember member, IReadOnlyList<StateUse> uses)
     {
-        var leaving = uses.Where(u => IsInsertion(u, StateShape.Map) && !IsSetup(u)
-            && Flow(u.Body).Origins.OriginOfValues(u.Key).Direct is { Count: > 0 } inputs && !inputs.Any(i => IsOfProcess(i.Root.Name + i.Path))).ToList();
+        // A code or a token is made by the first request, and only the second one brings it.
+        var isTakenByCaller = IsText(member.Container!.Element) && uses.Any(u => TakesValue(u) && IsKeyedByCaller(u));
+        var leaving = uses.Where(u => IsInsertion(u, StateShape.Map) && !IsSetup(u) && (IsKeyedByCaller(u) || (isTakenByCaller && IsKeyMade(u)))).ToList();
         var later = uses.Where(u => leaving.Count > 0 && !leaving.Exists(l => l.Scope == u.Scope) && !RuntimeCode.IsShutdown(u)).ToList();
         if (IsWaiter(member.Container!.Element))
         {
@@ -31,6 +32,11 @@ internal sealed partial class StateDefinition
             ? "what one request leaves for another"
             : null;
     }
+
+    private bool IsKeyedByCaller(StateUse use) =>
+        Flow(use.Body).Origins.OriginOfValues(use.Key).Direct is { Count: > 0 } inputs && !inputs.Any(i => IsOfProcess(i.Root.Name + i.Path));
+
+    private bool IsKeyMade(StateUse use) => Flow(use.Body).Origins.OriginOfValues(use.Key).Direct.Count == 0;
 
     private bool MayRemove(SyntaxTree tree) =>
         TreeSummary.SummaryOfFile(tree, cancellationToken) is var summary && (summary.MayMention("Remove") || summary.MayMention("TryRemove"));

@@ -67,7 +67,8 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
                 continue;
             }
 
-            var content = meaning is null ? InsertionContent.ContentOfInsertion(use, shape, Flow(use.Body).Origins, uses) : ContentOfMark(use, Flow(use.Body).Origins);
+            var content = meaning is null || (!holdsData && IsKeyMade(use))
+                ? InsertionContent.ContentOfInsertion(use, shape, Flow(use.Body).Origins, uses) : ContentOfMark(use, Flow(use.Body).Origins);
             if (content is InsertedContent.Original or InsertedContent.Pile && !KeyIsConnection(use))
             {
                 insertions.Add((use, content));

@@ -135,7 +135,7 @@ public class ComposeProxyTests
         var scan = ComposeScan.Of("services:\n  lb: { image: haproxy }\n  edge: { image: traefik:v3 }\n  site: { image: nginx }\n");
 
         Assert.Equal(["routes of compose:shop/lb", "routes of compose:shop/edge"], scan.Target.Unknowns.Select(u => u.What));
-        Assert.Contains("container labels", scan.Target.Unknowns[1].Reason);
+        Assert.Contains("configuration of traefik", scan.Target.Unknowns[1].Reason);
     }
 
     [Fact]

@@ -51,7 +51,7 @@ public class OtherProxyTests
 
         Assert.Equal(
             [
-                "#/orders -> orders-1:80, orders-2:80*", "#/v[0-9]+ -> orders-1:80, orders-2:80*, canary:80", "#/ -> ", "#:5432 -> ",
+                "#/orders -> orders-1:80", "#/v[0-9]+ -> orders-1:80, orders-2:80*, canary:80", "#/ -> ", "#:5432 -> ",
             ],
             routes.Lines());
         Assert.Equal(

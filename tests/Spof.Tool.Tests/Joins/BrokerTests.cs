@@ -18,6 +18,7 @@ public sealed class BrokerTests
     [InlineData("null", "replicas: 3", "returns on post")]
     [InlineData(Quorum, "replicas: 3", "")]
     [InlineData("null", "replicas: 3, rabbitmq: { additionalConfig: 'default_queue_type = quorum' }", "")]
+    [InlineData("""new Dictionary<string, object?> { ["x-queue-type"] = "classic" }""", "replicas: 3, rabbitmq: { additionalConfig: 'default_queue_type = quorum' }", "returns on post")]
     [InlineData("null", "replicas: 1", "post")]
     public async Task A_classic_queue_goes_with_its_node(string arguments, string cluster, string points)
     {
@@ -54,18 +55,20 @@ public sealed class BrokerTests
     public async Task The_default_of_brokers_in_containers_holds_for_a_topic_that_nobody_declares(int copies, string points)
     {
         var variables = $"env: [{{ name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: '1@k1:9093,2@k2:9093,3@k3:9093' }}, {{ name: KAFKA_DEFAULT_REPLICATION_FACTOR, value: '{copies}' }}]";
-        var found = await new[] { "k1", "k2", "k3" }.Aggregate(Producer("k1"), (s, name) => s.Deploy(name, 1, variables, image: "apache/kafka:4")).SinglePointsAsync();
+        var found = await new[] { "k1", "k2", "k3" }.Aggregate(Producer("k1:9092,k2"), (s, name) => s.Deploy(name, 1, variables, image: "apache/kafka:4")).SinglePointsAsync();
         Assert.Equal(points, Names(found));
         Assert.All(found, f => Assert.Equal(FindingLevel.Warning, f.Level));
     }
 
     [Theory]
     [InlineData("""consumer.Subscribe("returns");""", true)]
+    [InlineData("""consumer.Subscribe(settings["Topic"]);""", true)]
     [InlineData("""consumer.Subscribe("fines");""", false)]
     [InlineData("""consumer.Subscribe("returns"); consumer.Subscribe(settings["More"]);""", false)]
     public async Task A_consumer_stops_with_the_only_sender_of_all_that_it_takes(string subscription, bool stops)
     {
         var system = Producer("log").Deploy("desk", 1, Variable("Kafka", "log:9092")).Deploy("log", 1, image: "apache/kafka:4")
+            .File("shelver/appsettings.json", """{ "Topic": "returns" }""")
             .Deploy("shelver", 2, Variable("Kafka", "log:9092")).Imports("shelver", "Confluent.Kafka").Program("shelver", "builder.Services.AddHostedService<Shelver>();", "", $$"""
                 class Shelver(IConfiguration settings) : BackgroundService
                 {
@@ -96,6 +99,9 @@ public sealed class BrokerTests
                 """, """app.MapPost("/", (IPublishEndpoint bus) => bus.Publish(new Returned()));""", "record Returned;", "MassTransit.RabbitMQ");
         var found = await system.FindingAsync("SPOF7001");
         Assert.Equal((doubted, Verdict.Possible), (found?.NodeName, found?.Verdict ?? Verdict.Possible));
+
+        system.File("desk/Shelver.cs", "class Shelver : IConsumer<Returned> { public Task Consume(ConsumeContext<Returned> message) => Task.CompletedTask; }");
+        Assert.Equal(doubted ?? "", Names(await system.SinglePointsAsync()));
     }
 
     [Theory]
@@ -103,7 +109,8 @@ public sealed class BrokerTests
     [InlineData("returns", 3, "")]
     public async Task A_topic_has_the_copies_that_the_code_makes_it_with(string name, int copies, string points)
     {
-        var system = Producer("log-kafka-bootstrap").Object("kafka.strimzi.io/v1beta2", "Kafka", "log", "spec: { kafka: { replicas: 3, config: { default.replication.factor: 3 } } }")
+        var system = Producer("log-kafka-bootstrap")
+            .Object("kafka.strimzi.io/v1beta2", "Kafka", "log", "spec: { kafka: { replicas: 3, config: { default.replication.factor: " + (4 - copies) + " } } }")
             .File("desk/Topics.cs", $$"""
                 static class Topics
                 {
@@ -111,6 +118,37 @@ public sealed class BrokerTests
                         admin.CreateTopicsAsync([new Confluent.Kafka.Admin.TopicSpecification { Name = "{{name}}", ReplicationFactor = {{copies}} }]);
                 }
                 """);
+        Assert.Equal(points, Names(await system.SinglePointsAsync()));
+    }
+
+    [Fact]
+    public async Task A_second_client_of_the_same_address_leaves_no_doubt()
+    {
+        var system = Producer("log").Deploy("log", 1, image: "apache/kafka:4").File("desk/Topics.cs", """
+            class Topics(IConfiguration settings) { public object Admin() => new AdminClientBuilder(new AdminClientConfig { BootstrapServers = settings["Kafka"] }).Build(); }
+            """);
+
+        Assert.Equal("log", Names(await system.SinglePointsAsync()));
+    }
+
+    [Fact]
+    public async Task The_only_broker_that_a_client_is_told_of_is_needed_to_start()
+    {
+        var voters = Variable("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@k1:9093,2@k2:9093,3@k3:9093");
+        var found = await new[] { "k1", "k2", "k3" }.Aggregate(Producer("k1"), (s, name) => s.Deploy(name, 1, voters, image: "apache/kafka:4")).SinglePointsAsync();
+
+        Assert.Equal(("k1", Mode.Start), (Assert.Single(found).NodeName, Assert.Single(found[0].Modes)));
+    }
+
+    [Theory]
+    [InlineData(1, "returns on k")]
+    [InlineData(3, "")]
+    public async Task A_topic_has_the_copies_that_a_command_makes_it_with(int copies, string points)
+    {
+        var voters = Variable("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@k1:9093,2@k2:9093,3@k3:9093");
+        var system = new[] { "k1", "k2", "k3" }.Aggregate(Producer("k1:9092,k2"), (s, name) => s.Deploy(name, 1, voters, image: "apache/kafka:4"))
+            .Deploy("setup", 1, $"command: [sh, -c, 'kafka-topics.sh --create --topic returns --replication-factor {copies}']");
+
         Assert.Equal(points, Names(await system.SinglePointsAsync()));
     }
 }

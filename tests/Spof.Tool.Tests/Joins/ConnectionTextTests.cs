@@ -73,7 +73,7 @@ public sealed class ConnectionTextTests
 
     [Theory]
     [InlineData("mongodb://m1/?directConnection=true", "m1")]
-    [InlineData("mongodb://m1/?replicaSet=rs", "")]
+    [InlineData("mongodb://m1,m2/?replicaSet=rs", "")]
     [InlineData("mongodb://m3", "m3", "var s = MongoDB.Driver.MongoClientSettings.FromConnectionString(text); s.DirectConnection = true; new MongoDB.Driver.MongoClient(s).ListDatabaseNames()")]
     [InlineData("mongodb://m2,m3", "")]
     public async Task A_client_that_is_bound_to_a_member_loses_that_member(string text, string points, string call = Mongo)
@@ -91,5 +91,17 @@ public sealed class ConnectionTextTests
             .File("compose.yaml", "services: { desk: { build: desk, ports: ['80:80'], environment: { ConnectionStrings__Loans: Server=listener } } }")
             .File(path, "apiVersion: v2\nname: desk\nversion: 1.0.0");
         Assert.Equal(isReported, await system.FindingAsync("SPOF2002") is not null);
+    }
+
+    [Theory]
+    [InlineData("shelf-1:6379", "SPOF2008 SPOF2009")]
+    [InlineData("shelf-1:26379,serviceName=main,abortConnect=false", "")]
+    public async Task The_Redis_configuration_of_the_deployment_is_judged_instead_of_that_of_the_file(string text, string rules)
+    {
+        var assessment = await new SmallSystem().Deploy("desk", 2, Variable("Redis", text)).File("desk/appsettings.json", """{ "Redis": "shelf:6379" }""")
+            .Program("desk", """builder.Services.AddSingleton(StackExchange.Redis.ConnectionMultiplexer.Connect(builder.Configuration["Redis"]!));""", "", "", "StackExchange.Redis")
+            .ScanAsync();
+
+        Assert.Equal(rules, string.Join(' ', assessment.Findings.Select(f => f.RuleId).Where(id => id.StartsWith("SPOF20", StringComparison.Ordinal)).Order()));
     }
 }

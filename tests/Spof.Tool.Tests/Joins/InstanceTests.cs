@@ -155,4 +155,14 @@ public sealed class InstanceTests
 
         Assert.Equal(FixKind.Spread, Assert.Single(assessment.Targets[0].Advice).Kind);
     }
+
+    [Theory]
+    [InlineData(1, FindingLevel.Note)]
+    [InlineData(2, FindingLevel.Warning)]
+    public async Task A_scheduler_without_a_store_fires_in_each_instance(int replicas, FindingLevel level)
+    {
+        var system = new SmallSystem().Deploy("desk", replicas).Imports("desk", "Quartz").Program("desk", "builder.Services.AddQuartz();", Page, "", "Quartz.Extensions.Hosting");
+
+        Assert.Equal(level, (await system.FindingAsync("SPOF4006"))?.Level);
+    }
 }

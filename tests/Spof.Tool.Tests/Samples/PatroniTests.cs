@@ -83,6 +83,7 @@ public sealed class PatroniTests
         Assert.Equal(["citusdemo-workers", "citusdemo-0", "patronidemo"], target.EntryPoints.Select(e => e.Name));
         Assert.Equal(
             [
+                ("SPOF7003", "k8s:default/Service/citusdemo-workers", Verdict.Possible, FindingLevel.Note),
                 ("SPOF7003", "k8s:default/StatefulSet/citusdemo-0", Verdict.Possible, FindingLevel.Note),
                 ("SPOF7003", "k8s:default/StatefulSet/patronidemo", Verdict.Possible, FindingLevel.Note),
             ],

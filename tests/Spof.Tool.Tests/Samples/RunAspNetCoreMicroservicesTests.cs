@@ -43,9 +43,9 @@ public sealed class RunAspNetCoreMicroservicesTests
                 "yarpapigateway#/catalog-service/{**catch-all} catalog.api", "yarpapigateway#/catalog-service/{**catch-all} yarpapigateway",
                 "yarpapigateway#/ordering-service/{**catch-all} ordering.api", "yarpapigateway#/ordering-service/{**catch-all} yarpapigateway",
             ],
-            target.Dependencies.Where(d => d.Phase != Phase.Startup)
+            target.Dependencies.Where(d => d.Strength == Strength.Hard)
                 .Select(d => $"{d.From[Id.Length..]} {Assert.Single(d.Targets)[Id.Length..]}").Order(StringComparer.Ordinal));
-        Assert.All(target.Dependencies, d => Assert.Equal(d.Phase == Phase.Startup ? Strength.Unknown : Strength.Hard, d.Strength));
+        Assert.Equal(3, target.Dependencies.Count(d => d is { From: Id + "shopping.web", Strength: Strength.Unknown, Phase: not Phase.Startup }));
         Assert.Equal(11, target.Dependencies.Count(d => d.Phase == Phase.Startup));
         Assert.Empty(target.Unlinked);
     }

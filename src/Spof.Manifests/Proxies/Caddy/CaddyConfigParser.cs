@@ -35,7 +35,7 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
             while (_at < lines.Count)
             {
                 var line = lines[_at++];
-                if (!line.Opens)
+                if (!line.Opens || _host is not null || _port is not null)
                 {
                     // A file with one site may leave its braces out: the first line is then the address.
                     if (_host is null && _port is null && line.Words.Length > 0 && !IsDirective(line.Words[0]))

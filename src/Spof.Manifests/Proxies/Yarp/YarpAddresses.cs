@@ -8,13 +8,13 @@ internal static class YarpAddresses
     public static ImmutableDictionary<string, Variable> AsVariables(string path, string text)
     {
         var variables = ImmutableDictionary.CreateBuilder<string, Variable>(StringComparer.Ordinal);
-        foreach (var document in YamlReader.Read(path, JsonComments.Blank(text)).Documents)
+        foreach (var (section, _, settings) in YamlReader.Read(path, JsonComments.Blank(text)).Documents.SelectMany(d => d.Entries))
         {
-            foreach (var (cluster, _, clusterNode) in document.Find("ReverseProxy", "Clusters")?.Entries ?? [])
+            foreach (var (cluster, _, clusterNode) in settings["Clusters"]?.Entries ?? [])
             {
                 foreach (var (kind, _, check) in clusterNode["HealthCheck"]?.Entries ?? [])
                 {
-                    var name = $"ReverseProxy__Clusters__{cluster}__HealthCheck__{kind}__Enabled";
+                    var name = $"{section}__Clusters__{cluster}__HealthCheck__{kind}__Enabled";
                     if (check["Enabled"] is { Text: { } isOn } node)
                     {
                         variables[name] = new Variable(name, isOn, null, new Evidence(EvidenceLayer.Config, node.At, $"{cluster}: {kind}"));
@@ -28,7 +28,7 @@ internal static class YarpAddresses
                         continue;
                     }
 
-                    var name = $"ReverseProxy__Clusters__{cluster}__Destinations__{destination}__Address";
+                    var name = $"{section}__Clusters__{cluster}__Destinations__{destination}__Address";
                     var at = new Evidence(EvidenceLayer.Config, node.At, $"{cluster}: {destination}");
                     variables[name] = new Variable(name, address, null, at);
                 }

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Spof.Manifests.Proxies.Yarp;
 
 /// <summary>
-/// Reads the <c>ReverseProxy</c> section of an appsettings file. Environment variables such as
+/// Reads the section of an appsettings file that has routes and clusters, whatever its name. Environment variables such as
 /// <c>ReverseProxy__Clusters__orders__Destinations__d1__Address</c> replace the addresses of the file.
 /// </summary>
 internal sealed class YarpConfigParser : IProxyConfigParser
@@ -12,7 +12,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
 
     public bool Claims(string fileName, string text) =>
         fileName.EndsWith(".json", StringComparison.OrdinalIgnoreCase)
-        && text.Contains("\"ReverseProxy\"", StringComparison.Ordinal)
+        && Array.Exists(["ReverseProxy", "Destinations", "HealthCheck"], key => text.Contains($"\"{key}\"", StringComparison.Ordinal))
         && text.Contains("\"Clusters\"", StringComparison.Ordinal);
 
     public ProxyRoutes Parse(ProxyConfigSource source)
@@ -27,16 +27,16 @@ internal sealed class YarpConfigParser : IProxyConfigParser
 
         foreach (var document in yaml.Documents)
         {
-            if (Key(document, "ReverseProxy") is { } section)
+            foreach (var (name, _, section) in document.Entries.Where(e => Key(e.Value, "Clusters") is not null))
             {
-                Read(section, collector);
+                Read(name, section, collector);
             }
         }
 
         return collector.ToRoutes();
     }
 
-    private static void Read(YamlNode section, RouteCollector collector)
+    private static void Read(string sectionName, YamlNode section, RouteCollector collector)
     {
         var clusters = Key(section, "Clusters");
         foreach (var (name, _, route) in Key(section, "Routes")?.Entries ?? [])
@@ -59,9 +59,10 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             }
             else
             {
-                reason = Destinations(cluster, clusterId, backends, collector);
+                var prefix = $"{sectionName}__Clusters__{clusterId}";
+                reason = Destinations(cluster, prefix, backends, collector);
                 client = ClientOf(route, cluster, collector);
-                weakness = backends.Count < 2 ? null : FailoverOf(cluster, clusterId, client, collector);
+                weakness = backends.Count < 2 ? null : FailoverOf(cluster, prefix, client, collector);
             }
 
             var path = match is null ? null : Key(match, "Path")?.Text;
@@ -69,7 +70,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
         }
     }
 
-    private static Weakness? FailoverOf(YamlNode cluster, string clusterId, Resilience client, RouteCollector collector)
+    private static Weakness? FailoverOf(YamlNode cluster, string prefix, Resilience client, RouteCollector collector)
     {
         var fix = BackendFailover.HealthCheck("Switch on 'HealthCheck:Active' for the cluster.");
         var (isActive, isPassive) = (Is("true", "HealthCheck", "Active", "Enabled"), Is("true", "HealthCheck", "Passive", "Enabled"));
@@ -81,7 +82,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             : BackendFailover.Partial("YARP", client.TimeoutSeconds <= BackendFailover.Patience, noticesErrors: false, fix);
 
         bool Is(string value, params string[] path) => value.Equals(
-            collector.Source.Environment($"ReverseProxy__Clusters__{clusterId}__{string.Join("__", path)}")?.Text
+            collector.Source.Environment($"{prefix}__{string.Join("__", path)}")?.Text
                 ?? path.Aggregate((YamlNode?)cluster, (node, key) => node is null ? null : Key(node, key))?.Text,
             StringComparison.OrdinalIgnoreCase);
     }
@@ -123,13 +124,13 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             stated is null ? [] : [Forwarding.At(collector.Source.Origin.Within(stated.Line, stated.Column), $"{name} {stated.Text}")]);
     }
 
-    private static string? Destinations(YamlNode cluster, string clusterId, List<BackendDeclaration> backends, RouteCollector collector)
+    private static string? Destinations(YamlNode cluster, string prefix, List<BackendDeclaration> backends, RouteCollector collector)
     {
         string? reason = null;
         foreach (var (name, _, destination) in Key(cluster, "Destinations")?.Entries ?? [])
         {
             var address = Key(destination, "Address");
-            var set = collector.Source.Environment($"ReverseProxy__Clusters__{clusterId}__Destinations__{name}__Address");
+            var set = collector.Source.Environment($"{prefix}__Destinations__{name}__Address");
             var node = address ?? destination;
             var at = collector.Source.Origin.Within(node.Line, node.Column);
             if (collector.Backend(set?.Text ?? address?.Text ?? "", isBackup: false, at) is { } backend)

@@ -119,6 +119,9 @@ internal sealed partial class AddressWalk
                 return call.Arguments.Length > 0 && FullText(call.Arguments[0].Value) is { } variable
                     ? new AddressFact { Source = AddressSource.EnvironmentVariable, Key = variable, Location = call.Syntax.GetLocation() }
                     : Unknown("the name of the environment variable is computed", call);
+            case "Select" when call.Arguments is [var items, var selector] && ObjectSettings.Lambda(selector.Value) is
+            { Body.Operations: [IReturnOperation { ReturnedValue: IObjectCreationOperation { Arguments: [{ Value: IParameterReferenceOperation }, ..] } }] }:
+                return Value(items.Value);
             case "ToArray" or "ToList" or "AsEnumerable" when Receiver(call) is { } list:
                 return Value(list);
             case "Split" or "ToString" or "Trim" or "TrimEnd" or "TrimStart" or "ToLowerInvariant" or "ToLower" when call.Instance is { } instance:

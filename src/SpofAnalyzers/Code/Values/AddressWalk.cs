@@ -142,9 +142,10 @@ internal sealed partial class AddressWalk
             return Value(creation.Arguments[0].Value);
         }
 
-        if (creation.Type is { Name: "UriBuilder" } && creation.Arguments.Length == 1)
+        if (creation.Type is { Name: "UriBuilder" }
+            && (ObjectSettings.SettingsOfObject(creation)["Host"] ?? creation.Arguments.Take(2).LastOrDefault()?.Value) is { } hostOrUri)
         {
-            return Value(creation.Arguments[0].Value);
+            return Value(hostOrUri);
         }
 
         if (creation.Type is { Name: "IPEndPoint" or "DnsEndPoint" or "AmqpTcpEndpoint" } && creation.Arguments.Length > 0)

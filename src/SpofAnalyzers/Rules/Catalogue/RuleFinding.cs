@@ -32,7 +32,7 @@ internal sealed record RuleFinding(
     public RuleFinding WithSeveralInstances(string consequence, string? path = null) => this with { Replicated = (consequence, path) };
 
     /// <summary>The finding with one thing more that is known about it.</summary>
-    public RuleFinding With(string property, string? value) => this with { Properties = Properties.Add(property, value) };
+    public RuleFinding With(string property, string? value) => this with { Properties = Properties.SetItem(property, value) };
 
     /// <summary>The finding with the other places that show it.</summary>
     public RuleFinding AlsoAt(params Location[] places) => this with { AdditionalLocations = places.ToImmutableArray() };

@@ -24,7 +24,7 @@ internal sealed class Spof1003() : SettingsRule(Rule)
             // The destinations of a reverse proxy and the endpoints of service discovery are lists by their form: SPOF1006 and SPOF1005 judge them.
             if (!ProxyClusters.IsDestination(key) && !DiscoveredServices.IsEndpoint(key, context)
                 && (FixedAddress.ClassOfFixedAddress(host, context) == HostClass.PrivateIp
-                    || (InstanceName.Is(host, context) && !HostSuffixes.Contain(context.Options.AllowedHosts, host)))
+                    || (InstanceName.Is(host, context.Options.Hosts) && !HostSuffixes.Contain(context.Options.AllowedHosts, host)))
                 && !Spof2001.Speaks(key, value.Value, context))
             {
                 yield return Finding(value.Location, Fix, key, host).With("host", host).With("configKey", key);

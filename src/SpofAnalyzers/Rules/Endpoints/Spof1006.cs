@@ -68,7 +68,7 @@ internal sealed class Spof1006() : OperationRule(Rule)
     }
 
     /// <summary>Names of services are balanced by the platform, unless they carry the number of an instance.</summary>
-    private static bool IsMachine(string host, FactContext context) => OneOfList.IsOneMachine(host, context) || InstanceName.Is(host, context);
+    private static bool IsMachine(string host, FactContext context) => OneOfList.IsOneMachine(host, context) || InstanceName.Is(host, context.Options.Hosts);
 
     /// <summary>Hosts of a dictionary that is written out; null when a part of it is not known.</summary>
     private static IReadOnlyList<string>? Hosts(IOperation destinations, FactContext context, CancellationToken cancellationToken)

@@ -72,7 +72,7 @@ internal sealed class Spof4006() : OperationRule(Rule)
             };
 
     private RuleFinding FindingAt(IOperation at, string fix, string product, string marker, string loss) =>
-        Finding(at.NameLocation(), fix, product, marker, loss).With("dependencyKind", "inProcessState");
+        Finding(at.NameLocation(), fix, product, marker, loss).With("dependencyKind", "inProcessState").WithSeveralInstances("each of them runs every recurring job now");
 
     private static bool IsOtherStorage(string name) =>
         name.StartsWith("Use", StringComparison.Ordinal) && name.EndsWith("Storage", StringComparison.Ordinal) && name is not ("UseInMemoryStorage" or "UseMemoryStorage");

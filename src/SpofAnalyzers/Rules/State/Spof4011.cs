@@ -45,6 +45,7 @@ internal sealed class Spof4011() : OperationRule(Rule)
             && CodePhase.PhaseOfOperation(operation, context, cancellationToken) != UsePhase.Startup
             && CallSearch.Mentions(context, cancellationToken, Readers)
                 ? Finding(operation.NameLocation(), Fix, name, root).With("dependencyKind", "localDisk")
+                    .WithSeveralInstances("each sees only the files that it wrote itself", path: "")
                 : null;
     }
 

@@ -9,10 +9,6 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2008() : OperationRule(Rule)
 {
-    private static readonly string Fix =
-        "Add 'abortConnect=false' to the configuration, or set 'AbortOnConnectFail = false': the client then connects as soon as Redis answers. "
-        + $"The start still waits for 'connectTimeout' times 'connectRetry', {Server.Redis.Driver!.Connect!.Value.Seconds} s where nothing is set and Redis is silent.";
-
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2008", DiagnosticSeverity.Info,
         "Redis outage stops start-up",
@@ -44,38 +40,13 @@ internal sealed class Spof2008() : OperationRule(Rule)
             return null;
         }
 
-        foreach (var (text, source) in ConnectionValues.KnownConnectionStrings(fact.Address, context))
-        {
-            if (MustAnswer(text, context) is { } host)
-            {
-                var isCacheOnly = NamesInCode.NamesInCompilation(context).MentionsAny(Caches, cancellationToken) && !NamesInCode.NamesInCompilation(context).MentionsAny(OtherUses, cancellationToken);
-                return Finding(fact.Location, Fix, host, consequence) with
-                {
-                    Severity = isCacheOnly ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
-                    AdditionalLocations = (source?.Location ?? Editable(call, fact)) is { } place ? ImmutableArray.Create(place) : ImmutableArray<Location>.Empty,
-                    Properties = ImmutableDictionary<string, string?>.Empty
-                        .Add("dependencyKind", "cache").Add("host", host).Add("clientName", fact.Name).Add("configKey", fact.Address.Key),
-                };
-            }
-        }
-
-        return null;
+        var names = NamesInCode.NamesInCompilation(context);
+        var isCacheOnly = names.MentionsAny(Caches, cancellationToken) && !names.MentionsAny(OtherUses, cancellationToken);
+        var use = new ConnectionUse(ConnectionDriver.Other, consequence, fact.Address.Key, isCacheOnly ? [RedisConnection.CacheOnly] : [], [.. context.Options.AllowedHosts]);
+        var finding = ConnectionTexts.Judge(Rule, fact.Location, use, fact.Address, context)?.With("dependencyKind", "cache").With("clientName", fact.Name);
+        return finding is null || fact.Address.Key is not null ? finding
+            : finding with { AdditionalLocations = Editable(call, fact) is { } place ? ImmutableArray.Create(place) : ImmutableArray<Location>.Empty };
     }
-
-    /// <summary>The first host of a configuration that must answer; null for local hosts, for Azure, where the client connects later, and if so configured.</summary>
-    private static string? MustAnswer(string text, FactContext context)
-    {
-        var parsed = EndpointParser.Parse(text, ConnectionProvider.Redis);
-        return parsed.Endpoints.Count == 0 || parsed.Options.Contains(ClientApis.ConnectsLater)
-            || parsed.Endpoints.Any(e => IsAzure(e.Host) || HostSuffixes.Contain(context.Options.AllowedHosts, e.Host)
-                || HostClassifier.Classify(e.Host, context.Options.Hosts).Class is HostClass.Loopback or HostClass.Placeholder or HostClass.Documentation)
-            ? null : parsed.Endpoints[0].Host;
-    }
-
-    private static bool IsAzure(string host) =>
-        (host.IndexOf(".redis.", StringComparison.Ordinal) > 0 || host.IndexOf(".redisenterprise.", StringComparison.Ordinal) > 0)
-        && new[] { ".windows.net", ".azure.net", ".azure.com", ".chinacloudapi.cn", ".usgovcloudapi.net", ".sovcloud-api.de", ".sovcloud-api.fr" }
-            .Any(s => host.EndsWith(s, StringComparison.Ordinal));
 
     /// <summary>The text or the options object that the setting can be added to.</summary>
     private static Location? Editable(IInvocationOperation call, ConnectionFact fact)

@@ -8,8 +8,6 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2009() : OperationRule(Rule)
 {
-    private const string Fix = "List the replicas or the other members too ('a:6379,b:6379'), or ask Sentinel ('serviceName=…'). They must exist first.";
-
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2009", DiagnosticSeverity.Info,
         "Redis client knows one endpoint",
@@ -23,29 +21,16 @@ internal sealed class Spof2009() : OperationRule(Rule)
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact || fact.Server != Server.Redis
-            || fact.Options.Any(o => o == ClientApis.HostList || IsSentinel(o)) || ConnectionValues.IsIgnored(fact.Address.Key, context))
+            || fact.Options.Any(o => o == ClientApis.HostList || RedisConnection.IsSentinel(o)) || ConnectionValues.IsIgnored(fact.Address.Key, context))
         {
             return null;
         }
 
-        foreach (var (text, source) in ConnectionValues.KnownConnectionStrings(fact.Address, context))
-        {
-            var parsed = EndpointParser.Parse(text, ConnectionProvider.Redis);
-            if (parsed.Endpoints.Count == 1 && !parsed.Options.Any(IsSentinel) && ConnectionValues.IsMember(parsed.Endpoints[0].Host, context))
-            {
-                var host = parsed.Endpoints[0].Host;
-                var written = fact.Address.Location;
-
-                // Hosts are added where the text stands, which may be far from the call.
-                var isApart = source is null && written.SourceTree == operation.Syntax.SyntaxTree && !operation.Syntax.Span.Contains(written.SourceSpan);
-                return Finding(isApart ? written : fact.Location, Fix, fact.Name, host, source is null ? "" : " (" + ConnectionValues.PlaceOf(source) + ")")
-                    .AlsoAt(isApart ? fact.Location : source?.Location ?? written)
-                    .With("dependencyKind", "cache").With("host", host).With("clientName", fact.Name).With("configKey", fact.Address.Key);
-            }
-        }
-
-        return null;
+        // Hosts are added where the text stands, which may be far from the call.
+        var written = fact.Address.Location;
+        var isApart = fact.Address.Key is null && written.SourceTree == operation.Syntax.SyntaxTree && !operation.Syntax.Span.Contains(written.SourceSpan);
+        var use = ConnectionTexts.UseOf(ConnectionDriver.Other, fact.Name, fact.Address, [], context);
+        return ConnectionTexts.Judge(Rule, isApart ? written : fact.Location, use, isApart ? fact.Address with { Location = fact.Location } : fact.Address, context)
+            ?.With("dependencyKind", "cache").With("clientName", fact.Name);
     }
-
-    private static bool IsSentinel(string option) => option.StartsWith("serviceName", StringComparison.Ordinal);
 }

@@ -3,7 +3,8 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF2012: the cluster has several nodes, and the code asks it to keep the data on one of them.</summary>
 internal sealed class Spof2012() : OperationRule(Rule)
 {
-    private const string Fix = "Ask for three copies, or leave the number out so that the broker's default decides.";
+    private const string Stream = "NATS.Client.JetStream.Models.StreamConfig";
+    private const string Fix = "Ask for three copies.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2012", DiagnosticSeverity.Warning,
@@ -13,6 +14,8 @@ internal sealed class Spof2012() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Assignments => ["ReplicationFactor", "NumReplicas"];
 
+    public override IReadOnlyList<string> Creations => ["StreamConfig"];
+
     public override IReadOnlyList<string> Calls => ["CreateSimpleStrategyReplicationProperty"];
 
     public override IReadOnlyList<string> Assemblies => ["Confluent.Kafka", "NATS.Client.JetStream", "Cassandra"];
@@ -20,7 +23,12 @@ internal sealed class Spof2012() : OperationRule(Rule)
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) => operation switch
     {
         ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value } when IsOne(value) && Kept(target, context) is { } kept =>
-            Report(value, target.Property.Name, kept)?.With("server", (kept == "topic" ? Server.Kafka : Server.Nats).Name).With("destination", NameOf(target, context, cancellationToken)),
+            Report(value, target.Property.Name, kept)?.With("server", (kept == "topic" ? Server.Kafka : Server.Nats).Name).With("destination", NameOf(MadeBy(target), context, cancellationToken)),
+
+        // JetStream has no default of the server: a stream that names no number has one copy. That is no decision yet, so it informs.
+        IObjectCreationOperation creation when context.Is(creation.Type, Stream) && !CallSearch.Mentions(context, cancellationToken, "NumReplicas")
+            && Report(creation, "NumReplicas", "stream") is { } finding =>
+            finding.With("server", Server.Nats.Name).With("destination", NameOf(creation, context, cancellationToken)) with { Severity = DiagnosticSeverity.Info },
         IInvocationOperation { TargetMethod: { Name: var name, ContainingType: { Name: "ReplicationStrategies" } type }, Arguments: [{ Value: var value }] }
             when type.IsInNamespace("Cassandra") && IsOne(value) => Report(value, name, "keyspace"),
         _ => null,
@@ -29,8 +37,10 @@ internal sealed class Spof2012() : OperationRule(Rule)
     private RuleFinding? Report(IOperation value, string setting, string kept) =>
         DevelopmentOnly.Covers(value) || ThisMachine.IsNamedAround(value) ? null : Finding(value.Syntax.GetLocation(), Fix, setting, kept);
 
-    private static string? NameOf(IPropertyReferenceOperation target, FactContext context, CancellationToken cancellationToken) =>
-        (target.Instance is IInstanceReferenceOperation ? target.Parent?.Parent?.Parent : target.Instance) is { } made && ObjectSettings.SettingsOfObject(made) is var settings
+    private static IOperation? MadeBy(IPropertyReferenceOperation target) => target.Instance is IInstanceReferenceOperation ? target.Parent?.Parent?.Parent : target.Instance;
+
+    private static string? NameOf(IOperation? creation, FactContext context, CancellationToken cancellationToken) =>
+        creation is { } made && ObjectSettings.SettingsOfObject(made) is var settings
         && (settings["Name"] ?? (settings.Origin as IObjectCreationOperation)?.Arguments.Argument("name")) is { } name
             ? new AddressWalk(context, cancellationToken).FullText(name) : null;
 
@@ -38,7 +48,7 @@ internal sealed class Spof2012() : OperationRule(Rule)
 
     private static string? Kept(IPropertyReferenceOperation target, FactContext context) =>
         context.Is(target.Property.ContainingType, "Confluent.Kafka.Admin.TopicSpecification") ? AssignsReplicas(target) ? null : "topic"
-        : context.Is(target.Property.ContainingType, "NATS.Client.JetStream.Models.StreamConfig") ? "stream"
+        : context.Is(target.Property.ContainingType, Stream) ? "stream"
         : null;
 
     /// <summary>Brokers that are named one by one count instead of the factor.</summary>

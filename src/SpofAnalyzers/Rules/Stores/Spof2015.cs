@@ -32,15 +32,18 @@ internal sealed class Spof2015() : OperationRule(Rule)
             return null;
         }
 
+        var insists = call.Arguments.Argument("arguments")?.Core() is { } given
+            && (given is ILocalReferenceOperation local ? LocalWrites.Single(local) : given).Descendants().Any(o => o.ConstantValue.Value is "classic");
         var (state, loss) = Flag(call, "durable") switch
         {
             false => ("not durable", "gone when the broker's node restarts"),
-            true when IsClassic(call, cancellationToken) => ("a classic queue on one node", "not there while that node is away, and lost with its disk"),
+            true when insists || IsClassic(call, cancellationToken) => ("a classic queue on one node", "not there while that node is away, and lost with its disk"),
             _ => default,
         };
         return state is null || DevelopmentOnly.Covers(call)
             ? null
-            : Finding(call.NameLocation(), Fix, queue, state, loss!).With("dependencyKind", "queue").With("destination", queue).With("server", Server.RabbitMq.Name);
+            : Finding(call.NameLocation(), Fix, queue, state, loss!).With("dependencyKind", "queue").With("destination", queue).With("server", Server.RabbitMq.Name)
+                .With("queueType", insists ? "classic" : null);
     }
 
     /// <summary>The constant that the call gives or leaves to the default; null for one that is not known.</summary>

@@ -57,6 +57,8 @@ internal sealed record ConnectionUse(ConnectionDriver Driver, string Name, strin
                 ? new(conflict.Fix, conflict.IsCertain, Name + where, conflict.Reason) { Edit = conflict.Edit is { } edit ? (edit, conflict.EditValue!) : null } : null,
             "SPOF2005" => DatabaseFile.In(text, isConfigured: place is not null, this),
             "SPOF2007" => SingleHost.OfMongo(text, where, this),
+            "SPOF2008" => RedisConnection.MustAnswer(text, this),
+            "SPOF2009" => RedisConnection.KnowsOne(text, where, this),
             _ => throw new ArgumentException($"{ruleId} judges no connection string.", nameof(ruleId)),
         };
     }

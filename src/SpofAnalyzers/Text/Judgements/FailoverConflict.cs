@@ -3,7 +3,7 @@ namespace Spof.Text;
 /// <summary>Settings of one connection string that do not work together, by the driver that reads it.</summary>
 /// <param name="Reason">What happens, for the message; holds keywords only, no value.</param>
 /// <param name="Fix">What to do.</param>
-/// <param name="IsCertain">True when the driver throws; false when the loss of the primary is needed to see it.</param>
+/// <param name="IsCertain">True when the driver throws, or takes standbys already; false when the loss of the primary is needed to see it.</param>
 /// <param name="Edit">Which change of the text settles it; null when the owner has to decide.</param>
 /// <param name="EditValue">What to remove, respell (<c>old=new</c>) or append.</param>
 internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertain = true, string? Edit = null, string? EditValue = null)
@@ -126,7 +126,7 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
         var isReader = ReaderWords.Any(w => (use.Key + use.Name).IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
         return role is null && !isReader && parsed.Endpoints.Count > 1
             && parsed.Endpoints.All(e => !SingleHost.IsLocal(e.Host))
-            ? Roleless(isRoleInCode)
+            ? Roleless(isRoleInCode) with { IsCertain = keywords.IsTrue("loadbalancehosts") }
             : null;
     }
 

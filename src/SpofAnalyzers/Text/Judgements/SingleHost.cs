@@ -50,6 +50,10 @@ internal static class SingleHost
         _ => false,
     } && !HostSuffixes.Contain(exempt, host);
 
+    /// <summary>True for one member of a cluster: a machine, or a container or pod with the number of an instance.</summary>
+    public static bool IsMember(string host, IReadOnlyList<string> exempt) =>
+        IsMachine(host, exempt) || (InstanceName.Is(host, HostContext.Empty) && !HostSuffixes.Contain(exempt, host));
+
     /// <summary>True for a host that no deployment means.</summary>
     public static bool IsLocal(string host) => HostClassifier.Classify(host, HostContext.Empty).Class is HostClass.Loopback or HostClass.Placeholder or HostClass.Documentation;
 

@@ -1,4 +1,4 @@
-namespace SpofAnalyzers.Code;
+namespace Spof.Text;
 
 /// <summary>Names that mean one machine of several: <c>db01</c>, <c>sql-2</c>, <c>web3.corp</c>, <c>kafka-0.kafka</c>.</summary>
 internal static class InstanceName
@@ -20,8 +20,8 @@ internal static class InstanceName
     /// <summary>True for a name inside of the own network whose first label ends with the number of an instance.</summary>
     /// <param name="host">Host as the parser gives it.</param>
     /// <param name="context">Options.</param>
-    public static bool Is(string host, FactContext context) =>
-        HostClassifier.Classify(host, context.Options.Hosts).Class
+    public static bool Is(string host, HostContext context) =>
+        HostClassifier.Classify(host, context).Class
             is HostClass.SingleLabel or HostClass.KubernetesService or HostClass.Consul or HostClass.Internal or HostClass.PrivateName or HostClass.Own
         && EndsWithNumber(host) && HostClassifier.IsNumbered(host);
 
