@@ -27,9 +27,10 @@ public static class Linker
             Name = options.Settings.System ?? options.SystemName,
             Environment = environment,
             Targets = linked,
+            Variants = VariantComparison.Compare(manifests.Targets, [.. choice.Judged.Select(f => f.Target)]),
             Inputs = [.. manifests.Inputs, .. code.Projects.Select(p => new InputFile(p.Path, "C# project"))],
             // Both readers walk the tree: what neither can follow is told once.
-            Gaps = [.. code.Gaps.Concat(manifests.Gaps).Distinct().Select(choice.Weigh).OrderBy(g => g.At)],
+            Gaps = [.. code.Gaps.Concat(manifests.Gaps).Concat(choice.Judged.SelectMany(f => f.Target.Gaps)).Distinct().Select(choice.Weigh).OrderBy(g => g.At)],
             Remarks = [.. overlay.Unmatched(linked).OrderBy(r => r.At)],
             Assumptions = [.. Assumptions.AssumptionsOfTargets(linked, manifests.Targets), .. code.Assumptions],
             Projects = code.Projects,

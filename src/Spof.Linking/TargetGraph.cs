@@ -142,6 +142,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             Name = Declaration.Name,
             Kind = Declaration.Kind,
             Role = role,
+            Variant = Declaration.Variant,
             Components = components,
             Dependencies = [.. _dependencies.OrderBy(d => d.From, StringComparer.Ordinal).ThenBy(d => string.Join(' ', d.Targets), StringComparer.Ordinal)],
             Domains = [.. _domains.Values.OrderBy(d => d.Id, StringComparer.Ordinal)],

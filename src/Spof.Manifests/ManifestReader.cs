@@ -1,3 +1,4 @@
+using Spof.Manifests.Kubernetes.Helm;
 using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests;
@@ -20,14 +21,13 @@ public static class ManifestReader
 
         var (paths, gaps) = ManifestFiles.List(options, cancellation);
         var systemName = options.SystemName ?? new DirectoryInfo(options.Root).Name;
-        var reading = new ManifestReading(new FileSet(options.Root, paths, options.MaxFileSize), options.Environment, systemName);
+        var reading = new ManifestReading(new FileSet(options.Root, paths, options.MaxFileSize), options.Environment, systemName) { Stated = options.Stated, Cancellation = cancellation };
         reading.AddGaps(gaps);
 
         var formats = ManifestFormats.All;
-        var templated = new TemplatedFiles(reading.Files);
 
         // On one thread: the parsers of YamlDotNet 18.1.0 share one pool of buffers, so that two of them take twice the CPU time and end no sooner.
-        var owners = paths.ConvertAll(path => Classify(path, reading.Files, templated.Contains(path) ? [] : formats, cancellation));
+        var owners = paths.ConvertAll(path => Classify(path, reading.Files, Chart.IsPart(path, reading.Files) ? [] : formats, cancellation));
         foreach (var format in formats)
         {
             cancellation.ThrowIfCancellationRequested();
@@ -41,9 +41,9 @@ public static class ManifestReader
         }
 
         var unclaimed = owners.Where(o => o.Format is null).Select(o => o.Path);
-        var unread = unclaimed.Where(path => (!templated.Contains(path) || templated.IsPatch(path)) && !reading.WasRead(path)).ToList();
+        var unread = unclaimed.Where(path => !Chart.IsPart(path, reading.Files) && !reading.WasRead(path)).ToList();
         var manifestFolders = owners.Where(o => o.Format is not null).Select(o => o.File!.Folder).ToHashSet(StringComparer.Ordinal);
-        reading.AddGaps(UnreadFormats.Gaps(unread, reading.Files, templated, manifestFolders, reading.HasCluster));
+        reading.AddGaps(UnreadFormats.Gaps(unread, reading.Files, manifestFolders, reading.HasCluster));
         return reading.ToModel();
     }
 

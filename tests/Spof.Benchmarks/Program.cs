@@ -88,13 +88,18 @@ compare.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), where =>
     ExecutableIn(parsed.GetValue(old)!), ExecutableIn(parsed.GetValue(built)!), Console.Out)
     .RunAsync(where, parsed.GetValue(sample)!.FullName, parsed.GetValue(documents), parsed.GetValue(times))));
 
+var renderers = new Option<DirectoryInfo>("--renderers") { Required = true, Description = "Folder with helm and kustomize." };
+var render = new Command("render", "Cost of rendering and judging charts and overlays, beside the real tools.") { built, renderers, repetitions, folder };
+render.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), new RenderBenchmark(
+    ExecutableIn(parsed.GetValue(built)!), parsed.GetValue(renderers)!.FullName, parsed.GetValue(repetitions), Console.Out).RunAsync));
+
 var published = new Argument<DirectoryInfo>("tool") { Description = "Folder of the tool, published with -p:ScanProfile= ." };
 var profile = new Option<FileInfo>("--out") { DefaultValueFactory = _ => new FileInfo("src/Spof.Tool/scan.mibc"), Description = "The profile." };
 var profileScans = new Command("profile", "Finds the methods that scans compile, so that the next package holds them.") { published, sample, profile, folder };
 profileScans.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), async where =>
     Console.WriteLine(await new ScanProfile(parsed.GetValue(published)!.FullName).WriteAsync(parsed.GetValue(profile)!.FullName, parsed.GetValue(sample)!.FullName, where) + " methods")));
 
-return await new RootCommand("Measures spof against references in the same run.") { compare, profileScans, load, analyzers, editor, faultTree, cutSets, advice, assess, solve, generate, open, openSources, readSources, routes, parseSources }.Parse(args).InvokeAsync();
+return await new RootCommand("Measures spof against references in the same run.") { compare, render, profileScans, load, analyzers, editor, faultTree, cutSets, advice, assess, solve, generate, open, openSources, readSources, routes, parseSources }.Parse(args).InvokeAsync();
 
 static string ExecutableIn(DirectoryInfo tool) => Path.Join(tool.FullName, OperatingSystem.IsWindows() ? "spof.exe" : "spof");
 

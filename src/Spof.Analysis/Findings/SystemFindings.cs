@@ -27,6 +27,7 @@ internal static class SystemFindings
         return
         [
             .. CodeRuleFindings.Join(system, found.ConvertAll(f => OfStandIn(f, system)))
+                .Select(WithValueHops)
                 .OrderByDescending(f => f.Rank)
                 .ThenBy(f => f.RuleId, StringComparer.Ordinal)
                 .ThenBy(f => f.NodeId, StringComparer.Ordinal)
@@ -40,4 +41,8 @@ internal static class SystemFindings
         finding is { Level: > FindingLevel.Note, Class: not FailureClass.ThirdParty } && system.Targets.FirstOrDefault(t => t.Id == finding.TargetId)?.StandsInFor is { } format
             ? finding with { Level = FindingLevel.Note, LevelReason = $"it is so in development; {format}, which deploys to production, is not read" }
             : finding;
+
+    /// <summary>After a line of a template comes that of the value which was put there.</summary>
+    private static Finding WithValueHops(Finding finding) => finding.Chain.All(e => e.At.ValueAt is null) ? finding
+        : finding with { Chain = [.. finding.Chain.SelectMany(e => e.At.ValueAt is { } value ? [e, e with { At = value, Text = "its value" }] : new[] { e })] };
 }

@@ -25,6 +25,7 @@ internal sealed record Caller(string From, string Scope, string? Technology = nu
 internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IReadOnlyDictionary<string, string> clusterByMember, NamedProjects projects)
 {
     private readonly NamedPods _pods = new(graph);
+    private readonly ILookup<string?, RouteDeclaration> _meshRoutes = graph.Declaration.Routes.Where(r => r.Intercepts is not null).ToLookup(r => graph.Find(r.Intercepts!)?.Id);
     private readonly ILookup<string?, RouteDeclaration> _routesByHost = graph.Declaration.Routes.Where(r => r.IsPublic).ToLookup(r => r.Host, StringComparer.OrdinalIgnoreCase);
 
     private enum Match
@@ -91,12 +92,12 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
     {
         if (hosts.Find(endpoint.Host, caller.Scope) is { } found)
         {
-            return (graph.Find(found)!.Id, Match.Declared);
+            var id = graph.Find(found)!.Id;
+            return ((_meshRoutes.Contains(id) && caller.From != id && graph.Find(caller.From)!.CanFail ? RouteFor(endpoint, _meshRoutes[id])?.Id : null) ?? id, Match.Declared);
         }
 
         // Only where code calls it: a variable with a public address mostly serves for links.
-        if (caller.Technology is not null && endpoint.Host.Contains('.')
-            && _routesByHost[endpoint.Host].Where(r => RequestPath.FromPattern(r.Path).Covers(RequestPath.FromPattern(endpoint.Path))).MaxBy(r => r.Path?.Length) is { } route)
+        if (caller.Technology is not null && endpoint.Host.Contains('.') && RouteFor(endpoint, _routesByHost[endpoint.Host]) is { } route)
         {
             return (route.Id, Match.Declared);
         }
@@ -111,6 +112,9 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
             : ExternalHosts.GetOrAdd(graph, endpoint, caller.Technology, evidence[^1]) is { } host ? (host, isPlatformName ? Match.HostAlone : Match.Declared)
             : null;
     }
+
+    private static RouteDeclaration? RouteFor(EndpointAddress endpoint, IEnumerable<RouteDeclaration> routes) =>
+        routes.Where(r => RequestPath.FromPattern(r.Path).Covers(RequestPath.FromPattern(endpoint.Path))).MaxBy(r => r.Path?.Length ?? 0);
 
     /// <summary>Two or more members of one cluster mean the cluster, and one where the client asks it for the others.</summary>
     public ImmutableArray<string> Clustered(ImmutableArray<string> targets, string? technology = null)

@@ -26,14 +26,13 @@ internal sealed class DeploymentForm
         var distance = folders.Append(variant).Any(IsAsked) ? -1 : folders.Concat(variant.Split('.', '-')).Max(n => Math.Max(0, EnvironmentNames.RankOf(n)));
         var place = distance < 0 && environment.Equals("test", StringComparison.OrdinalIgnoreCase) ? Purpose.Product
             : variant.Split('.', '-').Any(TestWords.Contains) ? Purpose.Test
-            : target.Workloads.Min(w => SideFolders.PurposeOf(w.At.At.Path));
+            : (target.RenderedFrom.IsEmpty ? target.Workloads.Select(w => w.At.At.Path) : target.RenderedFrom).Min(SideFolders.PurposeOf);
 
         // What deploys the product often lies among the scripts that build it.
         Purpose = place == Purpose.Tool && (RunsProduct || (!IsLocal && RunsServices)) ? Purpose.Product : place;
         _rank = (Purpose, !RunsServices, IsLocal, distance, variant.Length > 0);
 
-        bool IsAsked(string name) =>
-            name.Equals(environment, StringComparison.OrdinalIgnoreCase) || (EnvironmentNames.RankOf(name) is >= 0 and var rank && rank == EnvironmentNames.RankOf(environment));
+        bool IsAsked(string name) => EnvironmentNames.AreSame(name, environment);
     }
 
     public TargetDeclaration Target { get; }

@@ -9,7 +9,7 @@ internal sealed class SystemChoice
 
     public SystemChoice(CodeModel code, ManifestModel manifests, ProjectMatcher matcher, string environment, string? asked)
     {
-        DeploymentForm[] forms = [.. manifests.Targets.Where(t => !t.Workloads.IsEmpty).Select(t => new DeploymentForm(t, matcher, environment))];
+        DeploymentForm[] forms = [.. manifests.Targets.Where(t => !t.Workloads.IsEmpty && (!t.IsVariant || t.Id == asked || t.Name == asked)).Select(t => new DeploymentForm(t, matcher, environment))];
         var projects = code.Projects.Where(p => p.Kind is not (ProjectKind.Test or ProjectKind.Tool or ProjectKind.AppHost)).ToArray();
         var candidates = forms.Where(f => f.Target.OtherEnvironment is null && !OnlyServes(f, projects)).ToArray();
         _purpose = projects.Select(p => SideFolders.PurposeOf(p.Path)).Concat(candidates.Select(f => f.Purpose))

@@ -10,7 +10,7 @@ internal sealed class ComposeFormat(IReadOnlyList<IProxyConfigParser> proxies) :
 
     public string Name => FormatName;
 
-    public bool IsCandidate(string path) => FileNames.IsYaml(path) && !TemplatedFiles.IsKustomization(path);
+    public bool IsCandidate(string path) => FileNames.IsYaml(path) && !Kubernetes.Kustomize.KustomizeBuild.IsKustomization(path);
 
     // Kubernetes is asked before; what is left under the name of a Compose file is one, also when broken.
     public bool Claims(ManifestFile file) => ComposeFileName.Parse(file.Name) is not null || ComposeContent.IsCompose(file);

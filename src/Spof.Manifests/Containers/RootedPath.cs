@@ -10,6 +10,11 @@ internal static class RootedPath
         return slash < 0 ? "" : path[..slash];
     }
 
+    /// <summary>All folders that a file lies in, the root first.</summary>
+    public static IEnumerable<string> FoldersAround(string path) => path.Index().Where(c => c.Item == '/').Select(c => path[..c.Index]).Prepend("");
+
+    public static string Join(string folder, string name) => folder.Length == 0 ? name : $"{folder}/{name}";
+
     /// <summary>The last segment.</summary>
     public static string FileName(string path) => path[(path.LastIndexOf('/') + 1)..];
 

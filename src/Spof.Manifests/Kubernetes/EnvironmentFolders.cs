@@ -19,18 +19,11 @@ internal sealed class EnvironmentFolders
     /// <param name="files">Files with Kubernetes objects.</param>
     /// <param name="environment">Environment that the scan asks about.</param>
     public EnvironmentFolders(IReadOnlyList<ManifestFile> files, string environment)
-        : this(files.Select(f => (f.Path, ObjectsOf(f))), environment)
-    {
-    }
-
-    /// <param name="files">Files with what they define; two that define the same can be environments.</param>
-    /// <param name="environment">Environment that the scan asks about.</param>
-    public EnvironmentFolders(IEnumerable<(string Path, IEnumerable<(string Kind, string Name)> Objects)> files, string environment)
     {
         _environment = environment;
         var places = new Dictionary<(string Kind, string Name, string Parent), string>();
         var apart = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var (path, objects) in files)
+        foreach (var (path, objects) in files.Select(f => (f.Path, ObjectsOf(f))))
         {
             foreach (var (parent, folder, _) in EnvironmentsInPath(path))
             {

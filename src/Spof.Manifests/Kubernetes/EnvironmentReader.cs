@@ -90,9 +90,14 @@ internal sealed class EnvironmentReader(ConfigurationValues configuration, Objec
 
     private Variable VariableOf(string name, YamlNode entry)
     {
-        var here = new Evidence(EvidenceLayer.Manifest, entry["name"]!.At, $"env {name}");
+        var here = new Evidence(EvidenceLayer.Manifest, entry["name"]!.At with { ValueAt = entry["value"]?.At.ValueAt }, $"env {name}");
         if (entry["valueFrom"] is not { } from)
         {
+            if (entry["value"] is Values.EvaluatedScalar { Unknown: { } doubt, Value: "" })
+            {
+                return new Variable(null, false, [here], doubt.Reason);
+            }
+
             var (text, isSecret) = Expand((entry["value"] as YamlScalar)?.Text ?? "");
             return new Variable(text, isSecret, [here], text is null ? ComposedValue.TooLong : null);
         }

@@ -26,6 +26,7 @@ internal sealed class GatewayReader(ObjectSet objects)
         var ids = new HashSet<string>(StringComparer.Ordinal);
         var written = new HashSet<(string?, string?)>();
         var gateways = (route.Spec?["parentRefs"]?.Items ?? []).Where(p => (p["kind"]?.Text ?? "Gateway") == "Gateway").ToList();
+        var service = route.Spec?["parentRefs"]?.Items.FirstOrDefault(p => p["kind"]?.Text == "Service");
         var hosts = (route.Spec?["hostnames"]?.Items ?? []).Select(h => h.Text).OfType<string>().ToList();
         foreach (var rule in route.Spec?["rules"]?.Items ?? [])
         {
@@ -54,7 +55,8 @@ internal sealed class GatewayReader(ObjectSet objects)
                         Path = path,
                         SentPath = SentPath(rule),
                         Backends = backends,
-                        Client = ClientOf(rule),
+                        Client = ClientOf(rule) ?? MeshReader.LinkerdClient(route),
+                        Intercepts = service is null ? null : objects.Find("Service", service["namespace"]?.Text ?? route.Namespace, service["name"]?.Text ?? "")?.Id,
                         // Requests to a backend that is away fail: the Gateway API balances by weight and knows no failover.
                         IsSplit = backends.Length > 1,
                         IsPublic = gateways.Count > 0,

@@ -20,8 +20,11 @@ internal static class KindCatalog
         ["EndpointSlice"] = ["discovery.k8s.io"],
         ["Ingress"] = ["networking.k8s.io", "extensions"],
         ["IngressClass"] = ["networking.k8s.io"],
-        ["Gateway"] = ["gateway.networking.k8s.io"],
-        ["HTTPRoute"] = ["gateway.networking.k8s.io"],
+        ["Gateway"] = ["gateway.networking.k8s.io", "networking.istio.io"],
+        ["HTTPRoute"] = ["gateway.networking.k8s.io", "policy.linkerd.io"],
+        ["VirtualService"] = ["networking.istio.io"],
+        ["DestinationRule"] = ["networking.istio.io"],
+        ["TrafficSplit"] = ["split.smi-spec.io"],
         ["GRPCRoute"] = ["gateway.networking.k8s.io"],
         ["TCPRoute"] = ["gateway.networking.k8s.io"],
         ["HorizontalPodAutoscaler"] = ["autoscaling"],
@@ -41,7 +44,8 @@ internal static class KindCatalog
 
     private static readonly HashSet<string> ClusterWide = new(StringComparer.Ordinal)
     {
-        "IngressClass", "Namespace", "PersistentVolume", "StorageClass",
+        "IngressClass", "Namespace", "PersistentVolume", "StorageClass", "PriorityClass", "ClusterRole", "ClusterRoleBinding", "CustomResourceDefinition",
+        "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration", "APIService",
     };
 
     private static readonly HashSet<string> WithoutBearing = new(StringComparer.Ordinal)
@@ -58,7 +62,7 @@ internal static class KindCatalog
     [
         "skaffold", "kind.x-k8s.io", "kubeadm.k8s.io", "k3d.io", "ctlptl.dev", "backstage.io", "kubelet.config.k8s.io",
         "apiserver.config.k8s.io", "audit.k8s.io", "config.k8s.io", "kustomize.config.k8s.io", "eksctl.io", "kops.k8s.io",
-        "source.toolkit.fluxcd.io", "notification.toolkit.fluxcd.io", "image.toolkit.fluxcd.io",
+        "source.toolkit.fluxcd.io", "notification.toolkit.fluxcd.io", "image.toolkit.fluxcd.io", "security.istio.io", "telemetry.istio.io",
     ];
 
     public static bool IsRead(string group, string kind) =>

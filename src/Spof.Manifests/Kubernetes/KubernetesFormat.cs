@@ -1,5 +1,6 @@
 using Spof.Manifests.Clustering;
 using Spof.Manifests.Containers;
+using Spof.Manifests.Kubernetes.Deployments;
 using Spof.Manifests.Kubernetes.Kustomize;
 using Spof.Manifests.Proxies;
 using Spof.Manifests.Proxies.Yarp;
@@ -7,12 +8,12 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Plain Kubernetes manifests, YAML or JSON: all of a repository are one target, unless systems or environments lie side by side.</summary>
+/// <summary>Kubernetes manifests, plain or as Helm and Kustomize make them: all of a repository are one target, unless systems or environments lie side by side.</summary>
 internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies) : IManifestFormat
 {
     public string Name => "kubernetes";
 
-    public bool IsCandidate(string path) => (FileNames.IsYaml(path) || FileNames.IsJson(path)) && !TemplatedFiles.IsKustomization(path);
+    public bool IsCandidate(string path) => (FileNames.IsYaml(path) || FileNames.IsJson(path)) && !KustomizeBuild.IsKustomization(path);
 
     public bool Claims(ManifestFile file) =>
         file.Text.Contains("apiVersion", StringComparison.Ordinal) && file.Text.Contains("kind", StringComparison.Ordinal)
@@ -21,17 +22,24 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
 
     public void Read(IReadOnlyList<ManifestFile> claimed, ManifestReading reading)
     {
-        var overlays = new Overlays(reading);
-        var environments = new EnvironmentFolders(claimed, reading.Environment);
-        var byEnvironment = claimed.ToLookup(f => environments.OtherThanAsked(f.Path), StringComparer.Ordinal);
-        var unused = byEnvironment[null].Where(f => overlays.IsUnusedOption(f.Path)).ToList();
-        reading.AddGaps(unused.Select(f => new Gap(f.Start, "Kustomize: not used, because no kustomization of this environment takes its component in", GapKind.Note)));
-        var sides = byEnvironment[null].Except(unused).ToLookup(f => SideOf(f.Path, overlays, reading), StringComparer.Ordinal);
+        var search = new DeploymentSearch(reading);
+        var rendered = search.Find(claimed).ToLookup(d => d.Choice == Choice.User ? "" : SideOf(d.Root.At.Path, reading));
+        var plain = claimed.Where(f => !search.Used.Contains(f.Path)).ToLookup(f => IsLeftOver(f, reading.Files));
+        reading.AddGaps(plain[true].Select(f => new Gap(f.Start, "Kustomize: not deployed, because no overlay takes it in", GapKind.Note)));
+        var environments = new EnvironmentFolders([.. plain[false]], reading.Environment);
+        var byEnvironment = plain[false].ToLookup(f => environments.OtherThanAsked(f.Path), StringComparer.Ordinal);
+        var files = byEnvironment[null].ToLookup(f => SideOf(f.Path, reading), StringComparer.Ordinal);
+        string[] sides = [.. files.Select(f => f.Key).Union(rendered.Select(r => r.Key))];
         foreach (var side in sides)
         {
-            foreach (var (folder, files) in SiblingSystems.Split([.. side], overlays))
+            var systemOf = SiblingSystems.Among(files[side]);
+            var (ownFiles, ownRendered) = (files[side].ToLookup(f => systemOf(f.Path)), rendered[side].ToLookup(d => systemOf(d.Folder + "/")));
+            foreach (var system in ownFiles.Select(f => f.Key).Union(ownRendered.Select(r => r.Key)).OrderBy(name => name.Length > 0))
             {
-                ReadTarget(folder.Length == 0 && sides.Count > 1 ? side.Key : folder, files, environment: null, overlays, reading);
+                var name = system.Length == 0 && sides.Length > 1 ? side : system;
+                var variants = new Variants(name, ownFiles[system], ownRendered[system], reading.Environment);
+                ReadTarget(new(name, variants.Files, variants.Judged), reading);
+                variants.Others.ForEach(content => ReadTarget(content, reading));
             }
         }
 
@@ -39,67 +47,76 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         foreach (var environment in byEnvironment.Where(e => e.Key is not null).GroupBy(e => RootedPath.FileName(e.Key!), StringComparer.Ordinal))
         {
             var folder = environment.Count() == 1 ? environment.First().Key! : environment.Key;
-            ReadTarget(folder, [.. environment.SelectMany(e => e)], environment.Key, overlays, reading);
+            ReadTarget(new(folder, [.. environment.SelectMany(e => e)], []) { OtherEnvironment = environment.Key }, reading);
         }
     }
 
+    /// <summary>True for a file beside or below a kustomization; one at the root does not speak for the whole tree.</summary>
+    private static bool IsLeftOver(ManifestFile file, FileSet tree) =>
+        RootedPath.FoldersAround(file.Path).Any(folder => (folder.Length > 0 || file.Folder.Length == 0) && KustomizeBuild.FileIn(folder, tree) is not null);
+
     /// <summary>The folder of tests or examples that is deployed without the product; empty for what belongs to the product.</summary>
-    private static string SideOf(string path, Overlays overlays, ManifestReading reading) =>
-        SideFolders.PurposeOf(path) is Purpose.Example or Purpose.Test && !overlays.IsApplied(path)
+    private static string SideOf(string path, ManifestReading reading) =>
+        SideFolders.PurposeOf(path) is Purpose.Example or Purpose.Test
         && SideFolders.FolderOf(path) is var folder && !folder.Equals(reading.Environment, StringComparison.OrdinalIgnoreCase) ? folder : "";
 
-    private void ReadTarget(string folder, IReadOnlyList<ManifestFile> files, string? environment, Overlays overlays, ManifestReading reading)
+    private void ReadTarget(ClusterContent content, ManifestReading reading)
     {
-        var (objects, gaps) = ObjectReader.Read(files, reading.Files);
-        reading.AddGaps(gaps);
+        List<Gap> gaps = [.. content.Files.SelectMany(f => f.Yaml.Errors).Select(e => e.ToGap()), .. content.Rendered.SelectMany(d => d.Gaps)];
+        var target = Declare(content, reading, gaps);
+        reading.AddGaps(content.IsVariant ? [] : gaps);
+        if (target is not { Workloads: [], Names: [], Routes: [] })
+        {
+            reading.AddTarget(target with { Gaps = content.IsVariant ? [.. gaps] : [] });
+        }
+    }
 
-        var (workloads, workloadGaps) = new WorkloadReader(objects, new ConfigurationValues(objects), overlays, reading.Environment).Read();
-        reading.AddGaps(workloadGaps);
+    private TargetDeclaration Declare(ClusterContent content, ManifestReading reading, List<Gap> gaps)
+    {
+        var (objects, objectGaps) = ObjectReader.Read(content.Rendered.SelectMany(d => d.Objects).Concat(content.Files.SelectMany(f => f.Yaml.Documents)));
+        var (workloads, workloadGaps) = new WorkloadReader(objects, new ConfigurationValues(objects), reading.Environment).Read();
         var pods = new PodIndex(workloads);
         var services = new ServiceReader(objects, pods);
         services.Read();
-        var operators = new OperatorReader(objects, overlays).Read().ToList();
+        var operators = new OperatorReader(objects).Read().ToList();
         var names = WithoutDoubles(services.Names, operators.SelectMany(o => o.Names));
         var clusters = ClusterDetection.Find(
             [.. workloads.Where(w => w.Declaration.Role == WorkloadRole.Service).SelectMany(w => w.Containers).Where(c => !c.Declaration.IsInit).Select(c => c.View)],
             new HostNames(names));
         var ingresses = new IngressReader(objects, new IngressControllers(objects, workloads));
         ingresses.Read();
-        reading.AddGaps(ingresses.Gaps);
         var gateways = new GatewayReader(objects);
         gateways.Read();
-        reading.AddGaps(gateways.Gaps);
+        var mesh = new MeshReader(objects, pods);
+        mesh.Read();
         var policies = new NetworkPolicyReader(objects, pods);
         policies.Read();
-        reading.AddGaps(policies.Gaps);
         var mounted = new MountedProxies(new ContainerProxies(proxies, reading.AddInput), new ProjectGateways(proxies, reading));
         mounted.Read(workloads);
-        reading.AddGaps(mounted.Gaps);
+        gaps.AddRange([.. objectGaps, .. workloadGaps, .. ingresses.Gaps, .. gateways.Gaps, .. mesh.Gaps, .. policies.Gaps, .. mounted.Gaps]);
 
         var declared = workloads.Select(pods.WithAvoided).Select(w => clusters.GetValueOrDefault(w.Id)?.Complete(w) ?? w).Concat(operators.Select(o => o.Workload))
             .OrderBy(w => w.Id, StringComparer.Ordinal).ToImmutableArray();
-        var routes = ingresses.Routes.Concat(gateways.Routes).Concat(mounted.Routes)
+        var routes = ingresses.Routes.Concat(gateways.Routes).Concat(mesh.Routes).Concat(mounted.Routes)
             .OrderBy(r => r.Id, StringComparer.Ordinal).ToImmutableArray();
-        var exposures = services.Exposures.Concat(ingresses.Exposures).Concat(gateways.Exposures).Concat(HostPorts.Exposures(workloads));
-        if (declared.IsEmpty && names.IsEmpty && routes.IsEmpty)
+        var exposures = services.Exposures.Concat(ingresses.Exposures).Concat(gateways.Exposures).Concat(mesh.Exposures).Concat(HostPorts.Exposures(workloads));
+        return new TargetDeclaration
         {
-            return;
-        }
-
-        reading.AddTarget(new TargetDeclaration
-        {
-            Id = folder.Length == 0 ? "k8s" : "k8s:" + folder,
+            Id = content.Id,
             Kind = TargetKind.Kubernetes,
-            Name = folder.Length == 0 ? "Kubernetes" : folder,
-            OtherEnvironment = environment,
+            Name = content.Name.Length == 0 ? "Kubernetes" : content.Name,
+            OtherEnvironment = content.OtherEnvironment,
+            IsVariant = content.IsVariant,
+            Variant = content.Rendered.Where(d => d.Workloads.Count > 0).Select(d => d.Variant).FirstOrDefault(v => v is not null),
+            RenderedFrom = [.. content.Rendered.Select(d => d.Root.At.Path).Distinct()],
             Workloads = declared,
-            Names = names,
+            Names = [.. names, .. mesh.Names.DistinctBy(n => n.Id)],
             Routes = routes,
             OwnAnswers = [.. mounted.OwnAnswers],
             Exposures = [.. exposures.OrderBy(e => e.Id, StringComparer.Ordinal)],
             Traffic = [.. policies.Traffic],
             Unknowns = [.. services.Unknowns, .. ingresses.Unknowns, .. mounted.Unknowns],
-        });
+        };
     }
 
     // A Service that a manifest declares stands before the same one that an operator is known to make.

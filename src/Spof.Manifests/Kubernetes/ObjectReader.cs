@@ -1,9 +1,9 @@
-using Spof.Manifests.Scanning;
+using Spof.Manifests.Kubernetes.Deployments;
 
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>Turns files into objects: documents, lists in them, and definitions of one object in several files put together.</summary>
-internal sealed class ObjectReader(FileSet tree)
+internal sealed class ObjectReader
 {
     private readonly Dictionary<(string Kind, string Namespace, string Name), KubernetesObject> _objects = [];
     private readonly Dictionary<(string Namespace, string Name), KubernetesObject> _controllers = [];
@@ -11,18 +11,13 @@ internal sealed class ObjectReader(FileSet tree)
     private readonly SortedDictionary<string, (SourcePosition At, int Count, string? Deploys, HashSet<string> Files)> _unread = new(StringComparer.Ordinal);
     private readonly List<Gap> _gaps = [];
 
-    /// <param name="files">Files with objects.</param>
-    /// <param name="tree">The scanned tree, in which objects may name what they deploy.</param>
-    public static (ObjectSet Objects, IReadOnlyList<Gap> Gaps) Read(IEnumerable<ManifestFile> files, FileSet tree)
+    /// <param name="documents">Objects, and lists of them.</param>
+    public static (ObjectSet Objects, IReadOnlyList<Gap> Gaps) Read(IEnumerable<YamlNode> documents)
     {
-        var reader = new ObjectReader(tree);
-        foreach (var file in files)
+        var reader = new ObjectReader();
+        foreach (var document in documents)
         {
-            reader._gaps.AddRange(file.Yaml.Errors.Select(e => e.ToGap()));
-            foreach (var document in file.Yaml.Documents)
-            {
-                reader.AddObject(document, null, null);
-            }
+            reader.AddObject(document, null, null);
         }
 
         foreach (var (kind, met) in reader._unread)
@@ -41,7 +36,9 @@ internal sealed class ObjectReader(FileSet tree)
     {
         var apiVersion = node["apiVersion"]?.Text ?? listVersion;
         var kind = node["kind"]?.Text ?? listKind;
-        if (!KindCatalog.IsHeader(apiVersion, kind))
+
+        // The tests of a chart are not installed with it.
+        if (!KindCatalog.IsHeader(apiVersion, kind) || node.Find("metadata", "annotations", "helm.sh/hook")?.Text?.StartsWith("test", StringComparison.Ordinal) == true)
         {
             return;
         }
@@ -62,14 +59,11 @@ internal sealed class ObjectReader(FileSet tree)
         {
             Keep(node, group, kind!, at);
         }
-        else if (DeployingKinds.KindOfObject(group, kind!, node, tree) is { } deploys)
+        else if (DeployingKinds.FormatOfObject(group, kind!, node) is { } deploys)
         {
-            if (!deploys.IsRepresented)
-            {
-                NoteUnread($"{apiVersion} {kind}", at, deploys.Format);
-            }
+            NoteUnread($"{apiVersion} {kind}", at, deploys);
         }
-        else if (!KindCatalog.HasNoBearing(group, kind!))
+        else if (!KindCatalog.HasNoBearing(group, kind!) && DeploymentSearch.ToolOf(apiVersion, kind) is null)
         {
             NoteUnread($"{apiVersion} {kind}", at, null);
         }

@@ -1,11 +1,11 @@
 using System.Globalization;
 using Spof.Manifests.Clustering;
-using Spof.Manifests.Kubernetes.Kustomize;
+using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>Turns operator resources into workloads with replication and the host names that the operator makes.</summary>
-internal sealed class OperatorReader(ObjectSet objects, Overlays overlays)
+internal sealed class OperatorReader(ObjectSet objects)
 {
     public IEnumerable<(WorkloadDeclaration Workload, IReadOnlyList<NameDeclaration> Names)> Read()
     {
@@ -32,8 +32,7 @@ internal sealed class OperatorReader(ObjectSet objects, Overlays overlays)
     private WorkloadDeclaration Workload(
         KubernetesObject resource, OperatorResource known, OperatorPart part, ImmutableArray<string> coordinators)
     {
-        var (stated, statedAt) = InstancesOf(resource, part);
-        var (instances, at) = overlays.InstancesOf(resource, stated, statedAt) ?? (stated, statedAt);
+        var (instances, at) = InstancesOf(resource, part);
         var id = resource.Id + part.Suffix;
         var unknowns = ImmutableArray.CreateBuilder<Unknown>();
         if (part.DataUnknown is { } reason && instances.Max > 1)
@@ -85,7 +84,7 @@ internal sealed class OperatorReader(ObjectSet objects, Overlays overlays)
         var stated = numbers.Find(n => n is not null);
         if (numbers.Exists(n => n is not null && n.Integer is null))
         {
-            return (Count.Unknown("the number of instances is not a number"), resource.ToEvidence());
+            return (EvaluatedScalar.OpenCount(stated) ?? Count.Unknown("the number of instances is not a number"), resource.ToEvidence());
         }
 
         var count = numbers.Count == 0 ? part.DefaultCount : numbers.Sum(n => n?.Integer ?? part.DefaultCount);

@@ -1,4 +1,4 @@
-using Spof.Manifests.Kubernetes.Kustomize;
+using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes;
 
@@ -7,11 +7,8 @@ internal sealed class ScalingReader
 {
     private readonly Dictionary<(string Kind, string Namespace, string Name), KubernetesObject> _scalers = [];
 
-    private readonly Overlays _overlays;
-
-    public ScalingReader(ObjectSet objects, Overlays overlays)
+    public ScalingReader(ObjectSet objects)
     {
-        _overlays = overlays;
         foreach (var scaler in objects.OfKind("HorizontalPodAutoscaler").Concat(objects.OfKind("ScaledObject")))
         {
             var target = scaler.Spec?["scaleTargetRef"];
@@ -33,13 +30,7 @@ internal sealed class ScalingReader
     public (Count Instances, Evidence At) InstancesOfWorkload(KubernetesObject workload)
     {
         var declared = Declared(workload);
-        if (declared.Instances.Max != 0 && _scalers.TryGetValue((workload.Kind, workload.Namespace, workload.Name), out var scaler))
-        {
-            var scaled = Scaled(scaler);
-            return _overlays.InstancesOf(scaler, scaled.Instances, scaled.At) ?? scaled;
-        }
-
-        return _overlays.InstancesOf(workload, declared.Instances, declared.At) ?? declared;
+        return declared.Instances.Max != 0 && _scalers.TryGetValue((workload.Kind, workload.Namespace, workload.Name), out var scaler) ? Scaled(scaler) : declared;
     }
 
     /// <summary>What an autoscaler keeps the instances of a workload at; null without one.</summary>
@@ -50,11 +41,9 @@ internal sealed class ScalingReader
             return null;
         }
 
-        // What a kustomization makes of requests or target is not known, nor is which of several definitions is deployed.
+        // Which of several definitions is deployed is not known.
         var target = ScalingTarget.TargetOfScaler(scaler);
-        var change = _overlays.ChangesToObject(scaler).Concat(_overlays.ChangesToObject(workload).Where(c => !c.SetsReplicas)).FirstOrDefault();
-        return change is not null ? new ScalingDeclaration { At = target.At, UnknownReason = $"changed by {change.Kustomization}, which is not rendered" }
-            : workload.Variants.Count > 0 ? new ScalingDeclaration { At = target.At, UnknownReason = $"{workload.Kind} '{workload.Name}' is defined {workload.Variants.Count + 1} times" }
+        return workload.Variants.Count > 0 ? new ScalingDeclaration { At = target.At, UnknownReason = $"{workload.Kind} '{workload.Name}' is defined {workload.Variants.Count + 1} times" }
             : target;
     }
 
@@ -63,7 +52,7 @@ internal sealed class ScalingReader
         var first = ReplicasOf(workload);
         var all = workload.Variants.Select(ReplicasOf).Prepend(first).ToList();
         var counts = all.ConvertAll(c => c.Count);
-        if (counts.Find(c => c.IsUnknown) is { } unknown)
+        if (counts.Find(c => c.Min is null) is { } unknown)
         {
             return (unknown, first.At);
         }
@@ -101,7 +90,7 @@ internal sealed class ScalingReader
         var field = workload.Kind is "Job" or "CronJob" ? "parallelism" : "replicas";
         var isNumber = node.Integer is >= 0;
         return (
-            isNumber ? Count.Exactly(node.Integer!.Value) : Count.Unknown($"'{field}' is not a number"),
+            isNumber ? Count.Exactly(node.Integer!.Value) : EvaluatedScalar.OpenCount(node) ?? Count.Unknown($"'{field}' is not a number"),
             new Evidence(EvidenceLayer.Manifest, node.At, isNumber ? $"{field}: {node.Integer}" : field));
     }
 
@@ -110,6 +99,11 @@ internal sealed class ScalingReader
         var isKeda = scaler.Kind == "ScaledObject";
         var minNode = scaler.Spec?[isKeda ? "minReplicaCount" : "minReplicas"];
         var maxNode = scaler.Spec?[isKeda ? "maxReplicaCount" : "maxReplicas"];
+
+        if (EvaluatedScalar.OpenCount(minNode) is { } open)
+        {
+            return (open with { Max = null }, scaler.ToEvidence());
+        }
 
         // Scaled to nothing it starts again on the first request: one instance is what can be lost.
         var min = Math.Max(1, minNode?.Integer ?? 1);

@@ -1,4 +1,3 @@
-using Spof.Manifests.Kubernetes.Kustomize;
 using Spof.Manifests.Proxies;
 
 namespace Spof.Manifests.Kubernetes;
@@ -14,7 +13,7 @@ internal sealed record WorkloadReading(WorkloadDeclaration Declaration, YamlNode
 }
 
 /// <summary>Reads everything that has a pod template.</summary>
-internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues configuration, Overlays overlays, string environment)
+internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues configuration, string environment)
 {
     private static readonly string[] Kinds =
     [
@@ -25,7 +24,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
     private readonly ContainerReader _containers = new(objects, configuration, environment);
     private readonly VolumeReader _volumes = new(objects);
     private readonly DisruptionBudgets _budgets = new(objects);
-    private readonly ScalingReader _scaling = new(objects, overlays);
+    private readonly ScalingReader _scaling = new(objects);
 
     /// <returns>Workloads that run, and a gap for each that does not or cannot be read.</returns>
     public (IReadOnlyList<WorkloadReading> Workloads, IReadOnlyList<Gap> Gaps) Read()
@@ -96,8 +95,6 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
         }
 
         var unknowns = containers.SelectMany(c => c.Unknowns).Concat(placementUnknowns).ToList();
-        var changes = overlays.ChangesToObject(source).Where(c => !c.SetsReplicas).DistinctBy(c => c.At.At);
-        unknowns.AddRange(changes.Select(c => new Unknown("definition", $"changed by {c.Kustomization}, which is not rendered", c.At.At)));
         if (source.Spec?["paused"]?.Boolean == true)
         {
             unknowns.Add(new Unknown("update", "the workload is paused: a new version is not rolled out", source.Spec["paused"]!.At));

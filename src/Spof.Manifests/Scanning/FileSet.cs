@@ -44,6 +44,13 @@ internal sealed class FileSet
     /// <summary>Opens a file of the tree; null when it is not in the tree or cannot be read as text (then a gap says why).</summary>
     public ManifestFile? Open(string path) => _known.Contains(path) ? _opened.GetOrAdd(path, Load) : null;
 
+    /// <summary>Opens a file of the tree that is no text.</summary>
+    /// <exception cref="IOException">It cannot be opened.</exception>
+    public Stream OpenBytes(string path) => RegularFile.OpenRead(Path.Combine(_root, _known.Contains(path) ? path : throw new FileNotFoundException()));
+
+    /// <summary>The paths in a folder and below it.</summary>
+    public IEnumerable<string> In(string folder) => Below(folder.Length == 0 ? "" : folder + "/");
+
     private ManifestFile? Load(string path)
     {
         try

@@ -8,11 +8,7 @@ namespace Spof.Manifests.Scanning;
 /// </summary>
 internal static class FormatRecognition
 {
-    private const string ChartFile = "Chart.yaml";
-
     private static readonly string[] TemplateEndings = [".j2", ".jinja2", ".tpl", ".tmpl", ".tftpl", ".template", ".gotmpl", ".erb", ".mustache"];
-
-    public static bool IsChart(string path) => path == ChartFile || path.EndsWith("/" + ChartFile, StringComparison.Ordinal);
 
     public static UnreadFormat? RecognizeFormat(string path, FileSet files)
     {
@@ -47,13 +43,13 @@ internal static class FormatRecognition
 
     private static bool MayTell(ReadOnlySpan<char> name) =>
         FileNames.IsYaml(name) || FileNames.IsJson(name) || TemplateOf(name) is not null || ProjectPrograms.IsCandidate(name)
-        || name is "Kustomization" or "Procfile" or "railway.toml" or "ApplicationManifest.xml" or "ServiceManifest.xml"
+        || name is "Procfile" or "railway.toml" or "ApplicationManifest.xml" or "ServiceManifest.xml"
         || Ends(name, ".template") || Ends(name, ".hcl") || Ends(name, ".nomad")
         || Ends(name, ".container") || Ends(name, ".kube") || Ends(name, ".service") || Ends(name, ".pubxml");
 
     private static UnreadFormat? OfContent(ManifestFile file, FileSet files) =>
         ProjectPrograms.IsCandidate(file.Name) ? ProjectPrograms.RecognizeProgram(file, files)
-        : FileNames.IsYaml(file.Name) || TemplatedFiles.IsKustomization(file.Path) ? OfYaml(file) ?? OfTemplate(file)
+        : FileNames.IsYaml(file.Name) ? OfYaml(file) ?? OfTemplate(file)
         : TemplateOf(file.Name) is { } inner ? OfMarkup(file, inner)
         : FileNames.IsJson(file.Name) || Ends(file.Name, ".template") ? OfJson(file, files) ?? OfTemplate(file)
         : OfOther(file);
@@ -93,16 +89,6 @@ internal static class FormatRecognition
 
     private static UnreadFormat? OfYaml(ManifestFile file)
     {
-        if (file.Name == ChartFile)
-        {
-            return file.Yaml.Documents.FirstOrDefault()?["type"]?.Text == "library" ? UnreadFormat.HelmLibrary : UnreadFormat.HelmChart;
-        }
-
-        if (TemplatedFiles.IsKustomization(file.Path))
-        {
-            return TakesFromElsewhere(file) ? UnreadFormat.KustomizeOfOthers : UnreadFormat.Kustomize;
-        }
-
         if (TemplateMarkup.IsUnrendered(file))
         {
             return UnreadFormat.HelmTemplate;
@@ -234,18 +220,6 @@ internal static class FormatRecognition
             : name == "Procfile" && (HasKey(file, "web") || HasKey(file, "worker")) ? UnreadFormat.Heroku
             : null;
     }
-
-    /// <summary>True for a kustomization that brings in objects which are not in the repository.</summary>
-    private static bool TakesFromElsewhere(ManifestFile file)
-    {
-        var root = file.Yaml.Documents.FirstOrDefault();
-        return root?["helmCharts"] is YamlSequence
-            || ((string[])["resources", "bases", "components"]).SelectMany(f => root?[f]?.Items ?? []).Any(r => r.Text is { } text && IsRemote(text));
-    }
-
-    private static bool IsRemote(string resource) =>
-        resource.Contains("://", StringComparison.Ordinal) || resource.StartsWith("git@", StringComparison.Ordinal)
-        || resource.StartsWith("github.com/", StringComparison.Ordinal) || resource.Contains("?ref=", StringComparison.Ordinal);
 
     /// <summary>The name without the ending of a template engine; null when there is none, or when what is left is no YAML.</summary>
     private static string? TemplateOf(ReadOnlySpan<char> name)

@@ -33,6 +33,6 @@ internal static class ManifestFiles
 
     /// <summary>True for what is a manifest by its name alone.</summary>
     private static bool IsManifest(string name) =>
-        ComposeFileName.Parse(name) is not null || TemplatedFiles.IsKustomization(name) || name is "Chart.yaml"
+        ComposeFileName.Parse(name) is not null || Kubernetes.Kustomize.KustomizeBuild.IsKustomization(name) || name is "Chart.yaml"
         || name.EndsWith(".tf", StringComparison.OrdinalIgnoreCase) || name.EndsWith(".bicep", StringComparison.OrdinalIgnoreCase);
 }

@@ -18,6 +18,9 @@ public sealed record ManifestReaderOptions
     /// <summary>Path patterns of files and folders that are left out.</summary>
     public ImmutableArray<string> Exclude { get; init; } = [];
 
+    /// <summary>Charts, values and overlays that the user names.</summary>
+    public StatedDeployments Stated { get; init; } = new();
+
     /// <summary>Largest file that is read, in bytes; a larger one is a gap.</summary>
     public long MaxFileSize { get; init; } = 10 * 1024 * 1024;
 }

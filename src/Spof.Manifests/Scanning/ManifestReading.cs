@@ -5,6 +5,7 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
 {
     private readonly List<TargetDeclaration> _targets = [];
     private readonly Dictionary<string, string> _inputs = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _ids = [];
     private readonly List<Gap> _gaps = [];
 
     public FileSet Files { get; } = files;
@@ -15,10 +16,15 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
     /// <summary>Name of the system, for what is named after it.</summary>
     public string SystemName { get; } = systemName;
 
+    /// <summary>What the user says is deployed.</summary>
+    public StatedDeployments Stated { get; init; } = new();
+
+    public CancellationToken Cancellation { get; init; }
+
     /// <summary>True when manifests say what runs in a cluster.</summary>
     public bool HasCluster => _targets.Exists(t => t.Kind == TargetKind.Kubernetes && !t.Workloads.IsEmpty);
 
-    public void AddTarget(TargetDeclaration target) => _targets.Add(target);
+    public void AddTarget(TargetDeclaration target) => _targets.Add(target with { Id = Kubernetes.IngressReader.UniqueId(_ids, target.Id) });
 
     public void AddGap(Gap gap) => _gaps.Add(gap);
 

@@ -39,12 +39,8 @@ internal sealed record UnreadFormat(string Name)
 
     public static readonly UnreadFormat Terraform = new("Terraform") { IsTree = true, IsFolder = true };
     public static readonly UnreadFormat Bicep = new("Bicep") { IsTree = true, IsFolder = true };
-    public static readonly UnreadFormat HelmChart = new("Helm") { What = "Helm chart, not rendered", IsFolder = true, Files = "templates", IsYaml = true };
-    public static readonly UnreadFormat HelmLibrary = new("Helm") { What = "Helm library chart", Role = UnreadRole.Mentions, IsFolder = true, IsYaml = true };
     public static readonly UnreadFormat HelmTemplate = new("Helm") { What = "Helm template, not rendered" };
     public static readonly UnreadFormat Helmfile = new("Helmfile");
-    public static readonly UnreadFormat Kustomize = new("Kustomize") { What = "Kustomize, not rendered", Role = UnreadRole.Configures, IsYaml = true };
-    public static readonly UnreadFormat KustomizeOfOthers = new("Kustomize") { What = "Kustomize, not rendered, with objects from elsewhere", IsYaml = true };
     public static readonly UnreadFormat KubernetesTemplate = new("Kubernetes") { What = "template of Kubernetes objects, not rendered" };
     public static readonly UnreadFormat ComposeTemplate = new("Compose") { What = "Compose template, not rendered" };
     public static readonly UnreadFormat AspireHost = new("Aspire") { What = "Aspire app model in C#", IsLocal = true };

@@ -14,19 +14,17 @@ internal static class UnreadFormats
 
     /// <param name="unclaimed">Paths that no format claimed, in ordinal order.</param>
     /// <param name="files">The scanned tree.</param>
-    /// <param name="templated">Patches of kustomizations.</param>
     /// <param name="manifestFolders">Folders that hold manifests that were read.</param>
     /// <param name="hasCluster">True when manifests of a cluster were read.</param>
     public static IEnumerable<Gap> Gaps(
-        IReadOnlyList<string> unclaimed, FileSet files, TemplatedFiles templated, IReadOnlySet<string> manifestFolders, bool hasCluster)
+        IReadOnlyList<string> unclaimed, FileSet files, IReadOnlySet<string> manifestFolders, bool hasCluster)
     {
         var units = new UnreadUnits(hasCluster);
-        var charts = unclaimed.Where(FormatRecognition.IsChart).Select(RootedPath.Folder).ToHashSet(StringComparer.Ordinal);
-        foreach (var path in unclaimed.Where(p => !IsInside(charts, p)))
+        foreach (var path in unclaimed.Where(p => !RootedPath.FoldersAround(p).Any(folder => folder.Length > 0 && Kubernetes.Helm.Chart.IsAt(folder, files))))
         {
-            if ((templated.IsPatch(path) ? UnreadFormat.Kustomize : FormatRecognition.RecognizeFormat(path, files)) is { } format)
+            if (FormatRecognition.RecognizeFormat(path, files) is { } format)
             {
-                units.AddFiles(path, format, FormatRecognition.IsChart(path) ? TemplatesOf(RootedPath.Folder(path), files) : 1);
+                units.AddFile(path, format);
                 if (format.IsYaml && files.Open(path)?.Yaml.Break is { } broken)
                 {
                     yield return broken.ToGap();
@@ -54,16 +52,6 @@ internal static class UnreadFormats
         }
     }
 
-    /// <summary>How many files of a chart become objects; the chart itself where all of them come from charts that it names.</summary>
-    private static int TemplatesOf(string chart, FileSet files)
-    {
-        var prefix = chart.Length == 0 ? "" : chart + "/";
-        return Math.Max(1, files.Below(prefix).Count(p =>
-            (FileNames.IsYaml(p) || FileNames.IsJson(p)) && p.AsSpan(prefix.Length) is var own
-            && (own.StartsWith("templates/", StringComparison.Ordinal) || own.Contains("/templates/", StringComparison.Ordinal))
-            && !own.Contains("templates/tests/", StringComparison.Ordinal)));
-    }
-
     private static Gap? CommandsOf(string path, FileSet files) =>
         (ScriptCommands.IsScript(RootedPath.FileName(path)) || ScriptCommands.IsPipeline(path)) && files.Open(path) is { } file
         && DeployCommands.GapForCommands(file) is { } gap
@@ -82,23 +70,6 @@ internal static class UnreadFormats
         var isAmongManifests = manifestFolders.Contains(file.Folder);
         return (mayBeObject ? BrokenObjects.WithoutHeader(file) : null)
             ?? (isAmongManifests && file.Yaml.Break is { } broken ? broken.ToGap() with { Kind = GapKind.Unread } : null);
-    }
-
-    /// <summary>True for what belongs to a chart, which is listed as a whole: its files and the charts that it holds.</summary>
-    private static bool IsInside(HashSet<string> charts, string path)
-    {
-        var folder = RootedPath.Folder(path);
-        for (var at = FormatRecognition.IsChart(path) ? Above(folder) : folder; at is not null; at = Above(at))
-        {
-            if (charts.Contains(at))
-            {
-                return true;
-            }
-        }
-
-        return false;
-
-        static string? Above(string folder) => folder.Length == 0 ? null : RootedPath.Folder(folder);
     }
 
     /// <summary>The proxy whose configuration the file is; routes of YARP lie in the settings of a project.</summary>

@@ -5,16 +5,13 @@ namespace Spof.Manifests.Scanning;
 /// <summary>Puts the files that are not read together, so that each thing that somebody deploys is listed once, with the number of its files.</summary>
 internal sealed class UnreadUnits(bool hasCluster)
 {
-    private readonly Dictionary<(UnreadFormat Format, string? Aside, string Folder), (string First, int Met, int Files)> _found = [];
+    private readonly Dictionary<(UnreadFormat Format, string? Aside, string Folder), (string First, int Files)> _found = [];
 
-    /// <param name="path">The file.</param>
-    /// <param name="format">Its format.</param>
-    /// <param name="files">How many files it stands for.</param>
-    public void AddFiles(string path, UnreadFormat format, int files)
+    public void AddFile(string path, UnreadFormat format)
     {
         var aside = SideFolders.ReasonToLeaveOut(path) ?? (format.IsLocal && hasCluster ? "a cluster is declared, so that it is for development" : null);
         var key = (format, aside, RootedPath.Folder(path));
-        _found[key] = _found.TryGetValue(key, out var met) ? (met.First, met.Met + 1, met.Files + files) : (path, 1, files);
+        _found[key] = _found.TryGetValue(key, out var met) ? (met.First, met.Files + 1) : (path, 1);
     }
 
     public IEnumerable<Gap> Gaps()
@@ -27,16 +24,16 @@ internal sealed class UnreadUnits(bool hasCluster)
                 if (_found.TryGetValue(key with { Folder = above }, out var whole))
                 {
                     var part = _found[key];
-                    _found[key with { Folder = above }] = (whole.First, whole.Met + part.Met, whole.Files + part.Files);
+                    _found[key with { Folder = above }] = (whole.First, whole.Files + part.Files);
                     _found.Remove(key);
                     break;
                 }
             }
         }
 
-        foreach (var ((format, aside, folder), (first, met, files)) in _found)
+        foreach (var ((format, aside, folder), (first, files)) in _found)
         {
-            var place = met > 1 || format.IsFolder ? folder.Length == 0 ? "." : folder : first;
+            var place = files > 1 || format.IsFolder ? folder.Length == 0 ? "." : folder : first;
             yield return format.ToGap(new SourcePosition(place, 1), files, aside);
         }
     }

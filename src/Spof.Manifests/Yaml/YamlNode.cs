@@ -15,7 +15,7 @@ public abstract class YamlNode
     }
 
     /// <summary>Where the node stands; for an alias, where the alias stands.</summary>
-    public SourcePosition At => _place.Position;
+    public virtual SourcePosition At => _place.Position;
 
     /// <summary>Line, counted from 1.</summary>
     public int Line => _place.Line;

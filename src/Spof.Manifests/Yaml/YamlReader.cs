@@ -1,9 +1,10 @@
+using System.Text.RegularExpressions;
 using YamlDotNet.Core;
 
 namespace Spof.Manifests.Yaml;
 
 /// <summary>Reads YAML and JSON text into nodes with positions. Never throws on bad input.</summary>
-public static class YamlReader
+public static partial class YamlReader
 {
     /// <summary>Deepest nesting that is read, aliases followed.</summary>
     public const int DepthLimit = 500;
@@ -17,6 +18,17 @@ public static class YamlReader
     /// <param name="path">Path relative to the scanned root, for positions.</param>
     /// <param name="text">Content of the file.</param>
     public static YamlFile Read(string path, string text)
+    {
+        // YamlDotNet 18.1.0 refuses a block scalar that begins with a line of spaces and then a '#', which "| nindent" makes of many a file.
+        var read = ReadAsWritten(path, text);
+        return read.Break is not null && SpacesBeforeBlock().Replace(text, m => m.Value.Replace(" ", "", StringComparison.Ordinal)) is var plainer && plainer != text
+            ? ReadAsWritten(path, plainer) : read;
+    }
+
+    [GeneratedRegex(@"[|>][-+]?(?> *\r?\n){2,}")]
+    private static partial Regex SpacesBeforeBlock();
+
+    private static YamlFile ReadAsWritten(string path, string text)
     {
         var documents = new List<YamlNode>();
         var errors = new List<YamlError>();

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Spof.Manifests.Yaml;
 
 /// <summary>A scalar: text with the types of the YAML 1.2 core schema on request.</summary>
-public sealed class YamlScalar : YamlNode
+public class YamlScalar : YamlNode
 {
     internal YamlScalar(YamlPlace at, string? tag, string value, bool isPlain, bool isBlock = false)
         : base(at, tag)

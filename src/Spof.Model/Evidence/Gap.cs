@@ -26,6 +26,9 @@ public enum GapSubject
 
     /// <summary>Packages of a project that are not on this machine.</summary>
     Packages,
+
+    /// <summary>What it takes to render a chart or an overlay: values, or parts from elsewhere.</summary>
+    Rendering,
 }
 
 /// <summary>An input, or a part of one, that was not read. Nothing is skipped without one.</summary>

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Spof.Model;
 
 /// <summary>A place in a scanned file.</summary>
@@ -6,6 +8,10 @@ namespace Spof.Model;
 /// <param name="Column">Column, counted from 1.</param>
 public sealed record SourcePosition(string Path, int Line, int Column = 1) : IComparable<SourcePosition>
 {
+    /// <summary>Of a place in a template: where the value stands that was put there. A finding shows it as a hop of its own.</summary>
+    [JsonIgnore]
+    public SourcePosition? ValueAt { get; init; }
+
     public int CompareTo(SourcePosition? other)
     {
         if (other is null)

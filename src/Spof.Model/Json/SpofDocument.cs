@@ -18,6 +18,8 @@ internal sealed record SpofDocument
 
     public ImmutableArray<Remark> Remarks { get; init; } = [];
 
+    public ImmutableArray<Variant> Variants { get; init; } = [];
+
     public ImmutableArray<Assumption> Assumptions { get; init; } = [];
 
     public ImmutableArray<CodeProject> Projects { get; init; } = [];
@@ -55,6 +57,10 @@ internal sealed record TargetDocument
     public required TargetKind Kind { get; init; }
 
     public TargetRole Role { get; init; }
+
+    public string? Variant { get; init; }
+
+    public string? StandsInFor { get; init; }
 
     public ImmutableArray<Component> Components { get; init; } = [];
 

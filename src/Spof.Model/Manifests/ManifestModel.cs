@@ -40,6 +40,18 @@ public sealed record TargetDeclaration
     /// <summary>Environment that the target is for when it is another one than the scan asks about; null otherwise.</summary>
     public string? OtherEnvironment { get; init; }
 
+    /// <summary>Name of the values or overlay that it is rendered with, such as "prod"; null for the default.</summary>
+    public string? Variant { get; init; }
+
+    /// <summary>True for another form of workloads that a judged target deploys. It is compared with that, and assessed only on request.</summary>
+    public bool IsVariant { get; init; }
+
+    /// <summary>Of such a variant: what is not read of it.</summary>
+    public ImmutableArray<Gap> Gaps { get; init; } = [];
+
+    /// <summary>Paths of what asks for its charts and overlays.</summary>
+    public ImmutableArray<string> RenderedFrom { get; init; } = [];
+
     public ImmutableArray<WorkloadDeclaration> Workloads { get; init; } = [];
 
     public ImmutableArray<NameDeclaration> Names { get; init; } = [];

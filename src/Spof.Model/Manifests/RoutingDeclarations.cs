@@ -72,6 +72,9 @@ public sealed record RouteDeclaration
     /// <summary>How the proxy calls what answers: its time limit and how often it tries; null when that is not known.</summary>
     public Resilience? Client { get; init; }
 
+    /// <summary>Id of the name whose callers a mesh sends along this route; null for every other route.</summary>
+    public string? Intercepts { get; init; }
+
     /// <summary>True when the route itself is public (an Ingress, a Gateway route with a public listener).</summary>
     public bool IsPublic { get; init; }
 

@@ -29,6 +29,8 @@ public sealed record SpofSettings
     /// <summary>True when an entry point whose estimated availability misses its target fails the scan.</summary>
     public bool BudgetGate { get; init; }
 
+    public StatedDeployments Deployments { get; init; } = new();
+
     /// <summary>Glob patterns of manifests to read; empty for all.</summary>
     public ImmutableArray<string> Include { get; init; } = [];
 

@@ -12,6 +12,9 @@ public sealed record SystemModel
 
     public ImmutableArray<DeploymentTarget> Targets { get; init; } = [];
 
+    /// <summary>Other values and overlays of what is judged.</summary>
+    public ImmutableArray<Variant> Variants { get; init; } = [];
+
     public ImmutableArray<InputFile> Inputs { get; init; } = [];
 
     /// <summary>Inputs that are no C# project.</summary>
@@ -44,6 +47,17 @@ public sealed record SystemModel
     }
 }
 
+/// <summary>Another form in which the judged workloads are deployed.</summary>
+/// <param name="Id">What <c>--target</c> calls it.</param>
+/// <param name="Name">Its environment, or its folder.</param>
+/// <param name="Differences">The workloads of both that it runs another number of, those with one instance first.</param>
+public sealed record Variant(string Id, string Name, ImmutableArray<VariantDifference> Differences);
+
+/// <param name="Workload">Its name in the judged target.</param>
+/// <param name="Instances">In the variant.</param>
+/// <param name="Judged">In the judged target.</param>
+public sealed record VariantDifference(string Workload, Count Instances, Count Judged);
+
 /// <summary>What a deployment target is for.</summary>
 public enum TargetRole
 {
@@ -64,6 +78,10 @@ public sealed record DeploymentTarget
     public required TargetKind Kind { get; init; }
 
     public TargetRole Role { get; init; }
+
+    /// <summary>Name of the values or overlay that it is rendered with, such as "prod"; null for the default.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Variant { get; init; }
 
     /// <summary>
     /// For a developer's form of a system that is judged because that of production is not read: the format of the latter, such as "Helm". It shows

@@ -38,9 +38,15 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
         var left = SafeText.MakeSafe(_system.Name + judged);
         var right = $"{projects}, {Words.Count(_system.Manifests.Count(), "manifest", "manifests")}, {known}";
         output.WriteLine(screen.Bold(left) + (left.Length + 3 + right.Length <= screen.Width ? "   " : "\n") + right);
-        if (_system.Targets.Where(t => t.Role != TargetRole.Judged).OrderByDescending(t => t.Components.Length).Select(t => t.Id).ToArray() is [_, ..] others)
+        if (_system.Targets.Where(t => t.Role != TargetRole.Judged).OrderByDescending(t => t.Components.Length).Select(t => t.Id).Concat(_system.Variants.Select(v => v.Id)).ToArray() is [_, ..] others)
         {
             output.WriteFilled("", $"Not judged, unless --target names it: {Words.List(others, 2)}", screen.Width);
+        }
+
+        if (_system.Variants.FirstOrDefault(v => !v.Differences.IsEmpty) is { Differences: [var first, .. var more] } variant)
+        {
+            var rest = more.IsEmpty ? "" : $"; {Words.Count(more.Length, "more workload differs", "more workloads differ")}";
+            output.WriteFilled("", $"{variant.Name} runs {first.Instances} {first.Workload}, {_judged[0].Variant ?? "what is judged"} {first.Judged}{rest}", screen.Width);
         }
 
         output.WriteLine();
@@ -50,7 +56,9 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
     private static string DeployedBy(DeploymentTarget target)
     {
         string[] files = [.. target.Components.SelectMany(c => c.Evidence).Where(e => e.Layer == EvidenceLayer.Manifest).Select(e => e.At.Path).Distinct()];
-        return files is [var only] ? only : CommonFolder(files) is { Length: > 0 } folder ? folder : target.Kind.ToString();
+        var place = files is [var only] ? only : CommonFolder(files) is { Length: > 0 } folder ? folder : target.Kind.ToString();
+        place = place == "templates" ? "its chart" : place.EndsWith("/templates", StringComparison.Ordinal) ? place[..place.LastIndexOf('/')] : place;
+        return target.Variant is null ? place : $"{place} ({target.Variant})";
     }
 
     private static string CommonFolder(string[] files)
@@ -86,8 +94,9 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
         foreach (var format in _system.Gaps.Where(g => g.Deploys is not null).GroupBy(g => g.Deploys!))
         {
             var files = format.Sum(g => g.Files);
-            var places = Words.List(format.Select(g => g.At.Path), 2) + (files > format.Count() ? $", {files} files" : "");
-            yield return $"{format.Key} deploys {(isWhole ? "this system" : "a part of it")} ({places}), and this version does not read it.";
+            var places = Words.List(format.Select(g => g.At.Path).Distinct(), 2) + (files > format.Count() ? $", {files} files" : "");
+            var why = format.Any(g => g.Subject == GapSubject.Rendering) ? "what is here is not enough to render it" : "this version does not read it";
+            yield return $"{format.Key} deploys {(isWhole ? "this system" : "a part of it")} ({places}), and {why}.";
         }
     }
 

@@ -25,6 +25,12 @@ internal sealed class ScanOptions
 
     public Option<string?> Target { get; } = new("--target") { HelpName = "target", Description = "Id or name of the deployment target to judge." };
 
+    public Option<string[]> Values { get; } = new("--values") { HelpName = "file", Description = "Values for the Helm chart that the file lies in, else for all charts; repeatable." };
+
+    public Option<string[]> Set { get; } = new("--set") { HelpName = "key=value", Description = "A value for all Helm charts; repeatable." };
+
+    public Option<string[]> SetString { get; } = new("--set-string") { HelpName = "key=value", Description = "The same, always as a text." };
+
     public Option<string> Verbosity { get; } = new(VerbosityName, "-v")
     {
         HelpName = "level",
@@ -68,7 +74,7 @@ internal sealed class ScanOptions
 
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { Root, Config, NoConfig, Environment, Target, Exact, Restore, BinaryLog, NoCache, IgnoreAcceptances, Now, Load, TimeLimit, Verbosity, Quiet, NoLogo })
+        foreach (var option in new Option[] { Root, Config, NoConfig, Environment, Target, Values, Set, SetString, Exact, Restore, BinaryLog, NoCache, IgnoreAcceptances, Now, Load, TimeLimit, Verbosity, Quiet, NoLogo })
         {
             command.Options.Add(option);
         }
@@ -100,6 +106,8 @@ internal sealed class ScanOptions
         var options = new[] { Root, Config, Environment, Target, BinaryLog, Now }
             .Where(o => parsed.GetValue(o) is not null)
             .Select(o => (o.Name, parsed.GetValue(o)))
+            .Concat((parsed.GetValue(Values) ?? []).Select(file => (Values.Name, (string?)file)))
+            .Concat(new[] { Set, SetString }.SelectMany(o => parsed.GetValue(o) ?? [], (o, assignment) => (o.Name, (string?)WithoutSecrets(assignment))))
             .Concat(new[] { NoConfig, Exact, IgnoreAcceptances }.Where(o => parsed.GetValue(o)).Select(o => (o.Name, (string?)null)))
             .Concat(parsed.GetValue(Load) is var load and not 1m ? [(Load.Name, load.ToString(CultureInfo.InvariantCulture))] : []);
         return new NextCommands(path == "." ? null : path, resultFile, [.. options]);
@@ -111,12 +119,17 @@ internal sealed class ScanOptions
         var (folder, projectFile, root) = Place(parsed, path);
         var noConfig = parsed.GetValue(NoConfig);
         var today = Today(parsed);
+        var settings = noConfig ? SpofSettings.Default : SettingsFile.Load(parsed.GetValue(Config), folder, root);
+        var deployments = settings.Deployments with
+        {
+            Values = [.. (parsed.GetValue(Values) ?? []).Select(file => ValuesFile(file, folder))], Set = [.. parsed.GetValue(Set) ?? []], SetString = [.. parsed.GetValue(SetString) ?? []],
+        };
         return new ScanRequest
         {
             Folder = folder,
             ProjectFile = projectFile,
             Root = root,
-            Settings = noConfig ? SpofSettings.Default : SettingsFile.Load(parsed.GetValue(Config), folder, root),
+            Settings = settings with { Deployments = deployments },
             Risks = parsed.GetValue(IgnoreAcceptances) ? AcceptedRisks.None with { IsIgnored = true } : noConfig ? AcceptedRisks.None : RisksFile.Load(parsed.GetValue(Config), folder, root, today),
             Today = today,
             Environment = parsed.GetValue(Environment),
@@ -155,6 +168,13 @@ internal sealed class ScanOptions
 
         return (folder, isFile ? full : null, root);
     }
+
+    /// <summary>Only counts and switches are shown again.</summary>
+    private static string WithoutSecrets(string assignments) =>
+        assignments.Split(',').All(a => a.Split('=') is [_, var value] && (bool.TryParse(value, out _) || byte.TryParse(value, out _))) ? assignments : assignments.Split('=')[0] + "=…";
+
+    private string ValuesFile(string path, string folder) => ExistingFile(path, Values.Name) is var full && ScanRoot.IsBelow(folder, full)
+        ? Path.GetRelativePath(folder, full).Replace('\\', '/') : throw new UserError($"{Values.Name}: '{path}' is not in the scanned folder");
 
     private static string ExistingFile(string path, string option) =>
         File.Exists(path) ? System.IO.Path.GetFullPath(path) : throw new UserError($"{option}: '{path}' does not exist");

@@ -23,7 +23,7 @@ internal static class Gate
             var isUnread = asked is null && assessment.System.Targets.IsEmpty && assessment.Basis == AnswerBasis.TooLittle;
             return !isUnread ? new GateResult(ExitCode.Nothing, reason)
                 : failOn == FindingLevel.None ? new GateResult(ExitCode.Passed, "passed (fail-on none)")
-                : new GateResult(ExitCode.Incomplete, "not judged: nothing that deploys the system is read by this version");
+                : new GateResult(ExitCode.Incomplete, "not judged: nothing that deploys the system was read");
         }
 
         if (failOn == FindingLevel.None)

@@ -30,7 +30,7 @@ internal static class Scan
             JudgedTarget = request.Target,
         });
         return request.Target is { } target && system.Targets.All(t => t.Role != TargetRole.Judged)
-            ? throw new UserError($"there is no target '{target}'; found: {string.Join(", ", system.Targets.Select(t => t.Id))}")
+            ? throw new UserError($"there is no target '{target}'; found: {string.Join(", ", system.Targets.Select(t => t.Id).Concat(system.Variants.Select(v => v.Id)))}")
             : system;
     }
 
@@ -63,6 +63,7 @@ internal static class Scan
     {
         Root = request.Folder,
         Environment = request.Environment ?? request.Settings.Environment ?? "Production",
+        Stated = request.Settings.Deployments,
         Include = request.Settings.Include,
         Exclude = request.Settings.Exclude,
     };

@@ -22,7 +22,7 @@ internal static class SettingsReader
         }
 
         var inputs = Mapping(root, "inputs", "environment", "manifests");
-        var manifests = Mapping(inputs, "manifests", "include", "exclude");
+        var manifests = Mapping(inputs, "manifests", "include", "exclude", "helm", "kustomize");
         var gate = Mapping(root, "gate", "failOn", "coverage", "budget");
         var settings = new SpofSettings
         {
@@ -30,6 +30,11 @@ internal static class SettingsReader
             Environment = OptionalText(inputs, "environment"),
             Include = Texts(manifests, "include"),
             Exclude = Texts(manifests, "exclude"),
+            Deployments = new()
+            {
+                Releases = [.. Items(manifests, "helm").Select(Release)],
+                Overlays = [.. Texts(manifests, "kustomize").Select(folder => (folder, manifests!["kustomize"]!.At))],
+            },
             EntryPoints = [.. Items(root, "entryPoints").Select(EntryPoint)],
             Nodes = [.. Items(root, "nodes").Select(Node)],
             Links = [.. Items(root, "links").Select(Link)],
@@ -41,6 +46,12 @@ internal static class SettingsReader
         return settings.BudgetGate && settings.EntryPoints.All(e => (e.Target ?? e.ReadTarget ?? e.WriteTarget) is null)
             ? throw new SettingsException(gate!["budget"]!.At, "no entry point has a 'target' that its downtime could be held against")
             : settings;
+    }
+
+    private static StatedRelease Release(YamlNode node)
+    {
+        CheckKeys(node, "each of 'helm'", "chart", "release", "namespace", "values", "set");
+        return new(Required(node, "chart"), OptionalText(node, "release"), OptionalText(node, "namespace"), Texts(node, "values"), Texts(node, "set"), node.At);
     }
 
     private static EntryPointSetting EntryPoint(YamlNode node)

@@ -57,11 +57,10 @@ public sealed class CorpusTests
     }
 
     [Fact]
-    public void Sock_shop_lists_its_chart_and_its_Terraform_as_not_read()
+    public void Sock_shop_lists_its_Terraform_as_not_read()
     {
         var gaps = Corpus.Read("sock-shop").Gaps.Select(g => g.At.Path).ToList();
 
-        Assert.Contains("deploy/kubernetes/helm-chart", gaps);
         Assert.Contains("deploy/kubernetes/terraform", gaps);
         Assert.DoesNotContain(gaps, g => g.Contains("/templates/", StringComparison.Ordinal));
     }
@@ -74,8 +73,7 @@ public sealed class CorpusTests
         Assert.Equal(
             ["k8s:default/Deployment/load", "k8s:default/Deployment/payment-fix", "k8s:logging/DaemonSet/fluentd"],
             model.Targets.Single(t => t.Id == "k8s").Workloads.Select(w => w.Id));
-        Assert.Contains(model.Gaps, g => g.At.Path == "K8s/helm");
-        Assert.Contains(model.Gaps, g => g.Reason.Contains("VirtualService (2 objects)", StringComparison.Ordinal));
+        Assert.Contains(model.Targets.Single(t => t.Id == "k8s").Routes, r => r is { IsPublic: true, Id: "k8s:default/VirtualService/robotshop#/" });
     }
 
     [Fact]
@@ -112,10 +110,6 @@ public sealed class CorpusTests
         Assert.All(target.Routes, r => Assert.Equal(target.Workloads[0].Id, r.ViaWorkloadId));
         Assert.Equal(3, target.Names.Length);
     }
-
-    [Fact]
-    public void EShopOnContainers_lists_23_charts_as_not_read() => Assert.Equal(
-        23, Corpus.Read("eshoponcontainers").Gaps.Count(g => g.Reason.StartsWith("not read by this version: Helm chart, not rendered", StringComparison.Ordinal)));
 
     [Fact]
     public void Patroni_leads_by_its_scope_and_is_read_by_its_replica_label()

@@ -106,23 +106,4 @@ public sealed class EnvironmentFoldersTests
     [Fact]
     public void Environments_that_define_different_objects_stay_one_target() =>
         Assert.Single(Read("Production", ("k8s/prod/web.yaml", Deployment("web", 3)), ("k8s/dev/tool.yaml", Deployment("tool"))));
-
-    [Fact]
-    public void The_patches_of_overlays_are_no_objects_and_each_overlay_is_listed_as_not_rendered()
-    {
-        const string Overlay = "resources: [ ../../base ]\npatches: [ { path: web.yaml } ]\n";
-        using var tree = new TempTree(
-            ("base/web.yaml", Deployment("web", 2)), ("base/kustomization.yaml", "resources: [ web.yaml ]\n"),
-            ("overlays/dev/web.yaml", Deployment("web", 1)), ("overlays/dev/kustomization.yaml", Overlay),
-            ("overlays/prod/web.yaml", Deployment("web", 5)), ("overlays/prod/kustomization.yaml", Overlay));
-
-        var model = tree.Read();
-
-        var web = Assert.Single(Assert.Single(model.Targets).Workloads);
-        Assert.Equal("set by overlays/prod/kustomization.yaml, which is not rendered (base/web.yaml:4 says 2)", web.Instances.Reason);
-        Assert.Empty(web.Variants);
-        Assert.Equal(
-            ["base/kustomization.yaml", "overlays/dev", "overlays/prod/kustomization.yaml"],
-            model.Gaps.Where(g => g.Reason.StartsWith("not read by this version: Kustomize, not rendered", StringComparison.Ordinal)).Select(g => g.At.Path));
-    }
 }

@@ -5,11 +5,12 @@ namespace Spof.Manifests.Tests.Scanning;
 /// <summary>Real manifests beside the checkout, or where SPOF_CORPUS says; tests skip where they are absent.</summary>
 internal static class Corpus
 {
+    /// <summary>Reads a tree without its charts, which deploy the same system once more.</summary>
     public static ManifestModel Read(string tree)
     {
         var folder = Find(tree);
         Assert.SkipWhen(folder is null, $"the corpus tree '{tree}' is not on this machine");
-        return ManifestReader.Read(new ManifestReaderOptions { Root = folder! });
+        return ManifestReader.Read(new ManifestReaderOptions { Root = folder!, Exclude = ["**/helm/**", "**/helm-chart/**"] });
     }
 
     public static TargetDeclaration ReadKubernetes(string tree) => Read(tree).Targets.Single(t => t.Kind == TargetKind.Kubernetes);

@@ -178,9 +178,6 @@ public sealed class ManifestReaderTests
     [Theory]
     [InlineData("infra/main.tf", "resource \"x\" \"y\" {}", "infra", "Terraform")]
     [InlineData("infra/main.bicep", "param x string", "infra", "Bicep")]
-    [InlineData("chart/Chart.yaml", "apiVersion: v2\nname: x\n", "chart", "Helm chart")]
-    [InlineData("k/kustomization.yaml", "resources: [ a.yaml ]\n", "k/kustomization.yaml", "Kustomize")]
-    [InlineData("k/kustomization.yaml", "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\n", "k/kustomization.yaml", "Kustomize")]
     [InlineData("stack.yaml", "AWSTemplateFormatVersion: '2010-09-09'\n", "stack.yaml", "CloudFormation")]
     [InlineData("arm.json", "{ \"$schema\": \"https://schema.management.azure.com/schemas/2019-04-01/deploymentTemplate.json#\" }", "arm.json", "ARM")]
     [InlineData("aspire-manifest.json", "{ }", "aspire-manifest.json", "Aspire manifest")]
@@ -242,7 +239,7 @@ public sealed class ManifestReaderTests
     }
 
     [Fact]
-    public void Templates_of_a_chart_are_not_read_as_manifests()
+    public void Templates_of_a_chart_are_read_once_and_rendered()
     {
         using var tree = new TempTree(
             ("chart/Chart.yaml", "apiVersion: v2\nname: x\n"), ("chart/templates/plain.yaml", Pod("a")), ("chart/templates/sub/x.yaml", Pod("b")),
@@ -250,19 +247,19 @@ public sealed class ManifestReaderTests
 
         var model = tree.Read();
 
-        Assert.Equal(["c"], Pods(model));
-        Assert.Equal("chart", Assert.Single(model.Gaps).At.Path);
+        Assert.Equal(["a", "b", "c"], Pods(model));
+        Assert.Empty(model.Gaps);
     }
 
     [Fact]
-    public void A_chart_is_one_gap_with_all_that_it_holds()
+    public void Files_that_a_chart_holds_are_no_gaps()
     {
         const string Chart = "apiVersion: v2\nname: x\n";
         const string Envoy = "static_resources:\n  clusters: []\n";
         using var tree = new TempTree(
             ("shop/Chart.yaml", Chart), ("shop/envoy.yaml", Envoy), ("shop/charts/orders/Chart.yaml", Chart), ("shopping/envoy.yaml", Envoy));
 
-        Assert.Equal(["shop", "shopping/envoy.yaml"], tree.Read().Gaps.Select(g => g.At.Path).Order(StringComparer.Ordinal));
+        Assert.Equal(["shopping/envoy.yaml"], tree.Read().Gaps.Select(g => g.At.Path).Order(StringComparer.Ordinal));
     }
 
     [Fact]

@@ -35,12 +35,12 @@ public sealed class UnreadFormatsTests
     [InlineData("Dapr", "dapr.yaml", "version: 1\napps:\n  - appID: api\n    appDirPath: ./src/Api\n    command: [ dotnet, run ]\n")]
     [InlineData("Nomad", "shop.nomad", "job \"shop\" {\n  group \"api\" { count = 1 }\n}\n")]
     [InlineData("Nomad", "shop.hcl", "job \"shop\" {\n  group \"api\" { count = 1 }\n}\n")]
-    [InlineData("Helmfile", "helmfile.yaml", "releases:\n  - name: shop\n    chart: bitnami/redis\n")]
+    [InlineData("Helm", "helmfile.yaml", "releases:\n  - name: shop\n    chart: bitnami/redis\n")]
     [InlineData("Kubernetes", "k8s/api.yaml.j2", "apiVersion: apps/v1\nkind: Deployment\nspec: { replicas: {{ replicas }} }\n")]
     [InlineData("Compose", "docker-compose.yml.template", "services:\n  api:\n    image: shop:${TAG}\n")]
     [InlineData("Compose", "docker-compose.yml", "web:\n  image: web\n")]
     [InlineData("Kustomize", "kustomization.yaml", "resources:\n  - github.com/shop/deploy//base?ref=v1\n")]
-    [InlineData("Kustomize", "kustomization.yaml", "helmCharts:\n  - { name: redis, repo: https://charts.bitnami.com/bitnami }\n")]
+    [InlineData("Helm", "kustomization.yaml", "helmCharts:\n  - { name: redis, repo: https://charts.bitnami.com/bitnami }\n")]
     [InlineData("Google App Engine", "app.yaml", "runtime: aspnetcore\nenv: flex\n")]
     [InlineData("Cloud Foundry", "manifest.yml", "applications:\n- name: shop\n  memory: 512M\n  instances: 2\n")]
     [InlineData("Fly.io", "fly.toml", "app = 'shop'\n")]
@@ -59,7 +59,7 @@ public sealed class UnreadFormatsTests
     [InlineData("Azure CLI", "deploy.sh", "#!/bin/sh\nset -e && az containerapp create \\\n  --name shop --image shop\n")]
     [InlineData("Docker", "deploy.sh", "docker run -d --restart unless-stopped -p 80:80 shop\n")]
     [InlineData("Argo CD", "app.yaml", "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: { name: a }\nspec: { source: { repoURL: https://git/x, path: shop } }\n")]
-    [InlineData("Flux", "app.yaml", "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: { name: a }\nspec: { chart: { spec: { chart: redis, sourceRef: { kind: HelmRepository } } } }\n")]
+    [InlineData("Helm", "app.yaml", "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: { name: a }\nspec: { chart: { spec: { chart: redis, sourceRef: { kind: HelmRepository } } } }\n")]
     [InlineData("Knative", "app.yaml", "apiVersion: serving.knative.dev/v1\nkind: Service\nmetadata: { name: a }\nspec: { template: { spec: { containers: [ { image: shop } ] } } }\n")]
     [InlineData("CloneSet", "app.yaml", "apiVersion: apps.kruise.io/v1alpha1\nkind: CloneSet\nmetadata: { name: a }\nspec: { template: { spec: { containers: [ { image: shop } ] } } }\n")]
     [InlineData("Crossplane", "db.yaml", "apiVersion: rds.aws.upbound.io/v1beta1\nkind: Instance\nmetadata: { name: db }\nspec: { forProvider: { multiAz: false } }\n")]
@@ -96,7 +96,6 @@ public sealed class UnreadFormatsTests
     [InlineData("start-rabbit.sh", "docker run -d -p 5672:5672 rabbitmq\n")]
     [InlineData("Properties/PublishProfiles/shop.pubxml", "<Project><PropertyGroup><PublishUrl>shop.scm.azurewebsites.net:443</PublishUrl></PropertyGroup></Project>")]
     [InlineData("docker-bake.hcl", "target \"api\" { dockerfile = \"Dockerfile\" }\n")]
-    [InlineData("chart/Chart.yaml", "apiVersion: v2\nname: common\ntype: library\n")]
     public void What_deploys_no_system_by_itself_is_a_note(string path, string text)
     {
         var gap = Assert.Single(Read((path, text)));
@@ -115,13 +114,6 @@ public sealed class UnreadFormatsTests
         Assert.Equal([("infra", 3), ("infrastructure", 1)], gaps.Select(g => (g.At.Path, g.Files)));
         Assert.Equal("not read by this version: Terraform (3 files)", gaps[0].Reason);
     }
-
-    [Fact]
-    public void The_templates_of_a_chart_are_counted() => Assert.Equal(
-        [("Helm", 3)],
-        Deployed(
-            ("chart/Chart.yaml", "apiVersion: v2\nname: x\n"), ("chart/values.yaml", "a: 1\n"), ("chart/templates/a.yaml", Pod), ("chart/templates/b.yaml", Pod),
-            ("chart/templates/_helpers.tpl", ""), ("chart/templates/tests/t.yaml", Pod), ("chart/charts/sub/Chart.yaml", "name: sub\n"), ("chart/charts/sub/templates/c.yaml", Pod)));
 
     [Fact]
     public void An_app_host_beside_a_cluster_is_for_development()

@@ -89,7 +89,7 @@ public sealed class ConnectionTextTests
     {
         var system = Desk(Sql).File("desk/appsettings.json", $$"""{ "ConnectionStrings": { "Loans": "{{Conflict}}" } }""")
             .File("compose.yaml", "services: { desk: { build: desk, ports: ['80:80'], environment: { ConnectionStrings__Loans: Server=listener } } }")
-            .File(path, "apiVersion: v2\nname: desk\nversion: 1.0.0");
+            .File(path, "apiVersion: v2\nname: desk\nversion: 1.0.0").File("chart/templates/all.yaml", "{{ required \"a licence\" .Values.licence }}");
         Assert.Equal(isReported, await system.FindingAsync("SPOF2002") is not null);
     }
 

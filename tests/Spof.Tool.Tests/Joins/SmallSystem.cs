@@ -60,7 +60,7 @@ internal sealed class SmallSystem
         }
 
         var assessment = await Scan.RunAsync(new ScanRequest { Folder = folder.Root, Root = folder.Root, Settings = SpofSettings.Default }, null, TestContext.Current.CancellationToken);
-        Assert.DoesNotContain(assessment.System.Gaps, g => g.Kind == GapKind.Error);
+        Assert.DoesNotContain(assessment.System.Gaps, g => g is { Kind: GapKind.Error, Deploys: null });
         return assessment;
     }
 

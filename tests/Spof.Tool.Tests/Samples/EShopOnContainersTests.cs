@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>Compose variants, Envoy gateways, an ingress controller beside charts that are not rendered; read against the files.</summary>
+/// <summary>Compose variants, Envoy gateways, an ingress controller beside charts whose helpers are missing; read against the files.</summary>
 public sealed class EShopOnContainersTests
 {
     private const string Id = "compose:src/";
@@ -23,7 +23,7 @@ public sealed class EShopOnContainersTests
         Assert.Equal("nginx-ingress-controller", Assert.Single(cluster.Components, c => c.CanFail).Name);
         Assert.Equal(["identity", "webmvc"], cluster.Unlinked.Select(u => u.Text));
         Assert.Equal(["k8s:default/Service/rabbitmq-admin", "k8s:default/Service/sql-service"], cluster.Unknowns.Select(u => u.What).Order(StringComparer.Ordinal));
-        Assert.Equal(23, assessment.System.Gaps.Count(g => g.Reason.Contains("Helm chart", StringComparison.Ordinal)));
+        Assert.Contains(assessment.System.Gaps, g => g is { Deploys: "Helm", Reason: "Helm: no template \"apigwms.fullname\" is defined." });
         Assert.Equal(["SPOF7001"], assessment.Findings.Where(f => f.TargetId == cluster.Id).Select(f => f.RuleId));
     }
 

@@ -11,8 +11,8 @@ public sealed class PracticalCleanArchitectureTests
         var targets = (await Scanned.CorpusAsync("practical-clean-architecture")).System.Targets.Where(t => t.Role == TargetRole.Judged).ToArray();
 
         Assert.Equal(["k8s:src/Microservices", "k8s:src/ModularMonolith", "k8s:src/Monolith"], targets.Select(t => t.Id));
-        Assert.Equal([1, 1, 1], targets.Select(t => t.Components.Count(c => c.Name == "db")));
-        Assert.DoesNotContain(targets[1].Components, c => c.Name == "auditlog-grpc");
+        Assert.Equal([1, 1, 1], targets.Select(t => t.Components.Count(c => c.Name.EndsWith("-db", StringComparison.Ordinal))));
+        Assert.DoesNotContain(targets[1].Components, c => c.Name.Contains("auditlog", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -20,6 +20,6 @@ public sealed class PracticalCleanArchitectureTests
     {
         var modular = (await Scanned.CorpusAsync("practical-clean-architecture")).System.Targets.Single(t => t.Id == "k8s:src/ModularMonolith");
 
-        Assert.Contains(modular.Unlinked, u => u.Text == "notificationserver");
+        Assert.Contains(modular.Unlinked, u => u.Text == "modularmonolith-notificationserver");
     }
 }

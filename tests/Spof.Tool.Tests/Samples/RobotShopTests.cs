@@ -52,8 +52,7 @@ public sealed class RobotShopTests
         var target = await TargetAsync("k8s");
 
         Assert.Contains(target.Components, c => c.Id == "k8s:logging/DaemonSet/fluentd" && c.Instances.IsUnknown);
-        Assert.Equal(["k8s:default/Deployment/load", "k8s:default/Deployment/payment-fix"], target.EntryPoints.Select(e => e.Id));
-        Assert.Equal(["web"], target.Unlinked.Select(u => u.Text));
+        Assert.Equal(["k8s:default/Service/web", "k8s:default/VirtualService/robotshop#/"], target.EntryPoints.Select(e => e.Id));
     }
 
     [Fact]
@@ -65,8 +64,7 @@ public sealed class RobotShopTests
             ["dispatch/docker-compose.yaml:12", "docker-compose-load.yaml:6", "docker-compose.yaml:5", "payment/docker-compose.yaml:10"],
             gaps.Where(g => g.Reason.Contains("Dockerfile", StringComparison.Ordinal)).Select(g => g.At.ToString()));
         Assert.Contains(gaps, g => g.At.Path == "web/default.conf.template" && g.Reason.Contains("nginx", StringComparison.Ordinal));
-        Assert.Contains(gaps, g => g.At.Path == "K8s/helm" && g is { Deploys: "Helm", Files: 28 });
-        Assert.Equal(9, gaps.Length);
+        Assert.DoesNotContain(gaps, g => g.At.Path.StartsWith("K8s/helm", StringComparison.Ordinal));
     }
 
     private static async Task<DeploymentTarget> TargetAsync(string id) =>

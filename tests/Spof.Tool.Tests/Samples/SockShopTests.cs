@@ -57,7 +57,7 @@ public sealed class SockShopTests
         var gaps = (await Scanned.CorpusAsync("sock-shop")).System.Gaps;
         Assert.Equal(
             [
-                "deploy/kubernetes/autoscaling/cart-hsc.yaml", "deploy/kubernetes/helm-chart",
+                "deploy/kubernetes/autoscaling/cart-hsc.yaml",
                 "deploy/kubernetes/manifests-policy/netpol-cart-access.yaml", "deploy/kubernetes/manifests-policy/netpol-cart-db-access.yaml",
                 "deploy/kubernetes/terraform",
             ],

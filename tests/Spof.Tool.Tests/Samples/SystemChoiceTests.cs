@@ -11,6 +11,8 @@ public sealed class SystemChoiceTests : IDisposable
         builder.Services.AddSession();
         """;
 
+    private const string Unrenderable = "{{ required \"a licence\" .Values.licence }}";
+
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -148,7 +150,7 @@ public sealed class SystemChoiceTests : IDisposable
 
     [Theory]
     [InlineData("tests/full", "ferry 1")]
-    [InlineData("sites/north", "ferry ?, radar 1")]
+    [InlineData("sites/north", "ferry 4, radar 1")]
     public async Task A_component_of_Kustomize_counts_where_the_product_takes_it_in(string overlay, string running)
     {
         Deployment("base/all.yaml", "ferry");
@@ -156,12 +158,12 @@ public sealed class SystemChoiceTests : IDisposable
         _folder.With("base/kustomization.yaml", "resources: [all.yaml]")
             .With("extra/kustomization.yaml", "kind: Component\nresources: [all.yaml]\nreplicas: [{ name: ferry, count: 4 }]")
             .With(overlay + "/kustomization.yaml", "resources: [../../base]\ncomponents: [../../extra]");
-        var target = (await Scanned.FolderAsync(_folder.Root)).System.Targets.Single();
-        Assert.Equal(running, string.Join(", ", target.Components.Select(c => $"{c.Name} {(c.Instances.Max == 1 ? "1" : "?")}")));
+        var target = (await Scanned.FolderAsync(_folder.Root)).System.Targets.Single(t => t.Role == TargetRole.Judged);
+        Assert.Equal(running, string.Join(", ", target.Components.Select(c => $"{c.Name} {c.Instances}")));
     }
 
     [Theory]
-    [InlineData("[all.yaml]", "k8s:ship k8s:shore")]
+    [InlineData("[all.yaml]", "k8s k8s:shore")]
     [InlineData("[all.yaml, ../ship]", "k8s")]
     public async Task Kustomizations_that_share_nothing_and_define_the_same_are_two_systems(string resources, string judged)
     {
@@ -179,7 +181,7 @@ public sealed class SystemChoiceTests : IDisposable
     public async Task Compose_of_a_developer_gives_no_verdict_on_a_production_that_is_not_read(string unread, string environment, int code)
     {
         Project("src/Ferry");
-        _folder.With(unread, "name: ferry").With("spof.yml", "gate: { coverage: 1 }")
+        _folder.With(unread, "name: ferry").With(Path.GetDirectoryName(unread) + "/templates/all.tpl", Unrenderable).With("spof.yml", "gate: { coverage: 1 }")
             .With("run/compose.yaml", $"services: {{ ferry: {{ image: ferry, ports: ['80:80'], environment: [DOTNET_ENVIRONMENT={environment}] }} }}");
         Assert.Equal(code, (await Commands.Shop.RunAsync("scan", _folder.Root)).Code);
         Assert.Equal(code == 1 ? FindingLevel.Error : FindingLevel.Note, await LevelAsync("ferry"));
@@ -228,7 +230,8 @@ public sealed class SystemChoiceTests : IDisposable
     public async Task Health_in_development_only_is_a_note_while_no_deployment_is_read(bool isRead, FindingLevel level)
     {
         Project("src/Ferry");
-        Deployment(isRead ? "k8s/all.yaml" : "chart/templates/all.yaml", "ferry");
+        _folder.With("chart/templates/all.yaml", Unrenderable);
+        Deployment(isRead ? "chart/templates/all.yaml" : "chart/templates/_unused.yaml", "ferry");
         _folder.With("chart/Chart.yaml", "name: ferry").With("src/Ferry/Program.cs", """
             var app = WebApplication.Create(args);
             if (app.Environment.IsDevelopment()) app.MapHealthChecks("/well");

@@ -85,7 +85,7 @@ public sealed class SettingsReaderTests
     [InlineData("system:\n  { name: shop }", "spof.yml:2: 'system' must be a text")]
     [InlineData("nodes: hello", "spof.yml:1: 'nodes' must be a list")]
     [InlineData("nodes: [hello]", "spof.yml:1: each of 'nodes' must be a mapping with the keys match, replicas, failover, domains, capacity, fallback, availability, sla, mttr, tier, ignore")]
-    [InlineData("inputs: { manifests: deploy }", "spof.yml:1: 'manifests' must be a mapping with the keys include, exclude")]
+    [InlineData("inputs: { manifests: deploy }", "spof.yml:1: 'manifests' must be a mapping with the keys include, exclude, helm, kustomize")]
     [InlineData("inputs: { manifests: { include: { a: b } } }", "spof.yml:1: 'include' must be a text or a list of texts")]
     [InlineData("inputs: { manifests: { exclude: [[a]] } }", "spof.yml:1: 'exclude' must be a text or a list of texts")]
     [InlineData("nodes: [{ match: db, domains: { zone: { a: b } } }]", "spof.yml:1: 'zone' must be a text or a list of texts")]

@@ -40,6 +40,7 @@ public sealed class SettingsSchemaTests
     [Theory]
     [InlineData("[x]", "")]
     [InlineData("inputs: [x]", "properties/inputs")]
+    [InlineData("inputs: { manifests: { helm: [x] } }", "properties/inputs/properties/manifests/properties/helm/items")]
     [InlineData("inputs: { manifests: [x] }", "properties/inputs/properties/manifests")]
     [InlineData("gate: [x]", "properties/gate")]
     [InlineData("entryPoints: [[x]]", "definitions/entryPoint")]

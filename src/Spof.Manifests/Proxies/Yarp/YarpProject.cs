@@ -1,3 +1,4 @@
+using Spof.Manifests.Containers;
 using Spof.Manifests.EnvFiles;
 using Spof.Manifests.Scanning;
 
@@ -16,7 +17,7 @@ internal static class YarpProject
     public static ProxyRoutes? Read(
         string folder, YarpConfigParser parser, string scope, string workloadId, Func<string, Variable?> variables, ManifestReading reading)
     {
-        var path = PathOf(folder, "appsettings.json");
+        var path = RootedPath.Join(folder, "appsettings.json");
         if (reading.Files.Open(path) is not { } file || !parser.Claims(path, file.Text))
         {
             return null;
@@ -35,13 +36,11 @@ internal static class YarpProject
         string folder, YarpConfigParser parser, Func<string, Variable?> variables, ManifestReading reading)
     {
         var environment = Known("ASPNETCORE_ENVIRONMENT") ?? Known("DOTNET_ENVIRONMENT") ?? "Production";
-        var path = PathOf(folder, $"appsettings.{environment}.json");
+        var path = RootedPath.Join(folder, $"appsettings.{environment}.json");
         return reading.Files.Open(path) is { } file && parser.Claims(path, file.Text)
             ? YarpAddresses.AsVariables(file.Path, file.Text)
             : ImmutableDictionary<string, Variable>.Empty;
 
         string? Known(string name) => variables(name) is { UnknownReason: null } variable ? variable.Text : null;
     }
-
-    private static string PathOf(string folder, string file) => folder.Length == 0 ? file : $"{folder}/{file}";
 }

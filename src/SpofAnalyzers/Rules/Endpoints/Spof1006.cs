@@ -30,7 +30,11 @@ internal sealed class Spof1006() : OperationRule(Rule)
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        var creation = (IObjectCreationOperation)operation;
+        if (operation is not IObjectCreationOperation creation)
+        {
+            return null;
+        }
+
         if (!context.Is(creation.Type, "Yarp.ReverseProxy.Configuration.ClusterConfig"))
         {
             return null;

@@ -31,7 +31,11 @@ internal sealed class Spof1007() : OperationRule(Rule)
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        var call = (IInvocationOperation)operation;
+        if (operation is not IInvocationOperation call)
+        {
+            return null;
+        }
+
         var address = context.Is(call.TargetMethod.ContainingType, Channel) ? OfChannel(call, context)
             : context.Is(call.TargetMethod.ContainingType, Registrations) ? OfRegistration(call, context, cancellationToken)
             : null;

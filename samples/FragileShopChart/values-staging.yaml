@@ -1,0 +1,5 @@
+environment: Staging
+catalogueDb:
+  replicas: 1
+queue:
+  replicas: 1

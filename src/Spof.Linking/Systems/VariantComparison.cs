@@ -1,0 +1,22 @@
+namespace Spof.Linking;
+
+/// <summary>Compares the variants that are not assessed with what is judged.</summary>
+internal static class VariantComparison
+{
+    public static ImmutableArray<Variant> Compare(IEnumerable<TargetDeclaration> all, IReadOnlyList<TargetDeclaration> judged) =>
+    [
+        .. from variant in all
+           where variant is { IsVariant: true, Workloads.IsEmpty: false } && !judged.Contains(variant)
+           select new Variant(variant.Id, variant.Name,
+           [
+               .. from workload in variant.Workloads
+                  join other in judged.SelectMany(t => t.Workloads) on BareName(workload) equals BareName(other)
+                  where (workload.Instances.Min, workload.Instances.Max) != (other.Instances.Min, other.Instances.Max)
+                  orderby workload.Instances.Min == 1 || other.Instances.Min == 1 descending
+                  select new VariantDifference(other.Name, workload.Instances, other.Instances),
+           ]),
+    ];
+
+    /// <summary>Overlays and releases put their environment into names.</summary>
+    private static string BareName(WorkloadDeclaration workload) => string.Join('-', workload.Name.Split('-').Where(word => EnvironmentNames.RankOf(word) < 0));
+}

@@ -1,0 +1,105 @@
+using System.Text.RegularExpressions;
+using Spof.Manifests.Containers;
+using Spof.Manifests.Kubernetes.Helm;
+using Spof.Manifests.Kubernetes.Kustomize;
+using Spof.Manifests.Templates;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes.Deployments;
+
+/// <summary>What an <c>Application</c> or <c>ApplicationSet</c> deploys of the tree. A folder of plain manifests is read as such.</summary>
+internal static partial class ArgoCd
+{
+    private static readonly string[] KustomizeFields = ["namePrefix", "nameSuffix", "namespace", "replicas", "patches", "components", "commonLabels"];
+
+    public static IEnumerable<Deployment> DeploymentsOf(Value item, Rendering rendering) =>
+        from application in item.ObjectKind == "Application" ? [item] : Generated(item["spec"], rendering).DefaultIfEmpty(item)
+        from source in application["spec"]["sources"].Items.DefaultIfEmpty(application["spec"]["source"])
+        let deployment = OfSource(application, source, rendering)
+        where deployment is not null
+        let destination = application["spec"]["destination"]
+        select deployment with
+        {
+            Hints = [.. source["helm"]["valueFiles"].Items.Select(f => f.Text).Reverse(), application.Name, destination["namespace"].Text, destination["name"].Text, deployment.Folder],
+        };
+
+    private static Deployment? OfSource(Value application, Value source, Rendering rendering)
+    {
+        var files = rendering.Files;
+        var (folder, ns) = (Deployment.Locate(source["path"].Text, files), application["spec"]["destination"]["namespace"].Text);
+        if (Chart.IsAt(folder, files) || !source["chart"].IsNull)
+        {
+            return Deployment.OfChart(folder, source["chart"], r => new(source["helm"]["releaseName"].Text ?? application.Name, ns, ValuesOf(source["helm"], folder, r)));
+        }
+
+        // A source that only lends its values to another one deploys nothing.
+        if (folder is null && (source["ref"].IsNull || !source["path"].IsNull))
+        {
+            rendering.Gaps.Add(new Gap(source.At ?? application.At!, "Argo CD: what is deployed here is not in the scanned files."));
+        }
+
+        if (KustomizeBuild.FileIn(folder, files) is not { } file)
+        {
+            return null;
+        }
+
+        var overlay = Deployment.OfOverlay(folder!, source.At ?? new(file, 1), KustomizeFields.Select(field => (field, source["kustomize"][field])));
+        return overlay with { Render = r => ObjectValues.InNamespace(overlay.Render(r), ns) };
+    }
+
+    /// <summary>A path that begins with a slash, or with the name of another source, starts at the root of a repository.</summary>
+    private static Value ValuesOf(Value helm, string? folder, Rendering rendering)
+    {
+        var paths = helm["valueFiles"].Items
+            .Select(f => f with { Data = f.Text is ['$' or '/', ..] ? Deployment.Locate(f.Text.Split('/', 2)[^1], rendering.Files) : RootedPath.Resolve(folder ?? "", f.Text ?? "") })
+            .Where(f => rendering.Files.Contains(f.Text ?? "") || (helm["ignoreMissingValueFiles"].Data is not true && folder is not null));
+        var values = HelmValues.Overlay([rendering.ValuesIn("", paths), .. helm["valuesObject"].IsNull ? YamlConversion.Parse(helm["values"], isHelm: true) : [helm["valuesObject"]]]);
+        helm["parameters"].Items.ForEach(p => HelmValues.Set(values, p["name"].Text ?? "", p["value"], p["forceString"].Data is true));
+        return values;
+    }
+
+    private static IEnumerable<Value> Generated(Value set, Rendering rendering) =>
+        from parameters in set["generators"].Items.SelectMany(generator => ParametersOf(generator, rendering))
+        select rendering.Budget.Walk(set["template"]).Copy(scalar => scalar.Data is not string text ? scalar : scalar with
+        {
+            Data = set["goTemplate"].Data is true ? new TemplateEngine(rendering.Budget).RenderText(scalar, parameters).Text
+                : Parameter().Replace(text, match => rendering.Budget.Walk(Named(parameters, match.Groups[1].Value.Trim())).Text ?? match.Value),
+        });
+
+    private static Value Named(Value parameters, string name) =>
+        Fields.ByPath(parameters, name.Replace("path[", "path.segments[", StringComparison.Ordinal)) is [{ Value: var value }] ? value["path"].Or(value) : parameters[name];
+
+    private static IEnumerable<Value> ParametersOf(Value generator, Rendering rendering)
+    {
+        if (generator["matrix"]["generators"].Items is [var one, var other])
+        {
+            return ParametersOf(one, rendering).SelectMany(_ => ParametersOf(other, rendering), (a, b) => rendering.Budget.Walk(HelmValues.Overlay(b, a)));
+        }
+
+        if (generator["list"].IsNull && generator["git"].IsNull)
+        {
+            rendering.Gaps.Add(new Gap(generator.At!, "Argo CD: of the generators only 'list', 'git' and 'matrix' are read."));
+        }
+
+        var folders = rendering.Files.Paths.SelectMany(p => RootedPath.FoldersAround(p).Skip(1)).Distinct();
+        return generator["list"]["elements"].Items
+            .Concat(Matching(generator["git"]["directories"], folders).Select(PathOf))
+            .Concat(from path in Matching(generator["git"]["files"], rendering.Files.Paths)
+                    from document in rendering.Documents(rendering.Open("", path))
+                    from entry in document.Items.DefaultIfEmpty(document)
+                    select HelmValues.Overlay(entry, PathOf(RootedPath.Folder(path))));
+    }
+
+    private static IEnumerable<string> Matching(Value patterns, IEnumerable<string> paths)
+    {
+        var globs = patterns.Items.ToLookup(p => p["exclude"].Data is true, p => GoRegex.Glob(p["path"].Text ?? ""));
+        return globs.Count == 0 ? [] : paths.Where(path => globs[false].Any(g => g.IsMatch(path)) && !globs[true].Any(g => g.IsMatch(path)));
+    }
+
+    private static Value PathOf(string folder) => Value.MapOf(("path", Value.MapOf(
+        ("path", folder), ("basename", RootedPath.FileName(folder)), ("basenameNormalized", RootedPath.FileName(folder).Replace('_', '-').ToLowerInvariant()),
+        ("segments", Value.ListOf(folder.Split('/'))))));
+
+    [GeneratedRegex(@"\{\{([^{}]+)\}\}")]
+    private static partial Regex Parameter();
+}

@@ -1,0 +1,67 @@
+using Spof.Manifests.Containers;
+using Spof.Manifests.Kubernetes.Helm;
+using Spof.Manifests.Scanning;
+using Spof.Manifests.Templates;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes.Deployments;
+
+/// <summary>The releases of a Helmfile in each of its environments. Its parts are templates, each of which sees the values of those before it.</summary>
+internal sealed class Helmfile(ManifestFile file, Rendering rendering)
+{
+    private const string Default = "default";
+
+    public static bool IsAt(string path) =>
+        path.Replace(".gotmpl", "", StringComparison.Ordinal) is var plain && FileNames.IsYaml(plain)
+        && (RootedPath.FileName(plain).StartsWith("helmfile", StringComparison.Ordinal) || RootedPath.FileName(RootedPath.Folder(plain)) == "helmfile.d");
+
+    /// <exception cref="EvaluationException">A part fails.</exception>
+    public IEnumerable<Deployment> Deployments() =>
+        from environment in (States(Default).FirstOrDefault(s => s["environments"].IsTrue()) ?? Value.Null)["environments"].Entries.Keys.DefaultIfEmpty(Default)
+        let state = States(environment).LastOrDefault(Value.Null)
+        let context = ContextOf(environment, state)
+        from release in state["releases"].Items
+        where release["installed"].Data is not false && (release["condition"].Text is not { } condition || context["Values"].Find(condition).IsTrue())
+        select Deployment.OfChart(RootedPath.Resolve(file.Folder, release["chart"].Text ?? ""), release["chart"], own => ReleaseOf(release, context, own))
+            with { Variant = environment == Default ? null : environment };
+
+    /// <summary>What is stated after each part and each base.</summary>
+    private IEnumerable<Value> States(string environment)
+    {
+        var (state, line) = (Value.Null, 1);
+        foreach (var text in file.Text.Split("\n---"))
+        {
+            var part = Evaluate(new(text, new(file.Path, line)), ContextOf(environment, state), rendering);
+            line += text.Count('\n') + 1;
+            yield return state = HelmValues.Overlay(state, Layers(part["bases"], ContextOf(environment, state), rendering), part);
+        }
+    }
+
+    private Value ContextOf(string environment, Value state)
+    {
+        var bare = Value.MapOf(("Environment", Value.MapOf(("Name", environment))));
+        var values = HelmValues.Overlay(Layers(state["values"], bare, rendering), Layers(state["environments"][environment]["values"], bare, rendering));
+        return Value.MapOf(("Environment", Value.MapOf(("Name", environment), ("Values", values))), ("Values", values), ("StateValues", values));
+    }
+
+    private HelmRelease ReleaseOf(Value release, Value context, Rendering own)
+    {
+        var values = Layers(release["values"], HelmValues.Overlay(context, Value.MapOf(("Release", Value.MapOf(("Name", release["name"]), ("Namespace", release["namespace"]))))), own);
+        release["set"].Items.ForEach(entry => HelmValues.Set(values, entry["name"].Text ?? "", entry["value"].Or(entry["values"])));
+        own.Gaps.AddRange(
+            from field in new[] { "secrets", "inherit", "strategicMergePatches", "jsonPatches", "valuesTemplate" }
+            where release[field].IsTrue()
+            select new Gap(release[field].At ?? file.Start, $"Helmfile: '{field}' of a release is not read."));
+        return new(release["name"].Text ?? "", release["namespace"].Text, values);
+    }
+
+    /// <summary>Maps that stand in place, files, and files that are templates.</summary>
+    private Value Layers(Value list, Value context, Rendering own) => HelmValues.Overlay(list.Items.Select(entry =>
+        entry.Text is null ? entry
+        : entry with { Data = new TemplateEngine(own.Budget).RenderText(entry, context).Text } is var path && path.Text!.EndsWith(".gotmpl", StringComparison.Ordinal) && own.Open(file.Folder, path) is var template
+            ? Evaluate(new(template.Text, template.Start), context, own)
+        : own.ValuesIn(file.Folder, path)));
+
+    private static Value Evaluate(Value text, Value context, Rendering own) =>
+        HelmValues.Overlay(YamlConversion.Parse(new TemplateEngine(own.Budget).RenderText(text, own.Budget.Walk(context).Copy()), isHelm: true).Select(d => own.Budget.Walk(d)));
+}

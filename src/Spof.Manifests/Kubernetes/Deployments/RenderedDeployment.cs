@@ -1,0 +1,92 @@
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes.Deployments;
+
+/// <summary>Who says that something is deployed, the most trusted first.</summary>
+internal enum Choice
+{
+    User,
+
+    /// <summary>Argo CD, Flux, Helmfile, Skaffold or a script.</summary>
+    Tool,
+
+    /// <summary>Nobody: it lies in the tree, and is no part of anything else.</summary>
+    Convention,
+}
+
+/// <summary>The objects of one deployment.</summary>
+internal sealed class RenderedDeployment
+{
+    public RenderedDeployment(Deployment deployment, IEnumerable<Value> objects, Rendering rendering, SourcePosition at)
+    {
+        (Format, Folder, Rendering, At) = (deployment.Format, deployment.Folder, rendering, at);
+        Objects = [.. objects.Where(o => !KindCatalog.HasNoBearing(o.Group, o.ObjectKind)).Select(o => YamlConversion.ToYaml(o, at))];
+        Workloads = new(Objects);
+    }
+
+    public string Format { get; }
+
+    public string Folder { get; }
+
+    public Rendering Rendering { get; }
+
+    /// <summary>What asks for it.</summary>
+    public SourcePosition At { get; }
+
+    public List<YamlNode> Objects { get; }
+
+    public WorkloadSet Workloads { get; }
+
+    public Choice Choice { get; init; }
+
+    /// <summary>The deployment among whose objects is the one that chooses it.</summary>
+    public RenderedDeployment? Parent { get; init; }
+
+    /// <summary>Null for the default.</summary>
+    public string? Variant { get; init; }
+
+    public IEnumerable<RenderedDeployment> Lineage => (Parent?.Lineage ?? []).Append(this);
+
+    public RenderedDeployment Root => Parent?.Root ?? this;
+
+    public Purpose Purpose => SideFolders.PurposeOf(Root.At.Path);
+
+    /// <summary>Where it fails before anything runs, nothing is known of what it deploys.</summary>
+    public IEnumerable<Gap> Gaps => Rendering.Gaps.Select(gap =>
+        gap.Deploys is not null || (gap.IsError && Workloads.Count == 0) ? gap with { Deploys = gap.Deploys ?? Format, Subject = GapSubject.Rendering } : gap);
+
+    /// <summary>True for two forms of the same, which are not installed side by side.</summary>
+    public bool Excludes(RenderedDeployment other) =>
+        Choice != Choice.Convention && Choice == other.Choice && Variant == other.Variant ? Workloads.Ids.Overlaps(other.Workloads.Ids)
+        : Format != other.Format ? Workloads.Resemble(other.Workloads)
+        : Workloads.Names.Overlaps(other.Workloads.Names)
+            || ((Variant != other.Variant || Choice != other.Choice) && (Format == "Helm" ? Folder == other.Folder : Workloads.Files.Overlaps(other.Workloads.Files)));
+}
+
+/// <summary>What tells whether two sets of objects deploy the same workloads.</summary>
+internal sealed class WorkloadSet
+{
+    private readonly HashSet<string> _ownImages;
+
+    public WorkloadSet(IEnumerable<YamlNode> objects)
+    {
+        var all = objects.Where(o => o["kind"]?.Text is { } kind
+            && (ObjectReader.IsController(kind) || kind == "CronJob" || OperatorCatalog.Find(KindCatalog.GroupOf(o["apiVersion"]?.Text ?? ""), kind) is not null)).ToList();
+        Ids = [.. all.Select(o => (o.Find("metadata", "namespace")?.Text, o.Find("metadata", "name")?.Text))];
+        Names = [.. Ids.Select(id => id.Name)];
+        Files = [.. all.Select(o => o.At.Path)];
+        _ownImages = [.. all.Select(o => o.Find("spec", "template", "spec", "containers")?.Items.FirstOrDefault()?["image"]?.Text).OfType<string>()
+            .Where(image => ProductImages.ProductFromImage(image) is null).Select(ImageName.Short)];
+    }
+
+    public HashSet<(string? Namespace, string? Name)> Ids { get; }
+
+    public HashSet<string?> Names { get; }
+
+    public HashSet<string> Files { get; }
+
+    public int Count => Names.Count;
+
+    /// <summary>Formats name their objects differently, and run the same images.</summary>
+    public bool Resemble(WorkloadSet other) => Names.Overlaps(other.Names) || _ownImages.Overlaps(other._ownImages);
+}

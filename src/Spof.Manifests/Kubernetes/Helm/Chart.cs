@@ -1,0 +1,110 @@
+using System.Formats.Tar;
+using System.IO.Compression;
+using Spof.Manifests.Containers;
+using Spof.Manifests.Scanning;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes.Helm;
+
+/// <summary>The files of a chart, from a folder or an archive. A file of an archive has the path of the archive as its folder.</summary>
+internal sealed class Chart
+{
+    public const string FileName = "Chart.yaml";
+
+    private const int MaxUnpacked = 64 * 1024 * 1024;
+
+    private readonly Rendering _rendering;
+
+    /// <summary>The content of an archive, by path; null for a folder.</summary>
+    private readonly Dictionary<string, byte[]>? _packed;
+
+    public Chart(string folder, Rendering rendering, Dictionary<string, byte[]>? packed = null)
+    {
+        (Folder, _rendering, _packed) = (folder, rendering, packed);
+        var prefix = RootedPath.Join(folder, "");
+        Names = [.. (packed?.Keys.Where(p => p.StartsWith(prefix, StringComparison.Ordinal)) ?? rendering.Files.Below(prefix)).Select(p => p[prefix.Length..]).Order(StringComparer.Ordinal)];
+        rendering.Budget.Spend(1000 + Names.Length);
+        Metadata = Read(FileName, isHelm: false);
+    }
+
+    public string Folder { get; }
+
+    /// <summary>Paths of its files, relative to it.</summary>
+    public string[] Names { get; }
+
+    public Value Metadata { get; }
+
+    public string Name => Metadata["name"].Text ?? RootedPath.FileName(Folder);
+
+    public bool IsLibrary => Metadata["type"].Text == "library";
+
+    public List<Value> Dependencies => Metadata["dependencies"].Or(Read("requirements.yaml", isHelm: false)["dependencies"]).Items;
+
+    public static bool IsAt(string? folder, FileSet files) => folder is not null && files.Contains(RootedPath.Join(folder, FileName));
+
+    /// <summary>Those of some files that lie in this chart or in none.</summary>
+    public static IEnumerable<string> FilesFor(string chart, IEnumerable<string> paths, FileSet files) =>
+        paths.Where(path => (RootedPath.FoldersAround(path).LastOrDefault(folder => IsAt(folder, files)) ?? chart) == chart);
+
+    /// <summary>True for a file among the templates, definitions or sub-charts of a chart, which means nothing by itself.</summary>
+    public static bool IsPart(string path, FileSet files) =>
+        RootedPath.FoldersAround(path).Any(folder => RootedPath.FileName(folder) is "templates" or "charts" or "crds" && IsAt(RootedPath.Folder(folder), files));
+
+    /// <summary>Null where it has no such file.</summary>
+    public ManifestFile? Open(string name)
+    {
+        var path = RootedPath.Join(Folder, name);
+        return _packed is null ? _rendering.Open(path)
+            : _packed.TryGetValue(path, out var bytes) && new StreamReader(new MemoryStream(bytes)).ReadToEnd() is var text ? new(path, text, () => text) : null;
+    }
+
+    /// <summary>A new copy of the map in one of its files; an empty one where there is none.</summary>
+    public Value Read(string name, bool isHelm = true) => HelmValues.Overlay(Open(name) is { } file ? _rendering.Documents(file, isHelm) : []);
+
+    /// <summary>The charts in its folder <c>charts</c>, and those of the tree that a dependency names by its path.</summary>
+    public List<Chart> SubCharts()
+    {
+        var charts = new List<Chart>();
+        foreach (var name in Names.Where(n => n.Split('/') is ["charts", [not ('_' or '.'), ..], FileName] or ["charts", [.., '.', 't', 'g', 'z']]))
+        {
+            var path = RootedPath.Join(Folder, name);
+            _rendering.Try(new(path, 1), () => charts.Add(RootedPath.FileName(name) == FileName ? new(RootedPath.Folder(path), _rendering, _packed) : new(path, _rendering, Unpack(path))));
+        }
+
+        var local = Dependencies.Where(d => !charts.Exists(c => c.Name == d["name"].Text)).Select(d => d["repository"].Text?.Split("file://") is ["", var path] ? RootedPath.Resolve(Folder, path) : null);
+        return [.. charts.Concat(local.Distinct().Where(folder => IsAt(folder, _rendering.Files)).Select(folder => new Chart(folder!, _rendering))).DistinctBy(c => c.Name)];
+    }
+
+    /// <summary>Into memory: nothing is written, so that no name in it leads anywhere.</summary>
+    private Dictionary<string, byte[]> Unpack(string path)
+    {
+        try
+        {
+            using var zipped = new GZipStream(_packed is null ? _rendering.Files.OpenBytes(path) : new MemoryStream(_packed[path]), CompressionMode.Decompress);
+            using var unzipped = new MemoryStream();
+            var buffer = new byte[65536];
+            while (zipped.Read(buffer) is > 0 and var length)
+            {
+                _rendering.Budget.SpendOnText(unzipped.Length < MaxUnpacked ? length : double.MaxValue);
+                unzipped.Write(buffer, 0, length);
+            }
+
+            unzipped.Position = 0;
+            using var archive = new TarReader(unzipped);
+            var files = new Dictionary<string, byte[]>();
+            while (archive.GetNextEntry() is { } entry)
+            {
+                if (entry.DataStream is { } data && entry.Name.Split('/', 2) is [_, var inner] && RootedPath.Resolve("", inner) is { } name)
+                {
+                    data.ReadExactly(files[$"{path}/{name}"] = new byte[Math.Min(entry.Length, unzipped.Length)]);
+                }
+            }
+
+            return files;
+        }
+        catch (Exception broken) when (broken is IOException or InvalidDataException or UnauthorizedAccessException or FormatException or NotSupportedException or OverflowException or InvalidOperationException)
+        {
+            throw new EvaluationException("the archive cannot be read");
+        }
+    }
+}

@@ -1,0 +1,80 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes.Helm;
+
+/// <summary>The values that a release is given: files, one over the other, and <c>--set</c>.</summary>
+internal static partial class HelmValues
+{
+    private const int MaxIndex = 65536;
+
+    /// <summary>A new map in which later layers win. Maps are merged; lists are replaced.</summary>
+    public static Value Overlay(params IEnumerable<Value> layers)
+    {
+        Value sum = new ValueMap();
+        foreach (var (key, value) in layers.SelectMany(layer => layer.Entries))
+        {
+            sum.Entries[key] = value.Map is not null && sum[key].Map is not null ? Overlay(sum[key], value) : value.Copy();
+        }
+
+        return sum;
+    }
+
+    /// <summary>Applies <c>a.b[0]=x,c={y,z}</c>.</summary>
+    /// <exception cref="EvaluationException">A key has no value.</exception>
+    public static void SetAll(Value values, string assignments, bool asText = false)
+    {
+        foreach (Match assignment in Assignment().Matches(assignments))
+        {
+            Set(values, assignment.Groups[1].Value, assignment.Groups[2].Success ? assignment.Groups[2].Value : throw new EvaluationException("a key of --set has no value"), asText);
+        }
+    }
+
+    /// <summary>An index that the list does not have yet fills it up with nulls.</summary>
+    public static void Set(Value values, string path, Value value, bool asText = false)
+    {
+        var steps = Step().Matches(path);
+        Put(values, steps.Count > Budget.MaxDepth ? throw EvaluationException.TooDeep(value.At) : 0);
+
+        Value Put(Value into, int depth)
+        {
+            if (depth == steps.Count)
+            {
+                return value.Text is { } text ? new(Typed(text, asText), value.At) { Unknown = value.Unknown } : value;
+            }
+
+            if (int.TryParse(steps[depth].Groups[1].Value, CultureInfo.InvariantCulture, out var index) && index <= MaxIndex)
+            {
+                List<Value> items = [.. into.Items, .. Enumerable.Repeat(Value.Null, Math.Max(0, index + 1 - into.Items.Count))];
+                items[index] = Put(items[index], depth + 1);
+                return new(items);
+            }
+
+            var (map, key) = (into.Entries, Unescape(steps[depth].Value));
+            map[key] = Put(into[key], depth + 1);
+            return map;
+        }
+    }
+
+    private static object? Typed(string text, bool asText) =>
+        text is ['{', .. var items, '}'] ? items.Split(',').Select(item => new Value(Scalar(item, asText))).ToList() : Scalar(text, asText);
+
+    private static object? Scalar(string text, bool asText) =>
+        asText ? Unescape(text)
+        : text == "null" ? null
+        : bool.TryParse(text, out var flag) ? flag
+        : text is not ['0', _, ..] && long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number
+        : Unescape(text);
+
+    private static string Unescape(string text) => Escape().Replace(text, "$1");
+
+    [GeneratedRegex(@"((?:\\.|[^=,\\])+)(?:=(\{[^}]*\}|(?:\\.|[^,\\])*))?")]
+    private static partial Regex Assignment();
+
+    [GeneratedRegex(@"\[([0-9]+)\]|(?:\\.|[^.\[\\])+")]
+    private static partial Regex Step();
+
+    [GeneratedRegex(@"\\(.)")]
+    private static partial Regex Escape();
+}

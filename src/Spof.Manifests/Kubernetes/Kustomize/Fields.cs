@@ -1,0 +1,81 @@
+using System.Text.RegularExpressions;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes.Kustomize;
+
+/// <summary>A place in an object that holds a value.</summary>
+internal sealed record Field(Value Value, Action<Value> Set)
+{
+    public static Field InMap(Value map, string key) => new(map[key], value => map.Entries[key] = value);
+
+    public void SetText(string text) => Set(Value with { Data = text });
+}
+
+/// <summary>The ways in which a kustomization names places in objects.</summary>
+internal static partial class Fields
+{
+    /// <summary>A field spec: keys with slashes between them, which lead through every list on the way.</summary>
+    public static List<Field> BySpec(Value node, string path, bool creates = false) => Follow(
+        node, path.Replace("[]", "", StringComparison.Ordinal).Replace(@"\/", "\0", StringComparison.Ordinal).Split('/', StringSplitOptions.RemoveEmptyEntries),
+        (at, key) => (at.Value.Data is List<Value> ? ItemsOf(at.Value) : [at]).SelectMany(item => Key(item, key.Replace('\0', '/'), creates)));
+
+    /// <summary>A field path of a replacement or a variable: <c>spec.containers.[name=api].args.0</c>.</summary>
+    public static List<Field> ByPath(Value node, string path, bool creates = false) =>
+        Follow(node, [.. Step().Matches(path).Select(m => m.Groups[1].Value.Replace(@"\.", ".", StringComparison.Ordinal))], (at, step) =>
+            step.Split('=', 2) is [var key, var wanted] ? Matching(at, key, wanted, creates)
+            : at.Value.Data is List<Value> ? ItemsOf(at.Value).Where((_, i) => step == "*" || step == $"{i}")
+            : Key(at, step, creates));
+
+    /// <summary>Every map of an object with the key that it, or its list, stands under.</summary>
+    public static void VisitMaps(Value node, Action<string, Value> visit, string key = "")
+    {
+        if (node.Map is { } map)
+        {
+            visit(key, node);
+            foreach (var (inner, value) in map)
+            {
+                VisitMaps(value, visit, inner);
+            }
+        }
+        else if (node.Data is List<Value> items)
+        {
+            foreach (var item in items)
+            {
+                VisitMaps(item, visit, key);
+            }
+        }
+    }
+
+    private static List<Field> Follow(Value node, string[] steps, Func<Field, string, IEnumerable<Field>> next) => steps.Length > Budget.MaxDepth
+        ? throw EvaluationException.TooDeep()
+        : steps.Aggregate(new List<Field> { new(node, _ => { }) }, (found, step) => [.. found.SelectMany(at => next(at, step))]);
+
+    private static IEnumerable<Field> ItemsOf(Value list) => list.Items.Select((item, i) => new Field(item, value => list.Items[i] = value));
+
+    private static Field[] Key(Field at, string key, bool creates)
+    {
+        var map = at.Value;
+        if (creates && map.IsNull)
+        {
+            at.Set(map = new ValueMap());
+        }
+
+        return creates || map.Entries.ContainsKey(key) ? [Field.InMap(map, key)] : [];
+    }
+
+    private static IEnumerable<Field> Matching(Field at, string key, string wanted, bool creates)
+    {
+        var list = at.Value;
+        if (creates && !list.Items.Exists(IsWanted))
+        {
+            at.Set(list = Value.ListOf(list.Items.Append(key.Length == 0 ? wanted : Value.MapOf((key, wanted)))));
+        }
+
+        return ItemsOf(list).Where(item => IsWanted(item.Value));
+
+        bool IsWanted(Value item) => (key.Length == 0 ? item : item[key]).Text == wanted;
+    }
+
+    [GeneratedRegex(@"\[(?<1>[^\[\]]*)\]|(?<1>(?:\\\.|[^.\[])+)")]
+    private static partial Regex Step();
+}

@@ -1,0 +1,154 @@
+using System.Text.RegularExpressions;
+using Spof.Manifests.Containers;
+using Spof.Manifests.Scanning;
+using Spof.Manifests.Templates;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes.Kustomize;
+
+/// <summary>What <c>kustomize build</c> 5 makes without a network and without plug-ins. A step that fails is a gap, and the others go on.</summary>
+internal sealed partial class KustomizeBuild(Rendering rendering)
+{
+    private static readonly string[] FileNames = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+
+    /// <summary>Keys in whose values <c>vars</c> are put without being configured.</summary>
+    private static readonly string[] VariablePlaces = ["command", "args", "value", "mountPath", "labels", "annotations", "host", "hosts", "secretName", "server"];
+
+    private readonly HashSet<string> _open = [];
+    private readonly List<Value> _configurations = [];
+    private readonly Dictionary<string, (Resource Source, string Path)> _variables = [];
+
+    public static bool IsKustomization(string path) => FileNames.Contains(RootedPath.FileName(path));
+
+    /// <summary>Path of the kustomization of a folder; null where it has none.</summary>
+    public static string? FileIn(string? folder, FileSet files) => folder is null ? null : FileNames.Select(name => RootedPath.Join(folder, name)).FirstOrDefault(files.Contains);
+
+    /// <summary>The objects of a kustomization, which need not stand in a file.</summary>
+    /// <param name="kustomization">Its content, with a position.</param>
+    /// <param name="folder">The folder in which its paths start.</param>
+    /// <param name="given">Objects that it starts with.</param>
+    public List<Value> Build(Value kustomization, string folder, IEnumerable<Value>? given = null)
+    {
+        var resources = (given ?? []).Select(o => new Resource(o)).ToList();
+        Accumulate(kustomization, folder, resources);
+        rendering.Try(kustomization.At!, () =>
+        {
+            resources.FindAll(r => r.NeedsHash).ForEach(r => r.Rename("name", $"{r.Node.Name}-{Generators.HashOf(r.Node)}"));
+            NameReferences.Update(resources, Configured("nameReference"));
+            resources.FindAll(_ => _variables.Count > 0).ForEach(ExpandVariables);
+            rendering.Gaps.AddRange(NameReferences.DeadLinks(resources));
+        });
+        resources.FindAll(r => !r.Node["metadata"]["annotations"].IsTrue()).ForEach(r => r.Node["metadata"].Entries.Remove("annotations"));
+        return [.. resources.Select(r => r.Node).Where(o => o["metadata"]["annotations"]["config.kubernetes.io/local-config"].Text is null or "false")];
+    }
+
+    private IEnumerable<Value> Configured(string transformer) => _configurations.SelectMany(c => c[transformer].Items);
+
+    /// <summary>The order of the steps is fixed, whatever the order in the file.</summary>
+    private void Accumulate(Value kustomization, string folder, List<Resource> resources)
+    {
+        var generators = new Generators(kustomization, folder, resources, rendering);
+        var transformers = new Transformers(folder, resources, Configured, rendering);
+        Each("resources bases", entry => resources.AddRange(Load(entry, folder, [])));
+        Each("configurations", entry => _configurations.AddRange(rendering.Documents(rendering.Open(folder, entry))));
+        Each("configMapGenerator", entry => generators.Generate("ConfigMap", entry));
+        Each("secretGenerator", entry => generators.Generate("Secret", entry));
+        Each("helmCharts", generators.Inflate);
+        Each("generators", RunBuiltIn);
+        Each("components", entry => Load(entry, folder, resources));
+        Each("patchesStrategicMerge patches", transformers.Patch);
+        Each("namespace", transformers.SetNamespace);
+        Each("namePrefix", prefix => transformers.Affix(prefix.Text, null));
+        Each("nameSuffix", suffix => transformers.Affix(null, suffix.Text));
+        Each("labels", transformers.Label);
+        Each("commonLabels", pairs => transformers.Label(Value.MapOf(("pairs", pairs), ("includeSelectors", true))));
+        Each("commonAnnotations", transformers.Annotate);
+        Each("patchesJson6902", transformers.Patch);
+        Each("replicas", transformers.SetReplicas);
+        Each("images", transformers.SetImage);
+        Each("replacements", transformers.Replace);
+        Each("transformers", RunBuiltIn);
+        Each("vars", entry => _variables[entry["name"].Text ?? ""] = (
+            resources.Find(r => r.IsSelectedBy(entry["objref"])) ?? throw new EvaluationException("no object matches the variable"),
+            entry["fieldref"].Or(entry["fieldRef"]).Entries.Values.FirstOrDefault()?.Text ?? "metadata.name"));
+
+        void RunBuiltIn(Value entry)
+        {
+            foreach (var plugIn in entry.Text?.Contains('\n') == true ? YamlConversion.Parse(entry) : Load(entry, folder, []).ConvertAll(r => r.Node))
+            {
+                Accumulate(AsKustomization(plugIn) with { At = plugIn.At ?? kustomization.At }, folder, resources);
+            }
+        }
+
+        void Each(string fields, Action<Value> step)
+        {
+            foreach (var entry in fields.Split(' ').SelectMany(f => kustomization[f].Data as List<Value> ?? [kustomization[f]]).Where(GoValues.IsTrue))
+            {
+                rendering.Try(entry.At ?? kustomization.At!, () =>
+                {
+                    rendering.Budget.Spend(100 + (resources.Count / 10));
+                    step(entry with { At = entry.At ?? kustomization.At });
+                });
+            }
+        }
+    }
+
+    /// <summary>Adds the objects of a file to those given, or lets the kustomization of a folder work on them.</summary>
+    private List<Resource> Load(Value entry, string folder, List<Resource> resources)
+    {
+        var path = RootedPath.Resolve(folder, entry.Text ?? "");
+        if (rendering.Open(path) is { } objects)
+        {
+            resources.AddRange(rendering.Documents(objects).SelectMany(ObjectValues.ObjectsIn).Select(o => new Resource(o)));
+        }
+        else if (rendering.Open(FileIn(path, rendering.Files)) is not { } file)
+        {
+            rendering.Gaps.Add(new Gap(entry.At!, "Kustomize: what is taken in here is not in the scanned files.") { Deploys = "Kustomize" });
+        }
+        else if (_open.Count < Budget.MaxDepth && _open.Add(file.Path))
+        {
+            rendering.Documents(file).ForEach(kustomization => Accumulate(kustomization, file.Folder, resources));
+            _open.Remove(file.Path);
+        }
+        else
+        {
+            throw new EvaluationException("cycle detected: a kustomization takes itself in");
+        }
+
+        return resources;
+    }
+
+    /// <summary>The configuration of a built-in plug-in, as the fields that mean the same.</summary>
+    private static Value AsKustomization(Value plugIn) => plugIn.ObjectKind switch
+    {
+        "PatchTransformer" or "PatchJson6902Transformer" => Value.MapOf(("patches", Helm.HelmValues.Overlay(Value.MapOf(("patch", plugIn["jsonOp"])), plugIn))),
+        "PatchStrategicMergeTransformer" => Value.MapOf(("patches", Value.ListOf(plugIn["paths"].Items.Append(plugIn["patches"])))),
+        "NamespaceTransformer" when plugIn["unsetOnly"].Data is not true => Value.MapOf(("namespace", plugIn.Namespace)),
+        "PrefixSuffixTransformer" or "PrefixTransformer" or "SuffixTransformer" when plugIn["fieldSpecs"].Items.TrueForAll(s => s["path"].Text == "metadata/name" && s["kind"].IsNull) =>
+            Value.MapOf(("namePrefix", plugIn["prefix"]), ("nameSuffix", plugIn["suffix"])),
+        "LabelTransformer" => Value.MapOf(("labels", Value.MapOf(("pairs", plugIn["labels"]), ("fields", plugIn["fieldSpecs"])))),
+        "AnnotationsTransformer" => Value.MapOf(("commonAnnotations", plugIn["annotations"])),
+        "ReplicaCountTransformer" => Value.MapOf(("replicas", plugIn["replica"])),
+        "ImageTagTransformer" => Value.MapOf(("images", plugIn["imageTag"])),
+        "ReplacementTransformer" => Value.MapOf(("replacements", plugIn["replacements"])),
+        "HelmChartInflationGenerator" => Value.MapOf(("helmCharts", plugIn)),
+        "ConfigMapGenerator" => Value.MapOf(("configMapGenerator", Helm.HelmValues.Overlay(plugIn, plugIn["metadata"]))),
+        "SecretGenerator" => Value.MapOf(("secretGenerator", Helm.HelmValues.Overlay(plugIn, plugIn["metadata"]))),
+        _ => throw new EvaluationException("this plug-in is not run", plugIn.At),
+    };
+
+    private void ExpandVariables(Resource resource)
+    {
+        var places = Configured("varReference").Where(resource.IsSelectedBy).SelectMany(spec => Fields.BySpec(resource.Node, spec["path"].Text ?? "")).ToList();
+        Fields.VisitMaps(
+            resource.Node.Group.Contains('.') && resource.Kind != "Ingress" ? resource.Node["metadata"] : resource.Node,
+            (under, map) => places.AddRange(VariablePlaces.Where(key => under != "data" && map.Entries.ContainsKey(key)).Select(key => Field.InMap(map, key))));
+        places.ForEach(place => place.Set(place.Value.Copy(scalar => scalar.Data is string text ? scalar with { Data = Variable().Replace(text, ValueOf) } : scalar)));
+
+        string ValueOf(Match name) => _variables.TryGetValue(name.Groups[1].Value, out var variable) && Fields.ByPath(variable.Source.Node, variable.Path) is [var field]
+            ? rendering.Budget.Walk(field.Value).Text ?? name.Value : name.Value;
+    }
+
+    [GeneratedRegex(@"\$\(([^()]+)\)")]
+    private static partial Regex Variable();
+}

@@ -1,0 +1,114 @@
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes.Kustomize;
+
+/// <summary>Strategic merge patches, and those of RFC 6902.</summary>
+internal static class Patches
+{
+    private const string Directive = "$patch";
+
+    /// <summary>The object with the patch merged in; null where the patch deletes it. Lists of custom resources are replaced.</summary>
+    public static Value? Merge(Value target, Value patch) =>
+        Merge(target, patch, null, isBuiltIn: !target.Group.Contains('.') || (target.Group.EndsWith(".k8s.io", StringComparison.Ordinal) && target.Group != "gateway.networking.k8s.io"));
+
+    /// <exception cref="EvaluationException">A path leads nowhere, or a test fails.</exception>
+    public static void Apply(Value target, Value operation)
+    {
+        var (name, value) = (operation["op"].Text, operation["value"].Copy());
+        if (name is "move" or "copy")
+        {
+            value = Change(target, operation["from"], name == "move" ? "remove" : "test", value).Copy();
+        }
+
+        var before = Change(target, operation["path"], name is "move" or "copy" ? "add" : name, value);
+        if (name == "test" && !before.IsSameAs(value))
+        {
+            throw new EvaluationException("the test of a patch fails", operation.At);
+        }
+    }
+
+    /// <summary>The value that stood there.</summary>
+    private static Value Change(Value target, Value pointer, string? operation, Value value)
+    {
+        string[] steps = [.. (pointer.Text ?? "").Split('/').Skip(1).Select(s => s.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal)).DefaultIfEmpty("")];
+        var (parent, key) = (steps[..^1].Aggregate(target, Child), steps[^1]);
+        var (before, index) = (Child(parent, key), IndexOf(parent, key));
+        switch (operation, parent.Data)
+        {
+            case ("add" or "replace", ValueMap map):
+                map[key] = value;
+                break;
+            case ("add", List<Value> items) when index >= 0 && index <= items.Count:
+                items.Insert(index, value);
+                break;
+            case ("replace" or "remove", List<Value> items) when index >= 0 && index < items.Count:
+                items.RemoveAt(index);
+                items.InsertRange(index, operation == "replace" ? [value] : []);
+                break;
+            case ("remove", ValueMap map) when map.Remove(key):
+            case ("test", _):
+                break;
+            default:
+                throw new EvaluationException("the operation of a patch does not apply: its path is missing", pointer.At);
+        }
+
+        return before;
+    }
+
+    private static Value Child(Value parent, string key) => parent.Items.ElementAtOrDefault(IndexOf(parent, key)) ?? parent[key];
+
+    private static int IndexOf(Value list, string key) => key == "-" ? list.Items.Count : int.TryParse(key, out var index) ? index < 0 ? list.Items.Count + index : index : -1;
+
+    private static Value? Merge(Value target, Value patch, string? field, bool isBuiltIn)
+    {
+        if (patch.IsNull || patch[Directive].Text == "delete")
+        {
+            return null;
+        }
+
+        if (patch.Map is not { } changes)
+        {
+            return patch.Text is null ? patch with { Data = MergeItems(target.Items, patch.Items, isBuiltIn ? KeyOf(field, patch.Items) : null) } : patch;
+        }
+
+        var merged = target.Map is null || patch[Directive].Text == "replace" ? patch with { Data = new ValueMap() } : target;
+        foreach (var (key, change) in changes.Where(e => !e.Key.StartsWith('$')))
+        {
+            if (Merge(merged[key], change, key, isBuiltIn) is { } value)
+            {
+                merged.Entries[key] = value;
+            }
+            else
+            {
+                merged.Entries.Remove(key);
+            }
+        }
+
+        return merged;
+    }
+
+    /// <summary>The items that the patch names come first, which a later patch by index sees.</summary>
+    private static List<Value> MergeItems(List<Value> items, List<Value> patch, string? key)
+    {
+        var stated = patch.FindAll(p => p.Entries.Count != 1 || p[Directive].IsNull);
+        if (key is null || patch.Exists(p => p.Entries.Count == 1 && p[Directive].Text is "replace" or "delete"))
+        {
+            return stated.ConvertAll(p => p.Copy());
+        }
+
+        var (known, named) = (items.ToLookup(i => i[key].Text), stated.Select(p => p[key].Text).ToHashSet());
+        return [.. stated.Select(p => Merge(known[p[key].Text].FirstOrDefault(Value.Null), p, null, isBuiltIn: true)).OfType<Value>(), .. items.Where(i => !named.Contains(i[key].Text))];
+    }
+
+    /// <summary>The patch merge keys of the Kubernetes API.</summary>
+    private static string? KeyOf(string? field, List<Value> items) => field switch
+    {
+        "containers" or "initContainers" or "ephemeralContainers" or "env" or "volumes" or "imagePullSecrets" or "secrets" or "webhooks" => "name",
+        "volumeMounts" => "mountPath",
+        "volumeDevices" => "devicePath",
+        "hostAliases" => "ip",
+        "topologySpreadConstraints" => "topologyKey",
+        "ports" => items.Exists(i => !i["containerPort"].IsNull) ? "containerPort" : "port",
+        _ => null,
+    };
+}

@@ -1,0 +1,208 @@
+using Spof.Manifests.Kubernetes.Helm;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes.Kustomize;
+
+/// <summary>The changes that a kustomization makes to the objects which it has gathered.</summary>
+/// <param name="folder">Its folder.</param>
+/// <param name="resources">The objects.</param>
+/// <param name="configured">Further field specs of a transformer, by its name.</param>
+/// <param name="rendering">The build.</param>
+internal sealed class Transformers(string folder, List<Resource> resources, Func<string, IEnumerable<Value>> configured, Rendering rendering)
+{
+    private static readonly string[] PodOwners = ["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Job"];
+
+    /// <summary>Selectors that get common labels where they exist.</summary>
+    private static readonly string[] SchedulingSelectors =
+    [
+        .. from kind in new[] { "podAffinity", "podAntiAffinity" }
+           from term in new[] { "requiredDuringSchedulingIgnoredDuringExecution", "preferredDuringSchedulingIgnoredDuringExecution/podAffinityTerm" }
+           select $"spec/template/spec/affinity/{kind}/{term}/labelSelector/matchLabels",
+        "spec/template/spec/topologySpreadConstraints/labelSelector/matchLabels",
+    ];
+
+    public void Patch(Value entry)
+    {
+        foreach (var patch in PatchesOf(entry))
+        {
+            foreach (var target in entry["target"].IsNull ? Required(r => r.IsMeantBy(patch), "the patch") : resources.FindAll(r => r.IsSelectedBy(entry["target"])))
+            {
+                target.Earlier.Add((target.Node.Name, target.Node.Namespace));
+                if (rendering.Budget.Walk(patch).Map is not null)
+                {
+                    Merge(target, patch, entry["options"]);
+                }
+
+                // Kustomize keeps notes of its own in the annotations, so that a patch always finds them there.
+                target.Node.Section("metadata").Section("annotations");
+                patch.Items.ForEach(operation => Patches.Apply(rendering.Budget.Walk(target.Node), operation));
+            }
+        }
+    }
+
+    public void SetNamespace(Value name)
+    {
+        foreach (var resource in resources.Where(r => r.Kind == "Namespace" || !KindCatalog.IsClusterWide(r.Kind)))
+        {
+            resource.Rename(resource.Kind == "Namespace" ? "name" : "namespace", name.Text ?? "");
+        }
+
+        Configured("namespace").ForEach(field => field.Set(name));
+    }
+
+    public void Affix(string? prefix, string? suffix)
+    {
+        foreach (var resource in resources.Where(r => r.Kind is not ("Namespace" or "CustomResourceDefinition" or "APIService")))
+        {
+            resource.Rename("name", prefix + resource.Node.Name + suffix);
+        }
+
+        NameReferences.Update(resources, configured("nameReference"));
+    }
+
+    public void Label(Value entry)
+    {
+        var withSelectors = entry["includeSelectors"].Data is true;
+        AddPairs(entry["pairs"], [.. Metadata("labels", withSelectors || entry["includeTemplates"].Data is true), .. BySpecs(entry["fields"].Items)]);
+        AddPairs(entry["pairs"], withSelectors ? [.. resources.SelectMany(r => Selectors(r.Node)), .. Configured("commonLabels")] : []);
+    }
+
+    public void Annotate(Value pairs) => AddPairs(pairs, [.. Metadata("annotations", withTemplates: true)]);
+
+    public void SetReplicas(Value entry)
+    {
+        var specs = configured("replicas").Append(Value.MapOf(("kind", "Deployment|StatefulSet|ReplicaSet|ReplicationController"), ("path", "spec/replicas"))).ToList();
+        foreach (var resource in Required(r => r.IsOrWasCalled(entry["name"].Text) && specs.Exists(r.IsSelectedBy), "the entry of 'replicas'"))
+        {
+            Fields.BySpec(resource.Node, specs.Find(resource.IsSelectedBy)!["path"].Text ?? "", creates: true).ForEach(field => field.Set(entry["count"].Or(0L)));
+        }
+    }
+
+    public void SetImage(Value entry)
+    {
+        var images = Configured("images");
+        foreach (var resource in resources.Where(r => r.Kind != "CustomResourceDefinition"))
+        {
+            Fields.VisitMaps(resource.Node, (under, map) => images.AddRange(under is "containers" or "initContainers" ? [Field.InMap(map, "image")] : []));
+        }
+
+        var version = (entry["newTag"].Text is { } tag ? ":" + tag : "") + (entry["digest"].Text is { } digest ? "@" + digest : "");
+        foreach (var image in images)
+        {
+            var text = image.Value.Text ?? "";
+            var end = (text + ":").IndexOfAny([':', '@'], text.LastIndexOf('/') + 1);
+            if (entry["name"].Text is { } wanted && (text[..end] == wanted || text == wanted))
+            {
+                image.SetText((entry["newName"].Text ?? text[..end]) + (version.Length > 0 ? version : text[end..]));
+            }
+        }
+    }
+
+    public void Replace(Value entry)
+    {
+        foreach (var replacement in entry["path"].IsNull ? [entry] : rendering.Documents(rendering.Open(folder, entry["path"])).SelectMany(d => d.Map is null ? d.Items : [d]))
+        {
+            var value = replacement["sourceValue"].IsNull ? SourceOf(replacement["source"]) : replacement["sourceValue"];
+            var places =
+                from target in replacement["targets"].Items
+                from resource in resources
+                where resource.IsSelectedBy(target["select"]) && !target["reject"].Items.Exists(resource.IsSelectedBy)
+                from path in target["fieldPaths"].Items.DefaultIfEmpty("metadata.name")
+                from field in Fields.ByPath(resource.Node, path.Text ?? "", target["options"]["create"].Data is true)
+                select (field, target["options"]);
+            foreach (var (field, options) in places)
+            {
+                field.Set(rendering.Budget.Walk(Replaced(field.Value, value, options)));
+            }
+        }
+    }
+
+    /// <summary>One that cannot be read may set the number of instances of all that it may mean.</summary>
+    private List<Value> PatchesOf(Value entry)
+    {
+        try
+        {
+            return YamlConversion.Parse(!entry["patch"].IsNull || entry.Text?.Contains(": ", StringComparison.Ordinal) == true ? entry["patch"].Or(entry) : TextOf(entry["path"].Or(entry)));
+        }
+        catch (EvaluationException)
+        {
+            var open = new Value(null, entry.At) { Unknown = new("a patch that cannot be read may set it") };
+            resources.FindAll(r => ObjectReader.IsController(r.Kind) && r.IsSelectedBy(entry["target"])).ForEach(r => r.Node.Section("spec").Entries["replicas"] = open);
+            throw;
+        }
+    }
+
+    private Value TextOf(Value path)
+    {
+        var file = rendering.Open(folder, path);
+        return new(file.Text, file.Start);
+    }
+
+    /// <summary>A scalar keeps the type that it had.</summary>
+    private static Value Replaced(Value old, Value value, Value options)
+    {
+        if (value.Text is not { } text)
+        {
+            return value.Copy();
+        }
+
+        if (options["delimiter"].Text is { } delimiter)
+        {
+            var (parts, index) = ((old.Text ?? "").Split(delimiter), IndexIn(options));
+            text = string.Join(delimiter, parts.Take(index).Append(text).Concat(parts.Skip(index + 1)));
+        }
+
+        return value with { Data = old.Data is string ? text : YamlConversion.Resolve(text, isHelm: false), At = old.At is { } at ? at with { ValueAt = value.At } : value.At };
+    }
+
+    private static int IndexIn(Value options) => (int)(options["index"].Data as long? ?? 0);
+
+    private Value SourceOf(Value source)
+    {
+        var found = Fields.ByPath(Required(r => r.IsSelectedBy(source), "the source of the replacement")[0].Node, source["fieldPath"].Text ?? "metadata.name");
+        var value = rendering.Budget.Walk(found.FirstOrDefault()?.Value ?? throw new EvaluationException("the source of the replacement has no such field", source.At)).Copy();
+        return source["options"]["delimiter"].Text is { } delimiter ? value with { Data = value.Text?.Split(delimiter).ElementAtOrDefault(IndexIn(source["options"])) } : value;
+    }
+
+    private List<Resource> Required(Predicate<Resource> isMeant, string what) =>
+        resources.FindAll(isMeant) is [_, ..] found ? found : throw new EvaluationException($"no object matches {what}");
+
+    /// <summary>The patch does not say what the object is called, unless it is allowed to.</summary>
+    private void Merge(Resource target, Value patch, Value options)
+    {
+        var node = target.Node;
+        var identity = Value.MapOf(
+            ("apiVersion", node["apiVersion"]), ("kind", (options["allowKindChange"].Data is true ? patch : node)["kind"]),
+            ("metadata", Value.MapOf(("name", (options["allowNameChange"].Data is true ? patch : node)["metadata"]["name"]), ("namespace", node["metadata"]["namespace"]))));
+        if (Patches.Merge(node, HelmValues.Overlay(patch, identity)) is { } merged)
+        {
+            target.Node = merged;
+        }
+        else
+        {
+            resources.Remove(target);
+        }
+    }
+
+    private void AddPairs(Value pairs, List<Field> maps) => maps.ForEach(map => map.Set(HelmValues.Overlay(map.Value, rendering.Budget.Walk(pairs))));
+
+    private IEnumerable<Field> Metadata(string field, bool withTemplates) =>
+        from resource in resources
+        from owner in !withTemplates ? [""] : resource.Kind == "CronJob" ? ["", "spec/jobTemplate", "spec/jobTemplate/spec/template"] : PodOwners.Contains(resource.Kind) ? ["", "spec/template"] : new[] { "" }
+        from map in Fields.BySpec(resource.Node, $"{owner}/metadata/{field}", creates: true)
+        select map;
+
+    private static IEnumerable<Field> Selectors(Value node) => node.ObjectKind switch
+    {
+        "Service" or "ReplicationController" when node.Group.Length == 0 => Fields.BySpec(node, "spec/selector", creates: true),
+        "Deployment" or "StatefulSet" => [.. Fields.BySpec(node, "spec/selector/matchLabels", creates: true), .. SchedulingSelectors.SelectMany(path => Fields.BySpec(node, path))],
+        "DaemonSet" or "ReplicaSet" or "Job" or "PodDisruptionBudget" => Fields.BySpec(node, "spec/selector/matchLabels", creates: node.ObjectKind.EndsWith("Set", StringComparison.Ordinal)),
+        "NetworkPolicy" => new[] { "spec", "spec/ingress/from", "spec/egress/to" }.SelectMany(path => Fields.BySpec(node, path + "/podSelector/matchLabels")),
+        _ => [],
+    };
+
+    private List<Field> Configured(string transformer) => BySpecs(configured(transformer));
+
+    private List<Field> BySpecs(IEnumerable<Value> specs) =>
+        [.. specs.SelectMany(spec => resources.Where(r => r.IsSelectedBy(spec)).SelectMany(r => Fields.BySpec(r.Node, spec["path"].Text ?? "", spec["create"].Data is true)))];
+}

@@ -1,0 +1,121 @@
+using Spof.Manifests.Proxies;
+using Spof.Text;
+
+namespace Spof.Manifests.Kubernetes;
+
+/// <summary>
+/// Reads what a service mesh makes of a call: the virtual services and subsets of Istio, traffic splits, and the annotations of Linkerd. By their documentation, not run.
+/// Outlier detection and locality failover choose among the endpoints of one backend, of which any one counts as enough anyway; neither leaves a subset or a share of a split.
+/// </summary>
+internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
+{
+    /// <summary>Retries of Istio where a route says nothing.</summary>
+    private const int DefaultRetries = 2;
+
+    private readonly HashSet<string> _ids = [];
+
+    public List<RouteDeclaration> Routes { get; } = [];
+
+    /// <summary>One for each subset that a route leads to.</summary>
+    public List<NameDeclaration> Names { get; } = [];
+
+    public List<Gap> Gaps { get; } = [];
+
+    public IEnumerable<ExposureDeclaration> Exposures => Routes.Where(r => r.IsPublic).Select(r => new ExposureDeclaration(r.Id, ExposureKind.GatewayRoute, r.Id, null, r.At));
+
+    public void Read()
+    {
+        foreach (var service in objects.OfKind("VirtualService"))
+        {
+            ReadVirtualService(service);
+        }
+
+        foreach (var split in objects.OfKind("TrafficSplit"))
+        {
+            // The failover extension of Linkerd moves the weights when a backend has no endpoints.
+            var failsOver = split.Node.Find("metadata", "labels", "failover.linkerd.io/controlled-by") is not null;
+            var backends = (split.Spec?["backends"]?.Items ?? []).Where(b => failsOver || b["weight"]?.Text is not ("0" or "0m"));
+            Routes.Add(new RouteDeclaration
+            {
+                Id = split.Id + "#*", At = split.ToEvidence(), IsSplit = !failsOver, Intercepts = ServiceOf(split.Spec?["service"]?.Text, split.Namespace)?.Id,
+                Backends = [.. backends.Select(b => IngressReader.BackendOf(objects, b["service"]?.Text ?? "", split.Namespace, null, b.At))],
+            });
+        }
+
+        foreach (var service in objects.OfKind("Service"))
+        {
+            if (LinkerdClient(service) is { } client)
+            {
+                Routes.Add(new RouteDeclaration
+                {
+                    Id = service.Id + "#mesh", Path = "/", At = service.ToEvidence(), Intercepts = service.Id, Client = client,
+                    Backends = [IngressReader.BackendOf(objects, service.Name, service.Namespace, null, service.At)],
+                });
+            }
+        }
+    }
+
+    /// <summary>Retries and time limits in the annotations of a Service or a route; null where there are none.</summary>
+    public static Resilience? LinkerdClient(KubernetesObject owner)
+    {
+        var (retries, total) = ((owner.Annotation("retry.linkerd.io/http") ?? owner.Annotation("retry.linkerd.io/grpc")) is not null, owner.Annotation("timeout.linkerd.io/request"));
+        return !retries && total is null ? null : Forwarding.ResilienceOfProxy(
+            DurationText.Seconds(owner.Annotation("retry.linkerd.io/timeout") ?? total), !retries ? 1 : int.TryParse(owner.Annotation("retry.linkerd.io/limit"), out var limit) ? limit + 1 : 2,
+            null, [owner.ToEvidence()], DurationText.Seconds(total));
+    }
+
+    private void ReadVirtualService(KubernetesObject service)
+    {
+        string?[] gateways = [.. (service.Spec?["gateways"]?.Items ?? []).Select(g => g.Text).DefaultIfEmpty("mesh")];
+        var hosts = (service.Spec?["hosts"]?.Items ?? []).Select(h => h.Text).ToList();
+        foreach (var rule in new[] { "http", "tcp", "tls" }.SelectMany(protocol => service.Spec?[protocol]?.Items ?? []))
+        {
+            Gaps.AddRange(rule["delegate"] is { } other ? [new Gap(other.At, $"VirtualService '{service.Name}' delegates a route, which is not followed.")] : []);
+            var destinations = rule["route"]?.Items ?? [];
+            ImmutableArray<BackendDeclaration> backends =
+                [.. destinations.Where(d => destinations.Count == 1 || d["weight"]?.Integer is not (0 or null)).Select(d => BackendOf(d["destination"] ?? d, service.Namespace))];
+            var matches = (rule["match"]?.Items ?? []).Select(m => (Path: m["uri"]?.Entries.FirstOrDefault().Value?.Text ?? "/", IsForSome: m.Entries.Any(e => e.Key is not ("uri" or "port" or "name"))));
+            foreach (var (path, isForSome) in backends.IsEmpty ? [] : matches.DefaultIfEmpty(("/", false)).Distinct())
+            {
+                var shown = Redaction.Path(path);
+                Routes.Add(new RouteDeclaration
+                {
+                    Id = IngressReader.UniqueId(_ids, $"{service.Id}#{shown}"),
+                    Host = hosts is [not "*" and var host] && !gateways.Contains("mesh") ? host : null,
+                    Path = shown,
+                    SentPath = rule.Find("rewrite", "uri")?.Text,
+                    Backends = backends,
+                    IsSplit = backends.Length > 1,
+                    Client = ClientOf(rule),
+                    IsPublic = gateways.Any(g => g != "mesh"),
+                    Intercepts = gateways.Contains("mesh") && !isForSome ? hosts.Select(h => ServiceOf(h, service.Namespace)?.Id).FirstOrDefault(id => id is not null) : null,
+                    At = new Evidence(EvidenceLayer.Manifest, rule.At, $"VirtualService {service.Name}, path: {shown}"),
+                });
+            }
+        }
+    }
+
+    private static Resilience? ClientOf(YamlNode rule) => (rule["retries"] ?? rule["timeout"]) is not { } stated ? null : Forwarding.ResilienceOfProxy(
+        DurationText.Seconds((rule.Find("retries", "perTryTimeout") ?? rule["timeout"])?.Text), (rule.Find("retries", "attempts")?.Integer ?? DefaultRetries) + 1, null,
+        [Forwarding.At(stated.At, "retries and timeout of the route")], DurationText.Seconds(rule["timeout"]?.Text));
+
+    private BackendDeclaration BackendOf(YamlNode destination, string ns)
+    {
+        var host = destination["host"]?.Text ?? "";
+        if (destination["subset"]?.Text is { } subset && ServiceOf(host, ns) is { } service)
+        {
+            var labels = objects.OfKind("DestinationRule").Where(r => ServiceOf(r.Spec?["host"]?.Text, r.Namespace) == service)
+                .SelectMany(r => r.Spec!["subsets"]?.Items ?? []).FirstOrDefault(s => s["name"]?.Text == subset)?["labels"];
+            (host, ns) = ($"{service.Name}-subset-{subset}", service.Namespace);
+            Names.Add(new NameDeclaration
+            {
+                Id = $"{service.Id}/{subset}", Name = host, Scope = ns, At = service.ToEvidence(),
+                WorkloadIds = labels is null ? [] : [.. pods.Select(ns, [.. service.Spec?["selector"]?.Entries ?? [], .. labels.Entries]).Select(w => w.Declaration.Id)],
+            });
+        }
+
+        return IngressReader.BackendOf(objects, host, ns, destination.Find("port", "number"), destination.At);
+    }
+
+    private KubernetesObject? ServiceOf(string? host, string ns) => host?.Split('.') is [var name, .. var rest] ? objects.Find("Service", rest.FirstOrDefault(ns), name) : null;
+}

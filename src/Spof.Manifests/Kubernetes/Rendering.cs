@@ -1,0 +1,73 @@
+using Spof.Manifests.Containers;
+using Spof.Manifests.Scanning;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Kubernetes;
+
+/// <summary>One chart or overlay while it is rendered: what it reads, what it may still spend, and what it could not do.</summary>
+/// <param name="reading">The scan.</param>
+/// <param name="format">Name of the format for people.</param>
+internal sealed class Rendering(ManifestReading reading, string format)
+{
+    public FileSet Files => reading.Files;
+
+    public Budget Budget { get; } = new(reading.Cancellation);
+
+    public List<Gap> Gaps { get; } = [];
+
+    /// <summary>Paths of the files that were read.</summary>
+    public HashSet<string> Read { get; } = [];
+
+    /// <summary>The file at a path of the tree; null where there is none.</summary>
+    public ManifestFile? Open(string? path)
+    {
+        if (path is null || Files.Open(path) is not { } file)
+        {
+            return null;
+        }
+
+        Read.Add(path);
+        reading.AddInput(path, format.ToLowerInvariant());
+        return file;
+    }
+
+    /// <exception cref="EvaluationException">The file is not in the tree.</exception>
+    public ManifestFile Open(string folder, Value relative) =>
+        Open(RootedPath.Resolve(folder, relative.Text ?? "")) ?? throw new EvaluationException("the file that is named here is not in the scanned files", relative.At);
+
+    /// <summary>The documents of a file; a broken one is a gap.</summary>
+    public List<Value> Documents(ManifestFile file, bool isHelm = false)
+    {
+        Gaps.AddRange(file.Yaml.Errors.Where(e => e.LosesDocument).Select(e => e.ToGap()));
+        return [.. file.Yaml.Documents.Select(document => Budget.Walk(new YamlConversion(isHelm).ToValue(document)))];
+    }
+
+    /// <summary>Does one step; where it fails that is a gap, and the others go on.</summary>
+    public void Try(SourcePosition at, Action step)
+    {
+        try
+        {
+            step();
+        }
+        catch (EvaluationException failure)
+        {
+            Gaps.Add(new Gap(failure.At ?? at, $"{format}: {failure.Message.TrimEnd('.')}.", GapKind.Error));
+        }
+    }
+
+    /// <summary>Files of values, one over the other.</summary>
+    /// <exception cref="EvaluationException">One is not in the tree.</exception>
+    public Value ValuesIn(string folder, params IEnumerable<Value> paths) => Helm.HelmValues.Overlay(paths.SelectMany(path => Documents(Open(folder, path), isHelm: true)));
+
+    /// <summary>The values of a release of a chart, with those of the command line over them.</summary>
+    public Value WithStated(Value values, string chart)
+    {
+        var all = Helm.HelmValues.Overlay(values, ValuesIn("", Helm.Chart.FilesFor(chart, reading.Stated.Values, Files).Select(path => (Value)path)));
+        foreach (var (assignments, asText) in reading.Stated.Set.Select(s => (s, false)).Concat(reading.Stated.SetString.Select(s => (s, true))))
+        {
+            Helm.HelmValues.SetAll(all, assignments, asText);
+        }
+
+        return all;
+    }
+}

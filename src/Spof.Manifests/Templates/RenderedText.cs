@@ -1,0 +1,45 @@
+using System.Text;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Templates;
+
+/// <summary>Text while it is made, with the origin of each line: the first place that wrote more than spaces into it, and the last value.</summary>
+internal sealed class RenderedText
+{
+    private readonly StringBuilder _text = new();
+    private readonly List<LineOrigin> _lines = [default];
+    private SourcePosition? _lastValue;
+    private Doubt? _unknown;
+
+    /// <param name="text">What is written.</param>
+    /// <param name="originOf">Origin of a line of it, counted from 0.</param>
+    public void Write(string text, Func<int, LineOrigin> originOf)
+    {
+        _text.Append(text);
+        var number = 0;
+        foreach (var line in text.AsSpan().Split('\n'))
+        {
+            if (number > 0)
+            {
+                _lines.Add(default);
+            }
+
+            if (text.Length == 0 || !text.AsSpan(line).IsWhiteSpace())
+            {
+                var (known, more) = (_lines[^1], originOf(number));
+                _lines[^1] = new(known.At ?? more.At, more.ValueAt ?? known.ValueAt, known.Unknown ?? more.Unknown);
+                (_lastValue, _unknown) = (more.ValueAt ?? _lastValue, _unknown ?? more.Unknown);
+            }
+
+            number++;
+        }
+    }
+
+    /// <summary>Writes the text of a value.</summary>
+    public void Write(string text, Value value, SourcePosition? at = null, Doubt? around = null) => Write(text, number =>
+        value.Lines is { } lines && lines[Math.Min(number, lines.Count - 1)] is var own
+            ? new(own.At ?? at, own.ValueAt, own.Unknown ?? around)
+            : new(at, value.At?.ValueAt ?? value.At, value.Unknown ?? around));
+
+    public Value ToValue() => new(_text.ToString(), _lastValue) { Lines = _lines, Unknown = _unknown };
+}

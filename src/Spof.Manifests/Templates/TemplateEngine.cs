@@ -1,0 +1,302 @@
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+using Spof.Text;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Templates;
+
+/// <summary>
+/// Runs templates as Helm does. A condition that is not known goes the way of its stand-in, and what is written or set on that way is not known either.
+/// Where Go refuses a value for its type alone, it is converted.
+/// </summary>
+internal sealed class TemplateEngine(Budget budget)
+{
+    /// <summary>What Go writes for nothing, and Helm takes out at the very end.</summary>
+    private const string NoValue = "<no value>";
+
+    private readonly Dictionary<string, List<Statement>> _templates = [];
+    private readonly TemplateFunctions _functions = new(budget);
+    private SourcePosition _at = new("", 1);
+    private Doubt? _doubt;
+    private int _depth;
+
+    /// <summary>The conditions that were not known.</summary>
+    public Dictionary<SourcePosition, Doubt> OpenConditions { get; } = [];
+
+    /// <summary>A later definition replaces an earlier one, unless it is empty.</summary>
+    public void Define(Dictionary<string, List<Statement>> templates)
+    {
+        foreach (var (name, body) in templates.Where(t => t.Value.Count > 0 || !_templates.ContainsKey(t.Key)))
+        {
+            _templates[name] = body;
+        }
+    }
+
+    /// <summary>The text that a defined template makes.</summary>
+    /// <exception cref="EvaluationException">It fails, or passes a limit.</exception>
+    public Value Render(string name, Value data) => Guarded(() => Include(name, data));
+
+    /// <summary>The same of a text that is a template.</summary>
+    /// <exception cref="EvaluationException">It fails, or passes a limit.</exception>
+    public Value RenderText(Value text, Value data) => Guarded(() => Expand(text, data));
+
+    private static Value WithoutNoValue(Value text) => text with { Data = (text.Text ?? "").Replace(NoValue, "", StringComparison.Ordinal) };
+
+    private Value Guarded(Func<Value> render)
+    {
+        (_depth, _doubt) = (0, null);
+        try
+        {
+            return WithoutNoValue(render());
+        }
+        catch (EvaluationException failure) when (failure.At is null)
+        {
+            throw new EvaluationException(failure.Message, _at);
+        }
+        catch (InsufficientExecutionStackException)
+        {
+            throw EvaluationException.TooDeep(_at);
+        }
+    }
+
+    private Value Include(string name, Value data) =>
+        Run(_templates.GetValueOrDefault(name) ?? throw new EvaluationException("no template of that name is defined"), data);
+
+    private Value Expand(Value text, Value data)
+    {
+        if (text.Text?.Contains("{{", StringComparison.Ordinal) != true)
+        {
+            return text.Or("");
+        }
+
+        budget.Spend(text.Text.Length / 4);
+        var parsed = TemplateParser.Parse("", text.Text, text is { Lines: null, At: { } at } ? at with { Line = at.Line + (text.IsBlock ? 1 : 0) } : _at);
+        Define(parsed);
+        var made = WithoutNoValue(Run(parsed[""], data));
+        return text.Lines is not { } lines ? made.Unknown is null && text.Unknown is not null ? text with { Data = made.Data } : made
+            : made with
+            {
+                Unknown = made.Unknown ?? text.Unknown,
+                Lines = [.. made.Lines!.Select(l => lines[Math.Clamp((l.At?.Line ?? 0) - _at.Line, 0, lines.Count - 1)] is var own ? own with { Unknown = own.Unknown ?? l.Unknown } : l)],
+            };
+    }
+
+    private Value Run(List<Statement> body, Value data)
+    {
+        var (frame, caller) = (new Frame(new(), [("$", data)]), _at);
+        _depth = _depth < Budget.MaxDepth ? _depth + 1 : throw EvaluationException.TooDeep();
+        Execute(body, data, frame);
+        (_depth, _at) = (_depth - 1, caller);
+        return frame.Output.ToValue();
+    }
+
+    /// <summary>The jump that ends the statements early; null where none does.</summary>
+    private Statement.Jump? Execute(List<Statement> statements, Value dot, Frame frame)
+    {
+        foreach (var statement in statements)
+        {
+            _at = statement.At;
+            switch (statement)
+            {
+                case Statement.Text text:
+                    frame.Output.Write(Paid(text.Content), line => new(line == 0 ? _at : new(_at.Path, _at.Line + line), null, _doubt));
+                    break;
+                case Statement.Action action when Evaluate(action.Pipeline, dot, frame) is var value && action.Pipeline.Variables.Length == 0:
+                    frame.Output.Write(Paid(value.IsNull ? NoValue : GoText.Print(budget.Walk(value))), value, _at, _doubt);
+                    break;
+                case Statement.Jump jump:
+                    return jump;
+                case Statement.Control control when Execute(control, dot, frame) is { } inner:
+                    return inner;
+            }
+        }
+
+        return null;
+    }
+
+    private string Paid(string text)
+    {
+        budget.SpendOnText(text.Length);
+        budget.Spend(1 + text.AsSpan().Count('\n'));
+        return text;
+    }
+
+    private Statement.Jump? Execute(Statement.Control control, Value dot, Frame frame)
+    {
+        var (variables, doubt) = (frame.Variables.Count, _doubt);
+        var value = Evaluate(control.Pipeline, dot, frame);
+        if (DoubtOfTruth(value) is { } open)
+        {
+            OpenConditions[control.At] = _doubt = new(open.Reason);
+            DoubtWhatMayChange(control, frame);
+        }
+
+        var jump = !value.IsTrue() ? Execute(control.Otherwise, dot, frame)
+            : control.Keyword != "range" ? Execute(control.Body, control.Keyword == "with" ? value : dot, frame)
+            : null;
+        if (control.Keyword == "range" && value.IsTrue())
+        {
+            Loop(control, value, frame);
+        }
+
+        frame.KeepVariables(variables);
+        _doubt = doubt;
+        return jump;
+    }
+
+    /// <summary>The way that is not taken might have set a variable, or have written into the line that is begun.</summary>
+    private void DoubtWhatMayChange(Statement.Control control, Frame frame)
+    {
+        foreach (var statement in control.Body.Concat(control.Otherwise))
+        {
+            budget.Spend();
+            if (statement is Statement.Control inner)
+            {
+                DoubtWhatMayChange(inner, frame);
+            }
+            else if (statement is Statement.Action { Pipeline: { Declares: false, Variables: [var name] } } && frame.Variables.Exists(v => v.Name == name))
+            {
+                frame[name] = frame[name].DependingOn(_doubt);
+            }
+        }
+
+        if (control.Body is [Statement.Text { Content: not ['\r' or '\n', ..] } or Statement.Action { Pipeline.Variables: [] }, ..])
+        {
+            frame.Output.Write("", _ => new(null, null, _doubt));
+        }
+    }
+
+    /// <summary>A text that is not known in some of its lines, or that is random, is not empty all the same.</summary>
+    private static Doubt? DoubtOfTruth(Value value) =>
+        value.Unknown == TemplateFunctions.Generated || value.Lines?.Any(l => l is { At: not null, Unknown: null }) == true ? null : value.Unknown;
+
+    private void Loop(Statement.Control loop, Value over, Frame frame)
+    {
+        var variables = frame.Variables.Count;
+        IEnumerable<(Value Key, Value Item)> rounds = over.Data switch
+        {
+            ValueMap map => map.Sorted.Select(e => ((Value)e.Key, e.Value)),
+            List<Value> items => items.Select((item, i) => ((Value)(long)i, item)),
+            long count => Enumerable.Range(0, (int)Math.Clamp(count, 0, int.MaxValue)).Select(i => ((Value)(long)i, (Value)(long)i)),
+            _ => throw new EvaluationException($"range can't iterate over a {over.Kind()}"),
+        };
+        budget.Spend(over.Map?.Count ?? 0);
+        foreach (var (key, item) in rounds)
+        {
+            budget.Spend();
+            frame.KeepVariables(variables);
+            var names = loop.Pipeline.Variables;
+            for (var i = 0; i < names.Length; i++)
+            {
+                frame[names[i]] = i == names.Length - 1 ? item : key;
+            }
+
+            if (Execute(loop.Body, item, frame) is { IsBreak: true })
+            {
+                break;
+            }
+        }
+    }
+
+    private Value Evaluate(Expression expression, Value dot, Frame frame)
+    {
+        budget.Spend();
+        RuntimeHelpers.EnsureSufficientExecutionStack();
+        switch (expression)
+        {
+            case Expression.Literal literal:
+                return literal.Value;
+            case Expression.Variable variable:
+                return frame[variable.Name];
+            case Expression.Pipeline pipeline:
+                var value = Evaluate(pipeline.Value, dot, frame);
+                foreach (var name in pipeline.Variables)
+                {
+                    if (pipeline.Declares)
+                    {
+                        frame.Variables.Add((name, value));
+                    }
+                    else
+                    {
+                        frame[name] = value.DependingOn(_doubt);
+                    }
+                }
+
+                return value;
+            case Expression.Call { Target: null, Name: "and" or "or" } logic:
+                return ShortCircuit(logic, dot, frame);
+            case Expression.Call call:
+                Value[] arguments = call.Arguments.Length == 0 ? [] : EvaluateAll(call.Arguments, dot, frame);
+                return Call(call, call.Target is null ? null : Evaluate(call.Target, dot, frame), arguments);
+            default:
+                return dot;
+        }
+    }
+
+    private Value[] EvaluateAll(Expression[] expressions, Value dot, Frame frame) => Array.ConvertAll(expressions, e => Evaluate(e, dot, frame));
+
+    /// <summary>An operand that is known and decides, decides whatever those before it are.</summary>
+    private Value ShortCircuit(Expression.Call logic, Value dot, Frame frame)
+    {
+        var (value, doubt) = (Value.Null, default(Doubt));
+        foreach (var operand in logic.Arguments)
+        {
+            value = Evaluate(operand, dot, frame);
+            if (value.IsTrue() == (logic.Name == "or"))
+            {
+                return value.Data is bool ? value : value.DependingOn(doubt);
+            }
+
+            doubt ??= value.Unknown;
+        }
+
+        return value.DependingOn(doubt);
+    }
+
+    private Value Call(Expression.Call call, Value? target, Value[] arguments)
+    {
+        try
+        {
+            return (target, call.Name, arguments) switch
+            {
+                ({ Map: { } map }, _, _) => (map.GetValueOrDefault(call.Name) ?? map.Methods?.Invoke(call.Name, arguments) ?? (call.Name == "AsMap" ? target : Value.Null)).DependingOn(target.Unknown),
+                ({ Unknown: not null }, _, _) => target,
+                ({ IsNull: true }, _, _) => call.Target is Expression.Call ? throw new EvaluationException($"nil pointer evaluating interface {{}}.{call.Name}") : target,
+                (not null, _, _) => throw new EvaluationException($"can't evaluate field {call.Name} in type {target.Kind()}"),
+                (_, "include", [var name, _]) when !_templates.ContainsKey(name.Text ?? "") => throw new EvaluationException($"no template \"{Shown(call.Arguments[0])}\" is defined"),
+                (_, "include", [var name, var data]) => Include(name.Text ?? "", data),
+                (_, "tpl", [var text, var data]) => Expand(text, data),
+                (_, "required", [_, { Data: not (null or "") } or { Unknown: not null }]) => arguments[1],
+                (_, "required" or "fail", [_, ..]) => throw new EvaluationException("execution error: " + Shown(call.Arguments[0])),
+                _ => _functions.Call(call.Name, arguments),
+            };
+        }
+        catch (Exception wrong) when (wrong is ArgumentException or FormatException or ArithmeticException or RegexMatchTimeoutException)
+        {
+            throw new EvaluationException($"error calling {call.Name}: it does not take such arguments");
+        }
+    }
+
+    /// <summary>Of a message only what the template itself spells out: a value in it may be a secret.</summary>
+    private static string Shown(Expression message) => message switch
+    {
+        Expression.Literal { Value.Text: { } text } => Redaction.Text(text[..Math.Min(text.Length, 200)].ReplaceLineEndings(" ").Trim()),
+        Expression.Pipeline pipeline => Shown(pipeline.Value),
+        Expression.Call { Name: "printf" or "print", Arguments: [var format, ..] } => Shown(format),
+        _ => "(a computed text)",
+    };
+
+    /// <summary>What one run of a template writes, and its variables, innermost last.</summary>
+    private sealed record Frame(RenderedText Output, List<(string Name, Value Value)> Variables)
+    {
+        public Value this[string name]
+        {
+            get => Variables[IndexOf(name)].Value;
+            set => Variables[IndexOf(name)] = (name, value);
+        }
+
+        public void KeepVariables(int count) => Variables.RemoveRange(count, Variables.Count - count);
+
+        private int IndexOf(string name) => Variables.FindLastIndex(v => v.Name == name) is >= 0 and var at ? at : throw new EvaluationException($"undefined variable \"{name}\"");
+    }
+}

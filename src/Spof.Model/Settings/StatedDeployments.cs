@@ -1,0 +1,27 @@
+namespace Spof.Model;
+
+/// <summary>What the user says is deployed to the environment that is asked about. Paths are relative to the scanned folder.</summary>
+public sealed record StatedDeployments
+{
+    public ImmutableArray<StatedRelease> Releases { get; init; } = [];
+
+    /// <summary>Folders of overlays, each with the place that names it.</summary>
+    public ImmutableArray<(string Folder, SourcePosition At)> Overlays { get; init; } = [];
+
+    /// <summary>Files of <c>--values</c>. One that lies in a chart is for that chart, any other for all.</summary>
+    public ImmutableArray<string> Values { get; init; } = [];
+
+    /// <summary>Arguments of <c>--set</c>, for all charts.</summary>
+    public ImmutableArray<string> Set { get; init; } = [];
+
+    /// <summary>Arguments of <c>--set-string</c>, for all charts.</summary>
+    public ImmutableArray<string> SetString { get; init; } = [];
+}
+
+/// <param name="Chart">Folder of the chart.</param>
+/// <param name="Name">Name of the release; null for that of the chart.</param>
+/// <param name="Namespace">Null for the default one.</param>
+/// <param name="Values">Files of values, relative to the chart; later ones win.</param>
+/// <param name="Set">Assignments as <c>--set</c> takes them.</param>
+/// <param name="At">Where it is stated.</param>
+public sealed record StatedRelease(string Chart, string? Name, string? Namespace, ImmutableArray<string> Values, ImmutableArray<string> Set, SourcePosition At);

@@ -1,0 +1,180 @@
+using System.Formats.Tar;
+using System.IO.Compression;
+using Spof.Manifests.Tests.Scanning;
+using Spof.Model;
+
+namespace Spof.Manifests.Tests.Renderers;
+
+/// <summary>Which chart or overlay is judged with which values, what stays unknown, and what is said of bad input.</summary>
+public sealed class DeploymentTests
+{
+    private const string Argo = "apiVersion: argoproj.io/v1alpha1\n";
+
+    private static readonly (string, string)[] Chart =
+    [
+        ("chart/Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.0.0 }"), ("chart/values.yaml", "password: Zk4pw9Qx\ncount: 1"),
+        ("chart/templates/desk.yaml", Deployment("{{ .Release.Name }}", "{{ .Values.count }}")), ("more/four.yaml", "count: 4"),
+    ];
+
+    private static readonly (string, string)[] Base = [("base/kustomization.yaml", "resources: [desk.yaml]"), ("base/desk.yaml", Deployment("desk", "1"))];
+
+    private static string Deployment(string name, string replicas) =>
+        $"apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: {name}\nspec:\n  replicas: {replicas}\n  template: {{ spec: {{ containers: [{{ name: c, image: \"acme/{name}\" }}] }} }}\n";
+
+    private static (string, string) Overlay(string folder, int count, string more = "") =>
+        ($"{folder}/kustomization.yaml", $"resources: [../base]\nreplicas: [{{ name: desk, count: {count} }}]\n{more}");
+
+    private static ManifestModel Read((string, string)[] files, string environment = "Production")
+    {
+        using var tree = new TempTree(files);
+        return tree.Read(options => options with { Environment = environment });
+    }
+
+    private static string Judged(ManifestModel model) => string.Join(", ", model.Targets.Where(t => t.Id == "k8s").SelectMany(t => t.Workloads).Select(w => $"{w.Name} {w.Instances}"));
+
+    [Theory]
+    [InlineData("values-prod.yaml", "Production", "desk 3")]
+    [InlineData("production.values.yaml", "Production", "desk 3")]
+    [InlineData("values/prod-eu.yaml", "Production", "desk 3")]
+    [InlineData("values-pre-prod.yaml", "Production", "desk 1")]
+    [InlineData("values-staging.yaml", "Production", "desk 1")]
+    [InlineData("values-staging.yaml", "staging", "desk 3")]
+    [InlineData("values-ha.yaml", "ha", "desk 3")]
+    public void The_values_of_the_environment_are_judged_and_else_the_default(string file, string environment, string judged)
+    {
+        var model = Read([.. Chart, ("chart/" + file, "count: 3")], environment);
+
+        Assert.Equal(judged, Judged(model));
+        Assert.Single(model.Targets, t => t.IsVariant);
+    }
+
+    [Theory]
+    [InlineData("app.yaml", Argo + "kind: Application\nmetadata: { name: front }\nspec: { source: { path: chart, helm: { valueFiles: [../more/four.yaml] } } }", "front 4")]
+    [InlineData("app.yaml", Argo + "kind: Application\nmetadata: { name: a }\nspec: { source: { path: chart, helm: { values: 'count: 2', parameters: [{ name: count, value: '5' }] } } }", "a 5")]
+    [InlineData("app.yaml", Argo + "kind: Application\nmetadata: { name: a }\nspec: { sources: [{ ref: git }, { path: chart, helm: { valueFiles: [$git/more/four.yaml] } }] }", "a 4")]
+    [InlineData("app.yaml", Argo + "kind: ApplicationSet\nspec:\n  generators: [{ list: { elements: [{ env: dev, count: 1 }, { env: prod, count: 6 }] } }]\n"
+        + "  template: { metadata: { name: 'a-{{env}}' }, spec: { source: { path: chart, helm: { values: 'count: {{ count }}' } } } }", "a-prod 6")]
+    [InlineData("app.yaml", Argo + "kind: ApplicationSet\nspec:\n  goTemplate: true\n  generators: [{ git: { directories: [{ path: 'ch*' }] } }]\n"
+        + "  template: { metadata: { name: '{{ .path.basename }}' }, spec: { source: { path: '{{ .path.path }}' } } }", "chart 1")]
+    [InlineData("app.yaml", "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: { name: a }\n"
+        + "spec: { targetNamespace: b, chart: { spec: { chart: ./chart, sourceRef: { kind: GitRepository } } }, valuesFrom: [{ kind: ConfigMap, name: c }] }\n---\n"
+        + "{ apiVersion: v1, kind: ConfigMap, metadata: { name: c }, data: { values.yaml: 'count: 7' } }", "b-a 7")]
+    [InlineData("helmfile.yaml.gotmpl", "environments: { default: { values: [count: 1] }, prod: { values: [more/four.yaml] } }\n---\n"
+        + "releases:\n- { name: a, chart: ./chart, values: [count: {{ .Values.count }}] }\n- { name: b, chart: ./chart, installed: false }", "a 4")]
+    [InlineData("skaffold.yaml", "apiVersion: skaffold/v4beta1\nkind: Config\ndeploy: { helm: { releases: [{ name: a, chartPath: chart }] } }\n"
+        + "profiles: [{ name: prod, patches: [{ op: add, path: /deploy/helm/releases/0/setValues, value: { count: 8 } }] }]", "a 8")]
+    [InlineData("more/install.sh", "helm upgrade --install a ../chart -f four.yaml --set tag=$TAG\nhelm install b chart --values=four.yaml --set count=$COUNT", "a 4, b unknown")]
+    [InlineData("more/install.sh", "helm upgrade --install a ../chart -f four.yaml --dry-run", "desk 1")]
+    [InlineData("kustomization.yaml", "helmGlobals: { chartHome: . }\nhelmCharts: [{ name: chart, releaseName: a, valuesInline: { count: 9 } }]\nnamePrefix: x-", "x-a 9")]
+    public void What_chooses_a_chart_says_its_release_and_values(string path, string text, string judged)
+    {
+        var model = Read([.. Chart, (path, text)]);
+
+        Assert.Equal(judged, Judged(model));
+        Assert.Empty(model.Gaps);
+    }
+
+    [Fact]
+    public void Flux_says_which_overlay_is_production_and_fills_its_variables() => Assert.Equal("desk 5", Judged(Read(
+    [
+        .. Base, Overlay("blue", 2), ("green/kustomization.yaml", "resources: [../base]\npatches: [{ target: { name: desk }, patch: 'spec: { replicas: \"${COUNT}\" }' }]"),
+        ("clusters/production/apps.yaml", "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nspec: { path: ./green, postBuild: { substitute: { COUNT: '5' } } }"),
+    ])));
+
+    [Fact]
+    public void Bases_other_overlays_unused_components_and_files_left_over_are_not_judged()
+    {
+        var model = Read(
+        [
+            .. Base, Overlay("prod", 3), Overlay("dev", 1, "namePrefix: dev-\npatches: [{ path: gone.yaml }]"), ("base/old.yaml", Deployment("old", "1")),
+            ("option/kustomization.yaml", "kind: Component\nresources: [extra.yaml]"), ("option/extra.yaml", Deployment("extra", "1")), ("stores/db.yaml", Deployment("db", "2")),
+        ]);
+
+        Assert.Equal("db 2, desk 3", Judged(model));
+        Assert.Equal([("base/old.yaml", GapKind.Note), ("option/extra.yaml", GapKind.Note)], model.Gaps.Select(g => (g.At.Path, g.Kind)));
+        var other = Assert.Single(model.Targets, t => t.IsVariant);
+        Assert.Equal(("k8s@dev", 2, "dev/kustomization.yaml:4"), (other.Id, other.Workloads.Length, $"{Assert.Single(other.Gaps).At}"));
+    }
+
+    [Theory]
+    [InlineData("patches: [{ path: gone.yaml }]", "desk unknown", "not in the scanned files")]
+    [InlineData("replicas: [{ name: dusk, count: 2 }]", "desk 1", "no object matches")]
+    [InlineData("bases: [.]", "desk 1", "cycle")]
+    [InlineData("bases: [../../outside]", "desk 1", "not in the scanned files")]
+    public void A_step_of_an_overlay_that_fails_is_a_gap_at_its_line(string step, string judged, string reason)
+    {
+        var model = Read([.. Base, ("prod/kustomization.yaml", $"resources: [../base]\n{step}")]);
+
+        Assert.Equal((judged, "prod/kustomization.yaml:2"), (Judged(model), $"{Assert.Single(model.Gaps).At}"));
+        Assert.Contains(reason, model.Gaps[0].Reason, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("shelf", 1)]
+    [InlineData("p-shelf", 0)]
+    public void A_host_that_a_prefix_leaves_behind_is_reported(string host, int gaps) => Assert.Equal(gaps, Read(
+    [
+        ("shelf.yaml", "{ apiVersion: v1, kind: Service, metadata: { name: shelf } }"),
+        ("kustomization.yaml", $"resources: [shelf.yaml]\nnamePrefix: p-\nconfigMapGenerator: [{{ name: a, literals: ['URL=http://{host}'] }}]"),
+    ]).Gaps.Count(g => g.Reason.Contains("'shelf' to 'p-shelf'", StringComparison.Ordinal)));
+
+    [Theory]
+    [InlineData("{{ $live.spec.replicas | default 3 }}", "unknown")]
+    [InlineData("{{ if $live }}2{{ else }}3{{ end }}", "unknown")]
+    [InlineData("{{ if $live }}2{{ end }}", "unknown")]
+    [InlineData("{{ $n := 3 }}{{ if $live }}{{ $n = 1 }}{{ end }}{{ $n }}", "unknown")]
+    [InlineData("{{ if and (not $live) false }}2{{ else }}3{{ end }}", "3")]
+    [InlineData("{{ ternary 2 2 (empty $live) }}", "2")]
+    [InlineData("{{ (dict \"a\" 2 \"b\" (randAlpha 4) | toYaml | fromYaml).a }}", "2")]
+    public void What_the_cluster_decides_is_unknown_and_nothing_else(string replicas, string count) => Assert.Equal("desk " + count, Judged(Read(
+        [.. Chart, ("chart/templates/desk.yaml", "{{ $live := lookup \"apps/v1\" \"Deployment\" \"\" \"desk\" }}\n" + Deployment("desk", replicas))])));
+
+    [Theory]
+    [InlineData("{{ .Values.none.deep }}", "nil pointer evaluating interface {}.deep")]
+    [InlineData("{{ required \"Say the host\" .Values.host }}", "execution error: Say the host")]
+    [InlineData("{{ fail (printf \"bad %s\" .Values.password) }}", "execution error: bad %s.")]
+    [InlineData("{{ include \"gone\" . }}", "no template \"gone\"")]
+    [InlineData("{{ shout 1 }}", "function \"shout\" is not defined")]
+    [InlineData("{{ if true }}", "unexpected EOF")]
+    [InlineData("a: b: c", "YAML")]
+    [InlineData("{{ define \"again\" }}{{ include \"again\" . }}{{ end }}{{ include \"again\" . }}", "nests deeper")]
+    [InlineData("{{ range 4000 }}{{ range 4000 }}{{ end }}{{ end }}", "more steps")]
+    [InlineData("{{ repeat 40000000 \"#\" | len }}", "more text")]
+    public void A_template_that_fails_is_a_gap_at_its_line_and_the_others_go_on(string line, string reason)
+    {
+        var model = Read([.. Chart, ("chart/templates/wrong.yaml", "# first\n" + line)]);
+
+        Assert.Equal(("desk 1", "chart/templates/wrong.yaml:2"), (Judged(model), $"{Assert.Single(model.Gaps).At}"));
+        Assert.Contains(reason, model.Gaps[0].Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_file_that_begins_with_a_comment_may_be_indented_into_a_block() => Assert.Empty(Read(
+        [.. Chart, ("chart/templates/map.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\ndata:\n  a: |\n    {{ \"# one\\ntwo\" | nindent 4 }}\n")]).Gaps);
+
+    [Theory]
+    [InlineData("true", "desk 1, desk-postgresql unknown")]
+    [InlineData("false", "desk 1")]
+    public void A_dependency_that_is_not_here_is_a_gap_and_its_store_has_no_known_count(string isOn, string judged)
+    {
+        var model = Read([.. Chart, ("chart/Chart.yaml", "name: desk\ndependencies: [{ name: postgresql, condition: db }]"), ("chart/values.yaml", $"db: {isOn}")]);
+
+        Assert.Equal((judged, bool.Parse(isOn)), (Judged(model), model.Gaps.Any(g => g.Reason.Contains("'postgresql'", StringComparison.Ordinal))));
+    }
+
+    [Fact]
+    public void A_count_from_a_packed_library_names_its_template_and_its_value()
+    {
+        using var tree = new TempTree([.. Chart, ("chart/templates/desk.yaml", "{{ include \"whole\" . | fromYaml | toYaml }}"), ("chart/charts/.keep", "")]);
+        TempTree.Write(Path.Join(tree.Outside, "Chart.yaml"), "{ name: parts, type: library }");
+        TempTree.Write(Path.Join(tree.Outside, "templates/_all.tpl"), "{{ define \"whole\" }}\n" + Deployment("desk", "{{ add1 .Values.count }}") + "{{ end }}");
+        using (var packed = new GZipStream(File.Create(Path.Join(tree.Root, "chart/charts/parts-1.tgz")), CompressionLevel.Fastest))
+        {
+            TarFile.CreateFromDirectory(tree.Outside, packed, includeBaseDirectory: true);
+        }
+
+        var desk = Assert.Single(Assert.Single(tree.Read().Targets).Workloads);
+
+        Assert.Equal("2 chart/templates/desk.yaml:1 chart/values.yaml:2", $"{desk.Instances} {desk.InstancesAt.At} {desk.InstancesAt.At.ValueAt}");
+    }
+}

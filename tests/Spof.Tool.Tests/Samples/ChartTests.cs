@@ -1,0 +1,89 @@
+using Spof.Model;
+
+namespace Spof.Tool.Tests.Samples;
+
+/// <summary>FragileShop as a Helm chart.</summary>
+public sealed class ChartTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    public ChartTests() => Copy("FragileShopChart", "chart");
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task It_gives_the_findings_of_the_plain_manifests()
+    {
+        Copy("FragileShop", "");
+        Directory.Delete(Path.Join(_folder.Root, "deploy", "k8s"), recursive: true);
+        await File.AppendAllTextAsync(Path.Join(_folder.Root, "spof.yml"), "inputs: { manifests: { helm: [{ chart: chart, namespace: shop }] } }", TestContext.Current.CancellationToken);
+
+        var ofChart = await Scanned.FolderAsync(_folder.Root);
+
+        Assert.Empty(ofChart.System.Gaps);
+        Assert.Equal(Verdicts(await Scanned.SampleAsync("FragileShop")), Verdicts(ofChart));
+
+        static IEnumerable<string> Verdicts(Assessment assessment) => assessment.Findings.Where(f => f.TargetRole == TargetRole.Judged)
+            .Select(f => $"{f.RuleId} {f.Level} {f.Verdict} {f.NodeId} {f.Class} {string.Join(',', f.Modes)} {string.Join(',', f.Stops)}").Order(StringComparer.Ordinal);
+    }
+
+    [Fact]
+    public async Task Evidence_names_the_line_of_the_template_and_that_of_the_value()
+    {
+        var edge = (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "edge" });
+
+        Assert.Equal(
+            [("chart/templates/edge.yaml", "replicas: {{ .Values.edge.replicas }}"), ("chart/values.yaml", "replicas: 1")],
+            edge.Chain.TakeLast(2).Select(e => (e.At.Path, File.ReadAllLines(Path.Join(_folder.Root, e.At.Path))[e.At.Line - 1].Trim())));
+    }
+
+    [Fact]
+    public async Task One_line_tells_how_a_variant_differs() =>
+        Assert.Contains("k8s@staging\nstaging runs 1 catalogue-db, what is judged 3; 1 more workload differs\n", await ScanAsync(), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("", "", false)]
+    [InlineData("--environment staging", "", true)]
+    [InlineData("--target k8s@staging", "", true)]
+    [InlineData("--values chart/values-staging.yaml", "", true)]
+    [InlineData("--values chart/values-staging.yaml --set catalogueDb.replicas=3", "", false)]
+    [InlineData("--set queue.replicas=5,catalogueDb.replicas=1", "", true)]
+    [InlineData("", "{ chart: chart, values: [values-staging.yaml] }", true)]
+    [InlineData("", "{ chart: chart, set: [catalogueDb.replicas=1] }", true)]
+    public async Task The_user_says_which_values_count(string options, string release, bool isSingle)
+    {
+        _folder.With("spof.yml", $"inputs: {{ manifests: {{ helm: [{release}] }} }}");
+        var text = await ScanAsync([.. options.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(word => word.Contains('/') ? Path.Join(_folder.Root, word) : word)]);
+
+        Assert.Equal(isSingle, text.Split('\n').Any(line => line.Contains("stops without", StringComparison.Ordinal) && line.Contains("catalogue-db", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("text")]
+    [InlineData("json")]
+    [InlineData("sarif")]
+    public async Task No_password_of_the_values_or_of_the_command_line_is_shown(string format)
+    {
+        var text = await ScanAsync("--format", format, "-v", "detailed", "--set", "ordersDb.password=not-a-real-one");
+
+        Assert.Contains("orders-db", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("not-a-real", text, StringComparison.Ordinal);
+    }
+
+    private async Task<string> ScanAsync(params string[] options)
+    {
+        var (code, output, _) = await Commands.Shop.RunAsync(["scan", _folder.Root, .. options]);
+        Assert.Equal(1, code);
+        return output;
+    }
+
+    private void Copy(string sample, string into)
+    {
+        var source = Repository.Sample(sample);
+        var paths = Directory.EnumerateFiles(source, "*", SearchOption.AllDirectories).Select(file => Path.GetRelativePath(source, file));
+        foreach (var path in paths.Where(p => !p.Split(Path.DirectorySeparatorChar).Any(part => part is "bin" or "obj")))
+        {
+            _folder.With(Path.Join(into, path), File.ReadAllText(Path.Join(source, path)));
+        }
+    }
+}
