@@ -10,13 +10,10 @@ internal static class VariantComparison
            select new Variant(variant.Id, variant.Name,
            [
                .. from workload in variant.Workloads
-                  join other in judged.SelectMany(t => t.Workloads) on BareName(workload) equals BareName(other)
+                  join other in judged.SelectMany(t => t.Workloads) on EnvironmentNames.Bare(workload.Name) equals EnvironmentNames.Bare(other.Name)
                   where (workload.Instances.Min, workload.Instances.Max) != (other.Instances.Min, other.Instances.Max)
                   orderby workload.Instances.Min == 1 || other.Instances.Min == 1 descending
                   select new VariantDifference(other.Name, workload.Instances, other.Instances),
            ]),
     ];
-
-    /// <summary>Overlays and releases put their environment into names.</summary>
-    private static string BareName(WorkloadDeclaration workload) => string.Join('-', workload.Name.Split('-').Where(word => EnvironmentNames.RankOf(word) < 0));
 }

@@ -37,7 +37,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             foreach (var system in ownFiles.Select(f => f.Key).Union(ownRendered.Select(r => r.Key)).OrderBy(name => name.Length > 0))
             {
                 var name = system.Length == 0 && sides.Length > 1 ? side : system;
-                var variants = new Variants(name, ownFiles[system], ownRendered[system], reading.Environment);
+                var variants = new Variants(name, ownFiles[system], [.. ownRendered[system]], reading.Environment);
                 ReadTarget(new(name, variants.Files, variants.Judged), reading);
                 variants.Others.ForEach(content => ReadTarget(content, reading));
             }

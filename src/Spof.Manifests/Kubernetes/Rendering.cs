@@ -33,12 +33,14 @@ internal sealed class Rendering(ManifestReading reading, string format)
 
     /// <exception cref="EvaluationException">The file is not in the tree.</exception>
     public ManifestFile Open(string folder, Value relative) =>
-        Open(RootedPath.Resolve(folder, relative.Text ?? "")) ?? throw new EvaluationException("the file that is named here is not in the scanned files", relative.At);
+        Open(RootedPath.Resolve(folder, relative.Text ?? ""))
+        ?? throw new EvaluationException($"{(FileNames.IsYaml(relative.Text ?? "") ? $"'{RootedPath.FileName(relative.Text!)}'" : "the file that is named here")} is not in the scanned files", relative.At);
 
     /// <summary>The documents of a file; a broken one is a gap.</summary>
+    /// <exception cref="EvaluationException">Values for Helm are broken: without them another system would be judged.</exception>
     public List<Value> Documents(ManifestFile file, bool isHelm = false)
     {
-        Gaps.AddRange(file.Yaml.Errors.Where(e => e.LosesDocument).Select(e => e.ToGap()));
+        Gaps.AddRange(file.Yaml.Errors.Where(e => e.LosesDocument).Select(e => e.ToGap()).Select(gap => isHelm ? throw new EvaluationException(gap.Reason, gap.At) : gap));
         return [.. file.Yaml.Documents.Select(document => Budget.Walk(new YamlConversion(isHelm).ToValue(document)))];
     }
 

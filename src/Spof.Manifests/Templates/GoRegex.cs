@@ -1,19 +1,40 @@
+using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
+using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Templates;
 
 /// <summary>Regular expressions in the syntax of Go (RE2).</summary>
 internal static partial class GoRegex
 {
+    public const int MaxKept = 64;
+
+    private static readonly ConcurrentDictionary<string, Regex> Kept = [];
+
     private static readonly (string Go, string Own)[] Spellings =
     [
         ("(?P<", "(?<"), (@"\_", "_"), ("[:alpha:]", "a-zA-Z"), ("[:alnum:]", "a-zA-Z0-9"), ("[:digit:]", "0-9"), ("[:lower:]", "a-z"), ("[:upper:]", "A-Z"), ("[:space:]", @"\s"),
-        ("[:xdigit:]", "0-9a-fA-F"), ("[:word:]", @"\w"),
+        ("[:xdigit:]", "0-9a-fA-F"), ("[:word:]", @"\w"), ("[:blank:]", @" \t"), ("[:punct:]", @"!-/:-@\[-`{-~"), ("[:print:]", " -~"), (@"\pL", @"\p{L}"), (@"\pN", @"\p{N}"),
     ];
 
-    /// <exception cref="ArgumentException">It is none.</exception>
-    public static Regex Parse(string pattern) =>
-        new(Spellings.Aggregate(pattern, (text, s) => text.Replace(s.Go, s.Own, StringComparison.Ordinal)), RegexOptions.None, TimeSpan.FromSeconds(1));
+    /// <summary>As in Go, a search takes linear time. Making a pattern ready for that costs, so that the last ones are kept.</summary>
+    /// <exception cref="EvaluationException">It is none.</exception>
+    public static Regex Parse(string pattern)
+    {
+        if (Kept.Count > MaxKept)
+        {
+            Kept.Clear();
+        }
+
+        try
+        {
+            return Kept.GetOrAdd(pattern, go => new(Spellings.Aggregate(go, (text, s) => text.Replace(s.Go, s.Own, StringComparison.Ordinal)), RegexOptions.NonBacktracking));
+        }
+        catch (Exception wrong) when (wrong is ArgumentException or NotSupportedException)
+        {
+            throw new EvaluationException("a pattern is not understood");
+        }
+    }
 
     /// <summary>Two stars pass folders wherever they stand, and braces list alternatives.</summary>
     public static Regex Glob(string pattern) => Parse("^" + string.Concat(pattern.Replace("**", "\0", StringComparison.Ordinal).Select(c => c switch

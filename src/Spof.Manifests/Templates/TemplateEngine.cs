@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Text.RegularExpressions;
 using Spof.Text;
 using Spof.Manifests.Values;
 
@@ -22,6 +21,9 @@ internal sealed class TemplateEngine(Budget budget)
 
     /// <summary>The conditions that were not known.</summary>
     public Dictionary<SourcePosition, Doubt> OpenConditions { get; } = [];
+
+    /// <summary>Values that are required and missing. A pipeline often gives them, so that the template goes on without knowing them.</summary>
+    public Dictionary<SourcePosition, string> Missing { get; } = [];
 
     /// <summary>A later definition replaces an earlier one, unless it is empty.</summary>
     public void Define(Dictionary<string, List<Statement>> templates)
@@ -259,7 +261,7 @@ internal sealed class TemplateEngine(Budget budget)
         {
             return (target, call.Name, arguments) switch
             {
-                ({ Map: { } map }, _, _) => (map.GetValueOrDefault(call.Name) ?? map.Methods?.Invoke(call.Name, arguments) ?? (call.Name == "AsMap" ? target : Value.Null)).DependingOn(target.Unknown),
+                ({ Map: { } map }, _, _) => (map.GetValueOrDefault(call.Name) ?? map.Methods?.Invoke(call.Name, arguments) ?? OfValues(call.Name, target)).DependingOn(target.Unknown),
                 ({ Unknown: not null }, _, _) => target,
                 ({ IsNull: true }, _, _) => call.Target is Expression.Call ? throw new EvaluationException($"nil pointer evaluating interface {{}}.{call.Name}") : target,
                 (not null, _, _) => throw new EvaluationException($"can't evaluate field {call.Name} in type {target.Kind()}"),
@@ -267,14 +269,28 @@ internal sealed class TemplateEngine(Budget budget)
                 (_, "include", [var name, var data]) => Include(name.Text ?? "", data),
                 (_, "tpl", [var text, var data]) => Expand(text, data),
                 (_, "required", [_, { Data: not (null or "") } or { Unknown: not null }]) => arguments[1],
-                (_, "required" or "fail", [_, ..]) => throw new EvaluationException("execution error: " + Shown(call.Arguments[0])),
+                (_, "required", [_, _]) => Miss(call.Arguments[0]),
+                (_, "fail", [_, ..]) => throw new EvaluationException("execution error: " + Shown(call.Arguments[0])),
                 _ => _functions.Call(call.Name, arguments),
             };
         }
-        catch (Exception wrong) when (wrong is ArgumentException or FormatException or ArithmeticException or RegexMatchTimeoutException)
+        catch (EvaluationException failure) when (call.Name == "tpl" && failure.Message.Split('"')[0] is "function " or "undefined variable ")
+        {
+            // A password may hold two braces.
+            throw new EvaluationException("error calling tpl: its text names a function or variable that is not defined", failure.At);
+        }
+        catch (Exception wrong) when (wrong is ArgumentException or FormatException or ArithmeticException)
         {
             throw new EvaluationException($"error calling {call.Name}: it does not take such arguments");
         }
+    }
+
+    private Value OfValues(string method, Value map) => method switch { "AsMap" => map, "YAML" => _functions.Call("toYaml", [map]).Text + "\n", _ => Value.Null };
+
+    private Value Miss(Expression message)
+    {
+        Missing[_at] = "execution error: " + Shown(message);
+        return new((object)Doubt.StandIn) { Unknown = new("a value that the chart requires is not given") };
     }
 
     /// <summary>Of a message only what the template itself spells out: a value in it may be a secret.</summary>

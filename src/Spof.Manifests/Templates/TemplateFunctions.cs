@@ -86,7 +86,7 @@ internal sealed class TemplateFunctions(Budget budget)
         ("le", [var one, var other]) => Compare(one, other) <= 0,
         ("gt", [var one, var other]) => Compare(one, other) > 0,
         ("ge", [var one, var other]) => Compare(one, other) >= 0,
-        ("has", [var item, var list]) => list.Items.Exists(item.IsSameAs),
+        ("has", [var item, var list]) => list.Map?.Methods?.Invoke("Has", [item]) ?? list.Items.Exists(item.IsSameAs),
         ("int" or "int64", [var value]) => value.AsInteger(),
         ("atoi", [var text]) => long.TryParse(text.Text, CultureInfo.InvariantCulture, out var number) ? number : 0,
         ("toDecimal", [var octal]) => YamlConversion.ParseInteger("0" + octal.Text) ?? 0,

@@ -13,6 +13,8 @@ internal sealed class TextFunctions(Budget budget)
     private const StringComparison Exactly = StringComparison.Ordinal;
     private const string Base32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
+    private readonly HashSet<string> _patterns = [];
+
     /// <summary>Those after which each line still comes from where it came from.</summary>
     public Value? Reshape(string name, Value[] arguments) => (name, arguments) switch
     {
@@ -40,13 +42,15 @@ internal sealed class TextFunctions(Budget budget)
         ("toToml", [var map]) => string.Concat(TomlEntries(map).Select(entry => entry + "\n")),
         ("urlJoin", [var url]) => $"{Part(url["scheme"], "", "://")}{Part(url["userinfo"], "", "@")}{url["host"].Text}{url["path"].Text}{Part(url["query"], "?", "")}{Part(url["fragment"], "#", "")}",
         ("trunc" or "repeat" or "abbrev" or "wrap", [var count, var text]) => OfCount(name, count.AsCount(), text.AsText()),
+        ("abbrevboth", [var left, var width, var value]) when value.AsText() is var text && Math.Min(left.AsCount(), text.Length - width.AsCount() + 3) is var start =>
+            start > 4 ? "..." + OfCount("abbrev", width.AsCount() - 3, text[start..]) : OfCount("abbrev", width.AsCount(), text),
         ("wrapWith", [var width, var end, var text]) => Wrap(width.AsCount(), end.AsText(), text.AsText()),
         ("substr", [var start, var end, var value]) when value.AsText() is var text =>
             text[Math.Max(0, start.AsCount())..(end.AsCount() is >= 0 and var last && last < text.Length ? last : text.Length)],
         ("plural", [var one, var many, var count]) => count.AsInteger() == 1 ? one : many,
         ("splitn", [var separator, var count, var text]) => Numbered(Split(separator.AsText(), text.AsText(), count.AsCount())),
         ("replace", [var old, var replacement, var text]) => Replace(text.AsText(), old.AsText(), replacement.AsText()),
-        (['r', 'e', 'g', 'e', 'x', ..], [var pattern, var text, .. var more]) => Search(name, GoRegex.Parse(pattern.AsText()), text.AsText(), more),
+        (['r', 'e', 'g', 'e', 'x', ..], [var pattern, var text, .. var more]) => Search(name, Pattern(pattern.AsText()), text.AsText(), more),
         (_, [var text]) => OfText(name, text.AsText()),
         (_, [var part, var text]) => OfPart(name, part.AsText(), text.AsText()),
         _ => null,
@@ -63,7 +67,7 @@ internal sealed class TextFunctions(Budget budget)
         "initials" => string.Concat(text.Split().SelectMany(word => word.Take(1))),
         "snakecase" => JsonNamingPolicy.SnakeCaseLower.ConvertName(text.Replace('-', '_')),
         "kebabcase" => JsonNamingPolicy.KebabCaseLower.ConvertName(text.Replace('_', '-')),
-        "camelcase" => string.Concat(text.Split(['_', '-', ' '], StringSplitOptions.RemoveEmptyEntries).Select(word => char.ToUpperInvariant(word[0]) + word[1..])),
+        "camelcase" => string.Concat(text.Split(['_', '-', ' '], StringSplitOptions.RemoveEmptyEntries).Select(word => char.ToUpperInvariant(word[0]) + (word.Any(char.IsLower) ? word[1..] : word[1..].ToLowerInvariant()))),
         "b64enc" => Convert.ToBase64String(Bytes(text)),
         "b64dec" => System.Buffers.Text.Base64.IsValid(text) ? Encoding.UTF8.GetString(Convert.FromBase64String(text)) : "illegal base64 data",
         "b32enc" => string.Concat(Regroup(Bytes(text).Select(b => (int)b), 8, 5).Select(digit => Base32[digit])).PadRight((Bytes(text).Length + 4) / 5 * 8, '='),
@@ -104,6 +108,12 @@ internal sealed class TextFunctions(Budget budget)
         _ => count < 0 ? text[^-count..] : text[..count],
     };
 
+    private Regex Pattern(string text)
+    {
+        budget.Spend(_patterns.Add(text) || _patterns.Count > GoRegex.MaxKept ? 10_000 : 0);
+        return GoRegex.Parse(text);
+    }
+
     private Value? Search(string name, Regex pattern, string text, Value[] more)
     {
         budget.Spend(text.Length + 20);
@@ -131,7 +141,7 @@ internal sealed class TextFunctions(Budget budget)
 
     private string Indent(int width, string text) => Replace("\n" + text, "\n", "\n" + OfCount("repeat", width, " "));
 
-    private string Wrap(int width, string end, string text) => Replace(GoRegex.Parse($@"\G(?=.{{{width + 1}}})(.{{1,{width}}}|\S+) ").Replace(text, "$1\0"), "\0", end);
+    private string Wrap(int width, string end, string text) => Replace(Regex.Replace(text, $@"\G(?=.{{{width + 1}}})(.{{1,{width}}}|\S+) ", "$1\0"), "\0", end);
 
     private IEnumerable<string> Split(string separator, string text, int most)
     {

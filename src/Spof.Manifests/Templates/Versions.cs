@@ -25,6 +25,7 @@ internal static partial class Versions
         Methods = (name, arguments) => (name, arguments) switch
         {
             ("String", []) => version.ToFullString(),
+            ("LessThan" or "Equal" or "GreaterThan", [var other]) => Math.Sign(version.CompareTo(Parse(other["Original"].Text ?? ""))) == name[0] switch { 'L' => -1, 'E' => 0, _ => 1 },
             ("Compare", [var other]) => (long)Math.Sign(version.CompareTo(Parse(other["Original"].Text ?? ""))),
             _ => default(Value),
         },

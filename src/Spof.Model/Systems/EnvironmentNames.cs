@@ -12,7 +12,10 @@ public static class EnvironmentNames
     /// <summary>The last word of a name or path that is an environment, or the one that is asked about; null where there is none.</summary>
     public static string? NameIn(string text, string asked) => text.Equals(asked, StringComparison.OrdinalIgnoreCase) ? text
         : text.Replace("pre-prod", "preprod", StringComparison.Ordinal).Replace("non-prod", "nonprod", StringComparison.Ordinal).Split('/', '.', '-', '_')
-            .LastOrDefault(word => RankOf(word) >= 0 || AreSame(word, asked));
+            .Select(word => AreSame(word, asked) ? word : word.TrimEnd([.. "0123456789"])).LastOrDefault(word => RankOf(word) >= 0 || AreSame(word, asked));
+
+    /// <summary>A name without the environment that an overlay or a release has put into it.</summary>
+    public static string Bare(string name) => string.Join('-', name.Split('-').Where(word => RankOf(word) < 0));
 
     /// <summary>True for one name, and for two that mean the same.</summary>
     public static bool AreSame(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase) || (RankOf(one) is >= 0 and var rank && rank == RankOf(other));

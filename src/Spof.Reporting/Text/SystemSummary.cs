@@ -29,9 +29,10 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
     {
         var projects = Words.Count(_system.Projects.Length, "project", "projects");
         var share = Math.Floor((_system.Coverage.Share ?? 0) * 100);
+        string[] sources = [.. _judged.Select(DeployedBy).Distinct()];
         var (judged, known) = assessment.Basis switch
         {
-            AnswerBasis.Deployment => ($", as {Words.List(_judged.Select(DeployedBy), 3)} {(_judged.Length > 1 ? "deploy" : "deploys")} it", share == 100 ? "all read and linked" : $"{share} % known"),
+            AnswerBasis.Deployment => ($", as {Words.List(sources, 3)} {(sources.Length > 1 ? "deploy" : "deploys")} it", share == 100 ? "all read and linked" : $"{share} % known"),
             AnswerBasis.CodeAlone => (", from its code alone", "nothing here deploys it"),
             _ => (_judged.All(t => t.Kind == TargetKind.Code) ? ", from its code alone" : "", $"{share} % known: no verdict"),
         };

@@ -69,8 +69,9 @@ internal static class Gate
             .. missed > 0 ? new[] { $"{missed} {(missed == 1 ? "entry point misses its availability target" : "entry points miss their availability targets")} (gate.budget)" } : [],
         ];
         var alone = assessment.Basis == AnswerBasis.CodeAlone ? ", on the code alone: nothing here deploys it" : "";
-        return reasons.Length > 0
-            ? new GateResult(ExitCode.Gate, string.Join("; ", reasons) + alone)
+        var failed = assessment.System.Gaps.FirstOrDefault(g => g is { IsError: true, Subject: GapSubject.Rendering } && assessment.LeastCoverage > 0);
+        return reasons.Length > 0 ? new GateResult(ExitCode.Gate, string.Join("; ", reasons) + alone)
+            : failed is not null ? new GateResult(ExitCode.Incomplete, $"not judged: a part of what {failed.Deploys} deploys could not be rendered")
             : new GateResult(ExitCode.Passed, $"passed (fail-on {level}){alone}");
 
         static string Counted(int n, string word) => n == 1 ? $"1 {word}" : $"{n} {word}s";

@@ -18,7 +18,7 @@ internal sealed class NothingToAnalyse(string reason) : Exception(reason)
         {
             return system.Gaps.IsEmpty
                 ? "nothing to analyse: no C# project and no manifest was found"
-                : $"nothing to analyse: this version reads nothing of what was found (spof doctor lists it: {system.Gaps.Length})";
+                : $"nothing to analyse: nothing of what was found could be read (spof doctor lists it: {system.Gaps.Length})";
         }
 
         return judged.Count > 0 && judged.All(t => t.EntryPoints.IsEmpty)

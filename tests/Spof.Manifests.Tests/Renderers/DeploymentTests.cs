@@ -30,7 +30,62 @@ public sealed class DeploymentTests
         return tree.Read(options => options with { Environment = environment });
     }
 
-    private static string Judged(ManifestModel model) => string.Join(", ", model.Targets.Where(t => t.Id == "k8s").SelectMany(t => t.Workloads).Select(w => $"{w.Name} {w.Instances}"));
+    private static string Judged(ManifestModel model) => string.Join("; ", model.Targets.Where(t => !t.IsVariant)
+        .Select(t => (t.Id == "k8s" ? "" : t.Id + " ") + string.Join(", ", t.Workloads.Select(w => $"{w.Name} {w.Instances}"))));
+
+    private static (string, string) Application(string name, int count, string? release = null) => ($"apps/{name}.yaml", Argo + $$"""
+        kind: Application
+        metadata: { name: {{name}} }
+        spec: { source: { path: chart, helm: { releaseName: {{release ?? name}}, values: 'count: {{count}}' } } }
+        """);
+
+    [Theory]
+    [InlineData("desk-prod", "shelf", "desk-prod 3, shelf 2")]
+    [InlineData("desk-production", "shelf-prod", "desk-production 3, shelf-prod 2")]
+    [InlineData("desk-prod", "dev-portal", "desk-prod 3, dev-portal 2")]
+    [InlineData("prod-portal", "dev-portal", "prod-portal 3")]
+    [InlineData("desk-prod1", "desk-dev1", "desk-prod1 3")]
+    public void One_chart_serves_all_services_of_an_environment(string one, string other, string judged) =>
+        Assert.Equal(judged, Judged(Read([.. Chart, Application(one, 3), Application(other, 2)])));
+
+    [Fact]
+    public void Each_region_of_production_that_differs_is_judged() => Assert.Equal(
+        "desk 3; k8s@prod-us desk 2", Judged(Read([.. Chart, Application("prod-ap", 3, "desk"), Application("prod-eu", 3, "desk"), Application("prod-us", 2, "desk")])));
+
+    [Fact]
+    public void What_a_controller_deploys_is_judged_beside_values_that_only_say_production() =>
+        Assert.Equal("desk 3; k8s@desk desk 2", Judged(Read([.. Chart, Application("desk", 2), ("chart/values-prod.yaml", "count: 3")])));
+
+    [Theory]
+    [InlineData("values-prod.yaml", "count: 3", "desk 3")]
+    [InlineData("chart/env/prod/values.yaml", "count: 3", "desk 3")]
+    [InlineData("chart/production.yaml", "count: 3", "desk 3")]
+    [InlineData("alerts/production.yaml", "{ count: 3, pager: on, level: high }", "desk 1")]
+    [InlineData("chart/values-prod-secrets.yaml", "count: 3", "desk 1")]
+    [InlineData("chart/values-prod.yaml", "count: [3", "")]
+    [InlineData("chart/.helmignore", "d*.yaml", "")]
+    [InlineData("install.sh", "helm upgrade --install a chart -n prod --set count=2", "a 2")]
+    public void What_changes_production_is_found_wherever_it_lies(string path, string text, string judged) => Assert.Equal(judged, Judged(Read([.. Chart, (path, text)])));
+
+    [Theory]
+    [InlineData("-prod")]
+    [InlineData("")]
+    public void A_file_of_values_for_each_service_runs_them_all(string environment) => Assert.Equal("cart 1, till 2", Judged(Read(
+    [
+        .. Chart, ("chart/templates/desk.yaml", Deployment("{{ .Values.name | default `any` }}", "{{ .Values.count }}")),
+        ($"chart/values-cart{environment}.yaml", "name: cart"), ($"chart/values-till{environment}.yaml", "name: till\ncount: 2"),
+    ])));
+
+    [Fact]
+    public void A_program_that_only_plain_manifests_run_is_not_lost_with_their_twins() => Assert.Equal("desk 3, shelf 1", Judged(Read(
+        [.. Chart, ("chart/values-prod.yaml", "count: 3"), ("plain/desk.yaml", Deployment("desk", "1")), ("plain/shelf.yaml", Deployment("shelf", "1"))])));
+
+    [Fact]
+    public void A_required_value_that_is_missing_is_a_gap_and_loses_no_workload()
+    {
+        var model = Read([.. Chart, ("chart/templates/desk.yaml", Deployment("desk", "1") + "  minReadySeconds: {{ required `Say it` .Values.wait }}")]);
+        Assert.Equal(("desk 1", "Helm: execution error: Say it."), (Judged(model), Assert.Single(model.Gaps).Reason));
+    }
 
     [Theory]
     [InlineData("values-prod.yaml", "Production", "desk 3")]
@@ -135,6 +190,8 @@ public sealed class DeploymentTests
     [InlineData("{{ fail (printf \"bad %s\" .Values.password) }}", "execution error: bad %s.")]
     [InlineData("{{ include \"gone\" . }}", "no template \"gone\"")]
     [InlineData("{{ shout 1 }}", "function \"shout\" is not defined")]
+    [InlineData("{{ tpl `{{ hush }}` . }}", "its text names a function")]
+    [InlineData("{{ .Files.Glob `[` }}", "pattern is not understood")]
     [InlineData("{{ if true }}", "unexpected EOF")]
     [InlineData("a: b: c", "YAML")]
     [InlineData("{{ define \"again\" }}{{ include \"again\" . }}{{ end }}{{ include \"again\" . }}", "nests deeper")]

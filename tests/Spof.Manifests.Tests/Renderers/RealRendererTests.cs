@@ -62,6 +62,8 @@ public sealed class RealRendererTests
         {{ $d := deepCopy .Values.map }}{{ $_ := unset (set $d "z" 1) "a" }}{{ $d }} {{ .Values.map.a }} {{ dig "b" "x" "no" $d }} {{ pick $d "z" }} {{ pluck "z" $d dict }} {{ get $d "q" | kindOf }}
         {{ semverCompare ">=1.19-0" "v1.30.2-gke" }} {{ semverCompare "<2" "1.0.0-rc" }} {{ semverCompare "~1.2 || ^3.1" "3.4.0" }} {{ semverCompare ">1.2" "1.2.5" }} {{ (semver "1.2.3").Minor }}
         {{ .Files.Get "conf/a.txt" }} {{ .Files.Lines "conf/a.txt" }} {{ (.Files.Glob "conf/*.{txt,md}").AsConfig }} {{ range $p, $_ := .Files.Glob "**.txt" }}{{ $p }}{{ end }} {{ .Files.Get "../x" }}
+        {{ abbrevboth 6 9 "the quick lending desk" }} {{ camelcase "LOAN_DESK" }} {{ (semver "2.0.1").LessThan (semver "2.1.0") }} {{ regexReplaceAll "[[:punct:]]" "a_b" "+" }}
+        {{ has "apps/v1" .Capabilities.APIVersions }} {{ has "none/v1" .Capabilities.APIVersions }}
         {{ kindIs "float64" .Values.map.a }} {{ kindIs "int" 1 }} {{ typeOf .Values.list }} {{ coalesce 0 "" 2 }} {{ ternary 1 2 false }} {{ empty dict }} {{ len "abc" }} {{ index .Values "list" 0 }}
         """.Split('\n');
 
@@ -99,6 +101,8 @@ public sealed class RealRendererTests
 
     [Theory]
     [InlineData("namePrefix: a-\nnameSuffix: -z\nnamespace: library")]
+    [InlineData("patchesJSON6902: [{ target: { kind: Service, name: shelf }, patch: '- { op: add, path: /spec/type, value: NodePort }' }]")]
+    [InlineData("patches: [{ patch: '{ apiVersion: v1, kind: List, items: [{ apiVersion: v1, kind: Service, metadata: { name: shelf }, spec: { type: NodePort } }] }' }]")]
     [InlineData("commonLabels: { team: x }\ncommonAnnotations: { note: z }")]
     [InlineData("labels: [{ pairs: { a: b } }, { pairs: { c: d }, includeTemplates: true }]")]
     [InlineData("images: [{ name: 'hub:5000/desk', newName: other }, { name: side, newTag: '2' }, { name: desk, newTag: never }]")]

@@ -167,7 +167,7 @@ public sealed class GateTests
         var unread = Gate.JudgeAssessment(
             empty with { System = empty.System with { Gaps = [new Gap(new SourcePosition("infra", 1), "not read by this version: Bicep")] } },
             FindingLevel.None, strict: false);
-        Assert.Equal((ExitCode.Nothing, "nothing to analyse: this version reads nothing of what was found (spof doctor lists it: 1)"), (unread.Code, unread.Reason));
+        Assert.Equal((ExitCode.Nothing, "nothing to analyse: nothing of what was found could be read (spof doctor lists it: 1)"), (unread.Code, unread.Reason));
     }
 
     [Fact]

@@ -59,6 +59,12 @@ public sealed class ChartTests : IDisposable
     }
 
     [Theory]
+    [InlineData("", 0)]
+    [InlineData("{{ .Values.none.deep }}", 4)]
+    public async Task A_chart_of_which_a_template_fails_does_not_pass(string template, int code) =>
+        Assert.Equal(code, (await Commands.Shop.RunAsync("scan", _folder.With("chart/templates/more.yaml", template).Root, "--set", "edge.replicas=2")).Code);
+
+    [Theory]
     [InlineData("text")]
     [InlineData("json")]
     [InlineData("sarif")]

@@ -2,12 +2,13 @@ using System.Text.RegularExpressions;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Kubernetes.Helm;
 using Spof.Manifests.Kubernetes.Kustomize;
+using Spof.Manifests.Scanning;
 using Spof.Manifests.Templates;
 using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>What an <c>Application</c> or <c>ApplicationSet</c> deploys of the tree. A folder of plain manifests is read as such.</summary>
+/// <summary>What an <c>Application</c> or <c>ApplicationSet</c> deploys of the tree.</summary>
 internal static partial class ArgoCd
 {
     private static readonly string[] KustomizeFields = ["namePrefix", "nameSuffix", "namespace", "replicas", "patches", "components", "commonLabels"];
@@ -26,7 +27,7 @@ internal static partial class ArgoCd
     private static Deployment? OfSource(Value application, Value source, Rendering rendering)
     {
         var files = rendering.Files;
-        var (folder, ns) = (Deployment.Locate(source["path"].Text, files), application["spec"]["destination"]["namespace"].Text);
+        var (folder, ns) = (Deployment.Locate(source["path"].Text, files) ?? Deployment.Published(source["chart"], files), application["spec"]["destination"]["namespace"].Text);
         if (Chart.IsAt(folder, files) || !source["chart"].IsNull)
         {
             return Deployment.OfChart(folder, source["chart"], r => new(source["helm"]["releaseName"].Text ?? application.Name, ns, ValuesOf(source["helm"], folder, r)));
@@ -38,13 +39,22 @@ internal static partial class ArgoCd
             rendering.Gaps.Add(new Gap(source.At ?? application.At!, "Argo CD: what is deployed here is not in the scanned files."));
         }
 
-        if (KustomizeBuild.FileIn(folder, files) is not { } file)
+        var plain = folder is null || KustomizeBuild.FileIn(folder, files) is not null ? null : ManifestsIn(folder, source["directory"], files);
+        if (folder is null || plain is [])
         {
             return null;
         }
 
-        var overlay = Deployment.OfOverlay(folder!, source.At ?? new(file, 1), KustomizeFields.Select(field => (field, source["kustomize"][field])));
+        var overlay = Deployment.OfOverlay(folder, source.At ?? application.At!, plain is null ? KustomizeFields.Select(field => (field, source["kustomize"][field])) : [("resources", Value.ListOf(plain))]);
         return overlay with { Render = r => ObjectValues.InNamespace(overlay.Render(r), ns) };
+    }
+
+    /// <summary>Plain manifests, relative to their folder. None where they hold no workload, or patterns choose among them: those are read as they lie.</summary>
+    private static string[] ManifestsIn(string folder, Value options, FileSet files)
+    {
+        string[] paths = [.. files.In(folder).Where(path => FileNames.IsYaml(path) && (options["recurse"].Data is true || RootedPath.Folder(path) == folder))];
+        return options["include"].Or(options["exclude"]).IsNull && new WorkloadSet(paths.SelectMany(path => files.Open(path)?.Yaml.Documents ?? [])).Count > 0
+            ? [.. paths.Select(path => path[RootedPath.Join(folder, "").Length..])] : [];
     }
 
     /// <summary>A path that begins with a slash, or with the name of another source, starts at the root of a repository.</summary>
@@ -60,11 +70,12 @@ internal static partial class ArgoCd
 
     private static IEnumerable<Value> Generated(Value set, Rendering rendering) =>
         from parameters in set["generators"].Items.SelectMany(generator => ParametersOf(generator, rendering))
-        select rendering.Budget.Walk(set["template"]).Copy(scalar => scalar.Data is not string text ? scalar : scalar with
+        let application = rendering.Budget.Walk(set["template"]).Copy(scalar => scalar.Data is not string text ? scalar : scalar with
         {
             Data = set["goTemplate"].Data is true ? new TemplateEngine(rendering.Budget).RenderText(scalar, parameters).Text
                 : Parameter().Replace(text, match => rendering.Budget.Walk(Named(parameters, match.Groups[1].Value.Trim())).Text ?? match.Value),
-        });
+        })
+        select HelmValues.Overlay([application, .. YamlConversion.Parse(new TemplateEngine(rendering.Budget).RenderText(set["templatePatch"], parameters))]) with { At = application.At };
 
     private static Value Named(Value parameters, string name) =>
         Fields.ByPath(parameters, name.Replace("path[", "path.segments[", StringComparison.Ordinal)) is [{ Value: var value }] ? value["path"].Or(value) : parameters[name];

@@ -40,6 +40,14 @@ internal sealed record Deployment(string Format, string Folder, Func<Rendering, 
     public static Deployment OfOverlay(string folder, SourcePosition at, params IEnumerable<(string, Value)> changes) =>
         new("Kustomize", folder, rendering => new KustomizeBuild(rendering).Build(Value.MapOf(changes.Prepend(("resources", "."))) with { At = at }, folder)) { Hints = [folder] };
 
+    /// <summary>The only chart of the tree with the name under which one is taken from a registry, unless it wraps that one; else null.</summary>
+    public static string? Published(Value name, FileSet tree) =>
+        (from path in tree.Paths
+         where !name.IsNull && RootedPath.FileName(path) == Chart.FileName && !Chart.IsPart(path, tree)
+         from chart in tree.Open(path)?.Yaml.Documents ?? []
+         where chart["name"]?.Text == name.Text && !(chart["dependencies"]?.Items ?? []).Any(d => d["name"]?.Text == name.Text)
+         select RootedPath.Folder(path)).ToList() is [var only] ? only : null;
+
     /// <summary>The folder or file of the tree that a path means; null where there is none. It is written as seen from the root of a repository, of which only a part may be scanned.</summary>
     public static string? Locate(string? path, FileSet tree)
     {

@@ -15,6 +15,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
 
     private readonly FileSet _files = reading.Files;
     private readonly List<RenderedDeployment> _all = [];
+    private readonly List<(Value Item, RenderedDeployment? Parent)> _followed = [];
 
     /// <summary>The files that went into any of them, and mean nothing by themselves.</summary>
     public HashSet<string> Used { get; } = [];
@@ -48,13 +49,24 @@ internal sealed class DeploymentSearch(ManifestReading reading)
             Render(deployment, at, Choice.Tool, null);
         }
 
-        foreach (var path in _files.Paths.Where(p => RootedPath.FileName(p) == Chart.FileName && !Chart.IsPart(p, _files)))
-        {
-            RenderVariants(RootedPath.Folder(path));
-        }
-
-        return WithoutParts();
+        RenderCharts([.. _files.Paths.Where(p => RootedPath.FileName(p) == Chart.FileName && !Chart.IsPart(p, _files)).Select(RootedPath.Folder)]);
+        var whole = WithoutParts();
+        TellServicesFromEnvironments(whole);
+        return whole;
     }
+
+    /// <summary><c>dev-portal</c> is a service and no environment, unless there is another portal.</summary>
+    private void TellServicesFromEnvironments(List<RenderedDeployment> all)
+    {
+        var runners = all.SelectMany(d => d.Workloads.Names, (d, name) => (d, name)).ToLookup(r => EnvironmentNames.Bare(r.name ?? ""), r => r.d);
+        var withTwin = runners.Where(r => r.Distinct().Count() > 1).SelectMany(r => r);
+        foreach (var alone in all.Except(withTwin).Where(d => d is { Variant: not null, Workloads.Count: > 0 } && !d.Hints.Contains(d.Variant)))
+        {
+            alone.Variant = EnvironmentIn(alone.Hints.Select(hint => ("/" + hint).Replace($"/{alone.Variant}-", "/", StringComparison.Ordinal))) ?? alone.Parent?.Variant;
+        }
+    }
+
+    private string? EnvironmentIn(IEnumerable<string> hints) => hints.Select(hint => EnvironmentNames.NameIn(hint, reading.Environment)).FirstOrDefault(name => name is not null);
 
     /// <summary>Leaves out what is there by convention and is a part of another one, with all that it chooses.</summary>
     private List<RenderedDeployment> WithoutParts()
@@ -81,29 +93,31 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         static bool IsComponent(YamlNode? content) => content?["kind"]?.Text == "Component";
     }
 
-    /// <summary>The chart with its own values, and with each further file of values in it.</summary>
-    private void RenderVariants(string folder)
+    /// <summary>Each chart with its own values, and with each further file of values. <c>prod-eu</c> stands over <c>prod</c>, where there are both.</summary>
+    private void RenderCharts(string[] charts)
     {
-        var start = RootedPath.Join(folder, "");
-        var isStated = Chart.FilesFor(folder, reading.Stated.Values, _files).Any();
-        Render(OfRelease(new(folder, null, null, [], [], new(start + Chart.FileName, 1))), new(start + Chart.FileName, 1), isStated ? Choice.User : Choice.Convention, null);
-        foreach (var path in _files.In(folder).Where(p => !isStated && FileNames.IsYaml(p)))
+        var variants = ValuesFiles.Find(charts, Used, reading).ToLookup(v => v.Chart);
+        foreach (var folder in charts)
         {
-            var name = path[start.Length..path.LastIndexOf('.')];
-            if (name.Split("values") is ["", [_, _, ..]] or [[.., '.' or '-' or '_'], ""] && name.Split('/') is [_] or ["values", _])
+            var own = new StatedRelease(folder, null, null, [], [], new(RootedPath.Join(folder, Chart.FileName), 1));
+            var stated = Chart.FilesFor(folder, reading.Stated.Values, _files).ToList();
+            Render(OfRelease(own), own.At, stated.Count > 0 ? Choice.User : Choice.Convention, null);
+            foreach (var (_, path, name) in variants[folder].Where(v => !stated.Contains(v.Path)))
             {
-                var deployment = OfRelease(new(folder, null, null, [path[start.Length..]], [], new(path, 1)));
-                Render(deployment with { Variant = string.Concat(name.Split("values")).Trim('.', '-', '_', '/') }, new(path, 1), Choice.Convention, null);
+                var below = variants[folder].Where(v => v.Variant != name && v.Variant == EnvironmentIn([name])).Select(v => v.Path);
+                Render(OfRelease(own with { Values = [.. below, path] }, start: "") with { Variant = name, Hints = [path] }, new(path, 1), Choice.Convention, null);
             }
         }
     }
 
-    private static Deployment OfRelease(StatedRelease stated)
+    /// <param name="stated">The release.</param>
+    /// <param name="start">Where the paths of its values start; null for the chart.</param>
+    private static Deployment OfRelease(StatedRelease stated, string? start = null)
     {
         var folder = RootedPath.Resolve("", stated.Chart);
         return Deployment.OfChart(folder, new(stated.Chart, stated.At), rendering =>
         {
-            var values = rendering.ValuesIn(folder ?? "", stated.Values.Select(path => new Value(path, stated.At)));
+            var values = rendering.ValuesIn(start ?? folder ?? "", stated.Values.Select(path => new Value(path, stated.At)));
             stated.Set.ToList().ForEach(assignments => HelmValues.SetAll(values, assignments));
             return new(stated.Name ?? new Chart(folder ?? "", rendering).Name.ToLowerInvariant(), stated.Namespace, values);
         });
@@ -133,8 +147,10 @@ internal sealed class DeploymentSearch(ManifestReading reading)
 
     private void Follow(Value item, IEnumerable<Value> beside, RenderedDeployment? parent)
     {
-        if (ToolOf(item["apiVersion"].Text, item.ObjectKind) is { } tool && item.At is { } at && parent?.Lineage.Any(d => d.At == at) != true)
+        if (ToolOf(item["apiVersion"].Text, item.ObjectKind) is { } tool && item.At is { } at && parent?.Lineage.Any(d => d.At == at) != true
+            && !_followed.Exists(f => f.Item.At == at && f.Parent?.Root == parent?.Root && f.Parent?.Variant == parent?.Variant && f.Item.IsSameAs(item)))
         {
+            _followed.Add((item, parent));
             Follow(tool, at, parent, rendering => item.ObjectKind switch
             {
                 "HelmRelease" => [new Flux(item, beside, _files).Release()],
@@ -147,12 +163,12 @@ internal sealed class DeploymentSearch(ManifestReading reading)
 
     private void Follow(string tool, SourcePosition at, RenderedDeployment? parent, Func<Rendering, IEnumerable<Deployment>> chosen)
     {
-        var rendering = new Rendering(reading, tool);
+        var (rendering, choice) = (new Rendering(reading, tool), tool is "Argo CD" or "Flux" ? Choice.Controller : Choice.Tool);
         rendering.Try(at, () =>
         {
             foreach (var deployment in chosen(rendering))
             {
-                Render(_all.Count < MaxDeployments ? deployment : throw new EvaluationException($"more than {MaxDeployments} charts and overlays are chosen"), at, Choice.Tool, parent);
+                Render(_all.Count < MaxDeployments ? deployment : throw new EvaluationException($"more than {MaxDeployments} charts and overlays are chosen"), at, choice, parent);
             }
         });
         reading.AddGaps(rendering.Gaps.Select(gap => gap with { Deploys = tool, Subject = GapSubject.Rendering }));
@@ -163,9 +179,11 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         var rendering = new Rendering(reading, deployment.Format);
         var objects = new List<Value>();
         rendering.Try(at, () => objects.AddRange(deployment.Render(rendering)));
-        var variant = deployment.Variant
-            ?? deployment.Hints.Append(parent?.Variant is null && choice == Choice.Tool ? at.Path : null).Select(hint => EnvironmentNames.NameIn(hint ?? "", reading.Environment)).FirstOrDefault(name => name is not null);
-        var rendered = new RenderedDeployment(deployment, objects, rendering, at) { Choice = choice, Parent = parent, Variant = variant ?? parent?.Variant };
+        string[] hints = [.. deployment.Hints.Prepend(deployment.Variant).Append(parent?.Variant is null && choice != Choice.Convention ? at.Path : null).OfType<string>()];
+        var rendered = new RenderedDeployment(deployment, objects, rendering, at)
+        {
+            Choice = choice, Parent = parent, Hints = hints, Variant = deployment.Variant ?? EnvironmentIn(hints) ?? parent?.Variant,
+        };
         _all.Add(rendered);
         Used.UnionWith(rendering.Read);
         objects.ForEach(item => Follow(item, objects, rendered));

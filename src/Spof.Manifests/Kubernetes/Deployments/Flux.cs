@@ -23,7 +23,7 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, FileSe
         var chart = _spec["chart"]["spec"]["chart"].Or(_spec["chart"]["path"]).Or(_spec["chart"]["name"]).Or(_spec["chartRef"]["name"]);
         var isInGit = _spec["chart"]["spec"]["sourceRef"].ObjectKind == "GitRepository" || !_spec["chart"]["path"].IsNull;
         var (target, paths) = (_spec["targetNamespace"].Text, _spec["chart"]["spec"]["valuesFiles"].Items.FindAll(_ => isInGit));
-        var release = Deployment.OfChart(isInGit ? Deployment.Locate(chart.Text, files) : null, chart, rendering => new(
+        var release = Deployment.OfChart(isInGit ? Deployment.Locate(chart.Text, files) : Deployment.Published(chart, files), chart, rendering => new(
             _spec["releaseName"].Text ?? (target is null ? item.Name : $"{target}-{item.Name}"), target ?? item.Namespace,
             HelmValues.Overlay(
                 [rendering.ValuesIn("", paths.Select(p => p with { Data = Deployment.Locate(p.Text, files) })), .. _spec["valuesFrom"].Items.Select(r => ValuesFrom(r, rendering)), _spec["values"]])));

@@ -5,7 +5,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>Commands of scripts and pipelines that install a chart of the tree with files of the tree, all named without variables.</summary>
+/// <summary>Commands of scripts and pipelines that install a chart of the tree with files of the tree, all named without variables; or without files, into an environment.</summary>
 internal static class HelmCommands
 {
     private static readonly string[] WithValue =
@@ -25,7 +25,7 @@ internal static class HelmCommands
         var given = words.Prepend("").Zip(words, (before, word) => (Option: WithValue.Contains(before) ? before : "", Word: word)).Where(w => !w.Word.StartsWith('-')).ToList();
         var values = Given("-f", "--values").ConvertAll(path => Meant(path, files.Contains));
         if (Given("") is not [var name, var chart] || Meant(chart, path => Chart.IsAt(path, files)) is not { } folder || name.Contains('$')
-            || values.Count == 0 || values.Contains(null) || words.Any(w => w is "--dry-run" or "--reuse-values"))
+            || (values.Count == 0 && EnvironmentNames.NameIn(string.Join('/', [at.Path, name, .. Given("-n", "--namespace")]), "Production") is null) || values.Contains(null) || words.Any(w => w is "--dry-run" or "--reuse-values"))
         {
             return null;
         }

@@ -46,7 +46,8 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering)
 
     private HelmRelease ReleaseOf(Value release, Value context, Rendering own)
     {
-        var values = Layers(release["values"], HelmValues.Overlay(context, Value.MapOf(("Release", Value.MapOf(("Name", release["name"]), ("Namespace", release["namespace"]))))), own);
+        var values = Layers(release["values"], HelmValues.Overlay(context, Value.MapOf(("Release", Value.MapOf(("Name", release["name"]), ("Namespace", release["namespace"]))))), own,
+            mayLack: release["missingFileHandler"].Text is not (null or "Error"));
         release["set"].Items.ForEach(entry => HelmValues.Set(values, entry["name"].Text ?? "", entry["value"].Or(entry["values"])));
         own.Gaps.AddRange(
             from field in new[] { "secrets", "inherit", "strategicMergePatches", "jsonPatches", "valuesTemplate" }
@@ -56,11 +57,13 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering)
     }
 
     /// <summary>Maps that stand in place, files, and files that are templates.</summary>
-    private Value Layers(Value list, Value context, Rendering own) => HelmValues.Overlay(list.Items.Select(entry =>
-        entry.Text is null ? entry
-        : entry with { Data = new TemplateEngine(own.Budget).RenderText(entry, context).Text } is var path && path.Text!.EndsWith(".gotmpl", StringComparison.Ordinal) && own.Open(file.Folder, path) is var template
-            ? Evaluate(new(template.Text, template.Start), context, own)
-        : own.ValuesIn(file.Folder, path)));
+    private Value Layers(Value list, Value context, Rendering own, bool mayLack = false) => HelmValues.Overlay(
+        from entry in list.Items
+        let path = entry.Text is null ? null : entry with { Data = new TemplateEngine(own.Budget).RenderText(entry, context).Text }
+        where path is null || !mayLack || own.Files.Contains(RootedPath.Resolve(file.Folder, path.Text!) ?? "")
+        select path is null ? entry
+            : path.Text!.EndsWith(".gotmpl", StringComparison.Ordinal) && own.Open(file.Folder, path) is var template ? Evaluate(new(template.Text, template.Start), context, own)
+            : own.ValuesIn(file.Folder, path));
 
     private static Value Evaluate(Value text, Value context, Rendering own) =>
         HelmValues.Overlay(YamlConversion.Parse(new TemplateEngine(own.Budget).RenderText(text, own.Budget.Walk(context).Copy()), isHelm: true).Select(d => own.Budget.Walk(d)));

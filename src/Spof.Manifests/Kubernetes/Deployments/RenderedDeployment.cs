@@ -7,7 +7,10 @@ internal enum Choice
 {
     User,
 
-    /// <summary>Argo CD, Flux, Helmfile, Skaffold or a script.</summary>
+    /// <summary>Argo CD or Flux, which keep a cluster as the tree says.</summary>
+    Controller,
+
+    /// <summary>Helmfile, Skaffold or a script, which a developer may run too.</summary>
     Tool,
 
     /// <summary>Nobody: it lies in the tree, and is no part of anything else.</summary>
@@ -43,7 +46,10 @@ internal sealed class RenderedDeployment
     public RenderedDeployment? Parent { get; init; }
 
     /// <summary>Null for the default.</summary>
-    public string? Variant { get; init; }
+    public string? Variant { get; set; }
+
+    /// <summary>Names and paths that tell it from others, the most telling first.</summary>
+    public required string[] Hints { get; init; }
 
     public IEnumerable<RenderedDeployment> Lineage => (Parent?.Lineage ?? []).Append(this);
 
@@ -51,16 +57,23 @@ internal sealed class RenderedDeployment
 
     public Purpose Purpose => SideFolders.PurposeOf(Root.At.Path);
 
-    /// <summary>Where it fails before anything runs, nothing is known of what it deploys.</summary>
+    /// <summary>Where a part fails, nobody knows what that would have deployed.</summary>
     public IEnumerable<Gap> Gaps => Rendering.Gaps.Select(gap =>
-        gap.Deploys is not null || (gap.IsError && Workloads.Count == 0) ? gap with { Deploys = gap.Deploys ?? Format, Subject = GapSubject.Rendering } : gap);
+        gap.Deploys is not null || gap.IsError ? gap with { Deploys = gap.Deploys ?? Format, Subject = GapSubject.Rendering } : gap);
 
-    /// <summary>True for two forms of the same, which are not installed side by side.</summary>
-    public bool Excludes(RenderedDeployment other) =>
-        Choice != Choice.Convention && Choice == other.Choice && Variant == other.Variant ? Workloads.Ids.Overlaps(other.Workloads.Ids)
-        : Format != other.Format ? Workloads.Resemble(other.Workloads)
-        : Workloads.Names.Overlaps(other.Workloads.Names)
-            || ((Variant != other.Variant || Choice != other.Choice) && (Format == "Helm" ? Folder == other.Folder : Workloads.Files.Overlaps(other.Workloads.Files)));
+    /// <summary>True for two forms of the same, which are not installed side by side. One chart or base may serve many services of an environment.</summary>
+    public bool Excludes(RenderedDeployment other)
+    {
+        var areChosen = Choice != Choice.Convention && other.Choice != Choice.Convention;
+        var (own, others) = (EnvironmentNames.NameIn(Variant ?? "", "") ?? "", EnvironmentNames.NameIn(other.Variant ?? "", "") ?? "");
+        var areAlike = Choice == other.Choice && (Variant is null) == (other.Variant is null) && EnvironmentNames.AreSame(own, others);
+        return areChosen && areAlike ? Workloads.Ids.Overlaps(other.Workloads.Ids)
+            : Format != other.Format || (areChosen && Choice != Choice.User && other.Choice != Choice.User) ? Workloads.Resemble(other.Workloads)
+            : Workloads.Names.Overlaps(other.Workloads.Names) || (!areAlike && (Format == "Helm" ? Folder == other.Folder : Workloads.Files.Overlaps(other.Workloads.Files)));
+    }
+
+    public bool HasObjectsOf(RenderedDeployment other) =>
+        Objects.Count == other.Objects.Count && Objects.Zip(other.Objects).All(p => YamlConversion.Plain.ToValue(p.First).IsSameAs(YamlConversion.Plain.ToValue(p.Second)));
 }
 
 /// <summary>What tells whether two sets of objects deploy the same workloads.</summary>
@@ -89,4 +102,7 @@ internal sealed class WorkloadSet
 
     /// <summary>Formats name their objects differently, and run the same images.</summary>
     public bool Resemble(WorkloadSet other) => Names.Overlaps(other.Names) || _ownImages.Overlaps(other._ownImages);
+
+    /// <summary>True where it runs a program of the repository that none of the others does.</summary>
+    public bool RunsMoreThan(IEnumerable<WorkloadSet> others) => _ownImages.Except(others.SelectMany(o => o._ownImages)).Any();
 }

@@ -49,6 +49,7 @@ internal static class BuiltInObjects
 
     private static Value Files(Chart chart, HashSet<string> names, Budget budget, bool isListed)
     {
+        budget.Spend(isListed ? 10_000 : 0);
         var files = new ValueMap
         {
             Methods = (method, arguments) => (method, arguments) switch

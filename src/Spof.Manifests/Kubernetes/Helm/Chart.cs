@@ -24,6 +24,9 @@ internal sealed class Chart
         var prefix = RootedPath.Join(folder, "");
         Names = [.. (packed?.Keys.Where(p => p.StartsWith(prefix, StringComparison.Ordinal)) ?? rendering.Files.Below(prefix)).Select(p => p[prefix.Length..]).Order(StringComparer.Ordinal)];
         rendering.Budget.Spend(1000 + Names.Length);
+        string[] ignored = [.. (Open(".helmignore")?.Text.Split('\n') ?? []).Select(line => line.Trim().TrimEnd('/')).Where(line => line is [not ('#' or '!'), ..])];
+        rendering.Budget.Spend((long)ignored.Length * Names.Length / 10);
+        Names = Array.FindAll(Names, name => !name.StartsWith("templates/", StringComparison.Ordinal) || !ignored.Any(pattern => Matches(pattern, name)));
         Metadata = Read(FileName, isHelm: false);
     }
 
@@ -74,6 +77,10 @@ internal sealed class Chart
         var local = Dependencies.Where(d => !charts.Exists(c => c.Name == d["name"].Text)).Select(d => d["repository"].Text?.Split("file://") is ["", var path] ? RootedPath.Resolve(Folder, path) : null);
         return [.. charts.Concat(local.Distinct().Where(folder => IsAt(folder, _rendering.Files)).Select(folder => new Chart(folder!, _rendering))).DistinctBy(c => c.Name)];
     }
+
+    /// <summary>A pattern with a slash starts at the chart; another one means a file or folder anywhere.</summary>
+    private static bool Matches(string pattern, string name) => (pattern.Contains('/') ? RootedPath.FoldersAround(name).Append(name).Where(p => p.Count('/') == pattern.TrimStart('/').Count('/')) : name.Split('/'))
+        .Any(part => System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(pattern.TrimStart('/'), part, ignoreCase: false));
 
     /// <summary>Into memory: nothing is written, so that no name in it leads anywhere.</summary>
     private Dictionary<string, byte[]> Unpack(string path)

@@ -38,6 +38,7 @@ internal sealed class HelmRenderer(HelmRelease release, Rendering rendering)
         }
 
         parsed.FindAll(t => !IsPartial(t.Name)).ForEach(t => rendering.Try(t.Start, () => Render(t)));
+        rendering.Gaps.AddRange(_engine.Missing.Select(m => new Gap(m.Key, $"Helm: {m.Value.TrimEnd('.')}.") { Deploys = _objects.Count == 0 ? "Helm" : null }));
         rendering.Gaps.AddRange(_engine.OpenConditions.Select(c => new Gap(c.Key, $"Helm: a condition is read as at a first installation without any further input; {c.Value.Reason}.", GapKind.Note)));
         return ObjectValues.InNamespace(_objects, release.Namespace);
     }

@@ -82,7 +82,8 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
 
         void Each(string fields, Action<Value> step)
         {
-            foreach (var entry in fields.Split(' ').SelectMany(f => kustomization[f].Data as List<Value> ?? [kustomization[f]]).Where(GoValues.IsTrue))
+            foreach (var entry in fields.Split(' ').SelectMany(f => kustomization.Entries.Where(e => e.Key.Equals(f, StringComparison.OrdinalIgnoreCase)))
+                .SelectMany(e => e.Value.Data as List<Value> ?? [e.Value]).Where(GoValues.IsTrue))
             {
                 rendering.Try(entry.At ?? kustomization.At!, () =>
                 {

@@ -39,18 +39,8 @@ internal sealed partial class Resource(Value node)
         && Ids.Any(id => Fits(selector["name"], id.Name)) && Ids.Any(id => Fits(selector["namespace"], id.Namespace))
         && Carries(selector["labelSelector"], Node["metadata"]["labels"]) && Carries(selector["annotationSelector"], Node["metadata"]["annotations"]);
 
-    private static bool Fits(Value pattern, string text)
-    {
-        try
-        {
-            return pattern.Text is not { Length: > 0 } wanted || wanted == text
-                || (!wanted.All(c => char.IsLetterOrDigit(c) || c == '-') && GoRegex.Parse($"^(?:{wanted})$").IsMatch(text));
-        }
-        catch (Exception wrong) when (wrong is ArgumentException or RegexMatchTimeoutException)
-        {
-            throw new EvaluationException("the pattern cannot be read", pattern.At);
-        }
-    }
+    private static bool Fits(Value pattern, string text) =>
+        pattern.Text is not { Length: > 0 } wanted || wanted == text || (!wanted.All(c => char.IsLetterOrDigit(c) || c == '-') && GoRegex.Parse($"^(?:{wanted})$").IsMatch(text));
 
     private static bool Carries(Value selector, Value labels) => selector.Text is not { } text || Requirement().Matches(text).All(term =>
     {

@@ -23,7 +23,7 @@ internal sealed class Transformers(string folder, List<Resource> resources, Func
 
     public void Patch(Value entry)
     {
-        foreach (var patch in PatchesOf(entry))
+        foreach (var patch in PatchesOf(entry).SelectMany(p => ObjectValues.ObjectsIn(p).DefaultIfEmpty(p)))
         {
             foreach (var target in entry["target"].IsNull ? Required(r => r.IsMeantBy(patch), "the patch") : resources.FindAll(r => r.IsSelectedBy(entry["target"])))
             {

@@ -1,0 +1,56 @@
+using Spof.Manifests.Compose;
+using Spof.Manifests.Containers;
+using Spof.Manifests.Kubernetes.Helm;
+using Spof.Manifests.Scanning;
+
+namespace Spof.Manifests.Kubernetes.Deployments;
+
+/// <summary>Tells by names and keys which files hold further values for which chart, where nothing in the tree says it.</summary>
+internal static class ValuesFiles
+{
+    /// <summary>What the name of a file says beside that it holds values.</summary>
+    public static string VariantIn(string name) => string.Concat((FileNames.IsYaml(name) ? name[..name.LastIndexOf('.')] : name).Split("values")).Trim('.', '-', '_', '/');
+
+    /// <summary>Files in a chart that are called values, and anywhere those of the environment that is asked about. Files of secrets are no variants.</summary>
+    /// <param name="charts">Folders of the charts.</param>
+    /// <param name="used">Files that something has taken already.</param>
+    /// <param name="reading">The scan, which is told of values that fit several charts.</param>
+    public static IEnumerable<(string Chart, string Path, string Variant)> Find(string[] charts, HashSet<string> used, ManifestReading reading)
+    {
+        var files = reading.Files;
+        foreach (var path in files.Paths.Where(p => charts.Length > 0 && FileNames.IsYaml(p) && !RootedPath.FileName(p).Contains("secret", StringComparison.Ordinal) && !Chart.IsPart(p, files)))
+        {
+            var around = RootedPath.FoldersAround(path).LastOrDefault(folder => Chart.IsAt(folder, files));
+            var name = path[RootedPath.Join(around ?? "", "").Length..path.LastIndexOf('.')];
+            if (around is not null && name.Split("values") is ["", [_, _, ..]] or [[.., '.' or '-' or '_'], ""] && name.Split('/') is [_] or ["values", _])
+            {
+                yield return (around, path, VariantIn(name));
+            }
+            else if (!used.Contains(path) && EnvironmentNames.NameIn(name, reading.Environment) is { } environment && EnvironmentNames.AreSame(environment, reading.Environment))
+            {
+                var fitting = Fitting(path, around is null ? charts : [around], files);
+                reading.AddGaps(fitting.Length > 1 ? [new Gap(new(path, 1), "Helm: these values fit several charts, and were given to none; 'inputs.manifests.helm' in spof.yml says to which.")] : []);
+                if (fitting is [var chart])
+                {
+                    yield return (chart, path, name.Split('/').Select(VariantIn).Last(step => EnvironmentNames.NameIn(step, reading.Environment) is not null));
+                }
+            }
+        }
+    }
+
+    /// <summary>The charts that know half of the keys of a file at least; of several, those that its path names, and then the nearest.</summary>
+    private static string[] Fitting(string path, string[] charts, FileSet files)
+    {
+        var keys = KeysOf(path);
+        if (keys.Length == 0 || keys.Contains("apiVersion") || ComposeFileName.Parse(RootedPath.FileName(path)) is not null || ScriptCommands.IsPipeline(path))
+        {
+            return [];
+        }
+
+        return [.. charts.Where(chart => SideFolders.PurposeOf(path) <= SideFolders.PurposeOf(chart + "/") && KeysOf(RootedPath.Join(chart, "values.yaml")).Intersect(keys).Count() * 2 >= keys.Length)
+            .GroupBy(chart => (RootedPath.FileName(chart) is var own && path.Contains(own, StringComparison.Ordinal) ? own.Length : 0, chart.Split('/').AsSpan().CommonPrefixLength(path.Split('/'))))
+            .MaxBy(group => group.Key)?.AsEnumerable() ?? []];
+
+        string[] KeysOf(string file) => [.. (files.Open(file)?.Yaml.Documents.FirstOrDefault()?.Entries ?? []).Select(e => e.Key)];
+    }
+}
