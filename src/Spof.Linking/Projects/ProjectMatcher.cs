@@ -80,7 +80,8 @@ internal sealed class ProjectMatcher
             return null;
         }
 
-        var byLikeness = ByCore(last, manifest) ?? ByCore(workload.Name, manifest) ?? BuiltElsewhere(workload, container, manifest);
+        // What Compose builds under a bare name is pushed under that of a registry.
+        var byLikeness = (BuildOf(last, manifest) is { } local ? ByBuild(local)?.Project : null) ?? ByCore(last, manifest) ?? ByCore(workload.Name, manifest) ?? BuiltElsewhere(workload, container, manifest);
         return byLikeness is null ? null : new DeployedProject(byLikeness, container, [at with { How = Certainty.Inferred }]);
     }
 

@@ -7,7 +7,8 @@ internal static class VariantComparison
     [
         .. from variant in all
            where variant is { IsVariant: true, Workloads.IsEmpty: false } && !judged.Contains(variant)
-           select new Variant(variant.Id, variant.Name,
+           orderby variant.Variant is null
+           select new Variant(variant.Id, variant.Name == "." ? "the default" : variant.Name,
            [
                .. from workload in variant.Workloads
                   join other in judged.SelectMany(t => t.Workloads) on EnvironmentNames.Bare(workload.Name) equals EnvironmentNames.Bare(other.Name)

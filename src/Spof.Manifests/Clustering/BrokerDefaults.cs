@@ -12,7 +12,7 @@ internal static partial class BrokerDefaults
     /// <summary>Of a container: the images of Kafka take each setting as a variable.</summary>
     public static IEnumerable<DestinationCopies> OfContainer(ContainerView container) =>
         OfKafka(key => key.Replace('.', '_').ToUpperInvariant() is var name && (container.Variable("KAFKA_" + name) ?? container.Variable("KAFKA_CFG_" + name)) is { } variable
-            && int.TryParse(variable.Text, out var number) ? (number, variable.At) : null)
+            ? (variable.Text, variable.At) : null)
         .Concat(container.Files.SelectMany(file => OfRabbit(file.Text, file.Origin)));
 
     /// <summary>Topics that the command of a container makes with the script of Kafka.</summary>
@@ -24,23 +24,30 @@ internal static partial class BrokerDefaults
         where name is not null && copies > 0
         select new DestinationCopies(name, copies, null, new Evidence(EvidenceLayer.Manifest, container.Arguments[0].At, $"--replication-factor {copies}"));
 
-    /// <param name="setting">The number that a setting of the broker has, and where it stands; null where it has none.</param>
-    public static IEnumerable<DestinationCopies> OfKafka(Func<string, (int Number, Evidence At)?> setting)
+    /// <param name="setting">The value that a setting of the broker has, and where it stands; null where it has none.</param>
+    public static IEnumerable<DestinationCopies> OfKafka(Func<string, (string Text, Evidence At)?> setting)
     {
-        if (setting("default.replication.factor") is { } copies)
+        if (Number("default.replication.factor") is { } copies)
         {
             yield return new(null, copies.Number, null, copies.At);
         }
+        else if (setting("default.replication.factor") is null && setting("auto.create.topics.enable") is ("true", var at))
+        {
+            // Who asks for topics to be made at their first use gets Kafka's own default.
+            yield return new(null, 1, null, at);
+        }
 
-        if (setting("min.insync.replicas") is { } inSync)
+        if (Number("min.insync.replicas") is { } inSync)
         {
             yield return new(null, null, inSync.Number, inSync.At);
         }
 
-        if (setting("offsets.topic.replication.factor") is { } offsets)
+        if (Number("offsets.topic.replication.factor") is { } offsets)
         {
             yield return new(DestinationCopies.ConsumerOffsets, offsets.Number, null, offsets.At);
         }
+
+        (int Number, Evidence At)? Number(string key) => setting(key) is var (text, place) && int.TryParse(text, out var number) ? (number, place) : null;
     }
 
     /// <param name="text">Lines of <c>rabbitmq.conf</c>, or definitions.</param>

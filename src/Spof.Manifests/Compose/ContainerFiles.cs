@@ -23,9 +23,9 @@ internal sealed class ContainerFiles
         _context = context;
         if (image.Declaration is { } build)
         {
-            foreach (var copy in image.Lineage.Reverse().SelectMany(s => s.Copies).Where(c => c.From is null))
+            foreach (var copy in image.Lineage.Reverse().SelectMany(s => s.Copies))
             {
-                AddCopy(copy, build.Context);
+                AddCopy(copy.From is null ? copy : copy with { Sources = [.. PassedOn(copy, image.Dockerfile!)] }, build.Context);
             }
         }
 
@@ -50,6 +50,10 @@ internal sealed class ContainerFiles
 
     /// <summary>Configuration that the container mounts or copies and that is not in the scanned folder.</summary>
     public IReadOnlyList<MissingFile> Missing => _missing;
+
+    /// <summary>Configuration that is taken from an earlier stage, as that stage had it from the build context.</summary>
+    private static IEnumerable<string> PassedOn(DockerfileCopy copy, Dockerfile dockerfile) => IsConfigurationFolder(copy.Destination) && dockerfile.Target(copy.From) is { } stage
+        ? copy.Sources.Select(source => PublishedProjects.Origin(dockerfile, stage, source, "")).OfType<string>() : [];
 
     private void AddCopy(DockerfileCopy copy, string context)
     {

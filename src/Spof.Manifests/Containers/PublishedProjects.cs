@@ -90,7 +90,7 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
     }
 
     /// <summary>The file of the repository behind a path in the image, or null when no COPY brings it or a variable hides it.</summary>
-    private static string? Origin(Dockerfile dockerfile, DockerfileStage stage, string imagePath, string context)
+    public static string? Origin(Dockerfile dockerfile, DockerfileStage stage, string imagePath, string context)
     {
         if (imagePath.Contains('$'))
         {

@@ -38,8 +38,10 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             {
                 var name = system.Length == 0 && sides.Length > 1 ? side : system;
                 var variants = new Variants(name, ownFiles[system], [.. ownRendered[system]], reading.Environment);
-                ReadTarget(new(name, variants.Files, variants.Judged), reading);
-                variants.Others.ForEach(content => ReadTarget(content, reading));
+                foreach (var content in variants.Others.Prepend(new(name, variants.Files, variants.Judged)))
+                {
+                    ReadTarget(side.Length > 0 && Repeats(content, rendered[""]) ? content with { IsVariant = true } : content, reading);
+                }
             }
         }
 
@@ -50,6 +52,10 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             ReadTarget(new(folder, [.. environment.SelectMany(e => e)], []) { OtherEnvironment = environment.Key }, reading);
         }
     }
+
+    /// <summary>An example or test that runs what a chart or overlay of the product runs is one more variant of it.</summary>
+    private static bool Repeats(ClusterContent content, IEnumerable<RenderedDeployment> product) =>
+        new WorkloadSet(content.Objects) is var own && product.Any(d => d.Workloads.Resemble(own));
 
     /// <summary>True for a file beside or below a kustomization; one at the root does not speak for the whole tree.</summary>
     private static bool IsLeftOver(ManifestFile file, FileSet tree) =>
@@ -73,7 +79,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
 
     private TargetDeclaration Declare(ClusterContent content, ManifestReading reading, List<Gap> gaps)
     {
-        var (objects, objectGaps) = ObjectReader.Read(content.Rendered.SelectMany(d => d.Objects).Concat(content.Files.SelectMany(f => f.Yaml.Documents)));
+        var (objects, objectGaps) = ObjectReader.Read(content.Objects);
         var (workloads, workloadGaps) = new WorkloadReader(objects, new ConfigurationValues(objects), reading.Environment).Read();
         var pods = new PodIndex(workloads);
         var services = new ServiceReader(objects, pods);

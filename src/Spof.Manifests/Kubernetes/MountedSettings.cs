@@ -4,7 +4,7 @@ namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
 /// Settings of <c>appsettings*.json</c> files that a ConfigMap or Secret mounts into a container: the base file, then the overlay
-/// of the environment; keys that an environment variable sets are left out, since it wins.
+/// of the environment, then files that are named like a key with its section, as <c>AddKeyPerFile</c> reads them; keys that an environment variable sets are left out, since it wins.
 /// </summary>
 internal static class MountedSettings
 {
@@ -34,6 +34,12 @@ internal static class MountedSettings
                     found[leaf.Key] = SettingFactory.Create(leaf.Key, value, [file.Value.Evidence, Hop(file, leaf)], file.Value.IsSecret);
                 }
             }
+        }
+
+        foreach (var file in files.Where(f => f.Value.Text is not null && f.Name.IndexOf("__", StringComparison.Ordinal) > 0))
+        {
+            var key = ConfigurationKey.Normalize(file.Name);
+            found[key] = SettingFactory.Create(key, file.Value.Text!.TrimEnd('\n'), [file.Value.Evidence], file.Value.IsSecret);
         }
 
         var set = variables.Select(v => v.Key.Replace("__", ":", StringComparison.Ordinal)).ToHashSet(StringComparer.OrdinalIgnoreCase);

@@ -113,7 +113,7 @@ internal sealed class OperatorReader(ObjectSet objects)
         .. objects.OfKind("Queue").Where(q => q.Spec?.Find("rabbitmqClusterReference", "name")?.Text == broker.Name && q.Spec["type"] is not null).Select(queue => new DestinationCopies(
             queue.Spec!["name"]?.Text ?? queue.Name, queue.Spec["type"]!.Text == "classic" ? 1 : BrokerDefaults.QuorumSize, null, queue.ToEvidence())),
         .. BrokerDefaults.OfKafka(key =>
-            broker.Spec?.Find("kafka", "config", key) is { Integer: { } number } set ? (number, new Evidence(EvidenceLayer.Manifest, set.At, $"{key}: {number}")) : null),
+            broker.Spec?.Find("kafka", "config", key) is { Text: { } text } set ? (text, new Evidence(EvidenceLayer.Manifest, set.At, $"{key}: {text}")) : null),
         .. BrokerDefaults.OfRabbit(broker.Spec?.Find("rabbitmq", "additionalConfig")?.Text ?? "", broker.At),
     ];
 

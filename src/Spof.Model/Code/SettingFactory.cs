@@ -44,7 +44,7 @@ public static class SettingFactory
         {
             AddressForm.Uri or AddressForm.ConnectionString or AddressForm.RedisConfiguration => true,
             AddressForm.HostAndPort => !name.IsSecret && !name.SpeaksOfVersion,
-            AddressForm.Word => (name.SaysHost || IsClusterName(raw)) && !name.IsSecret && !Redaction.LooksSecret(raw.Trim()),
+            AddressForm.Word => (name.SaysHost || IsClusterName(raw)) && !name.IsSecret && !bool.TryParse(raw, out _) && !Redaction.LooksSecret(raw.Trim()),
             _ => false,
         };
     }

@@ -49,7 +49,7 @@ internal sealed partial class StateDefinition
             return StateTier.A;
         }
 
-        if (insertions.All(i => i.Content == InsertedContent.Pile || IsFactory(i.Use)) || IsAuxiliary(member) || insertions.All(i => IsSetup(i.Use)))
+        if (MayBeCopy(member, insertions))
         {
             return StateTier.B;
         }
@@ -64,6 +64,9 @@ internal sealed partial class StateDefinition
         };
         return isTierA ? StateTier.A : StateTier.B;
     }
+
+    private bool MayBeCopy(StateMember member, IReadOnlyList<(StateUse Use, InsertedContent Content)> insertions) =>
+        insertions.All(i => i.Content == InsertedContent.Pile || IsFactory(i.Use)) || IsAuxiliary(member) || insertions.All(i => IsSetup(i.Use));
 
     /// <summary>The value that was there decides what comes next: an auction, not a cache.</summary>
     private static bool ReadsBefore(StateUse insertion, IReadOnlyList<StateUse> uses) =>

@@ -103,6 +103,7 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
             Member = member.Symbol,
             Shape = shape,
             Tier = meaning is null ? TierOf(member, shape, runtime, uses, removals) : StateTier.B,
+            IsOriginal = shape != StateShape.Scalar && !MayBeCopy(member, runtime) && !IsRingBuffer(runtime.Select(i => i.Use), removals),
             Description = member.Type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat),
             Element = meaning ?? ElementName(member),
             Location = member.Symbol.Locations.FirstOrDefault(l => l.IsInSource) ?? Location.None,

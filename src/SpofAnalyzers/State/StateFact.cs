@@ -25,6 +25,9 @@ internal sealed record StateFact
 
     public required StateTier Tier { get; init; }
 
+    /// <summary>True for a collection of which no name or use says that it holds copies.</summary>
+    public bool IsOriginal { get; init; }
+
     public StateShape Shape { get; init; }
 
     /// <summary>Container and element type as a person would write them.</summary>

@@ -63,6 +63,8 @@ public sealed class DeploymentTests
     [InlineData("alerts/production.yaml", "{ count: 3, pager: on, level: high }", "desk 1")]
     [InlineData("chart/values-prod-secrets.yaml", "count: 3", "desk 1")]
     [InlineData("chart/values-prod.yaml", "count: [3", "")]
+    [InlineData("chart/ci/production-values.yaml", "count: 3", "desk 1")]
+    [InlineData("examples/all.yaml", "{ apiVersion: apps/v1, kind: Deployment, metadata: { name: desk } }", "desk 1")]
     [InlineData("chart/.helmignore", "d*.yaml", "")]
     [InlineData("install.sh", "helm upgrade --install a chart -n prod --set count=2", "a 2")]
     public void What_changes_production_is_found_wherever_it_lies(string path, string text, string judged) => Assert.Equal(judged, Judged(Read([.. Chart, (path, text)])));

@@ -50,11 +50,13 @@ public sealed class BrokerTests
     }
 
     [Theory]
-    [InlineData(1, "returns on k")]
-    [InlineData(3, "")]
-    public async Task The_default_of_brokers_in_containers_holds_for_a_topic_that_nobody_declares(int copies, string points)
+    [InlineData("DEFAULT_REPLICATION_FACTOR", "1", "returns on k")]
+    [InlineData("DEFAULT_REPLICATION_FACTOR", "3", "")]
+    [InlineData("AUTO_CREATE_TOPICS_ENABLE", "true", "returns on k")]
+    [InlineData("AUTO_CREATE_TOPICS_ENABLE", "false", "")]
+    public async Task The_default_of_brokers_in_containers_holds_for_a_topic_that_nobody_declares(string setting, string value, string points)
     {
-        var variables = $"env: [{{ name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: '1@k1:9093,2@k2:9093,3@k3:9093' }}, {{ name: KAFKA_DEFAULT_REPLICATION_FACTOR, value: '{copies}' }}]";
+        var variables = $"env: [{{ name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: '1@k1:9093,2@k2:9093,3@k3:9093' }}, {{ name: KAFKA_{setting}, value: '{value}' }}]";
         var found = await new[] { "k1", "k2", "k3" }.Aggregate(Producer("k1:9092,k2"), (s, name) => s.Deploy(name, 1, variables, image: "apache/kafka:4")).SinglePointsAsync();
         Assert.Equal(points, Names(found));
         Assert.All(found, f => Assert.Equal(FindingLevel.Warning, f.Level));

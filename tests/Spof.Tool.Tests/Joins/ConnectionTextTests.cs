@@ -11,11 +11,12 @@ public sealed class ConnectionTextTests
     private const string Sql = "new Microsoft.Data.SqlClient.SqlConnection(text).Open()";
     private const string Postgres = "Npgsql.NpgsqlDataSource.Create(text).OpenConnection()";
     private const string Mongo = "new MongoDB.Driver.MongoClient(text).ListDatabaseNames()";
+    private const string Redis = "StackExchange.Redis.ConnectionMultiplexer.Connect(text).GetDatabase().Ping()";
     private const string Conflict = "Server=a.corp;Failover Partner=b.corp;MultiSubnetFailover=true;Database=loans;Password=kN7pw2Lq";
 
     private static SmallSystem Desk(string call, string npgsql = "10.0.3") => new SmallSystem().Program(
         "desk", """var text = builder.Configuration.GetConnectionString("Loans")!;""", $"app.MapGet(\"/\", () => {{ {call}; }});", "",
-        "Microsoft.Data.SqlClient", "Npgsql@" + npgsql, "MongoDB.Driver");
+        "Microsoft.Data.SqlClient", "Npgsql@" + npgsql, "MongoDB.Driver", "StackExchange.Redis");
 
     [Theory]
     [InlineData(Sql, Conflict, "SPOF2002", FindingLevel.Warning)]
@@ -23,6 +24,12 @@ public sealed class ConnectionTextTests
     [InlineData(Postgres, "Host=10.4.0.7;Database=loans", "SPOF2001", FindingLevel.Warning)]
     [InlineData(Postgres, "Host=loans-rw;Database=loans", "SPOF2001", null)]
     [InlineData(Postgres, "Host=north.lan,south.lan", "SPOF2002", FindingLevel.Note)]
+    [InlineData(Postgres, "Host=north.lan,south.lan;Target Session Attributes=prefer-standby", "SPOF2002", FindingLevel.Note)]
+    [InlineData(Postgres, "Host=north.lan,south.lan;Target Session Attributes=primary", "SPOF2002", null)]
+    [InlineData(Postgres + ".CreateCommand().ExecuteNonQuery()", "Host=north.lan,south.lan", "SPOF2002", FindingLevel.Warning)]
+    [InlineData(Postgres + ".CreateCommand().ExecuteNonQuery()", "Host=north.lan,south.lan;Port=6432", "SPOF2002", FindingLevel.Note)]
+    [InlineData(Redis, "north.lan:26379,south.lan:26379", "SPOF2002", FindingLevel.Warning)]
+    [InlineData(Redis, "north.lan:26379,south.lan:26379,serviceName=loans", "SPOF2002", null)]
     [InlineData(Mongo, "mongodb://books/?directConnection=true", "SPOF2007", FindingLevel.Warning)]
     [InlineData(Mongo, "mongodb://books/?replicaSet=rs", "SPOF2007", null)]
     public async Task A_variable_is_judged_at_its_own_line(string call, string text, string rule, FindingLevel? level)
@@ -104,4 +111,17 @@ public sealed class ConnectionTextTests
 
         Assert.Equal(rules, string.Join(' ', assessment.Findings.Select(f => f.RuleId).Where(id => id.StartsWith("SPOF20", StringComparison.Ordinal)).Order()));
     }
+
+    [Theory]
+    [InlineData("ConnectionStrings__Loans", true)]
+    [InlineData("ConnectionStrings__Fines", false)]
+    public async Task A_mounted_file_that_is_named_like_the_key_is_judged(string name, bool isReported) => Assert.Equal(isReported, await Desk(Sql)
+        .Deploy("desk", 2, "volumeMounts: [{ name: v, mountPath: /run/keys }]", "volumes: [{ name: v, secret: { secretName: keys } }]")
+        .Object("v1", "Secret", "keys", $"stringData: {{ {name}: '{Conflict}' }}").FindingAsync("SPOF2002") is not null);
+
+    [Theory]
+    [InlineData("false", 0)]
+    [InlineData("post", 1)]
+    public async Task A_switch_is_no_host(string value, int unlinked) =>
+        Assert.Equal(unlinked, (await new SmallSystem().Deploy("desk", 2, Variable("Mail__TrustServer", value)).ScanAsync()).System.Targets[0].Unlinked.Length);
 }

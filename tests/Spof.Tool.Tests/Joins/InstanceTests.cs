@@ -15,6 +15,7 @@ public sealed class InstanceTests
     [InlineData(Cookies, 1, "", FindingLevel.Note)]
     [InlineData(Cookies, 2, "", FindingLevel.Warning)]
     [InlineData(KeyFolder, 2, "volumes: [{ name: v, emptyDir: {} }]", FindingLevel.Warning)]
+    [InlineData("builder.Services.AddIdentityApiEndpoints<object>();", 2, "", FindingLevel.Warning)]
     [InlineData(KeyFolder, 2, Claim, FindingLevel.Note)]
     public async Task Keys_of_each_instance_are_a_warning_where_several_run(string setup, int replicas, string pod, FindingLevel level)
     {
@@ -26,12 +27,15 @@ public sealed class InstanceTests
     [InlineData("""await http.PostAsync("http://post/reminders", null);""", 3, FindingLevel.Warning)]
     [InlineData("""await new System.Net.Mail.SmtpClient("post").SendMailAsync("a", "b", "c", "d");""", 2, FindingLevel.Warning)]
     [InlineData("""await http.PostAsync("http://post/reminders", null);""", 1, null)]
+    [InlineData("await post.RemindAsync();", 3, FindingLevel.Warning)]
     [InlineData("""await http.GetAsync("http://post/prices");""", 3, null)]
     [InlineData("""if (File.Exists("IsLeader")) await http.PostAsync("http://post/reminders", null);""", 3, null)]
     public async Task A_round_that_sends_is_done_by_each_instance(string round, int replicas, FindingLevel? level)
     {
         var system = new SmallSystem().Deploy("desk", replicas).Program("desk", "builder.Services.AddHostedService<Reminders>();", Page, $$"""
-            class Reminders(HttpClient http) : BackgroundService
+            interface IPost { Task RemindAsync(); }
+            class Post(HttpClient http) : IPost { public Task RemindAsync() => http.PostAsync("http://post/reminders", null); }
+            class Reminders(HttpClient http, IPost post) : BackgroundService
             {
                 protected override async Task ExecuteAsync(CancellationToken stop)
                 {
@@ -165,4 +169,33 @@ public sealed class InstanceTests
 
         Assert.Equal(level, (await system.FindingAsync("SPOF4006"))?.Level);
     }
+
+    [Theory]
+    [InlineData("Ledger", 2, FindingLevel.Warning)]
+    [InlineData("Ledger", 1, FindingLevel.Note)]
+    [InlineData("LoanMonitor", 2, FindingLevel.Note)]
+    public async Task A_list_that_requests_fill_is_a_warning_where_several_run(string owner, int replicas, FindingLevel level) => Assert.Equal(level, (await new SmallSystem()
+        .Program("desk", $"builder.Services.AddSingleton<{owner}>();", $"app.MapPost(\"/\", (Loan loan, {owner} all) => all.Lend(loan));",
+            $"record Loan(int Book); class {owner} {{ readonly List<Loan> _all = []; public int Lend(Loan loan) {{ _all.Add(loan); return _all.Count; }} }}")
+        .Deploy("desk", replicas).FindingAsync("SPOF4001"))?.Level);
+
+    [Theory]
+    [InlineData("Guid.NewGuid()", FindingLevel.Warning)]
+    [InlineData("text.Length", null)]
+    public async Task What_a_cache_keeps_under_a_new_key_has_no_other_copy(string key, FindingLevel? level) => Assert.Equal(level, (await new SmallSystem()
+        .Program("desk", "builder.Services.AddMemoryCache();", $"app.MapPost(\"/\", (string text, IMemoryCache cache) => {{ var key = {key}; cache.Set(key, text); return key; }});")
+        .Imports("desk", "Microsoft.Extensions.Caching.Memory").Deploy("desk", 2).FindingAsync("SPOF4001"))?.Level);
+
+    [Theory]
+    [InlineData("text", FindingLevel.Warning)]
+    [InlineData("await File.ReadAllTextAsync(text)", FindingLevel.Note)]
+    public async Task A_distributed_cache_in_memory_is_a_warning_where_it_holds_the_only_copy(string value, FindingLevel level) => Assert.Equal(level, (await new SmallSystem()
+        .Program("desk", "builder.Services.AddDistributedMemoryCache();", $"app.MapPost(\"/\", async (string text, IDistributedCache cache) => await cache.SetStringAsync(\"k\", {value}));")
+        .Imports("desk", "Microsoft.Extensions.Caching.Distributed").Deploy("desk", 2).FindingAsync("SPOF4003"))?.Level);
+
+    [Theory]
+    [InlineData("Coravel", "", "app.Services.UseScheduler(s => s.Schedule(() => { }).Daily());", "SPOF4006")]
+    [InlineData("Microsoft.Identity.Web", "builder.Services.AddMicrosoftIdentityWebAppAuthentication(builder.Configuration);", "", "SPOF4004")]
+    public async Task What_a_library_keeps_in_each_instance_is_a_warning(string package, string setup, string use, string rule) => Assert.Equal(
+        FindingLevel.Warning, (await new SmallSystem().Program("desk", setup, use + Page, "", package).Imports("desk", package).Deploy("desk", 2).FindingAsync(rule))?.Level);
 }

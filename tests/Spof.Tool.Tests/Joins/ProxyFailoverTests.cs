@@ -167,4 +167,10 @@ public sealed class ProxyFailoverTests
     [Fact]
     public async Task A_host_list_of_PgBouncer_is_no_failover() => Assert.Equal(Partly, await VerdictAsync(
         Behind("pgbouncer", "/etc/pgbouncer/pgbouncer.ini", "[databases]\nshop = host=a,b password=x\n[pgbouncer]\nlisten_port = 80")));
+
+    [Fact]
+    public async Task A_configuration_that_passes_through_a_build_stage_is_read() => Assert.Contains(await new SmallSystem()
+        .File("compose.yaml", "services: { door: { build: door, ports: ['80:80'] }, desk: { image: acme/desk } }")
+        .File("door/Dockerfile", "FROM node AS pages\nWORKDIR /src\nCOPY . .\nFROM nginx\nCOPY --from=pages /src/site.conf /etc/nginx/conf.d/")
+        .File("door/site.conf", "server { listen 80; location / { proxy_pass http://desk; } }").SinglePointsAsync(), f => f.NodeName == "desk");
 }

@@ -298,4 +298,15 @@ public sealed class SystemChoiceTests : IDisposable
         metadata: { name: {{name}} }
         spec: { template: { metadata: { labels: { app: main } }, spec: { containers: [{ name: main, image: {{image ?? name}} }] } } }
         """);
+
+    [Theory]
+    [InlineData("harbour.boats", true)]
+    [InlineData("harbour.cranes", false)]
+    public async Task An_image_is_the_same_with_a_registry_before_its_name(string built, bool runs)
+    {
+        Project("src/Ferry");
+        _folder.With("src/Ferry/Dockerfile", "FROM runtime").With("compose.yaml", $"services: {{ main: {{ build: src/Ferry, image: {built} }} }}");
+        Deployment("k8s/all.yaml", "release-one", "hub/harbour.boats");
+        Assert.Equal(runs, (await Scanned.FolderAsync(_folder.Root)).System.Targets.Single(t => t.Id == "k8s").Components.Any(c => c.Id == "code:Ferry"));
+    }
 }

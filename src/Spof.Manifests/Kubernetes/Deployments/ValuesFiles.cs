@@ -11,7 +11,7 @@ internal static class ValuesFiles
     /// <summary>What the name of a file says beside that it holds values.</summary>
     public static string VariantIn(string name) => string.Concat((FileNames.IsYaml(name) ? name[..name.LastIndexOf('.')] : name).Split("values")).Trim('.', '-', '_', '/');
 
-    /// <summary>Files in a chart that are called values, and anywhere those of the environment that is asked about. Files of secrets are no variants.</summary>
+    /// <summary>Files in a chart that are called values, and anywhere those of the environment that is asked about. Files of secrets are no variants, nor those in <c>ci</c> that test a chart.</summary>
     /// <param name="charts">Folders of the charts.</param>
     /// <param name="used">Files that something has taken already.</param>
     /// <param name="reading">The scan, which is told of values that fit several charts.</param>
@@ -26,7 +26,8 @@ internal static class ValuesFiles
             {
                 yield return (around, path, VariantIn(name));
             }
-            else if (!used.Contains(path) && EnvironmentNames.NameIn(name, reading.Environment) is { } environment && EnvironmentNames.AreSame(environment, reading.Environment))
+            else if (!used.Contains(path) && (around is null || !name.StartsWith("ci/", StringComparison.Ordinal))
+                && EnvironmentNames.NameIn(name, reading.Environment) is { } environment && EnvironmentNames.AreSame(environment, reading.Environment))
             {
                 var fitting = Fitting(path, around is null ? charts : [around], files);
                 reading.AddGaps(fitting.Length > 1 ? [new Gap(new(path, 1), "Helm: these values fit several charts, and were given to none; 'inputs.manifests.helm' in spof.yml says to which.")] : []);

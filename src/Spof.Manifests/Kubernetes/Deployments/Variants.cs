@@ -16,6 +16,8 @@ internal sealed record ClusterContent(string Name, IReadOnlyList<ManifestFile> F
     /// <summary>See <see cref="TargetDeclaration.IsVariant"/>.</summary>
     public bool IsVariant { get; init; }
 
+    public IEnumerable<YamlNode> Objects => Rendered.SelectMany(d => d.Objects).Concat(Files.SelectMany(f => f.Yaml.Documents));
+
     public static string IdOf(string folder) => folder.Length == 0 ? "k8s" : "k8s:" + folder;
 }
 

@@ -40,8 +40,7 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
         }
 
         return isRemote ? call
-            : _seen.Add(call.TargetMethod) && Implementation(call.TargetMethod) is { } method
-                && SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken) is { } body ? FailingIn(body, hops - 1)
+            : _seen.Add(call.TargetMethod) && SourceBodies.BodiesInCompilation(context).BodyThatRuns(call.TargetMethod, cancellationToken) is { } body ? FailingIn(body, hops - 1)
             : null;
     }
 
@@ -52,19 +51,4 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
             ? LibraryTable.CallsOfContext(owner.Name).Include(owner.Name, name)
             : call.Receiver()?.Type?.Name is { } receiver
                 && LibraryTable.Rows.Any(l => l.Calls is { } calls && calls.Include(receiver, name) && !calls.Fetches.Contains(name) && l.Owns(assembly)));
-
-    /// <summary>The method itself, or that of the only class which implements its interface.</summary>
-    private IMethodSymbol? Implementation(IMethodSymbol method)
-    {
-        if (method.ContainingType is not { TypeKind: TypeKind.Interface } contract)
-        {
-            return method;
-        }
-
-        var classes = context.Sources.ThatMayName(contract).SelectMany(c => c.SyntaxTrees).SelectMany(t => NameMentions.MentionsOfName(contract.Name, t, cancellationToken))
-            .Select(m => (m.Parent as BaseTypeSyntax)?.Parent?.Parent).OfType<TypeDeclarationSyntax>().ToList();
-        return classes is [var only]
-            ? context.Model(only.SyntaxTree).GetDeclaredSymbol(only, cancellationToken)?.FindImplementationForInterfaceMember(method.ConstructedFrom) as IMethodSymbol
-            : null;
-    }
 }

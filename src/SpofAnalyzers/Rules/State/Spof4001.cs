@@ -9,6 +9,8 @@ internal sealed class Spof4001() : FactRule(Rule)
     public const string Fix =
         "Keep the state in a database, a distributed cache or a broker, or make it rebuildable from one.";
 
+    public const string Consequence = "their answers differ now";
+
     public static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4001", DiagnosticSeverity.Warning,
         "Singleton or static member holds critical state",
@@ -58,7 +60,10 @@ internal sealed class Spof4001() : FactRule(Rule)
             ImmutableDictionary<string, string?>.Empty
                 .Add("dependencyKind", "inProcessState")
                 .Add("stateShape", char.ToLowerInvariant(fact.Shape.ToString()[0]) + fact.Shape.ToString().Substring(1))
-                .Add("stateTier", fact.Tier.ToString()));
+                .Add("stateTier", fact.Tier.ToString()))
+        {
+            Replicated = fact is { Tier: StateTier.B, IsOriginal: true } ? (Consequence, null) : null,
+        };
     }
 
     private static string Sites(StateFact fact)

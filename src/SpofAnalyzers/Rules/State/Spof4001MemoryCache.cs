@@ -18,10 +18,11 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (operation is not IInvocationOperation call || !IsCache(call) || context.Options.StateMinTier == StateTier.A
-            || Brought(call) is not { Type: { } type } || StateIndex.StateInCompilation(context).Content.Find(type) is not { } item
+            || (HasNewKey(call, context, cancellationToken) is var isHandedOver && isHandedOver ? call.Arguments.Argument("value")?.Core() : Brought(call)) is not { Type: { } type }
+            || (StateIndex.StateInCompilation(context).Content.Find(type) ?? (isHandedOver ? type : null)) is not { } item
             || context.Options.StateTypesIgnored.Contains(item.Name)
-            || !ServedCode.Contains(operation, context) || DevelopmentOnly.Covers(operation)
-            || WriteThrough.IsIn(RuntimeCode.ScopeOf(operation)) || HasOtherSource(type, context, cancellationToken))
+            || !(isHandedOver || ServedCode.Contains(operation, context)) || DevelopmentOnly.Covers(operation)
+            || WriteThrough.IsIn(RuntimeCode.ScopeOf(operation)) || (!isHandedOver && HasOtherSource(type, context, cancellationToken)))
         {
             return null;
         }
@@ -29,12 +30,19 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
         return Finding(call.NameLocation(), Spof4001.Fix, call.Receiver()?.Syntax.ToString() ?? "cache", Cache, item.Name, "added here, and nothing else keeps it") with
         {
             Severity = DiagnosticSeverity.Info,
+            Replicated = isHandedOver ? (Spof4001.Consequence, null) : null,
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState").Add("stateShape", "map").Add("stateTier", "B"),
         };
     }
 
     private static bool IsCache(IInvocationOperation call) =>
         call.TargetMethod is { Name: "Set", ContainingType: { Name: "CacheExtensions" } type } && type.IsInNamespace("Microsoft");
+
+    /// <summary>What lies under a key that was just drawn can be read again from nowhere.</summary>
+    private static bool HasNewKey(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
+        call.Arguments.Argument("key").DescendantsAndSelf().OfType<ILocalReferenceOperation>()
+            .SelectMany(local => SourceBodies.BodiesInCompilation(context).Initializer(local.Local, cancellationToken).DescendantsAndSelf())
+            .Any(made => made is IInvocationOperation { TargetMethod: { Name: "NewGuid" } or { ContainingType.Name: "RandomNumberGenerator" } });
 
     /// <summary>The value, where it is a parameter of the code that answers.</summary>
     private static IParameterReferenceOperation? Brought(IInvocationOperation call) => call.Arguments.Argument("value")?.Core() as IParameterReferenceOperation;

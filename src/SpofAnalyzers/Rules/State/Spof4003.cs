@@ -45,7 +45,8 @@ internal sealed class Spof4003() : OperationRule(Rule)
 
         if (!isSession)
         {
-            return FindingAt(call, Cached, "which is the only one registered") with { Severity = DiagnosticSeverity.Info };
+            var only = FindingAt(call, Cached, "which is the only one registered") with { Severity = DiagnosticSeverity.Info };
+            return Spof4003Caches.HoldsOriginals(context, cancellationToken) ? only.WithSeveralInstances(Spof4001.Consequence) : only;
         }
 
         return Spof4003Caches.Memory(context, cancellationToken) is { } memory

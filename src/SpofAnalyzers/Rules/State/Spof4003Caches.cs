@@ -63,4 +63,12 @@ internal static class Spof4003Caches
             && (others.Exists(o => Branches.Exclude(o, memory) || Branches.Exclude(memory, o))
                 || (others.Count > 0 && RegistrationBranch.IsConditional(memory) && others.TrueForAll(RegistrationBranch.IsConditional)));
     }
+
+    /// <summary>True where some function puts a value into the distributed cache, and waits for nothing else: neither a source nor a store of that value.</summary>
+    public static bool HoldsOriginals(FactContext context, CancellationToken cancellationToken) =>
+        new[] { "SetAsync", "SetStringAsync" }.SelectMany(name => CallSearch.CallsByName(name, context, cancellationToken)).Where(IsOfCache).Any(call =>
+            call.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText.Contains("Cach") != true
+            && SpofAnalyzers.State.RuntimeCode.ScopeOf(call).Descendants().OfType<IAwaitOperation>().All(waited => waited.Descendants().OfType<IInvocationOperation>().Any(IsOfCache)));
+
+    private static bool IsOfCache(IInvocationOperation call) => call.Receiver()?.Unwrapped().Type?.Name == "IDistributedCache";
 }

@@ -7,6 +7,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof4006() : OperationRule(Rule)
 {
     private const string HangfireFix = "Give Hangfire a storage that survives: SQL Server, PostgreSQL or Redis.";
+    private const string CoravelFix = "Let each job take a lock in a shared store; 'PreventOverlapping' holds within one process only.";
     private const string QuartzFix = "Use UsePersistentStore with UseClustering.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
@@ -18,7 +19,7 @@ internal sealed class Spof4006() : OperationRule(Rule)
     /// <summary>Words in the name of a job that only brings a copy up to date: what it misses, the next start makes good.</summary>
     private static readonly string[] Refreshing = ["Cache", "Refresh", "Warmup", "WarmUp", "Reload"];
 
-    public override IReadOnlyList<string> Calls => ["UseInMemoryStorage", "UseMemoryStorage", "UseInMemoryStore", "AddQuartz"];
+    public override IReadOnlyList<string> Calls => ["UseInMemoryStorage", "UseMemoryStorage", "UseInMemoryStore", "AddQuartz", "UseScheduler"];
 
     public override IReadOnlyList<string> Creations => ["InMemoryStorage", "MemoryStorage"];
 
@@ -33,6 +34,8 @@ internal sealed class Spof4006() : OperationRule(Rule)
                 Store(call, context, cancellationToken),
             IInvocationOperation { TargetMethod: { Name: "UseInMemoryStorage" or "UseMemoryStorage", ContainingType: var type } } call when type.IsInNamespace("Hangfire") =>
                 Hangfire(call, call.TargetMethod.Name, context, cancellationToken),
+            IInvocationOperation { TargetMethod: { Name: "UseScheduler", ContainingType: var type } } call when type.IsInNamespace("Coravel") && !RefreshesOnly(context, cancellationToken) =>
+                FindingAt(call, CoravelFix, "Coravel", "UseScheduler", "what is due while it is stopped is left out, and every replica runs every schedule") with { Severity = DiagnosticSeverity.Info },
             _ => null,
         };
         return finding is null || DevelopmentOnly.Covers(operation) || RegistrationBranch.AsksForMemory(operation.Syntax) ? null : finding;
@@ -83,7 +86,7 @@ internal sealed class Spof4006() : OperationRule(Rule)
     /// <summary>True when all jobs that are declared have such a name, and there is one.</summary>
     private static bool RefreshesOnly(FactContext context, CancellationToken cancellationToken)
     {
-        var jobs = new[] { "AddJob", "ScheduleJob" }.SelectMany(name => CallSearch.CallsByName(name, context, cancellationToken))
+        var jobs = new[] { "AddJob", "ScheduleJob", "Schedule" }.SelectMany(name => CallSearch.CallsByName(name, context, cancellationToken))
             .SelectMany(c => c.TargetMethod.TypeArguments).Select(t => t.Name).ToArray();
         return jobs.Length > 0 && jobs.All(j => Refreshing.Any(w => j.IndexOf(w, StringComparison.Ordinal) >= 0));
     }

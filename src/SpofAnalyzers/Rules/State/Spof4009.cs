@@ -40,9 +40,8 @@ internal sealed class Spof4009() : TypeRule(Rule)
         var bodies = SourceBodies.BodiesInCompilation(context);
         var own = type.GetMembers().OfType<IMethodSymbol>().Select(m => bodies.BodyOfMethod(m, cancellationToken)).OfType<IOperation>().ToArray();
 
-        // The round and what it calls in this compilation, one step away: the rest is out of sight.
-        var called = own.SelectMany(b => b.Descendants()).OfType<IInvocationOperation>().Select(c => bodies.BodyOfMethod(c.TargetMethod, cancellationToken)).OfType<IOperation>();
-        var all = own.Concat(called).Distinct().ToArray();
+        // The round and what it calls in this compilation, two steps away: the rest is out of sight.
+        var all = WithCalled(WithCalled(own));
         var calls = all.SelectMany(b => b.Descendants()).OfType<IInvocationOperation>().ToArray();
         if ((Array.Find(calls, Sends) ?? Array.Find(calls, Writes)) is not { } write
             || all.Any(b => TakesOwnership(b.Syntax)) || type.DeclaringSyntaxReferences.Any(r => TakesOwnership(r.GetSyntax(cancellationToken))))
@@ -58,6 +57,9 @@ internal sealed class Spof4009() : TypeRule(Rule)
         var isDoneTwice = Array.Exists(calls, c => Sends(c) || (Writes(c) && CallVerbs.StartsWithWord(c.TargetMethod.Name, Adding)))
             && !Array.Exists(calls, c => CallVerbs.StartsWithWord(c.TargetMethod.Name, Taking)) && !KeyWords.SplitIntoWords(type.Name).Any(OfEachInstance.Contains);
         return isDoneTwice ? finding.WithSeveralInstances("each of them does the round now") : finding;
+
+        IOperation[] WithCalled(IOperation[] code) =>
+            [.. code.Union(code.SelectMany(b => b.Descendants()).OfType<IInvocationOperation>().Select(c => bodies.BodyThatRuns(c.TargetMethod, cancellationToken)).OfType<IOperation>())];
     }
 
     private static bool Sends(IInvocationOperation call) => call.Receiver()?.Unwrapped().Type?.Name switch

@@ -15,13 +15,18 @@ internal sealed class Spof2002() : OperationRule(Rule)
         "Failover settings that exclude each other stop the connection itself, at run time and not before.");
 
     public override IReadOnlyList<string> Calls =>
-        ["UseSqlServer", "AddSqlServer", "UseNpgsql", "AddNpgsql", "AddNpgsqlDataSource", "AddNpgsqlSlimDataSource", "UseMySQL", "Create"];
+        ["UseSqlServer", "AddSqlServer", "UseNpgsql", "AddNpgsql", "AddNpgsqlDataSource", "AddNpgsqlSlimDataSource", "UseMySQL", "Create", "Connect", "ConnectAsync", "AddStackExchangeRedisCache"];
 
     public override IReadOnlyList<string> Creations =>
         ["SqlConnection", "NpgsqlConnection", "NpgsqlDataSourceBuilder", "NpgsqlSlimDataSourceBuilder", "MySqlConnection", "CosmosClientOptions"];
 
     public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
-        node is not InvocationExpressionSyntax call || TreeNames.NameOf(call) != "Create" || call.Expression.ToString().EndsWith("NpgsqlDataSource.Create", StringComparison.Ordinal);
+        node is not InvocationExpressionSyntax call || TreeNames.NameOf(call) switch
+        {
+            "Create" => call.Expression.ToString().EndsWith("NpgsqlDataSource.Create", StringComparison.Ordinal),
+            "Connect" or "ConnectAsync" => context.ReferencedAssemblies.Contains("StackExchange.Redis"),
+            _ => true,
+        };
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -31,20 +36,30 @@ internal sealed class Spof2002() : OperationRule(Rule)
         }
 
         if (ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false, Address.IsThroughBuilder: false } fact
+            || (fact.Server == Server.Redis && CallSearch.Mentions(context, cancellationToken, "ServiceName", "CommandMap"))
             || IsSetFurther(operation) || ConnectionValues.IsIgnored(fact.Address.Key, context))
         {
             return null;
         }
 
-        var use = ConnectionTexts.UseOf(DriverOf(operation, fact), fact.Name, fact.Address, fact.Options, context);
+        var options = fact.Server == Server.PostgreSql && IsOnlyWriter(context, cancellationToken) ? [.. fact.Options, ConnectionUse.Writes] : fact.Options;
+        var use = ConnectionTexts.UseOf(DriverOf(operation, fact), fact.Name, fact.Address, options, context);
         return ConnectionTexts.Judge(Rule, fact.Location, use, fact.Address, context)?.With("clientName", fact.Name);
     }
+
+    /// <summary>True where the program writes, and asks for one connection string at most. By names: nothing is bound.</summary>
+    private static bool IsOnlyWriter(FactContext context, CancellationToken cancellationToken) =>
+        (CallSearch.Mentions(context, cancellationToken, "SaveChanges", "SaveChangesAsync", "ExecuteNonQuery", "ExecuteNonQueryAsync")
+            || CallSearch.Says("INSERT", context, cancellationToken) || CallSearch.Says("insert", context, cancellationToken))
+        && context.Compilation.SyntaxTrees.SelectMany(tree => NameMentions.MentionsOfName("GetConnectionString", tree, cancellationToken))
+            .Select(name => name.FirstAncestorOrSelf<InvocationExpressionSyntax>()?.ArgumentList.ToString()).Distinct().Count() <= 1;
 
     private static ConnectionDriver DriverOf(IOperation operation, ConnectionFact fact)
     {
         var made = (operation as IObjectCreationOperation)?.Type;
         return made?.IsInNamespace("System") == true ? ConnectionDriver.OldSqlClient
             : operation is IInvocationOperation { TargetMethod.Name: "UseMySQL" } || made?.IsInNamespace("MySql") == true ? ConnectionDriver.MySqlData
+            : fact.Server == Server.Redis ? ConnectionDriver.Redis
             : ConnectionTexts.DriverOf(fact.Server);
     }
 

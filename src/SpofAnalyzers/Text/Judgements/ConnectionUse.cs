@@ -11,6 +11,7 @@ internal enum ConnectionDriver
     Npgsql,
     MySqlConnector,
     MySqlData,
+    Redis,
 
     /// <summary>SQLite and LiteDB.</summary>
     Embedded,
@@ -42,6 +43,9 @@ internal sealed record ConnectionUse(ConnectionDriver Driver, string Name, strin
 {
     /// <summary>The option of a connection whose text may not say which role it wants.</summary>
     public const string RoleInCode = "roleInCode";
+
+    /// <summary>The option of the only connection of its kind in a program that writes.</summary>
+    public const string Writes = "writes";
 
     /// <summary>Null where the rule has nothing to say.</summary>
     /// <param name="ruleId">The rule.</param>

@@ -3,7 +3,7 @@ namespace Spof.Text;
 /// <summary>Settings of one connection string that do not work together, by the driver that reads it.</summary>
 /// <param name="Reason">What happens, for the message; holds keywords only, no value.</param>
 /// <param name="Fix">What to do.</param>
-/// <param name="IsCertain">True when the driver throws, or takes standbys already; false when the loss of the primary is needed to see it.</param>
+/// <param name="IsCertain">True when the driver throws, or takes standbys already or for writes.</param>
 /// <param name="Edit">Which change of the text settles it; null when the owner has to decide.</param>
 /// <param name="EditValue">What to remove, respell (<c>old=new</c>) or append.</param>
 internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertain = true, string? Edit = null, string? EditValue = null)
@@ -30,11 +30,18 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
     /// <summary>How a data source of several hosts is asked for the primary where its text cannot say so.</summary>
     public const string RoleFromCode = "build the data source with 'BuildMultiHost()', and take 'WithTargetSession(TargetSessionAttributes.Primary)' of it";
 
+    private const int SentinelPort = 26379;
+
     private static readonly string[] ReaderWords = ["read", "replica", "standby", "report", "secondary"];
 
     /// <summary>The first conflict in a complete connection string; null when there is none.</summary>
     public static FailoverConflict? In(string text, ConnectionUse use)
     {
+        if (use.Driver == ConnectionDriver.Redis)
+        {
+            return OfSentinels(text, use);
+        }
+
         if (ConnectionKeywords.Read(text) is not { } keywords)
         {
             return null;
@@ -51,6 +58,13 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
             _ => null,
         };
     }
+
+    /// <summary>Seen with StackExchange.Redis 3.4.35 and Redis 8.8.0. Who means the sentinels themselves turns the tie-breaker off.</summary>
+    private static FailoverConflict? OfSentinels(string text, ConnectionUse use) =>
+        EndpointParser.Parse(text, ConnectionProvider.Redis) is { Endpoints.Count: > 0 } parsed && parsed.Endpoints.All(e => e.Port == SentinelPort && !SingleHost.IsLocal(e.Host))
+        && !parsed.Options.Concat(use.Options).Any(RedisConnection.IsSentinel) && text.IndexOf("tiebreaker", StringComparison.OrdinalIgnoreCase) < 0
+            ? new("it names the port of Sentinel and no 'serviceName', so that the client takes the sentinels for Redis, and every command fails", "Add 'serviceName' with the name that they monitor.")
+            : null;
 
     private static FailoverConflict? OfMirroring(ConnectionKeywords keywords)
     {
@@ -124,9 +138,17 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
 
         var parsed = EndpointParser.Parse("Host=" + hosts, ConnectionProvider.PostgreSql);
         var isReader = ReaderWords.Any(w => (use.Key + use.Name).IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
+
+        // Poolers and databases with several writers listen on other ports.
+        var writes = use.Options.Contains(ConnectionUse.Writes) && keywords["port"] is null or "5432" && parsed.Endpoints.All(e => e.Port is null or 5432);
+        if (role is "standby" or "prefer-standby" or "read-only" && !isReader)
+        {
+            return new("'Target Session Attributes' asks for a standby, on which every write fails", "Ask for the primary, unless this connection only reads.", IsCertain: writes);
+        }
+
         return role is null && !isReader && parsed.Endpoints.Count > 1
             && parsed.Endpoints.All(e => !SingleHost.IsLocal(e.Host))
-            ? Roleless(isRoleInCode) with { IsCertain = keywords.IsTrue("loadbalancehosts") }
+            ? Roleless(isRoleInCode) with { IsCertain = writes || keywords.IsTrue("loadbalancehosts") }
             : null;
     }
 
