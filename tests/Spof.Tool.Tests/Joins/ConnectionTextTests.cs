@@ -124,4 +124,11 @@ public sealed class ConnectionTextTests
     [InlineData("post", 1)]
     public async Task A_switch_is_no_host(string value, int unlinked) =>
         Assert.Equal(unlinked, (await new SmallSystem().Deploy("desk", 2, Variable("Mail__TrustServer", value)).ScanAsync()).System.Targets[0].Unlinked.Length);
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("TargetSessionAttributes = \"primary\"", false)]
+    public async Task Hosts_that_a_builder_is_given_need_a_role_too(string more, bool isReported) => Assert.Equal(isReported, await Desk(
+        $$"""var parts = new Npgsql.NpgsqlConnectionStringBuilder { Host = builder.Configuration["DB_HOST"], {{more}} }; new Npgsql.NpgsqlConnection(parts.ConnectionString).Open()""")
+        .Deploy("desk", 2, Variable("DB_HOST", "north.lan,south.lan")).FindingAsync("SPOF2002") is not null);
 }

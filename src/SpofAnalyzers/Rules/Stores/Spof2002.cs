@@ -35,24 +35,24 @@ internal sealed class Spof2002() : OperationRule(Rule)
             return OfCosmos(cosmos, context);
         }
 
-        if (ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false, Address.IsThroughBuilder: false } fact
+        if (ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
+            || (fact.Address.IsThroughBuilder && !(fact.Server == Server.PostgreSql && LeavesRoleOpen(context, cancellationToken)))
             || (fact.Server == Server.Redis && CallSearch.Mentions(context, cancellationToken, "ServiceName", "CommandMap"))
             || IsSetFurther(operation) || ConnectionValues.IsIgnored(fact.Address.Key, context))
         {
             return null;
         }
 
-        var options = fact.Server == Server.PostgreSql && IsOnlyWriter(context, cancellationToken) ? [.. fact.Options, ConnectionUse.Writes] : fact.Options;
+        var options = fact.Server == Server.PostgreSql ? [.. fact.Options, .. context.GetOrCreate(c => new ProgramUse(c, cancellationToken)).Options] : fact.Options;
         var use = ConnectionTexts.UseOf(DriverOf(operation, fact), fact.Name, fact.Address, options, context);
         return ConnectionTexts.Judge(Rule, fact.Location, use, fact.Address, context)?.With("clientName", fact.Name);
     }
 
-    /// <summary>True where the program writes, and asks for one connection string at most. By names: nothing is bound.</summary>
-    private static bool IsOnlyWriter(FactContext context, CancellationToken cancellationToken) =>
-        (CallSearch.Mentions(context, cancellationToken, "SaveChanges", "SaveChangesAsync", "ExecuteNonQuery", "ExecuteNonQueryAsync")
-            || CallSearch.Says("INSERT", context, cancellationToken) || CallSearch.Says("insert", context, cancellationToken))
-        && context.Compilation.SyntaxTrees.SelectMany(tree => NameMentions.MentionsOfName("GetConnectionString", tree, cancellationToken))
-            .Select(name => name.FirstAncestorOrSelf<InvocationExpressionSyntax>()?.ArgumentList.ToString()).Distinct().Count() <= 1;
+    /// <summary>True where no builder of Npgsql is told a role, and none both a text and hosts: then either is all that counts.</summary>
+    private static bool LeavesRoleOpen(FactContext context, CancellationToken cancellationToken) =>
+        !CallSearch.Mentions(context, cancellationToken, "TargetSessionAttributes") && !CallSearch.Says("Session", context, cancellationToken)
+        && context.Compilation.SyntaxTrees.SelectMany(tree => TreeNames.NamesInFile(tree, cancellationToken).Creations("NpgsqlConnectionStringBuilder"))
+            .All(made => made.ArgumentList is not { Arguments.Count: > 0 } || !CallSearch.Mentions(context, cancellationToken, "Host"));
 
     private static ConnectionDriver DriverOf(IOperation operation, ConnectionFact fact)
     {
@@ -97,4 +97,24 @@ internal sealed class Spof2002() : OperationRule(Rule)
     }
 
     private static bool IsConstantTrue(IObjectCreationOperation creation, string property) => ObjectSettings.SettingsOfObject(creation).IsConstant(property, true);
+
+    /// <summary>Whether the program writes, and whether it asks for one connection string at most. By names: nothing is bound.</summary>
+    private sealed class ProgramUse
+    {
+        private static readonly string[] Writing = ["SaveChanges", "SaveChangesAsync", "ExecuteNonQuery", "ExecuteNonQueryAsync"];
+
+        public ProgramUse(FactContext context, CancellationToken cancellationToken)
+        {
+            if (Writing.SelectMany(Mentions).Any() || CallSearch.Says("INSERT", context, cancellationToken) || CallSearch.Says("insert", context, cancellationToken))
+            {
+                var texts = Mentions("GetConnectionString").Select(name => name.FirstAncestorOrSelf<InvocationExpressionSyntax>()?.ArgumentList.ToString());
+                Options = texts.Distinct().Skip(1).Any() ? [ConnectionUse.Writes] : [ConnectionUse.Writes, ConnectionUse.Alone];
+            }
+
+            IEnumerable<SyntaxNode> Mentions(string name) =>
+                context.Sources.Others.Prepend(context.Compilation).SelectMany(c => c.SyntaxTrees).SelectMany(tree => NameMentions.MentionsOfName(name, tree, cancellationToken));
+        }
+
+        public string[] Options { get; } = [];
+    }
 }

@@ -44,8 +44,11 @@ internal sealed record ConnectionUse(ConnectionDriver Driver, string Name, strin
     /// <summary>The option of a connection whose text may not say which role it wants.</summary>
     public const string RoleInCode = "roleInCode";
 
-    /// <summary>The option of the only connection of its kind in a program that writes.</summary>
+    /// <summary>The option of each connection of a program that writes.</summary>
     public const string Writes = "writes";
+
+    /// <summary>The option of a connection beside which the program has no other.</summary>
+    public const string Alone = "alone";
 
     /// <summary>Null where the rule has nothing to say.</summary>
     /// <param name="ruleId">The rule.</param>

@@ -42,6 +42,12 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
             return OfSentinels(text, use);
         }
 
+        // What a builder is given as its hosts has no keyword, and nothing can be appended to it.
+        if (use.Driver == ConnectionDriver.Npgsql && text.IndexOf('=') < 0)
+        {
+            return In("Host=" + text, use) is { } ofHosts ? ofHosts with { Edit = null } : null;
+        }
+
         if (ConnectionKeywords.Read(text) is not { } keywords)
         {
             return null;
@@ -143,7 +149,7 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
         var writes = use.Options.Contains(ConnectionUse.Writes) && keywords["port"] is null or "5432" && parsed.Endpoints.All(e => e.Port is null or 5432);
         if (role is "standby" or "prefer-standby" or "read-only" && !isReader)
         {
-            return new("'Target Session Attributes' asks for a standby, on which every write fails", "Ask for the primary, unless this connection only reads.", IsCertain: writes);
+            return new("'Target Session Attributes' asks for a standby, on which every write fails", "Ask for the primary, unless this connection only reads.", IsCertain: writes && use.Options.Contains(ConnectionUse.Alone));
         }
 
         return role is null && !isReader && parsed.Endpoints.Count > 1
