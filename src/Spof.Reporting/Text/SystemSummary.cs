@@ -76,7 +76,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
     /// <summary>What the answer lacks comes before what it says.</summary>
     private void WriteMissing()
     {
-        string[] lines = [.. Unread(), .. StandIns(), .. NotLinked(), .. Unreached(), .. Broken()];
+        string[] lines = [.. Unread(), .. NotRendered(), .. StandIns(), .. NotLinked(), .. Unreached(), .. Broken()];
         foreach (var line in lines)
         {
             output.WriteFilled("  ", line, screen.Width);
@@ -100,6 +100,9 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
             yield return $"{format.Key} deploys {(isWhole ? "this system" : "a part of it")} ({places}), and {why}.";
         }
     }
+
+    private IEnumerable<string> NotRendered() => _system.Gaps.Where(g => g is { Subject: GapSubject.Rendering, Kind: GapKind.Unread, Deploys: null }).ToArray() is [var first, .. var more]
+        ? [$"{first.At}: {first.Reason}{(more.Length == 0 ? "" : $" And {more.Length} more.")}"] : [];
 
     private IEnumerable<string> StandIns() =>
         _judged.Where(t => t.StandsInFor is not null).Select(t => $"{t.Id} stands in for it: it shows what needs what, not how many run in production.");

@@ -58,6 +58,13 @@ public sealed class ChartTests : IDisposable
         Assert.Equal(isSingle, text.Split('\n').Any(line => line.Contains("stops without", StringComparison.Ordinal) && line.Contains("catalogue-db", StringComparison.Ordinal)));
     }
 
+    [Fact]
+    public async Task The_first_screen_names_a_dependency_that_is_not_fetched()
+    {
+        _folder.With("chart/Chart.yaml", "name: shop\ndependencies: [{ name: search }]");
+        Assert.Contains("chart/Chart.yaml:2: Helm: the dependency 'search'", await ScanAsync(), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("", 0)]
     [InlineData("{{ .Values.none.deep }}", 4)]

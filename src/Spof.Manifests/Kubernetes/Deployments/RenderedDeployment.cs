@@ -59,7 +59,7 @@ internal sealed class RenderedDeployment
 
     /// <summary>Where a part fails, nobody knows what that would have deployed.</summary>
     public IEnumerable<Gap> Gaps => Rendering.Gaps.Select(gap =>
-        gap.Deploys is not null || gap.IsError ? gap with { Deploys = gap.Deploys ?? Format, Subject = GapSubject.Rendering } : gap);
+        gap with { Deploys = gap.Deploys ?? (gap.IsError ? Format : null), Subject = GapSubject.Rendering });
 
     /// <summary>True for two forms of the same, which are not installed side by side. One chart or base may serve many services of an environment.</summary>
     public bool Excludes(RenderedDeployment other)
