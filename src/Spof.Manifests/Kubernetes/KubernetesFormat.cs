@@ -113,7 +113,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             Name = content.Name.Length == 0 ? "Kubernetes" : content.Name,
             OtherEnvironment = content.OtherEnvironment,
             IsVariant = content.IsVariant,
-            Variant = content.Rendered.Where(d => d.Workloads.Count > 0).Select(d => d.Variant).FirstOrDefault(v => v is not null),
+            Variant = content.Rendered.Where(d => d is { Workloads.Count: > 0, Choice: not Choice.User }).Select(d => d.Variant).FirstOrDefault(v => v is not null),
             RenderedFrom = [.. content.Rendered.Select(d => d.Root.At.Path).Distinct()],
             Workloads = declared,
             Names = [.. names, .. mesh.Names.DistinctBy(n => n.Id)],

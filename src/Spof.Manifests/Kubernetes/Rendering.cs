@@ -34,7 +34,7 @@ internal sealed class Rendering(ManifestReading reading, string format)
     /// <exception cref="EvaluationException">The file is not in the tree.</exception>
     public ManifestFile Open(string folder, Value relative) =>
         Open(RootedPath.Resolve(folder, relative.Text ?? ""))
-        ?? throw new EvaluationException($"{(FileNames.IsYaml(relative.Text ?? "") ? $"'{RootedPath.FileName(relative.Text!)}'" : "the file that is named here")} is not in the scanned files", relative.At);
+        ?? throw new EvaluationException($"{Told(folder, relative.Text ?? "")} is not in the scanned files", relative.At);
 
     /// <summary>The documents of a file; a broken one is a gap.</summary>
     /// <exception cref="EvaluationException">Values for Helm are broken: without them another system would be judged.</exception>
@@ -72,4 +72,8 @@ internal sealed class Rendering(ManifestReading reading, string format)
 
         return all;
     }
+
+    /// <summary>What names a file may be a URL with a token in it.</summary>
+    private static string Told(string folder, string path) =>
+        FileNames.IsYaml(path) ? $"'{(path.Contains(':') ? null : RootedPath.Resolve(folder, path)) ?? RootedPath.FileName(path)}'" : "the file that is named here";
 }

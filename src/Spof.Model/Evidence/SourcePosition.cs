@@ -12,6 +12,9 @@ public sealed record SourcePosition(string Path, int Line, int Column = 1) : ICo
     [JsonIgnore]
     public SourcePosition? ValueAt { get; init; }
 
+    /// <summary>The place itself; for one inside a packed chart, the start of the archive.</summary>
+    public SourcePosition OnDisk() => Path.IndexOf(".tgz/", StringComparison.Ordinal) is >= 0 and var end ? new(Path[..(end + 4)], 1) : this;
+
     public int CompareTo(SourcePosition? other)
     {
         if (other is null)

@@ -15,6 +15,7 @@ internal sealed class SarifPlaces(Utf8JsonWriter json, SarifOptions options)
     /// <param name="text">The short text that stands there; null when it is not known.</param>
     public void Write(SourcePosition at, string? text)
     {
+        at = at.OnDisk();
         json.WriteStartObject("physicalLocation");
         json.WriteStartObject("artifactLocation");
         json.WriteString("uri", string.Join('/', FromRoot(at.Path).Split('/').Select(Uri.EscapeDataString)));

@@ -34,7 +34,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
         {
             AnswerBasis.Deployment => ($", as {Words.List(sources, 3)} {(sources.Length > 1 ? "deploy" : "deploys")} it", share == 100 ? "all read and linked" : $"{share} % known"),
             AnswerBasis.CodeAlone => (", from its code alone", "nothing here deploys it"),
-            _ => (_judged.All(t => t.Kind == TargetKind.Code) ? ", from its code alone" : "", $"{share} % known: no verdict"),
+            _ => (!_system.Projects.IsEmpty && _judged.All(t => t.Kind == TargetKind.Code) ? ", from its code alone" : "", $"{share} % known: no verdict"),
         };
         var left = SafeText.MakeSafe(_system.Name + judged);
         var right = $"{projects}, {Words.Count(_system.Manifests.Count(), "manifest", "manifests")}, {known}";

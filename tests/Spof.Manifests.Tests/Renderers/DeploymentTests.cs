@@ -157,7 +157,7 @@ public sealed class DeploymentTests
     [InlineData("patches: [{ path: gone.yaml }]", "desk unknown", "not in the scanned files")]
     [InlineData("replicas: [{ name: dusk, count: 2 }]", "desk 1", "no object matches")]
     [InlineData("bases: [.]", "desk 1", "cycle")]
-    [InlineData("bases: [../../outside]", "desk 1", "not in the scanned files")]
+    [InlineData("bases: [../../outside]", "desk 1", "lies outside the scanned folder")]
     public void A_step_of_an_overlay_that_fails_is_a_gap_at_its_line(string step, string judged, string reason)
     {
         var model = Read([.. Base, ("prod/kustomization.yaml", $"resources: [../base]\n{step}")]);

@@ -61,8 +61,40 @@ public sealed class ChartTests : IDisposable
     [Fact]
     public async Task The_first_screen_names_a_dependency_that_is_not_fetched()
     {
-        _folder.With("chart/Chart.yaml", "name: shop\ndependencies: [{ name: search }]");
+        _folder.With("chart/Chart.yaml", "name: shop\ndependencies: [{ name: search }]\nappVersion: v1");
         Assert.Contains("chart/Chart.yaml:2: Helm: the dependency 'search'", await ScanAsync(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("helm: [{ chart: chrat }]", "'chrat' holds no Chart.yaml")]
+    [InlineData("helm: [{ chart: chart, values: [env/prod.yaml] }]", "'chart/env/prod.yaml'")]
+    [InlineData("kustomize: [overlays/prod]", "'overlays/prod' holds no kustomization")]
+    public async Task A_stated_path_that_leads_nowhere_does_not_pass(string stated, string reason)
+    {
+        var (code, output, _) = await Commands.Shop.RunAsync("scan", _folder.With("spof.yml", $"inputs: {{ manifests: {{ {stated} }} }}").Root, "--set", "edge.replicas=2");
+
+        Assert.Equal(4, code);
+        Assert.Contains(reason, output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_overlay_that_is_scanned_without_its_base_says_so_and_nothing_else()
+    {
+        _folder.With("eu/kustomization.yaml", "resources: [../base]\nreplicas: [{ name: api, count: 2 }]");
+
+        Assert.Contains("lies outside the scanned folder", Assert.Single((await Scanned.FolderAsync(Path.Join(_folder.Root, "eu"))).System.Gaps).Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Doctor_names_a_link_that_a_prefix_has_cut()
+    {
+        _folder.With("eu/kustomization.yaml", "resources: [all.yaml]\nnamePrefix: eu-").With("eu/all.yaml", """
+            { apiVersion: v1, kind: Service, metadata: { name: db } }
+            ---
+            { apiVersion: v1, kind: Pod, metadata: { name: api }, spec: { containers: [{ name: api, image: api, env: [{ name: DB_HOST, value: db }] }] } }
+            """);
+
+        Assert.Contains("'eu-db'", (await Commands.Shop.RunAsync("doctor", Path.Join(_folder.Root, "eu"))).Out, StringComparison.Ordinal);
     }
 
     [Theory]

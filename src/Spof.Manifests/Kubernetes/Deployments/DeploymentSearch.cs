@@ -25,12 +25,13 @@ internal sealed class DeploymentSearch(ManifestReading reading)
     {
         foreach (var release in reading.Stated.Releases)
         {
-            Render(OfRelease(release) with { Variant = reading.Environment }, release.At, Choice.User, null);
+            RenderStated(OfRelease(release), release.At, Chart.IsAt(RootedPath.Resolve("", release.Chart), _files) ? null : $"'{release.Chart}' holds no {Chart.FileName}");
         }
 
         foreach (var (folder, at) in reading.Stated.Overlays)
         {
-            Render(Deployment.OfOverlay(RootedPath.Resolve("", folder) ?? folder, at) with { Variant = reading.Environment }, at, Choice.User, null);
+            var path = RootedPath.Resolve("", folder);
+            RenderStated(Deployment.OfOverlay(path ?? folder, at), at, KustomizeBuild.FileIn(path, _files) is null ? $"'{folder}' holds no kustomization" : null);
         }
 
         foreach (var path in TopKustomizations())
@@ -54,6 +55,10 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         TellServicesFromEnvironments(whole);
         return whole;
     }
+
+    /// <summary>A path that leads nowhere is an error: else another variant would be judged in its place.</summary>
+    private void RenderStated(Deployment deployment, SourcePosition at, string? fault) =>
+        Render(deployment with { Variant = reading.Environment, Render = fault is null ? deployment.Render : _ => throw new EvaluationException(fault) }, at, Choice.User, null);
 
     /// <summary><c>dev-portal</c> is a service and no environment, unless there is another portal.</summary>
     private void TellServicesFromEnvironments(List<RenderedDeployment> all)

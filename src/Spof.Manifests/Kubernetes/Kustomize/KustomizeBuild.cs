@@ -17,6 +17,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
     private readonly HashSet<string> _open = [];
     private readonly List<Value> _configurations = [];
     private readonly Dictionary<string, (Resource Source, string Path)> _variables = [];
+    private bool _lacksBase;
 
     public static bool IsKustomization(string path) => FileNames.Contains(RootedPath.FileName(path));
 
@@ -83,7 +84,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         void Each(string fields, Action<Value> step)
         {
             foreach (var entry in fields.Split(' ').SelectMany(f => kustomization.Entries.Where(e => e.Key.Equals(f, StringComparison.OrdinalIgnoreCase)))
-                .SelectMany(e => e.Value.Data as List<Value> ?? [e.Value]).Where(GoValues.IsTrue))
+                .SelectMany(e => e.Value.Data as List<Value> ?? [e.Value]).Where(e => e.IsTrue() && !_lacksBase))
             {
                 rendering.Try(entry.At ?? kustomization.At!, () =>
                 {
@@ -101,6 +102,11 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         if (rendering.Open(path) is { } objects)
         {
             resources.AddRange(rendering.Documents(objects).SelectMany(ObjectValues.ObjectsIn).Select(o => new Resource(o)));
+        }
+        else if (path is null && entry.Text?.StartsWith("..", StringComparison.Ordinal) == true)
+        {
+            _lacksBase = true;
+            throw new EvaluationException("what is taken in here lies outside the scanned folder; scan the folder that holds both, and choose the overlay with --environment");
         }
         else if (rendering.Open(FileIn(path, rendering.Files)) is not { } file)
         {
