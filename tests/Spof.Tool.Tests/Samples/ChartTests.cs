@@ -94,7 +94,7 @@ public sealed class ChartTests : IDisposable
             { apiVersion: v1, kind: Pod, metadata: { name: api }, spec: { containers: [{ name: api, image: api, env: [{ name: DB_HOST, value: db }] }] } }
             """);
 
-        Assert.Contains("'eu-db'", (await Commands.Shop.RunAsync("doctor", Path.Join(_folder.Root, "eu"))).Out, StringComparison.Ordinal);
+        Assert.Contains("'eu-db'", (await Commands.Shop.RunAsync("doctor", "--path", Path.Join(_folder.Root, "eu"))).Out, StringComparison.Ordinal);
     }
 
     [Theory]
