@@ -34,6 +34,19 @@ internal static class ResilienceMap
     /// <summary>The options beside the address, and the time that a connection string in the code names; one in the configuration is read where that is.</summary>
     public static Resilience ToResilience(ConnectionFact connection)
     {
+        if (connection.Limits.Defaults is { } defaults)
+        {
+            return new Resilience
+            {
+                HasRetry = true,
+                Retries = defaults.Retries,
+                TimeoutSeconds = Finite(defaults.AttemptSeconds),
+                TotalSeconds = Finite(defaults.AttemptSeconds * (defaults.Retries + 1)),
+                IsUnlimited = defaults.AttemptSeconds == double.PositiveInfinity,
+                DefaultLimit = defaults.AttemptSeconds is null ? null : defaults.Seen,
+            };
+        }
+
         var seconds = connection.Limits.Seconds
             ?? (connection.Address.Text is { } text ? EndpointParser.Parse(text, connection.Server.Text).CommandSeconds : null);
         return new Resilience

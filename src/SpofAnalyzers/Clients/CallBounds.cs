@@ -36,9 +36,9 @@ internal sealed record CallBounds(ResilienceFact Resilience, bool IsDefaultLimit
     /// </summary>
     private static double? Limit(ClientFact client)
     {
-        if (client.Handlers.Any(h => h.Adds.HasRetry is null))
+        if (client.Kind == ClientKind.Library || client.Handlers.Any(h => h.Adds.HasRetry is null))
         {
-            return null; // A wrapper may set the timeout too.
+            return null; // A wrapper, or the library of a vendor, may set the timeout too.
         }
 
         // A channel has no limit; what its calls have is told by their deadlines.

@@ -21,11 +21,12 @@ internal sealed partial class ClientIndex
                 continue;
             }
 
+            var unread = ResilienceCombination.Unreadable(calls[0].NameLocation());
             var draft = new ClientDraft(vendor.Name, ClientKind.Library, calls[0].NameLocation())
             {
                 IsDevelopmentOnly = Array.TrueForAll(calls, DevelopmentOnly.Covers),
                 IsMatchedByName = Array.TrueForAll(calls, c => c is not IInvocationOperation),
-                Resilience = ResilienceCombination.Unreadable(calls[0].NameLocation()),
+                Resilience = library.Defaults is { } defaults && defaults.HoldIn(_context, _cancellationToken) ? unread with { HasRetry = true, Retries = defaults.Retries } : unread,
             };
             draft.Addresses.Add(AddressOf(library, vendor, draft.Location));
             _drafts.Add(draft);

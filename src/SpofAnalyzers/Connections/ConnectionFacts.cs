@@ -190,7 +190,7 @@ internal static class ConnectionFacts
             FailsStart = phase.HasFlag(UsePhase.Startup) && !(ConnectionPhase.Opening(operation) is { } opening && Substitutes.Cover(opening, context, cancellationToken)),
             FailsCaller = uses is not null ? ConnectionFailure.FailsCaller(operation, api, contextType, context, cancellationToken) : null,
             Options = options,
-            Limits = uses is not null ? ConnectionLimits.LimitsOfConnection(operation, api.Server, options, context, cancellationToken) : ConnectionLimits.None,
+            Limits = uses is not null ? ConnectionLimits.LimitsOfConnection(operation, api, options, context, cancellationToken) : ConnectionLimits.None,
             IsDevelopmentOnly = path?.IsDevelopmentOnly == true || DevelopmentOnly.Covers(operation),
             IsDefault = UnsetOnly.Covers(operation),
         };

@@ -11,14 +11,18 @@ internal sealed record ConnectionLimits(int? Retries, double? Seconds, IReadOnly
 
     public static ConnectionLimits None { get; } = new(null, null, []);
 
+    /// <summary>What the library does by itself, where the program leaves it so.</summary>
+    public SdkDefaults? Defaults { get; init; }
+
     /// <param name="operation">The call or creation that makes the connection.</param>
-    /// <param name="server">What it connects to.</param>
+    /// <param name="api">What it calls.</param>
     /// <param name="options">What is known to stand around it.</param>
     /// <param name="context">The compilation.</param>
     /// <param name="cancellationToken">Stops the search.</param>
     public static ConnectionLimits LimitsOfConnection(
-        IOperation operation, Server server, IReadOnlyCollection<string> options, FactContext context, CancellationToken cancellationToken)
+        IOperation operation, ClientApi api, IReadOnlyCollection<string> options, FactContext context, CancellationToken cancellationToken)
     {
+        var server = api.Server;
         int? retries = !options.Contains(ClientApis.RetryOnFailure) ? null : server.Driver?.UnlistedLoss is null ? DefaultRetries : 0;
         double? seconds = null;
         var locations = new List<Location>();
@@ -37,6 +41,6 @@ internal sealed record ConnectionLimits(int? Retries, double? Seconds, IReadOnly
             }
         }
 
-        return new(retries, seconds, locations);
+        return new(retries, seconds, locations) { Defaults = api.Library.Defaults is { } defaults && defaults.HoldIn(context, cancellationToken) ? defaults : null };
     }
 }

@@ -30,6 +30,9 @@ internal sealed record Library(Server Server, string[] Packages, string[] Namesp
     /// <summary>The vendor of what it calls; null where code says where that is.</summary>
     public Vendor? Vendor { get; init; }
 
+    /// <summary>How it retries and waits where it is not told; null where that is not known.</summary>
+    public SdkDefaults? Defaults { get; init; }
+
     /// <summary>True when everything goes on without the server, only slower.</summary>
     public bool IsSpared { get; init; }
 

@@ -92,6 +92,7 @@ internal static class LibraryTable
         },
         new(Server.Cosmos, ["Cosmos"], ["Microsoft.Azure.Cosmos"])
         {
+            Defaults = new("Microsoft.Azure.Cosmos 3.64.0", 2, "AvailabilityStrategy", "ApplicationRegion", "ApplicationPreferredRegions"),
             Clients = """
                 new  Microsoft.Azure.Cosmos         CosmosClient                            connectionString,accountEndpoint
                 new  Microsoft.Azure.Cosmos.Fluent  CosmosClientBuilder                     connectionString,accountEndpoint
@@ -107,6 +108,7 @@ internal static class LibraryTable
         },
         new(Server.DynamoDb, ["AWSSDK"], ["Amazon"])
         {
+            Defaults = OfAmazon(3, 100),
             Clients = """
                 new  Amazon.DynamoDBv2              AmazonDynamoDBClient                    =ServiceURL,=RegionEndpoint,region,config,clientConfig
                 on   IServiceCollection             AddAWSService                           <IAmazonDynamoDB>,=ServiceURL,=Region,options
@@ -339,6 +341,7 @@ internal static class LibraryTable
         },
         new(Server.AzureStorage, ["Storage"], ["Azure.Storage.Blobs"])
         {
+            Defaults = new("Azure.Storage.Blobs 12.30", 5, "MaxRetries", "RetryPolicy", "ConfigureDefaults"),
             Clients = """
                 new  Azure.Storage.Blobs            BlobServiceClient,BlobContainerClient,BlobClient connectionString,serviceUri,blobContainerUri,blobUri
                 on   AzureClientFactoryBuilder      AddBlobServiceClient                    connectionString,serviceUri,configuration
@@ -364,6 +367,7 @@ internal static class LibraryTable
         },
         new(Server.AzureStorage, ["Tables"], ["Azure.Data.Tables"])
         {
+            Defaults = new("Azure.Data.Tables 12.13", 3, "MaxRetries", "RetryPolicy", "ConfigureDefaults"),
             Clients = """
                 new  Azure.Data.Tables              TableServiceClient,TableClient          connectionString,endpoint
                 on   AzureClientFactoryBuilder      AddTableServiceClient                   connectionString,serviceUri,configuration
@@ -378,6 +382,7 @@ internal static class LibraryTable
         new(Server.Minio, ["Minio"], ["Minio"]) { Clients = "on IMinioClient,MinioClient WithEndpoint endpoint,url" },
         new(Server.S3, ["AWSSDK"], ["Amazon"])
         {
+            Defaults = OfAmazon(2, double.PositiveInfinity),
             Clients = """
                 new  Amazon.S3                      AmazonS3Client                          =ServiceURL,=RegionEndpoint,region,config,clientConfig
                 on   IServiceCollection             AddAWSService                           <IAmazonS3>,=ServiceURL,=Region,options
@@ -390,6 +395,7 @@ internal static class LibraryTable
         },
         new(Server.Sqs, ["AWSSDK"], ["Amazon"])
         {
+            Defaults = OfAmazon(2, 100),
             Clients = """
                 new  Amazon.SQS                     AmazonSQSClient                         =ServiceURL,=RegionEndpoint,region,config,clientConfig
                 on   IServiceCollection             AddAWSService                           <IAmazonSQS>,=ServiceURL,=Region,options
@@ -439,6 +445,7 @@ internal static class LibraryTable
         },
         new(Server.Http, ["Stripe"], ["Stripe"])
         {
+            Defaults = new("Stripe.net 53.1", 2, "MaxNetworkRetries", "SystemNetHttpClient"),
             Vendor = new("Stripe", "api.stripe.com", "Service", "StripeClient"),
             Told = """
                 new  Stripe                         StripeClient                            apiBase
@@ -456,6 +463,7 @@ internal static class LibraryTable
         new(Server.Http, ["Twilio"], ["Twilio"]) { Vendor = new("Twilio", "api.twilio.com", "Resource") },
         new(Server.Http, ["OpenAI"], ["OpenAI"])
         {
+            Defaults = new("OpenAI 2.15", 3, "RetryPolicy", "Transport"),
             Vendor = new("OpenAI", "api.openai.com", "Client") { ElsewhereType = "AzureOpenAIClient" },
             Told = """
                 set  OpenAI.OpenAIClientOptions     Endpoint
@@ -464,6 +472,7 @@ internal static class LibraryTable
         },
         new(Server.Http, ["Anthropic"], ["Anthropic"])
         {
+            Defaults = new("Anthropic 13.12", 2, "MaxRetries"),
             Vendor = new("Anthropic", "api.anthropic.com", "Service", "AnthropicClient"),
             Told = """
                 set  Anthropic.AnthropicClient      BaseUrl
@@ -561,4 +570,7 @@ internal static class LibraryTable
         },
         new(Server.Ftp, ["FluentFTP"], ["FluentFTP"]) { Clients = "new FluentFTP FtpClient,AsyncFtpClient host,=Host" },
     ];
+
+    private static SdkDefaults OfAmazon(int retries, double seconds) =>
+        new("AWSSDK 4.1", retries, "MaxErrorRetry", "RetryMode", "Timeout", "GetAWSOptions") { AttemptSeconds = seconds };
 }

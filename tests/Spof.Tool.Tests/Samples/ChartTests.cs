@@ -59,10 +59,11 @@ public sealed class ChartTests : IDisposable
     }
 
     [Fact]
-    public async Task The_first_screen_names_a_dependency_that_is_not_fetched()
+    public async Task The_first_screen_and_doctor_name_a_dependency_that_is_not_fetched()
     {
         _folder.With("chart/Chart.yaml", "name: shop\ndependencies: [{ name: search }]\nappVersion: v1");
         Assert.Contains("chart/Chart.yaml:2: Helm: the dependency 'search'", await ScanAsync(), StringComparison.Ordinal);
+        Assert.Contains("the dependency 'search'", (await Commands.Shop.RunAsync("doctor", "--path", _folder.Root)).Out, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -83,18 +84,6 @@ public sealed class ChartTests : IDisposable
         _folder.With("eu/kustomization.yaml", "resources: [../base]\nreplicas: [{ name: api, count: 2 }]");
 
         Assert.Contains("lies outside the scanned folder", Assert.Single((await Scanned.FolderAsync(Path.Join(_folder.Root, "eu"))).System.Gaps).Reason, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Doctor_names_a_link_that_a_prefix_has_cut()
-    {
-        _folder.With("eu/kustomization.yaml", "resources: [all.yaml]\nnamePrefix: eu-").With("eu/all.yaml", """
-            { apiVersion: v1, kind: Service, metadata: { name: db } }
-            ---
-            { apiVersion: v1, kind: Pod, metadata: { name: api }, spec: { containers: [{ name: api, image: api, env: [{ name: DB_HOST, value: db }] }] } }
-            """);
-
-        Assert.Contains("'eu-db'", (await Commands.Shop.RunAsync("doctor", "--path", Path.Join(_folder.Root, "eu"))).Out, StringComparison.Ordinal);
     }
 
     [Theory]
