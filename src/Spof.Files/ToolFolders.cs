@@ -20,9 +20,12 @@ internal enum FolderUse
 /// </summary>
 internal static partial class ToolFolders
 {
+    /// <summary>Where the AWS CDK writes its templates.</summary>
+    public const string CdkOutput = "cdk.out";
+
     private static readonly HashSet<string> Names = new(StringComparer.OrdinalIgnoreCase)
     {
-        ".git", ".hg", ".svn", ".vs", ".idea", ".terraform", ".aws-sam", "cdk.out", "node_modules",
+        ".git", ".hg", ".svn", ".vs", ".idea", ".terraform", ".aws-sam", "node_modules",
     };
 
     private static readonly string[] BuildEndings = [".dll", ".exe", ".pdb", ".cache", ".deps.json", ".FileListAbsolute.txt"];
@@ -46,6 +49,11 @@ internal static partial class ToolFolders
     /// </returns>
     public static (bool IsFilled, FolderUse? Below) JudgeFolder(FolderUse use, string name, IReadOnlyCollection<FileSystemInfo> entries)
     {
+        if (name == CdkOutput)
+        {
+            return (true, null);
+        }
+
         if (use == FolderUse.Source)
         {
             return (false, use);

@@ -27,6 +27,11 @@ internal static class Assumptions
             list.Add(new Assumption("cluster-by-platform", "Cluster DNS, control plane and image registry are not declared here; they are taken to be up."));
         }
 
+        if (components.Any(c => c.Cloud is not null))
+        {
+            list.Add(new Assumption("cloud-spreads", "A cloud keeps the instances of a service on different hosts and spreads them evenly over the zones that it may use; a region that is not known has zones."));
+        }
+
         if (components.Any(c => c.Replication == ReplicationStyle.PrimaryReplica && c.Failover.Kind == FailoverKind.Automatic))
         {
             list.Add(new Assumption("failover-works", "An automatic failover succeeds when a standby and what decides about it are up."));

@@ -6,6 +6,7 @@ public static class Linker
     /// <exception cref="SettingsException">A statement of <c>spof.yml</c> fits several nodes of one target.</exception>
     public static SystemModel Link(CodeModel code, ManifestModel manifests, LinkOptions options)
     {
+        manifests = manifests with { Targets = CloudJoins.Join(manifests.Targets) };
         var matcher = new ProjectMatcher(code.Projects, manifests.Targets);
         var overlay = new SettingsOverlay(options.Settings);
         var environment = options.Environment ?? options.Settings.Environment ?? "Production";

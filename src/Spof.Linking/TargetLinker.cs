@@ -36,6 +36,14 @@ internal sealed class TargetLinker(
             AddEdges(graph, workload, deployed[workload.Id], codeEdges, environmentEdges);
         }
 
+        // Where a cloud declares only what programs use, they are deployed in some other way.
+        foreach (var project in notDeployed.Where(p => role == TargetRole.Judged && declaration.IsCloud && declaration.Workloads.All(w => w.Containers.IsEmpty) && graph.Find(p.Id) is null))
+        {
+            graph.AddComponent(ComponentFactory.OfProject(project));
+            runs[project.Id] = 1;
+            AddEdges(graph, project, "", codeEdges);
+        }
+
         for (var next = 0; next < named.Added.Count; next++)
         {
             AddEdges(graph, named.Added[next].Project, named.Added[next].Scope, codeEdges);
@@ -43,6 +51,7 @@ internal sealed class TargetLinker(
 
         new DestinationEdges(graph, clusters).AddDestinationEdges(SingleCopies(graph));
         RouteEdges.AddRouteEdges(graph, linker);
+        CloudEdges.AddInfrastructureEdges(graph);
         ProxiedCalls.AddProxiedCalls(graph);
         SharedHosts.PlaceAlternatives(graph);
         AddOpenWays(graph);

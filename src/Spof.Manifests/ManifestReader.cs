@@ -21,7 +21,10 @@ public static class ManifestReader
 
         var (paths, gaps) = ManifestFiles.List(options, cancellation);
         var systemName = options.SystemName ?? new DirectoryInfo(options.Root).Name;
-        var reading = new ManifestReading(new FileSet(options.Root, paths, options.MaxFileSize), options.Environment, systemName) { Stated = options.Stated, Cancellation = cancellation };
+        var reading = new ManifestReading(new FileSet(options.Root, paths, options.MaxFileSize), options.Environment, systemName)
+        {
+            Stated = options.Stated, ChecksWorkloads = options.ChecksWorkloads, Cancellation = cancellation,
+        };
         reading.AddGaps(gaps);
 
         var formats = ManifestFormats.All;
@@ -40,6 +43,7 @@ public static class ManifestReader
             format.Read(claimed, reading);
         }
 
+        reading.AddGaps(Clouds.CloudFormat.UnusedStatements([.. owners.Where(o => o.Format is Clouds.CloudFormat).Select(o => o.File!)], reading));
         var unclaimed = owners.Where(o => o.Format is null).Select(o => o.Path);
         var unread = unclaimed.Where(path => !Chart.IsPart(path, reading.Files) && !reading.WasRead(path)).ToList();
         var manifestFolders = owners.Where(o => o.Format is not null).Select(o => o.File!.Folder).ToHashSet(StringComparer.Ordinal);

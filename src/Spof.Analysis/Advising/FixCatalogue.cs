@@ -30,13 +30,18 @@ internal sealed class FixCatalogue
     /// <summary>Cheapest first.</summary>
     /// <param name="nodeId">Id of a component or domain.</param>
     public IEnumerable<Fix> For(string nodeId) =>
-        (_index.IndexOf(nodeId) is >= 0 and var component ? ForComponent(_index.Components[component]) : ForDomain(nodeId))
+        (_index.IndexOf(nodeId) is >= 0 and var component ? ForComponent(_index.Components[component]).Select(fix => OfService(fix, _index.Components[component])) : ForDomain(nodeId))
         .Select(fix => _ambiguous.Contains(fix.NodeName) ? fix with { Id = Fix.IdOf(fix.Kind, fix.NodeId) } : fix);
 
     /// <exception cref="ArgumentException">No component or domain of the target allows such a fix.</exception>
     public Fix Find(string id) =>
         NamedNode.AllInTarget(_target).SelectMany(n => For(n.Id)).FirstOrDefault(f => f.Id == id)
         ?? throw new ArgumentException($"There is no fix '{id}' in target '{_target.Id}'.", nameof(id));
+
+    /// <summary>A cloud is not told to run another instance: a property of the resource is set.</summary>
+    private static Fix OfService(Fix fix, Component component) =>
+        fix is { StateMoves: 0, Kind: FixKind.Replica or FixKind.Standby or FixKind.Quorum or FixKind.AutomaticFailover } && component is { Cloud.InstanceFix: { } remedy, Capacity: null }
+            ? fix with { Text = $"{remedy.Change[..^1]} ('{component.Name}').", Caution = remedy.Caution ?? fix.Caution } : fix;
 
     private IEnumerable<Fix> ForComponent(Component component)
     {
@@ -198,7 +203,9 @@ internal sealed class FixCatalogue
         var inside = _index.ComponentsIn(_index.Domains.IndexOf(domainId)).Select(c => _index.Components[c]).Where(c => c.CanFail).ToArray();
         string[] stateful = [.. inside.Where(c => _state.StateNames(c) is not null).Select(c => $"'{c.Name}'")];
         yield return new(FixKind.Spread, domainId, domain.Name,
-            _target.Kind == TargetKind.Compose
+            inside.Where(c => c.Placements.Any(p => p.Shares is [var only] && only.DomainId == domainId)).Select(c => domain.Kind == DomainKind.Zone ? c.Cloud?.ZoneFix ?? c.Cloud?.InstanceFix : c.Cloud?.InstanceFix)
+                .Distinct().ToList() is [_, ..] remedies && !remedies.Contains(null) ? string.Join(' ', remedies.Select(r => r!.Change))
+                : _target.Kind == TargetKind.Compose
                 ? "Run the system where several hosts share it (Kubernetes, Docker Swarm), two instances of each service and a standby of each store."
                 : $"Run what lies in {word} '{domain.Name}' in a second {word} too: two instances of each service, kept apart by required anti-affinity, a standby of each store, three members of a quorum.",
             (stateful.Length == 0 ? "" : $"First move to a shared store what {Messages.Names(stateful)} {(stateful.Length == 1 ? "keeps" : "keep")} in the process. ")

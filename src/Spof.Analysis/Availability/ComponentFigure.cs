@@ -20,6 +20,11 @@ internal sealed record ComponentFigure(Figure Unavailability, bool IsOfOneInstan
                 new AvailabilityFigure(component.Name, stated.Percent, stated.Percent, stated.Percent, FigureGrade.Stated, source, []));
         }
 
+        if (component.Cloud is { HostPattern: { } pattern } cloud && defaults.OfHost(pattern) is { } published)
+        {
+            return new(published.Figure, !cloud.IsManaged && !component.Instances.IsUnknown, true, published.Told);
+        }
+
         var ofHost = component.Aliases.Prepend(component.Id)
             .Where(id => id.StartsWith(HostPrefix, StringComparison.Ordinal))
             .Select(id => defaults.OfHost(id[HostPrefix.Length..]))

@@ -140,6 +140,7 @@ internal sealed class LossFindings
         var fix = startOnly && _members.ClusterOf(component) is null ? Fixes.StartUp
             : cause is not null ? cause.Fix.ToString()
             : _members.ClusterOf(component) is { } cluster ? Fixes.OneMemberNamed + (cluster.Kind == ComponentKind.Cache ? " " + Fixes.AskSentinels : "")
+            : component.Cloud?.InstanceFix is { } ofService ? (_state.StateNames(component) is { } kept ? $"{Fixes.MoveState(kept)} first. " : "") + ofService
             : isManual ? Fixes.ManualFailover
             : onlyPrimary ? Fixes.PrimaryWithoutFailover
             : component is { Replication: ReplicationStyle.Unknown, Instances.Min: > 1 } ? Fixes.UnknownReplication
@@ -170,7 +171,7 @@ internal sealed class LossFindings
         var name = domain?.Name ?? nodeId[(nodeId.LastIndexOf('/') + 1)..];
         string[] deciding = [.. impacts.Told.Select(i => i.Cut.Witness[0]).Distinct()];
         var components = deciding.Select(c => $"'{_evidence.ComponentOf(c)!.Name}'").ToArray();
-        return Build(new Lost(RuleOf(failureClass), failureClass, nodeId, name, impacts, Fixes.OfDomain(failureClass, _target.Kind))
+        return Build(new Lost(RuleOf(failureClass), failureClass, nodeId, name, impacts, FixOfDomain(failureClass, deciding))
         {
             Message = Messages.Losing(
                     $"{WordOf(failureClass)} '{name}'", impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length)
@@ -186,18 +187,23 @@ internal sealed class LossFindings
         var word = string.Join(" or ", classes.Select(WordOf));
         var certain = impacts.Verdict == Verdict.Certain;
         var placement = component.Placements.First(p => p.Kind == EventTable.KindOf(classes[0]) && p.Shares.IsEmpty);
-        var lost = certain
+        var lost = component.Cloud?.IsManaged == true ? $"the {word} of '{component.Name}'"
+            : certain
             ? $"the {word} that holds {placement.Together.Min} of {component.Instances} instances of '{component.Name}'"
             : $"one {word} with several instances of '{component.Name}'";
-        var fix = certain && classes[0] == FailureClass.Host && component.Relocation is Relocation.WithVolume or Relocation.None ? Fixes.VolumeOfOneHost : Fixes.OfDomain(classes[0], _target.Kind);
+        var fix = certain && classes[0] == FailureClass.Host && component.Relocation is Relocation.WithVolume or Relocation.None ? Fixes.VolumeOfOneHost : FixOfDomain(classes[0], nodeId);
         return Build(new Lost(RuleOf(classes[0]), classes[0], nodeId, component.Name, impacts, fix)
         {
             Message = Messages.Losing(lost, impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length)
-                + (certain ? "" : $" Nothing keeps them on different {string.Join(" or ", classes.Select(c => WordOf(c) + "s"))}."),
+                + (certain ? "" : component.Cloud is not null ? " Nothing shows that it is spread over zones." : $" Nothing keeps them on different {string.Join(" or ", classes.Select(c => WordOf(c) + "s"))}."),
             Placed = _ => placement.Evidence,
             Properties = Properties(component),
         });
     }
+
+    private string FixOfDomain(FailureClass failureClass, params string[] components) =>
+        failureClass == FailureClass.Zone && components.Select(id => _evidence.ComponentOf(id)!.Cloud?.ZoneFix).Distinct().ToList() is var own && !own.Contains(null)
+            ? string.Join(' ', own) : Fixes.OfDomain(failureClass, _target.Kind);
 
     private Finding Build(Lost draft)
     {

@@ -12,7 +12,9 @@ internal static class SystemFindings
         foreach (var target in targets)
         {
             var evidence = new EvidenceChain(target.Index);
-            found.AddRange(StateFindings.JoinWithLoss([.. new LossFindings(target, evidence, state).All(), .. new StateFindings(target, state).All()]));
+            var losses = new LossFindings(target, evidence, state).All().ToList();
+            found.AddRange(new ResourceFindings(target, losses).All());
+            found.AddRange(StateFindings.JoinWithLoss([.. losses, .. new StateFindings(target, state).All()]));
             found.AddRange(new PairFindings(target, evidence).All());
             found.AddRange(new UpdateFindings(target).All());
             found.AddRange(new DrainFindings(target).All());

@@ -11,7 +11,7 @@ internal static class ComponentFactory
         var (kind, technology) = KindOf(workload, projects.Length > 0);
         var replication = ReplicationOf(workload, kind);
         var unknowns = workload.Unknowns;
-        if (workload.Instances.Reason is { } reason && !workload.Instances.IsExact)
+        if (workload.Instances.Reason is { } reason && !workload.Instances.IsExact && workload.Cloud?.IsManaged != true)
         {
             unknowns = unknowns.Add(new Unknown("instances", reason, workload.InstancesAt.At));
         }
@@ -42,9 +42,12 @@ internal static class ComponentFactory
             Update = workload.Update,
             UpdateAt = workload.UpdateAt,
             DrainBlockedBy = workload.DisruptionBudget is { } budget && budget.LetsNoneGo(budget.Covered ?? workload.Instances) ? budget.At : null,
+            // A second container of a database is no standby.
+            Cloud = workload is { Cloud: { } cloud, Kind: null } && kind.IsStore() ? cloud with { InstanceFix = null } : workload.Cloud,
+            Checks = workload.Checks,
             Repair = workload.Repair,
             Relocation = workload.Relocation,
-            HasLastingVolume = workload.Containers.IsEmpty ? null : workload.Volumes.Any(v => v.MayKeepData),
+            HasLastingVolume = workload.Containers.IsEmpty || workload.Cloud is not null ? null : workload.Volumes.Any(v => v.MayKeepData),
             SharedParts = [.. SharedParts(workload)],
             Projects = [.. projects.Select(p => p.Id)],
             Evidence = [workload.InstancesAt, .. workload.InstancesAt == workload.At ? ImmutableArray<Evidence>.Empty : [workload.At], .. replication.Evidence],
@@ -76,6 +79,7 @@ internal static class ComponentFactory
         DrainBlockedBy = null,
         UpdateAt = null,
         SharedParts = [],
+        Checks = [],
         Unknowns = [],
     };
 

@@ -8,6 +8,10 @@ internal static class ComponentKinds
     /// <summary>True for what logs, traces and metrics are sent to: its loss stops no sender.</summary>
     public static bool TakesTelemetry(Component component) => component is { Kind: ComponentKind.Workload, Technology: ProductImages.LogServer or ProductImages.TraceServer or ProductImages.MetricsServer or ProductImages.TelemetryCollector };
 
+    /// <summary>True for what a cloud has around its programs and stores: networks, nodes, disks, and gateways as such.</summary>
+    public static bool IsInfrastructure(Component component) =>
+        component is { Cloud: not null, Kind: ComponentKind.Node or ComponentKind.Network or ComponentKind.Volume } or { Cloud.IsManaged: true, Kind: not ComponentKind.Workload } && !component.Kind.IsStore();
+
     /// <summary>True for tools of those who run the system; its users do not miss them.</summary>
     public static bool IsForOperators(Component component) => TakesTelemetry(component)
         || component is { Kind: ComponentKind.Workload, Technology: ProductImages.AdminInterface or ProductImages.Dashboard or ProductImages.MetricsExporter or ProductImages.TestMailServer };

@@ -34,9 +34,9 @@ internal static class Placements
             return new Placement { Kind = kind, Shares = [new DomainShare(DomainId(kind, names[0]), n)], Evidence = evidence };
         }
 
-        if (kind == DomainKind.Host && names.Length == 0 && declared.OneHost is { } oneHost)
+        if (names.Length == 0 && (kind == DomainKind.Host ? declared.OneHost : declared.OneZone) is { } one)
         {
-            return new Placement { Kind = kind, Together = Count.Exactly(n), Evidence = [oneHost] };
+            return new Placement { Kind = kind, Together = Count.Exactly(n), Evidence = [one] };
         }
 
         var mostTogether = MostTogether(rule, names.Length, n);
@@ -51,7 +51,7 @@ internal static class Placements
             }
         }
 
-        evidence = rule is null ? evidence : evidence.Add(rule.At);
+        evidence = rule is null || evidence.Contains(rule.At) ? evidence : evidence.Add(rule.At);
 
         if (names.Length > 1 && mostTogether * names.Length == n)
         {

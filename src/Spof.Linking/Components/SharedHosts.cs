@@ -21,7 +21,7 @@ internal static class SharedHosts
     }
 
     private static bool FitsOneUnnamedHost(Component member) =>
-        member.Placements.Any(p => p is { Kind: DomainKind.Host, Shares.IsEmpty: true } && p.Together.Max >= member.Instances.Min);
+        member.Cloud is null && member.Placements.Any(p => p is { Kind: DomainKind.Host, Shares.IsEmpty: true } && p.Together.Max >= member.Instances.Min);
 
     private static List<WorkloadDeclaration> LargestGroup(WorkloadDeclaration first, List<WorkloadDeclaration> members)
     {

@@ -55,19 +55,8 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                 endpoints = EndpointsOf(setting, configuration, read);
                 chain = chain.AddRange(setting.Evidence.Select(e => e with { Layer = EvidenceLayer.Config, How = Weaker(e.How, Certainty.Resolved) }));
             }
-
-            if (endpoints.IsEmpty)
-            {
-                Miss(component, dependency, setting, chain);
-                return null;
-            }
         }
-        else if (endpoints.IsEmpty)
-        {
-            Miss(component, dependency, null, chain);
-            return null;
-        }
-        else if (address.Origin == AddressOrigin.ServiceDiscovery)
+        else if (address.Origin == AddressOrigin.ServiceDiscovery && !endpoints.IsEmpty)
         {
             var entries = configuration.Below("services:" + endpoints[0].Host).Where(s => s.Endpoints.Length > 0).ToArray();
             if (entries.Length > 0)
@@ -76,6 +65,18 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                 endpoints = [.. entries.SelectMany(e => e.Endpoints).Distinct()];
                 chain = chain.AddRange(entries.SelectMany(e => e.Evidence).Select(e => e with { Layer = EvidenceLayer.Config }));
             }
+        }
+
+        if (IsLeftToDeployment(endpoints, address, setting, configuration) && CloudEdges.StoreOf(graph, component, dependency) is { } store)
+        {
+            (endpoints, scope) = ([new(graph.Declaration.Names.First(n => n.Id == store.Id).Name)], store.Scope);
+            chain = code.Add(store.At with { Text = $"'{store.Name}' is taken for its {store.Technology}", How = Certainty.Inferred });
+        }
+
+        if (endpoints.IsEmpty)
+        {
+            Miss(component, dependency, setting, chain);
+            return null;
         }
 
         if (phase == 0)
@@ -127,6 +128,11 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             Unknowns = strength == Strength.Unknown ? dependency.Unknowns : [],
         };
     }
+
+    /// <summary>True for no address, for that of a developer, and for a service of Amazon as a whole.</summary>
+    private bool IsLeftToDeployment(ImmutableArray<EndpointAddress> endpoints, CodeAddress address, Setting? setting, EffectiveConfiguration configuration) =>
+        (setting is null && address.UnknownReason is not null)
+        || endpoints.All(e => SingleHost.IsLocal(e.Host) || (graph.Declaration.IsCloud && !e.Host.Contains('.') && setting is not null && !configuration.IsDeployed(setting)));
 
     /// <summary>What code connects to is needed unless the code shows a substitute, or shows nothing that would need it.</summary>
     private static Strength StrengthOf(CodeDependency dependency, LinkedAddress linked) =>

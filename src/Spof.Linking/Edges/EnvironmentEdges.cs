@@ -162,7 +162,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
     private static bool IsSurelyAddress(EndpointAddress endpoint) =>
         endpoint.Scheme is not null || HostClassifier.Classify(endpoint.Host, HostContext.Empty).Class == HostClass.KubernetesService;
 
-    private static bool IsAddressKey(string key) =>
+    public static bool IsAddressKey(string key) =>
         ConfigurationKey.SaysHost(key) || ConfigurationKey.Normalize(key).StartsWith(ConfigurationKey.ConnectionStrings, StringComparison.OrdinalIgnoreCase);
 
     private static bool IsPlainPublicName(string id) =>

@@ -126,7 +126,7 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
                 continue;
             }
 
-            var isConsumer = IsConsumer(component);
+            var isConsumer = IsConsumer(component) || workload.Cloud?.IsWorker == true;
             if (workload.Role == WorkloadRole.ScheduledJob || isConsumer)
             {
                 var kind = isConsumer && workload.Role == WorkloadRole.Service ? EntryPointKind.Consumer : EntryPointKind.ScheduledJob;
@@ -157,7 +157,7 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
     private void AddRoots(Dictionary<string, EntryPoint> found)
     {
         var roots = SourceGroups.GroupsWithoutCallers(graph)
-            .SelectMany(g => OnePerFate([.. WithoutBackends(g).Where(c => !c.Id.StartsWith("host:", StringComparison.Ordinal) && !IsConsumer(c))]))
+            .SelectMany(g => OnePerFate([.. WithoutBackends(g).Where(c => !c.Id.StartsWith("host:", StringComparison.Ordinal) && !IsConsumer(c) && !ComponentKinds.IsInfrastructure(c))]))
             .ToArray();
         var agents = graph.Declaration.Workloads.Where(w => w.SourceKind == "DaemonSet").Select(w => graph.Find(w.Id)?.Id).ToHashSet();
         var callers = roots.Where(c => !c.Kind.IsStore() && !LeadsToStores(c)).ToArray();

@@ -37,6 +37,7 @@ internal sealed class ReachedComponents(TargetGraph graph)
                 .Select(w => graph.Find(w.Id))
                 .OfType<Component>()
                 .Where(c => c.Instances.Max != 0 && !reached.Contains(c.Id) && !ComponentKinds.IsForOperators(c))
+                .Where(c => !ComponentKinds.IsInfrastructure(c) && c is not { Cloud.IsManaged: true, Kind: not ComponentKind.Database })
                 .Select(c => c.Id)
                 .Distinct()
                 .Order(StringComparer.Ordinal),

@@ -1,3 +1,5 @@
+using System.IO.Enumeration;
+
 namespace Spof.Linking;
 
 /// <summary>Finds the component that answers to a host name inside one target.</summary>
@@ -11,12 +13,16 @@ internal sealed class HostResolver
     private readonly Dictionary<string, Access> _serves = new(StringComparer.Ordinal);
     private readonly HashSet<string> _scopes = new(StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>Hosts of which a cloud chooses a part, with a star for that, by their first label.</summary>
+    private readonly ILookup<string, string> _patterns;
+
     /// <summary>Names that stand for another name, until that one is looked up.</summary>
     private readonly Dictionary<(string Scope, string Name), NameDeclaration> _aliases = [];
 
     public HostResolver(TargetGraph graph)
     {
         _graph = graph;
+        _patterns = graph.Declaration.Names.SelectMany(n => n.OtherNames).Where(n => n.Contains('*')).ToLookup(n => n.Split('.')[0], StringComparer.OrdinalIgnoreCase);
         foreach (var name in graph.Declaration.Names)
         {
             _scopes.Add(name.Scope);
@@ -42,6 +48,11 @@ internal sealed class HostResolver
         if (_byName.TryGetValue(Key(scope, host), out var id) || _absolute.TryGetValue(host, out id))
         {
             return id;
+        }
+
+        if (_patterns[host.Split('.')[0]].Concat(_patterns["*"]).FirstOrDefault(p => FileSystemName.MatchesSimpleExpression(p, host)) is { } pattern)
+        {
+            return _absolute.GetValueOrDefault(pattern);
         }
 
         if (_graph.Declaration.Kind != TargetKind.Kubernetes)

@@ -9,13 +9,18 @@ internal static class NameLikeness
     public static string Normalise(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToLowerInvariant();
 
     /// <summary>The name without the words that say only that it is a service: <c>Orders.Api</c> and <c>orders-service</c> are alike.</summary>
-    public static string Core(string name)
+    public static string Core(string name) => Without(Fillers, name);
+
+    /// <summary>The name of a connection without the words that say only that it is one.</summary>
+    public static string Stem(string name) => Without(["string", "connection", "context", "database", "db"], name);
+
+    private static string Without(string[] fillers, string name)
     {
         var core = Normalise(name);
         for (var changed = true; changed;)
         {
             changed = false;
-            foreach (var filler in Fillers)
+            foreach (var filler in fillers)
             {
                 if (core.Length > filler.Length && core.EndsWith(filler, StringComparison.Ordinal))
                 {

@@ -8,6 +8,9 @@ internal sealed record DeployedProject(CodeProject Project, ContainerDeclaration
 /// <summary>Finds which project runs in which container.</summary>
 internal sealed class ProjectMatcher
 {
+    private const int MostWords = 8;
+
+    private readonly HashSet<Evidence> _onlyPrograms;
     private readonly ImmutableArray<CodeProject> _deployables;
     private readonly Dictionary<string, CodeProject> _byPath = new(StringComparer.OrdinalIgnoreCase);
     private readonly ILookup<string, CodeProject> _byFolder;
@@ -28,8 +31,10 @@ internal sealed class ProjectMatcher
             _byPath.TryAdd(project.Path, project);
         }
 
+        _onlyPrograms = [.. targets.Where(t => t.IsCloud).Select(t => t.Workloads.Where(w => !w.Containers.IsEmpty).ToList()).Where(all => all.Count == 1).Select(all => all[0].At)];
         _byFolder = _deployables.ToLookup(p => Folder(p.Path), StringComparer.Ordinal);
-        _byAssembly = _deployables.ToLookup(p => p.AssemblyName, StringComparer.OrdinalIgnoreCase);
+        // The handler of a function may name a library.
+        _byAssembly = _deployables.Concat(projects.Where(p => p.Kind == ProjectKind.Library && targets.Any(t => t.IsCloud))).ToLookup(p => p.AssemblyName, StringComparer.OrdinalIgnoreCase);
         _byName = _deployables.SelectMany(p => NamesOf(p), (p, name) => (Name: name, Project: p)).ToLookup(n => n.Name, n => n.Project, StringComparer.Ordinal);
         var prefix = CommonPrefix(projects);
         _byShortName = _deployables.ToLookup(p => NameLikeness.Normalise(p.AssemblyName[prefix.Length..]), StringComparer.Ordinal);
@@ -46,9 +51,30 @@ internal sealed class ProjectMatcher
     public IEnumerable<CodeProject> Deployables => _deployables;
 
     /// <summary>The project in the container: by Dockerfile first, then by image name, last by likeness of names (inferred).</summary>
-    public DeployedProject? Match(WorkloadDeclaration workload, ContainerDeclaration container)
+    public DeployedProject? Match(WorkloadDeclaration workload, ContainerDeclaration container) =>
+        ByImage(workload, container) ?? (workload.Cloud is not null && container.Build is null && workload.Containers[0] == container ? ByResource(workload, container) : null);
+
+    /// <summary>
+    /// A pipeline puts the code into a resource of a cloud, whose name holds that of the project among prefixes and environments. The only web project runs in the
+    /// only program of a target.
+    /// </summary>
+    private DeployedProject? ByResource(WorkloadDeclaration workload, ContainerDeclaration container)
     {
-        if (_deployables.IsEmpty || container.IsInit)
+        if (_deployables.IsEmpty || (container.Image is { } image && ProductImages.ProductFromImage(image) is not null))
+        {
+            return null;
+        }
+
+        var (words, file) = (workload.Name.Split('-', '_', '.', '/').Take(MostWords).ToArray(), workload.At.At.Path);
+        var parts = Enumerable.Range(1, words.Length).Reverse().SelectMany(length => Enumerable.Range(0, words.Length - length + 1).Reverse().Select(start => string.Concat(words[start..(start + length)])));
+        var project = parts.Prepend(workload.Id.Split('.', '/')[^1]).Select(part => Named(part, file) ?? ByCore(part, file)).FirstOrDefault(p => p is not null)
+            ?? (_onlyPrograms.Contains(workload.At) && _deployables.Where(p => p.Kind == ProjectKind.Web).ToList() is [var only] ? only : null);
+        return project is null ? null : new(project, container, [workload.At with { How = parts.Any(part => Named(part, file) == project) || (container.Image is null && _onlyPrograms.Contains(workload.At)) ? Certainty.Resolved : Certainty.Inferred }]);
+    }
+
+    private DeployedProject? ByImage(WorkloadDeclaration workload, ContainerDeclaration container)
+    {
+        if (_byAssembly.Count == 0 || container.IsInit)
         {
             return null;
         }

@@ -55,7 +55,10 @@ internal sealed class DeploymentForm
     public bool IsMostlyOffTheShelf { get; }
 
     /// <summary>True when the other is a form of the same system, and further from production.</summary>
-    public bool StandsFor(DeploymentForm other) => _rank.CompareTo(other._rank) < 0 && (IsLocal, other.IsLocal) switch
+    /// <remarks>A cloud that has nothing but machines and stores may be the ground for a Compose project that does not say it is in development.</remarks>
+    public bool StandsFor(DeploymentForm other) =>
+        Target.IsCloud && other.IsLocal && Purpose == other.Purpose ? other.IsInDevelopment || (RunsOnPlatform && (Projects.IsEmpty || other.Projects.IsEmpty || Ties.Intersect(other.Ties).Any()))
+        : (!other.Target.IsCloud || Purpose < other.Purpose) && _rank.CompareTo(other._rank) < 0 && (IsLocal, other.IsLocal) switch
     {
         (_, _) when Purpose < other.Purpose => true,
         (false, true) => Projects.IsEmpty || other.Projects.IsEmpty || _services.Overlaps(other._services) || Ties.Intersect(other.Ties).Any(),
@@ -71,9 +74,13 @@ internal sealed class DeploymentForm
     public string? StandsInFor(IEnumerable<Gap> gaps)
     {
         var formats = IsLocal && RunsProduct && _rank.Distance >= 0 ? gaps.Select(g => g.Deploys).OfType<string>().ToArray() : [];
-        var inDevelopment = Target.Workloads.SelectMany(w => w.Containers).Where(c => new EffectiveConfiguration([], c, null).Environment == "Development");
-        return Array.Find(formats, f => f == "Helm") ?? (formats.Length > 0 && inDevelopment.Count() * 2 > Projects.Length ? formats[0] : null);
+        return Array.Find(formats, f => f == "Helm") ?? (formats.Length > 0 && IsInDevelopment ? formats[0] : null);
     }
+
+    private bool IsInDevelopment =>
+        Target.Workloads.SelectMany(w => w.Containers).Count(c => new EffectiveConfiguration([], c, null).Environment == "Development") * 2 > Projects.Length;
+
+    private bool RunsOnPlatform => Target.Workloads.Any(w => w is { Containers.IsEmpty: false, Cloud.IsMachine: false });
 
     private IEnumerable<string> Ties => Projects.SelectMany(p => p.Solutions.Append(p.Path));
 

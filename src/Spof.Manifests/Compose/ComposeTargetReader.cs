@@ -28,7 +28,7 @@ internal sealed class ComposeTargetReader(
             Id = _context.TargetId,
             Kind = TargetKind.Compose,
             Name = project,
-            Workloads = [.. services.Select(s => ComposeWorkload.WorkloadOfService(s, IsJob(s, jobs), Definitions(s), _context))
+            Workloads = [.. services.Select(s => Clouds.WorkloadChecks.OfCompose(ComposeWorkload.WorkloadOfService(s, IsJob(s, jobs), Definitions(s), _context), s.Node, reading))
                 .Select(w => clusters.GetValueOrDefault(w.Id)?.Complete(w) ?? w)],
             Names = names,
             Routes = [.. routes.SelectMany(r => r.Proxy.Routes)],

@@ -80,7 +80,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
     private TargetDeclaration Declare(ClusterContent content, ManifestReading reading, List<Gap> gaps)
     {
         var (objects, objectGaps) = ObjectReader.Read(content.Objects);
-        var (workloads, workloadGaps) = new WorkloadReader(objects, new ConfigurationValues(objects), reading.Environment).Read();
+        var (workloads, workloadGaps) = new WorkloadReader(objects, new ConfigurationValues(objects), reading).Read();
         var pods = new PodIndex(workloads);
         var services = new ServiceReader(objects, pods);
         services.Read();

@@ -13,7 +13,7 @@ internal sealed record WorkloadReading(WorkloadDeclaration Declaration, YamlNode
 }
 
 /// <summary>Reads everything that has a pod template.</summary>
-internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues configuration, string environment)
+internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues configuration, Scanning.ManifestReading reading)
 {
     private static readonly string[] Kinds =
     [
@@ -21,7 +21,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
         "DeploymentConfig",
     ];
 
-    private readonly ContainerReader _containers = new(objects, configuration, environment);
+    private readonly ContainerReader _containers = new(objects, configuration, reading.Environment);
     private readonly VolumeReader _volumes = new(objects);
     private readonly DisruptionBudgets _budgets = new(objects);
     private readonly ScalingReader _scaling = new(objects);
@@ -123,7 +123,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
             Variants = [.. source.Variants.Select(v => v.ToEvidence())],
             Unknowns = [.. unknowns],
         };
-        return new WorkloadReading(declaration, labels, containers) { Avoids = PlacementReader.AvoidedPods(podSpec!) };
+        return new WorkloadReading(Clouds.WorkloadChecks.OfKubernetes(declaration, source.Node, podSpec!, objects, reading), labels, containers) { Avoids = PlacementReader.AvoidedPods(podSpec!) };
     }
 
     /// <summary>Only a bare pod and a job may ask for anything but Always.</summary>

@@ -18,14 +18,9 @@ internal static class FormatRecognition
 
     private static UnreadFormat? OfName(string path, ReadOnlySpan<char> name)
     {
-        if (Ends(name, ".tf") || Ends(name, ".tf.json") || Ends(name, ".tofu") || Ends(name, ".tofu.json") || name is "terragrunt.hcl" or "terragrunt.stack.hcl")
+        if (name is "terragrunt.hcl" or "terragrunt.stack.hcl")
         {
-            return UnreadFormat.Terraform;
-        }
-
-        if (Ends(name, ".bicep"))
-        {
-            return UnreadFormat.Bicep;
+            return UnreadFormat.Terragrunt;
         }
 
         if (name is "fly.toml")
@@ -49,38 +44,22 @@ internal static class FormatRecognition
 
     private static UnreadFormat? OfContent(ManifestFile file, FileSet files) =>
         ProjectPrograms.IsCandidate(file.Name) ? ProjectPrograms.RecognizeProgram(file, files)
-        : FileNames.IsYaml(file.Name) ? OfYaml(file) ?? OfTemplate(file)
+        : FileNames.IsYaml(file.Name) ? OfYaml(file)
         : TemplateOf(file.Name) is { } inner ? OfMarkup(file, inner)
-        : FileNames.IsJson(file.Name) || Ends(file.Name, ".template") ? OfJson(file, files) ?? OfTemplate(file)
+        : FileNames.IsJson(file.Name) || Ends(file.Name, ".template") ? OfJson(file)
         : OfOther(file);
 
-    /// <summary>Templates of clouds, which are written as YAML and as JSON.</summary>
-    private static UnreadFormat? OfTemplate(ManifestFile file)
-    {
-        if (Has(file, "AWSTemplateFormatVersion") || (Has(file, "Resources") && Has(file, "Type") && Has(file, "AWS::")))
-        {
-            return Has(file, "AWS::Serverless") ? UnreadFormat.Sam : UnreadFormat.CloudFormation;
-        }
-
-        return Has(file, "json.schemastore.org/aspire") ? UnreadFormat.AspireManifest : null;
-    }
-
-    private static UnreadFormat? OfJson(ManifestFile file, FileSet files)
+    private static UnreadFormat? OfJson(ManifestFile file)
     {
         if (TemplateMarkup.IsUnrendered(file))
         {
             return UnreadFormat.HelmTemplate;
         }
 
-        if (file.Text.Contains("deploymentTemplate.json#", StringComparison.OrdinalIgnoreCase))
-        {
-            var isWritten = Has(file, "\"_generator\"") && files.Contains(Path.ChangeExtension(file.Path, ".bicep"));
-            return isWritten ? null : UnreadFormat.Arm;
-        }
-
         return file.Name switch
         {
             "cdk.json" when Has(file, "\"app\"") => UnreadFormat.Cdk,
+            _ when Has(file, "json.schemastore.org/aspire") => UnreadFormat.AspireManifest,
             "railway.json" => UnreadFormat.Railway,
             "docker-bake.json" => UnreadFormat.Bake,
             _ => Has(file, "\"containerDefinitions\"") && Has(file, "\"image\"") ? UnreadFormat.EcsTask : null,

@@ -13,12 +13,14 @@ internal static class ManifestFiles
         var include = new PathPatterns(options.Include);
         var isExcluded = new PathPatterns(options.Exclude).In(root);
         var gaps = new List<Gap>();
+        var synthesised = new List<string>();
         var walk = new FolderWalk(root, gaps)
         {
             WithHidden = true,
             Skip = isExcluded,
             OnFilled = (folder, entries) =>
             {
+                synthesised.AddRange(entries.Where(e => Path.GetFileName(folder) == ToolFolders.CdkOutput && e is FileInfo { LinkTarget: null } && e.Name.EndsWith(".template.json", StringComparison.Ordinal)).Select(e => e.FullName));
                 if (entries.FirstOrDefault(e => IsManifest(e.Name)) is { } manifest && !isExcluded(manifest.FullName))
                 {
                     gaps.Add(new Gap(
@@ -26,7 +28,7 @@ internal static class ManifestFiles
                 }
             },
         };
-        var paths = walk.Files(root.Path, cancellation).Where(f => !isExcluded(f)).Select(root.Relative).Where(p => include.IsEmpty || include.Match(p)).ToList();
+        var paths = walk.Files(root.Path, cancellation).ToList().Concat(synthesised).Where(f => !isExcluded(f)).Select(root.Relative).Where(p => include.IsEmpty || include.Match(p)).ToList();
         paths.Sort(StringComparer.Ordinal);
         return (paths, gaps);
     }

@@ -1,3 +1,4 @@
+using Spof.Manifests.Clouds;
 using Spof.Manifests.Compose;
 using Spof.Manifests.Kubernetes;
 using Spof.Manifests.Proxies;
@@ -22,5 +23,5 @@ internal static class ManifestFormats
         new ApacheConfigParser(), new VarnishConfigParser(), new PgBouncerConfigParser(),
     ];
 
-    public static IReadOnlyList<IManifestFormat> All { get; } = [new KubernetesFormat(Proxies), new ComposeFormat(Proxies)];
+    public static IReadOnlyList<IManifestFormat> All { get; } = [CloudFormat.Terraform, CloudFormat.Arm, CloudFormat.CloudFormation, new KubernetesFormat(Proxies), new ComposeFormat(Proxies)];
 }

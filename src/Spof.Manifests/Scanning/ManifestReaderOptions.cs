@@ -21,6 +21,9 @@ public sealed record ManifestReaderOptions
     /// <summary>Charts, values and overlays that the user names.</summary>
     public StatedDeployments Stated { get; init; } = new();
 
+    /// <summary>True to make the checks of <see cref="ConceptCheck.WorkloadRule"/>.</summary>
+    public bool ChecksWorkloads { get; init; }
+
     /// <summary>Largest file that is read, in bytes; a larger one is a gap.</summary>
     public long MaxFileSize { get; init; } = 10 * 1024 * 1024;
 }

@@ -19,6 +19,12 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
     /// <summary>What the user says is deployed.</summary>
     public StatedDeployments Stated { get; init; } = new();
 
+    /// <summary>What Terraform installs into a cluster, and where it says so.</summary>
+    public List<(Kubernetes.Deployments.Deployment Deployment, SourcePosition At)> Installed { get; } = [];
+
+    /// <inheritdoc cref="ManifestReaderOptions.ChecksWorkloads"/>
+    public bool ChecksWorkloads { get; init; }
+
     public CancellationToken Cancellation { get; init; }
 
     /// <summary>True when manifests say what runs in a cluster.</summary>

@@ -28,17 +28,13 @@ internal sealed record UnreadFormat(string Name)
     /// <summary>True when a folder is named even for one file of it.</summary>
     public bool IsFolder { get; init; }
 
-    /// <summary>Word for several files of it.</summary>
-    public string Files { get; init; } = "files";
-
     /// <summary>True when a file of it that is no YAML is broken.</summary>
     public bool IsYaml { get; init; }
 
     /// <summary>True for what starts a system on the machine of a developer, wherever a cluster is declared too.</summary>
     public bool IsLocal { get; init; }
 
-    public static readonly UnreadFormat Terraform = new("Terraform") { IsTree = true, IsFolder = true };
-    public static readonly UnreadFormat Bicep = new("Bicep") { IsTree = true, IsFolder = true };
+    public static readonly UnreadFormat Terragrunt = new("Terragrunt") { IsTree = true, IsFolder = true };
     public static readonly UnreadFormat HelmTemplate = new("Helm") { What = "Helm template, not rendered" };
     public static readonly UnreadFormat Helmfile = new("Helmfile");
     public static readonly UnreadFormat KubernetesTemplate = new("Kubernetes") { What = "template of Kubernetes objects, not rendered" };
@@ -48,13 +44,10 @@ internal sealed record UnreadFormat(string Name)
     public static readonly UnreadFormat Tye = new("Project Tye") { IsLocal = true };
     public static readonly UnreadFormat DaprRun = new("Dapr") { What = "Dapr multi-app run file", IsLocal = true };
     public static readonly UnreadFormat AzureDeveloper = new("Azure Developer CLI") { What = "Azure Developer CLI project" };
-    public static readonly UnreadFormat Arm = new("ARM") { Files = "templates" };
     public static readonly UnreadFormat AzureContainers = new("Azure Container Apps");
     public static readonly UnreadFormat AzureContainerGroup = new("Azure Container Instances");
     public static readonly UnreadFormat AppServiceProfile = new("Azure App Service") { What = "publish profile for the Azure App Service", Role = UnreadRole.Mentions };
     public static readonly UnreadFormat ServiceFabric = new("Service Fabric") { IsTree = true };
-    public static readonly UnreadFormat CloudFormation = new("CloudFormation") { Files = "templates" };
-    public static readonly UnreadFormat Sam = new("AWS SAM") { Files = "templates" };
     public static readonly UnreadFormat Cdk = new("AWS CDK") { IsTree = true };
     public static readonly UnreadFormat EcsTask = new("Amazon ECS") { What = "Amazon ECS task definition" };
     public static readonly UnreadFormat Copilot = new("AWS Copilot");
@@ -82,7 +75,7 @@ internal sealed record UnreadFormat(string Name)
     /// <param name="aside">Why they are no part of the system; null when they are.</param>
     public Gap ToGap(SourcePosition at, int files, string? aside = null)
     {
-        var reason = $"not read by this version: {What ?? Name}" + (files > 1 ? $" ({files} {Files})" : "");
+        var reason = $"not read by this version: {What ?? Name}" + (files > 1 ? $" ({files} files)" : "");
         return aside is not null ? new Gap(at, $"{reason}; {aside}", GapKind.Note)
             : Role == UnreadRole.Deploys ? new Gap(at, reason) { Deploys = Name, Files = files }
             : new Gap(at, reason, Role == UnreadRole.Mentions ? GapKind.Note : GapKind.Unread);

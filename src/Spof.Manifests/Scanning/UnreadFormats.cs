@@ -24,6 +24,11 @@ internal static class UnreadFormats
         {
             if (FormatRecognition.RecognizeFormat(path, files) is { } format)
             {
+                if (format == UnreadFormat.Cdk && manifestFolders.Any(folder => RootedPath.FileName(folder) == Files.ToolFolders.CdkOutput && RootedPath.FoldersAround(path).Contains(RootedPath.Folder(folder))))
+                {
+                    continue;
+                }
+
                 units.AddFile(path, format);
                 if (format.IsYaml && files.Open(path)?.Yaml.Break is { } broken)
                 {

@@ -36,8 +36,4 @@ internal static class GoValues
 
     public static string TypeName(this Value value) =>
         value.Kind() switch { "map" => "map[string]interface {}", "slice" => "[]interface {}", "invalid" => "<nil>", var kind => kind };
-
-    /// <summary>The same, not known where what it was computed from is not.</summary>
-    public static Value DependingOn(this Value value, Doubt? doubt) =>
-        doubt is null || value.Unknown is not null ? value : value with { Unknown = new(doubt.Reason), Lines = null };
 }

@@ -19,7 +19,7 @@ internal sealed class Budget(CancellationToken cancellation = default)
         cancellation.ThrowIfCancellationRequested();
         if ((_left -= Math.Clamp(steps, 0, int.MaxValue)) < 0)
         {
-            throw new EvaluationException("it takes more steps than the limit allows");
+            throw new EvaluationException("it takes more steps than the limit allows") { IsFinal = true };
         }
     }
 
@@ -54,6 +54,9 @@ internal sealed class EvaluationException(string message, SourcePosition? at = n
 {
     /// <summary>Null where only the caller knows it.</summary>
     public SourcePosition? At { get; } = at;
+
+    /// <summary>True where nothing else can be evaluated either.</summary>
+    public bool IsFinal { get; init; }
 
     public static EvaluationException TooDeep(SourcePosition? at = null) => new($"it nests deeper than {Budget.MaxDepth} levels", at);
 }

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Spof.Manifests.Values;
 
 /// <summary>What the evaluator of a format computes with. It may hold secrets, and never leaves the reader.</summary>
-/// <param name="Data">Null, a <see cref="bool"/>, <see cref="long"/>, <see cref="double"/> or <see cref="string"/>, a list of values, or a <see cref="ValueMap"/>.</param>
+/// <param name="Data">Null, a <see cref="bool"/>, <see cref="long"/>, <see cref="double"/> or <see cref="string"/>, a list of values, a <see cref="ValueMap"/>, or an object of an evaluator.</param>
 /// <param name="At">Where it is written; null for what is computed from constants.</param>
 internal sealed record Value(object? Data, SourcePosition? At = null)
 {
@@ -20,6 +20,9 @@ internal sealed record Value(object? Data, SourcePosition? At = null)
 
     /// <summary>Of a text that a template made: where each line comes from.</summary>
     public IReadOnlyList<LineOrigin>? Lines { get; init; }
+
+    /// <summary>Of a text that is JSON or YAML: what it was made of, with its positions.</summary>
+    public Value? Encoded { get; init; }
 
     public bool IsNull => Data is null;
 
@@ -78,6 +81,9 @@ internal sealed record Value(object? Data, SourcePosition? At = null)
     /// <summary>Itself, unless it is null.</summary>
     public Value Or(Value other) => IsNull ? other : this;
 
+    /// <summary>The same, not known where what it was computed from is not.</summary>
+    public Value DependingOn(Doubt? doubt) => doubt is null || Unknown is not null ? this : this with { Unknown = new(doubt.Reason), Lines = null };
+
     /// <summary>A copy that shares no list and no map with it.</summary>
     public Value Copy() => Copy(scalar => scalar);
 
@@ -115,6 +121,9 @@ internal sealed record Doubt(string Reason, int? AbsentOr = null)
 {
     /// <summary>Stands in for a text that is not known. Where a host is wanted, it reads as a placeholder.</summary>
     public const string StandIn = "$(UNKNOWN)";
+
+    /// <summary>The known scalars of which it is one; empty where it may be anything.</summary>
+    public IReadOnlyList<Value> Options { get; init; } = [];
 }
 
 /// <summary>Where a line of rendered text comes from.</summary>

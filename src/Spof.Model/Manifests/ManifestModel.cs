@@ -37,6 +37,9 @@ public sealed record TargetDeclaration
 
     public required string Name { get; init; }
 
+    /// <summary>True for infrastructure as code.</summary>
+    public bool IsCloud => Kind is TargetKind.Terraform or TargetKind.CloudFormation or TargetKind.Arm;
+
     /// <summary>Environment that the target is for when it is another one than the scan asks about; null otherwise.</summary>
     public string? OtherEnvironment { get; init; }
 
@@ -131,6 +134,18 @@ public sealed record WorkloadDeclaration
 
     /// <summary>Configuration objects, secrets and files that its containers take over; images are told by the containers.</summary>
     public ImmutableArray<SharedPart> Configuration { get; init; } = [];
+
+    /// <summary>Null for what is no resource of a cloud.</summary>
+    public CloudService? Cloud { get; init; }
+
+    /// <summary>The checks that it does not pass.</summary>
+    public ImmutableArray<ConceptCheck> Checks { get; init; } = [];
+
+    /// <summary>Ids of the groups of machines on one of which it runs; empty where they are not declared.</summary>
+    public ImmutableArray<string> RunsOn { get; init; } = [];
+
+    /// <summary>Ids of the gateways through one of which it calls third parties; empty where it needs none, or where that is not known.</summary>
+    public ImmutableArray<string> Egress { get; init; } = [];
 
     /// <summary>What must stay up while nodes are drained; null where nothing says it.</summary>
     public DisruptionBudget? DisruptionBudget { get; init; }
@@ -312,6 +327,9 @@ public sealed record PlacementDeclaration
 
     /// <summary>What holds all instances on one host whose name is not known (a volume that one host alone can attach); else null.</summary>
     public Evidence? OneHost { get; init; }
+
+    /// <summary>The same for a zone.</summary>
+    public Evidence? OneZone { get; init; }
 
     /// <summary>Zones that instances are limited to; empty when the manifest does not say.</summary>
     public ImmutableArray<string> Zones { get; init; } = [];

@@ -16,7 +16,25 @@ public sealed record StatedDeployments
 
     /// <summary>Arguments of <c>--set-string</c>, for all charts.</summary>
     public ImmutableArray<string> SetString { get; init; } = [];
+
+    /// <summary>Root modules of Terraform.</summary>
+    public ImmutableArray<StatedModule> Modules { get; init; } = [];
+
+    /// <summary>Files of <c>--var-file</c>. One that lies in a root module is for that, any other for all.</summary>
+    public ImmutableArray<string> VariableFiles { get; init; } = [];
+
+    /// <summary>Arguments of <c>--var</c>, for all root modules.</summary>
+    public ImmutableArray<string> Variables { get; init; } = [];
+
+    /// <summary>For Bicep, ARM and CloudFormation: files of parameters, and assignments <c>name=value</c>.</summary>
+    public ImmutableArray<string> Parameters { get; init; } = [];
 }
+
+/// <param name="Folder">Folder of the module.</param>
+/// <param name="Files">Files of variables, relative to the module; later ones win.</param>
+/// <param name="Plan">What <c>terraform show -json</c> wrote of its plan; null for none.</param>
+/// <param name="At">Where it is stated.</param>
+public sealed record StatedModule(string Folder, ImmutableArray<string> Files, string? Plan, SourcePosition At);
 
 /// <param name="Chart">Folder of the chart.</param>
 /// <param name="Name">Name of the release; null for that of the chart.</param>

@@ -135,6 +135,14 @@ public sealed record Component
     /// <summary>How critical the user states it to be; null where nothing is stated.</summary>
     public StatedTier? Tier { get; init; }
 
+    /// <summary>Null for what is no resource of a cloud.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public CloudService? Cloud { get; init; }
+
+    /// <summary>The checks that it does not pass; a result holds them as findings.</summary>
+    [JsonIgnore]
+    public ImmutableArray<ConceptCheck> Checks { get; init; } = [];
+
     /// <summary>Id of the program of which this is some routes; null for everything else.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? PartOf { get; init; }

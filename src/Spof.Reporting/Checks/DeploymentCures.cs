@@ -12,6 +12,10 @@ internal static class DeploymentCures
         ["Skaffold"] = "skaffold render",
         ["Argo CD"] = "argocd app manifests",
         ["Flux"] = "flux build kustomization",
+        ["AWS CDK"] = "cdk synth",
+        ["Terraform"] = "terraform show -json PLAN",
+        ["Terragrunt"] = "terragrunt show -json PLAN",
+        ["Bicep"] = "bicep build",
         ["Aspire"] = "aspire publish",
         ["OpenShift template"] = "oc process",
     };

@@ -109,7 +109,7 @@ public sealed class SarifReport
         _json.WriteStartArray("tags");
         _json.WriteStringValue("reliability");
         _json.WriteStringValue("spof");
-        _json.WriteStringValue(id.StartsWith("SPOF7", StringComparison.Ordinal) ? "system" : "code");
+        _json.WriteStringValue(id is [_, _, _, _, '6' or '7', ..] ? "system" : "code");
         _json.WriteEndArray();
         _json.WriteEndObject();
         _json.WriteEndObject();

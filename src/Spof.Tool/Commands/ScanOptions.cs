@@ -31,6 +31,12 @@ internal sealed class ScanOptions
 
     public Option<string[]> SetString { get; } = new("--set-string") { HelpName = "key=value", Description = "The same, always as a text." };
 
+    public Option<string[]> VariableFiles { get; } = new("--var-file") { HelpName = "file", Description = "Variables for the Terraform module that the file lies in, else for all; repeatable." };
+
+    public Option<string[]> Variables { get; } = new("--var") { HelpName = "name=value", Description = "A variable for all root modules of Terraform; repeatable." };
+
+    public Option<string[]> Parameters { get; } = new("--parameters") { HelpName = "file", Description = "Parameters of Bicep, ARM or CloudFormation: a file, or name=value; repeatable." };
+
     public Option<string> Verbosity { get; } = new(VerbosityName, "-v")
     {
         HelpName = "level",
@@ -74,7 +80,7 @@ internal sealed class ScanOptions
 
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { Root, Config, NoConfig, Environment, Target, Values, Set, SetString, Exact, Restore, BinaryLog, NoCache, IgnoreAcceptances, Now, Load, TimeLimit, Verbosity, Quiet, NoLogo })
+        foreach (var option in new Option[] { Root, Config, NoConfig, Environment, Target, Values, Set, SetString, VariableFiles, Variables, Parameters, Exact, Restore, BinaryLog, NoCache, IgnoreAcceptances, Now, Load, TimeLimit, Verbosity, Quiet, NoLogo })
         {
             command.Options.Add(option);
         }
@@ -106,8 +112,8 @@ internal sealed class ScanOptions
         var options = new[] { Root, Config, Environment, Target, BinaryLog, Now }
             .Where(o => parsed.GetValue(o) is not null)
             .Select(o => (o.Name, parsed.GetValue(o)))
-            .Concat((parsed.GetValue(Values) ?? []).Select(file => (Values.Name, (string?)file)))
-            .Concat(new[] { Set, SetString }.SelectMany(o => parsed.GetValue(o) ?? [], (o, assignment) => (o.Name, (string?)WithoutSecrets(assignment))))
+            .Concat(new[] { Values, Set, SetString, VariableFiles, Variables, Parameters }
+                .SelectMany(o => parsed.GetValue(o) ?? [], (o, given) => (o.Name, (string?)(given.Contains('=') ? WithoutSecrets(given) : given))))
             .Concat(new[] { NoConfig, Exact, IgnoreAcceptances }.Where(o => parsed.GetValue(o)).Select(o => (o.Name, (string?)null)))
             .Concat(parsed.GetValue(Load) is var load and not 1m ? [(Load.Name, load.ToString(CultureInfo.InvariantCulture))] : []);
         return new NextCommands(path == "." ? null : path, resultFile, [.. options]);
@@ -122,7 +128,12 @@ internal sealed class ScanOptions
         var settings = noConfig ? SpofSettings.Default : SettingsFile.Load(parsed.GetValue(Config), folder, root);
         var deployments = settings.Deployments with
         {
-            Values = [.. (parsed.GetValue(Values) ?? []).Select(file => ValuesFile(file, folder))], Set = [.. parsed.GetValue(Set) ?? []], SetString = [.. parsed.GetValue(SetString) ?? []],
+            Values = [.. (parsed.GetValue(Values) ?? []).Select(file => ScannedFile(Values, file, folder))],
+            Set = [.. parsed.GetValue(Set) ?? []],
+            SetString = [.. parsed.GetValue(SetString) ?? []],
+            VariableFiles = [.. (parsed.GetValue(VariableFiles) ?? []).Select(file => ScannedFile(VariableFiles, file, folder))],
+            Variables = [.. (parsed.GetValue(Variables) ?? []).Select(given => given.Contains('=') ? given : throw new UserError($"{Variables.Name} takes name=value"))],
+            Parameters = [.. settings.Deployments.Parameters, .. (parsed.GetValue(Parameters) ?? []).Select(given => given.Contains('=') ? given : ScannedFile(Parameters, given, folder))],
         };
         return new ScanRequest
         {
@@ -173,8 +184,8 @@ internal sealed class ScanOptions
     private static string WithoutSecrets(string assignments) =>
         assignments.Split(',').All(a => a.Split('=') is [_, var value] && (bool.TryParse(value, out _) || byte.TryParse(value, out _))) ? assignments : assignments.Split('=')[0] + "=…";
 
-    private string ValuesFile(string path, string folder) => ExistingFile(path, Values.Name) is var full && ScanRoot.IsBelow(folder, full)
-        ? Path.GetRelativePath(folder, full).Replace('\\', '/') : throw new UserError($"{Values.Name}: '{path}' is not in the scanned folder");
+    private static string ScannedFile(Option option, string path, string folder) => ExistingFile(path, option.Name) is var full && ScanRoot.IsBelow(folder, full)
+        ? Path.GetRelativePath(folder, full).Replace('\\', '/') : throw new UserError($"{option.Name}: '{path}' is not in the scanned folder");
 
     private static string ExistingFile(string path, string option) =>
         File.Exists(path) ? System.IO.Path.GetFullPath(path) : throw new UserError($"{option}: '{path}' does not exist");

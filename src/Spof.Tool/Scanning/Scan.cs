@@ -63,6 +63,7 @@ internal static class Scan
     {
         Root = request.Folder,
         Environment = request.Environment ?? request.Settings.Environment ?? "Production",
+        ChecksWorkloads = request.Settings.Rules.Any(rule => rule.Level > FindingLevel.None && rule.Pattern.Equals(ConceptCheck.WorkloadRule, StringComparison.OrdinalIgnoreCase)),
         Stated = request.Settings.Deployments,
         Include = request.Settings.Include,
         Exclude = request.Settings.Exclude,

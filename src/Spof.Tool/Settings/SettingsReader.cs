@@ -22,7 +22,7 @@ internal static class SettingsReader
         }
 
         var inputs = Mapping(root, "inputs", "environment", "manifests");
-        var manifests = Mapping(inputs, "manifests", "include", "exclude", "helm", "kustomize");
+        var manifests = Mapping(inputs, "manifests", "include", "exclude", "helm", "kustomize", "terraform", "parameters");
         var gate = Mapping(root, "gate", "failOn", "coverage", "budget");
         var settings = new SpofSettings
         {
@@ -33,6 +33,8 @@ internal static class SettingsReader
             Deployments = new()
             {
                 Releases = [.. Items(manifests, "helm").Select(Release)],
+                Modules = [.. Items(manifests, "terraform").Select(Module)],
+                Parameters = Texts(manifests, "parameters"),
                 Overlays = [.. Texts(manifests, "kustomize").Select(folder => (folder, manifests!["kustomize"]!.At))],
             },
             EntryPoints = [.. Items(root, "entryPoints").Select(EntryPoint)],
@@ -52,6 +54,12 @@ internal static class SettingsReader
     {
         CheckKeys(node, "each of 'helm'", "chart", "release", "namespace", "values", "set");
         return new(Required(node, "chart"), OptionalText(node, "release"), OptionalText(node, "namespace"), Texts(node, "values"), Texts(node, "set"), node.At);
+    }
+
+    private static StatedModule Module(YamlNode node)
+    {
+        CheckKeys(node, "each of 'terraform'", "dir", "tfvars", "plan");
+        return new(Required(node, "dir"), Texts(node, "tfvars"), OptionalText(node, "plan"), node.At);
     }
 
     private static EntryPointSetting EntryPoint(YamlNode node)

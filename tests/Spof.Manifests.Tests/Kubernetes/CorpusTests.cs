@@ -57,15 +57,6 @@ public sealed class CorpusTests
     }
 
     [Fact]
-    public void Sock_shop_lists_its_Terraform_as_not_read()
-    {
-        var gaps = Corpus.Read("sock-shop").Gaps.Select(g => g.At.Path).ToList();
-
-        Assert.Contains("deploy/kubernetes/terraform", gaps);
-        Assert.DoesNotContain(gaps, g => g.Contains("/templates/", StringComparison.Ordinal));
-    }
-
-    [Fact]
     public void Robot_shop_has_three_plain_workloads_beside_its_chart()
     {
         var model = Corpus.Read("robot-shop");

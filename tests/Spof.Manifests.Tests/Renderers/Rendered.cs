@@ -11,7 +11,7 @@ namespace Spof.Manifests.Tests.Renderers;
 /// <summary>The objects of a chart or overlay, as we make them and as the real tool does.</summary>
 internal sealed record Rendered(List<Value> Objects, List<Gap> Gaps)
 {
-    /// <summary>The folder that holds <c>helm</c> and <c>kustomize</c>; null where nobody names one.</summary>
+    /// <summary>The folder that holds the real tools; null where nobody names one.</summary>
     public static string? Tools { get; } = Environment.GetEnvironmentVariable("SPOF_RENDERERS");
 
     public static FileSet FilesIn(string root) => new(root, ManifestFiles.List(new() { Root = root }, default).Paths, int.MaxValue);
@@ -27,14 +27,20 @@ internal sealed record Rendered(List<Value> Objects, List<Gap> Gaps)
     /// <summary>Null where the tool refuses.</summary>
     public static List<Value>? ByTheRealTool(string folder)
     {
-        Assert.SkipWhen(Tools is null, "SPOF_RENDERERS names no folder with helm and kustomize.");
         string[] command = File.Exists(Path.Join(folder, Chart.FileName)) ? ["helm", "template", "demo", folder]
             : ["kustomize", "build", "--load-restrictor", "LoadRestrictionsNone", folder];
-        using var tool = Process.Start(new ProcessStartInfo(Path.Join(Tools, command[0]), command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        return Run(folder, command) is { } text ? [.. YamlConversion.Parse(text).SelectMany(ObjectValues.ObjectsIn)] : null;
+    }
+
+    /// <summary>What a real tool prints; null where it fails. Skips the test where the tool is not there.</summary>
+    public static string? Run(string folder, params string[] command)
+    {
+        Assert.SkipUnless(File.Exists(Path.Join(Tools, command[0])), $"SPOF_RENDERERS names no folder with {command[0]}.");
+        using var tool = Process.Start(new ProcessStartInfo(Path.Join(Tools, command[0]), command[1..]) { WorkingDirectory = folder, RedirectStandardOutput = true, RedirectStandardError = true })!;
         tool.BeginErrorReadLine();
         var text = tool.StandardOutput.ReadToEnd();
         tool.WaitForExit();
-        return tool.ExitCode == 0 ? [.. YamlConversion.Parse(text).SelectMany(ObjectValues.ObjectsIn)] : null;
+        return tool.ExitCode == 0 ? text : null;
     }
 
     /// <summary>The paths of all that differs in the objects that are read, apart from what we call unknown, and sums of texts.</summary>

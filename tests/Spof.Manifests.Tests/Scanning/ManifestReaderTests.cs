@@ -176,10 +176,6 @@ public sealed class ManifestReaderTests
     }
 
     [Theory]
-    [InlineData("infra/main.tf", "resource \"x\" \"y\" {}", "infra", "Terraform")]
-    [InlineData("infra/main.bicep", "param x string", "infra", "Bicep")]
-    [InlineData("stack.yaml", "AWSTemplateFormatVersion: '2010-09-09'\n", "stack.yaml", "CloudFormation")]
-    [InlineData("arm.json", "{ \"$schema\": \"https://schema.management.azure.com/schemas/2019-04-01/deploymentTemplate.json#\" }", "arm.json", "ARM")]
     [InlineData("aspire-manifest.json", "{ }", "aspire-manifest.json", "Aspire manifest")]
     [InlineData("a.yaml", "apiVersion: v1\nkind: Pod\nmetadata: { name: \"{{ .Release.Name }}\" }\n", "a.yaml", "Helm template")]
     public void Formats_that_are_not_read_are_listed(string path, string text, string at, string format)
@@ -190,27 +186,6 @@ public sealed class ManifestReaderTests
         Assert.Equal(at, gap.At.Path);
         Assert.StartsWith("not read by this version: " + format, gap.Reason, StringComparison.Ordinal);
         Assert.False(gap.IsError);
-    }
-
-    [Fact]
-    public void A_folder_of_Terraform_is_one_gap()
-    {
-        using var tree = new TempTree(("infra/main.tf", ""), ("infra/variables.tf", ""), ("other/main.tf", ""));
-
-        Assert.Equal(["infra", "other"], tree.Read().Gaps.Select(g => g.At.Path));
-    }
-
-    [Fact]
-    public void Templates_of_CloudFormation_are_listed_once_per_folder_with_their_number()
-    {
-        const string Template = "AWSTemplateFormatVersion: '2010-09-09'\nResources: {}\n";
-        using var tree = new TempTree(
-            ("net/vpc.yaml", Template), ("net/old.template", "{ \"Resources\": { \"A\": { \"Type\": \"AWS::EC2::VPC\" } } }"), ("main.yml", Template),
-            ("mail/welcome.template", "Dear customer"));
-
-        Assert.Equal(
-            [("main.yml", "not read by this version: CloudFormation"), ("net", "not read by this version: CloudFormation (2 templates)")],
-            tree.Read().Gaps.Select(g => (g.At.Path, g.Reason)));
     }
 
     [Fact]

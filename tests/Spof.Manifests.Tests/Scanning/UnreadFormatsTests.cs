@@ -18,11 +18,7 @@ public sealed class UnreadFormatsTests
         [.. Read(files).Where(g => g.Deploys is not null).Select(g => (g.Deploys, g.Files))];
 
     [Theory]
-    [InlineData("Terraform", "main.tofu", "")]
-    [InlineData("Terraform", "live/terragrunt.hcl", "terraform { source = \"../modules/shop\" }\n")]
-    [InlineData("ARM", "azuredeploy.json", "{ \"$schema\": \"https://schema.management.azure.com/schemas/2018-05-01/subscriptionDeploymentTemplate.json#\", \"resources\": [] }")]
-    [InlineData("AWS SAM", "template.yaml", "Transform: AWS::Serverless-2016-10-31\nResources:\n  Fn:\n    Type: AWS::Serverless::Function\n")]
-    [InlineData("AWS SAM", "serverless.template", "{ \"AWSTemplateFormatVersion\": \"2010-09-09\", \"Transform\": \"AWS::Serverless-2016-10-31\" }")]
+    [InlineData("Terragrunt", "live/terragrunt.hcl", "terraform { source = \"../modules/shop\" }\n")]
     [InlineData("AWS CDK", "cdk.json", "{ \"app\": \"dotnet run --project src/Infra\" }")]
     [InlineData("AWS CDK", "Infra.csproj", "<Project Sdk=\"Microsoft.NET.Sdk\"><ItemGroup><PackageReference Include=\"Amazon.CDK.Lib\" /></ItemGroup></Project>")]
     [InlineData("Pulumi", "Infra.csproj", "<Project Sdk=\"Microsoft.NET.Sdk\"><ItemGroup><PackageReference Include=\"Pulumi.AzureNative\" /></ItemGroup></Project>")]
@@ -87,10 +83,10 @@ public sealed class UnreadFormatsTests
     public void What_only_looks_like_it_is_passed_over(string path, string text) => Assert.Empty(Read((path, text)));
 
     [Theory]
-    [InlineData("tests/fixtures/main.tf", "")]
-    [InlineData("test/azuredeploy/main.bicep", "")]
-    [InlineData("docs/examples/main.tf", "")]
-    [InlineData("Shop.IntegrationTests/infra/main.tf", "")]
+    [InlineData("tests/fixtures/terragrunt.hcl", "")]
+    [InlineData("test/azuredeploy/fly.toml", "")]
+    [InlineData("docs/examples/terragrunt.hcl", "")]
+    [InlineData("Shop.IntegrationTests/infra/terragrunt.hcl", "")]
     [InlineData(".github/workflows/deploy.yml", "jobs:\n  x:\n    steps:\n      - uses: azure/webapps-deploy@v3\n")]
     [InlineData(".github/workflows/deploy.yml", "jobs:\n  x:\n    steps:\n      - run: az containerapp up --name shop\n")]
     [InlineData("start-rabbit.sh", "docker run -d -p 5672:5672 rabbitmq\n")]
@@ -104,15 +100,15 @@ public sealed class UnreadFormatsTests
     }
 
     [Fact]
-    public void An_environment_may_be_called_test() => Assert.Equal([("Terraform", 1)], Deployed(("infra/test/main.tf", "")));
+    public void An_environment_may_be_called_test() => Assert.Equal([("Terragrunt", 1)], Deployed(("infra/test/terragrunt.hcl", "")));
 
     [Fact]
     public void Modules_belong_to_the_folder_above_them_and_their_files_are_counted()
     {
-        var gaps = Read(("infra/main.tf", ""), ("infra/variables.tf", ""), ("infra/modules/db/main.tf", ""), ("infrastructure/main.tf", ""));
+        var gaps = Read(("infra/terragrunt.hcl", ""), ("infra/terragrunt.stack.hcl", ""), ("infra/modules/db/terragrunt.hcl", ""), ("infrastructure/terragrunt.hcl", ""));
 
         Assert.Equal([("infra", 3), ("infrastructure", 1)], gaps.Select(g => (g.At.Path, g.Files)));
-        Assert.Equal("not read by this version: Terraform (3 files)", gaps[0].Reason);
+        Assert.Equal("not read by this version: Terragrunt (3 files)", gaps[0].Reason);
     }
 
     [Fact]
@@ -122,11 +118,6 @@ public sealed class UnreadFormatsTests
 
         Assert.Equal((GapKind.Note, null), (gap.Kind, gap.Deploys));
     }
-
-    [Fact]
-    public void A_template_that_Bicep_wrote_is_not_counted_beside_its_source() => Assert.Equal(
-        [("Bicep", 1)],
-        Deployed(("main.bicep", ""), ("main.json", "{ \"$schema\": \"https://schema.management.azure.com/schemas/2019-04-01/deploymentTemplate.json#\", \"metadata\": { \"_generator\": { \"name\": \"bicep\" } } }")));
 
     [Fact]
     public void An_application_whose_manifests_lie_in_the_tree_is_represented_by_them() => Assert.Empty(Read(

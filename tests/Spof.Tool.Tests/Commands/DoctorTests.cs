@@ -52,12 +52,12 @@ public sealed class DoctorTests : IDisposable
     [Fact]
     public async Task Each_format_that_deploys_and_is_not_read_comes_with_its_cure()
     {
-        _shop.Write("infra/main.tf", "");
-        _shop.Write("infra/db.tf", "");
+        _shop.Write("infra/Dockerrun.aws.json", "");
+        _shop.Write("infra/db/Dockerrun.aws.json", "");
         _shop.Write("chart/Chart.yaml", "apiVersion: v2\nname: shop\n");
         _shop.Write("chart/templates/all.yaml", "{{ required \"a licence\" .Values.licence }}");
         var (_, text, _) = await DoctorAsync();
-        Assert.Contains("Terraform deploys the system or a part of it, and 2 files are not read\n       - infra:1: not read by this version: Terraform (2 files)\n       fix  state what it runs", text, StringComparison.Ordinal);
+        Assert.Contains("Elastic Beanstalk deploys the system or a part of it, and 2 files are not read\n       - infra:1: not read by this version: Elastic Beanstalk (2 files)\n       fix  state what it runs", text, StringComparison.Ordinal);
         Assert.Contains("fix  give a chart the values that it lacks with --values", text, StringComparison.Ordinal);
         Assert.DoesNotContain("other inputs", text, StringComparison.Ordinal);
     }

@@ -9,7 +9,7 @@ public sealed class NothingToAnalyseTests : IDisposable
 
     [Theory]
     [InlineData(null, null, 3, "spof: nothing to analyse: no C# project and no manifest was found", "nothing to analyse: no C# project and no manifest was found")]
-    [InlineData("main.tf", "resource \"aws_instance\" \"web\" {}", 4, "gate: not judged: nothing that deploys the system was read",
+    [InlineData("terragrunt.hcl", "", 4, "gate: not judged: nothing that deploys the system was read",
         "nothing to analyse: nothing of what was found could be read (spof doctor lists it: 1)")]
     public async Task No_command_answers(string? file, string? text, int scanned, string said, string message)
     {

@@ -12,7 +12,8 @@ internal static class RuleTable
     /// <summary>Families by the first digit of their ids, what people ask first on top.</summary>
     private static readonly (char Digit, string Name)[] Families =
     [
-        ('7', "The whole system"), ('1', "Endpoints"), ('2', "Data stores and brokers"), ('3', "Remote calls"), ('4', "State in one process"), ('5', "Health and automation"),
+        ('7', "The whole system"), ('6', "Resources of a cloud"),
+        ('1', "Endpoints"), ('2', "Data stores and brokers"), ('3', "Remote calls"), ('4', "State in one process"), ('5', "Health and automation"),
     ];
 
     /// <summary>The text with the tables between its marks.</summary>

@@ -20,11 +20,11 @@ public sealed class EShopOnContainersTests
 
         Assert.Equal("compose:src", Assert.Single(assessment.System.Targets, t => t.Role == TargetRole.Judged).Id);
         var cluster = assessment.System.Targets.Single(t => t.Id == "k8s");
-        Assert.Equal("nginx-ingress-controller", Assert.Single(cluster.Components, c => c.CanFail).Name);
+        Assert.Equal("nginx-ingress-controller", Assert.Single(cluster.Components, c => c is { CanFail: true, Cloud: null }).Name);
         Assert.Equal(["identity", "webmvc"], cluster.Unlinked.Select(u => u.Text));
         Assert.Equal(["k8s:default/Service/rabbitmq-admin", "k8s:default/Service/sql-service"], cluster.Unknowns.Select(u => u.What).Order(StringComparer.Ordinal));
         Assert.Contains(assessment.System.Gaps, g => g is { Deploys: "Helm", Reason: "Helm: no template \"apigwms.fullname\" is defined." });
-        Assert.Equal(["SPOF7001"], assessment.Findings.Where(f => f.TargetId == cluster.Id).Select(f => f.RuleId));
+        Assert.Equal(["SPOF7001"], assessment.Findings.Where(f => f.TargetId == cluster.Id && f.Level > FindingLevel.Note).Select(f => f.RuleId));
     }
 
     [Fact]

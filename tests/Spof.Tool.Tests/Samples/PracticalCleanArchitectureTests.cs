@@ -8,7 +8,7 @@ public sealed class PracticalCleanArchitectureTests
     [Fact]
     public async Task The_three_systems_are_assessed_apart()
     {
-        var targets = (await Scanned.CorpusAsync("practical-clean-architecture")).System.Targets.Where(t => t.Role == TargetRole.Judged).ToArray();
+        var targets = (await Scanned.CorpusAsync("practical-clean-architecture")).System.Targets.Where(t => t is { Role: TargetRole.Judged, Kind: TargetKind.Kubernetes }).ToArray();
 
         Assert.Equal(["k8s:src/Microservices", "k8s:src/ModularMonolith", "k8s:src/Monolith"], targets.Select(t => t.Id));
         Assert.Equal([1, 1, 1], targets.Select(t => t.Components.Count(c => c.Name.EndsWith("-db", StringComparison.Ordinal))));

@@ -59,7 +59,6 @@ public sealed class SockShopTests
             [
                 "deploy/kubernetes/autoscaling/cart-hsc.yaml",
                 "deploy/kubernetes/manifests-policy/netpol-cart-access.yaml", "deploy/kubernetes/manifests-policy/netpol-cart-db-access.yaml",
-                "deploy/kubernetes/terraform",
             ],
             gaps.Select(g => g.At.Path));
     }

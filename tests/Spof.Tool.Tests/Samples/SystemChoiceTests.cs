@@ -175,8 +175,8 @@ public sealed class SystemChoiceTests : IDisposable
 
     [Theory]
     [InlineData("chart/Chart.yaml", "Production", 4)]
-    [InlineData("infra/main.tf", "Development", 4)]
-    [InlineData("infra/main.tf", "Production", 1)]
+    [InlineData("infra/terragrunt.hcl", "Development", 4)]
+    [InlineData("infra/terragrunt.hcl", "Production", 1)]
     [InlineData("examples/Chart.yaml", "Development", 1)]
     public async Task Compose_of_a_developer_gives_no_verdict_on_a_production_that_is_not_read(string unread, string environment, int code)
     {

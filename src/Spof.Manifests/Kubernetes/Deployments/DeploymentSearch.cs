@@ -39,6 +39,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
             Render(Deployment.OfOverlay(RootedPath.Folder(path), new(path, 1)), new(path, 1), Choice.Convention, null);
         }
 
+        reading.Installed.ForEach(installed => Render(installed.Deployment, installed.At, Choice.Controller, null));
         FollowPlain([.. plain.Where(f => !Used.Contains(f.Path))]);
         foreach (var path in _files.Paths.Where(Helmfile.IsAt))
         {

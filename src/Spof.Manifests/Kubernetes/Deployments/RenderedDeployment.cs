@@ -7,7 +7,7 @@ internal enum Choice
 {
     User,
 
-    /// <summary>Argo CD or Flux, which keep a cluster as the tree says.</summary>
+    /// <summary>Argo CD, Flux or Terraform, which keep a cluster as the tree says.</summary>
     Controller,
 
     /// <summary>Helmfile, Skaffold or a script, which a developer may run too.</summary>

@@ -1,0 +1,48 @@
+namespace Spof.Linking;
+
+/// <summary>What a program needs of the cloud around it, although no address says so.</summary>
+internal static class CloudEdges
+{
+    /// <summary>The machines that it runs on, and a gateway for each call of a third party.</summary>
+    public static void AddInfrastructureEdges(TargetGraph graph)
+    {
+        foreach (var workload in graph.Declaration.Workloads)
+        {
+            var id = graph.Find(workload.Id)!.Id;
+            if (!workload.RunsOn.IsEmpty)
+            {
+                var need = new Dependency { From = id, Targets = workload.RunsOn, Strength = Strength.Hard, Evidence = [workload.At with { How = Certainty.Inferred }] };
+                var doubt = new Unknown(Unknown.Strength, "nothing shows in which of the clusters it runs", workload.At.At);
+                List<Dependency> needs = workload is { Cloud: null, RunsOn.Length: > 1 } ? [.. workload.RunsOn.Select(c => need with { Targets = [c], Strength = Strength.Unknown, Unknowns = [doubt] })] : [need];
+                needs.ForEach(graph.AddDependency);
+            }
+
+            foreach (var call in workload.Egress.IsEmpty ? [] : graph.DependenciesOf(id).Where(d => d.Targets.All(t => graph.Find(t)!.Kind == ComponentKind.ThirdParty)).ToList())
+            {
+                graph.AddDependency(call with { Targets = workload.Egress, Needed = 1, Client = null, Weakness = null });
+            }
+        }
+    }
+
+    /// <summary>
+    /// The store that a client means whose address is given outside of the files: of those of its product, the one that the settings or grants of the program name,
+    /// else the one that is called like the client, else the only one. Null where that is not one.
+    /// </summary>
+    public static WorkloadDeclaration? StoreOf(TargetGraph graph, Component caller, CodeDependency client)
+    {
+        var (target, product) = (graph.Declaration, ComponentKinds.OfClient(client.Technology)?.Technology);
+        var stores = target.Workloads.Where(w => w.Cloud is not null && w.Technology == product).ToList();
+        if (stores.Count < 2)
+        {
+            return stores.FirstOrDefault();
+        }
+
+        var hosts = target.Workloads.Where(w => graph.Find(w.Id)!.Id == caller.Id).SelectMany(w => w.Containers).SelectMany(c => c.Environment).SelectMany(s => s.Endpoints, (_, e) => e.Host).ToHashSet();
+        var told = target.Names.Where(n => hosts.Contains(n.Name)).Select(n => n.Id).Concat(target.Traffic.Where(t => graph.Find(t.FromWorkloadId)?.Id == caller.Id).Select(t => t.ToWorkloadId));
+        var name = NameLikeness.Stem(Spof.Text.ConfigurationKey.Leaf(client.Address.Key ?? client.Name));
+        var named = stores.IntersectBy(told, s => s.Id).ToList();
+        return named is [var only] ? only
+            : stores.FindAll(s => name.Length > 2 && NameLikeness.Normalise(s.Name).Contains(name, StringComparison.Ordinal)) is [var alike] ? alike
+            : Spof.Libraries.Server.Named(client.Technology)?.AmazonName is not null ? named.FirstOrDefault() : null;
+    }
+}

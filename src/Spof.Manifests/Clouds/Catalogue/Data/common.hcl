@@ -1,0 +1,99 @@
+# The catalogue of cloud resources. docs/clouds.md, "Adding a type", tells how it is written.
+
+# Every fact that is read of a resource, with its value where a service says nothing.
+defaults {
+  name       = name
+  kind       = null # A ComponentKind; null for what is no component.
+  technology = null
+  published  = null # Its row among the published availabilities.
+  region     = location ?? region ?? provider_region()
+
+  # Redundancy
+  managed     = false                # The provider runs as many as it takes, and says no number.
+  instances   = this.managed ? 2 : 1 # The least that run.
+  most        = null                 # The most that an autoscaler runs.
+  replication = null                 # Of a store: standby, manual, quorum, sharded; null where all copies serve.
+  subnets     = null
+  zones       = given(this.subnets) ? subnet_zones(this.subnets) : this.managed ? 3 : null # Names, or how many; null where nothing spreads the instances.
+  shared_host = null                                                                       # Name of the one host that it shares with others.
+  redundant   = this.instances >= 2
+  spread      = this.redundant && zone_count() >= 2
+
+  # Addresses and needs
+  hosts      = null
+  stands_for = null                                 # What a reference to it means, where that is not itself.
+  value      = null                                 # Of a secret.
+  settings   = null                                 # What a program reads from it as configuration: name, value.
+  needs      = null                                 # One of these must be up.
+  egress     = find(this.subnets, "subnet").gateway # One of these must be up to call third parties.
+  grants     = null                                 # What it is allowed to use.
+  routes     = null                                 # host, path, port, to.
+  public     = false
+
+  # Programs
+  script      = null                                                                                     # Of a virtual machine: what it runs at its start.
+  containers  = this.script == null ? null : { env = { name = "start-up script", value = this.script } } # name, image, env (name, value or secret), code, handler, liveness.
+  worker      = false                                                                                    # Nobody calls it.
+  azd_service = null                                                                                     # What azure.yaml calls it.
+
+  # Judgements
+  checks        = {} # By concept: true, false, unknown, or null where it does not apply.
+  fix_instances = null
+  fix_zones     = null
+}
+
+# Azure's list of regions, 2025-09-23.
+regions_without_zones = [
+  "australiacentral", "australiacentral2", "australiasoutheast", "brazilsoutheast", "canadaeast", "francesouth", "germanynorth", "koreasouth", "northcentralus", "norwaywest",
+  "southafricawest", "southindia", "switzerlandwest", "uaecentral", "ukwest", "westcentralus", "westindia", "westus",
+]
+
+service "subnet" {
+  type "aws_subnet" "aws_default_subnet" "AWS::EC2::Subnet" {}
+  zone     = availability_zone ?? availability_zone_id ?? unknown("AWS chooses the zone of a subnet")
+  is_roomy = !has(cidr_block, "/28")
+  gateway  = users("route table association", "subnet").table.gateway
+}
+
+service "secret" {
+  type "aws_secretsmanager_secret" "google_secret_manager_secret" {
+    name  = secret_id ?? name
+    value = first(users("secret", "version_of")).value
+  }
+  type "aws_secretsmanager_secret_version" "google_secret_manager_secret_version" {
+    version_of = find(secret_id ?? secret, "secret")
+    value      = secret_string ?? secret_string_wo ?? secret_data
+  }
+  type "AWS::SecretsManager::Secret" { value = secret_string ?? first(users("secret", "version_of")).value ?? generate_secret_string.secret_string_template }
+  type "AWS::SecretsManager::SecretTargetAttachment" {
+    version_of = find(secret_id, "secret")
+    value      = target_id
+  }
+  type "aws_ssm_parameter" "AWS::SSM::Parameter" { value = value ?? insecure_value }
+  type "azurerm_key_vault_secret" "Microsoft.KeyVault/vaults/secrets" {
+    store = find(key_vault_id ?? parent)
+    value = value
+  }
+  type "azurerm_app_configuration_key" "Microsoft.AppConfiguration/configurationStores/keyValues" {
+    name  = key ?? name
+    store = find(configuration_store_id ?? parent)
+    value = value ?? vault_key_reference
+  }
+}
+
+service "identity" {
+  type "azurerm_user_assigned_identity" "Microsoft.ManagedIdentity/userAssignedIdentities" {}
+  type "aws_iam_role" "AWS::IAM::Role" { own = mentioned(inline_policy.policy, policies) }
+  grants = all(this.own, users("grant", "holder").scope)
+}
+
+service "grant" {
+  type "azurerm_role_assignment" "Microsoft.Authorization/roleAssignments" {
+    holder = mentioned(principal_id)
+    scope  = mentioned(scope)
+  }
+  type "aws_iam_role_policy" "AWS::IAM::Policy" {
+    holder = find(role ?? roles, "identity")
+    scope  = mentioned(policy ?? policy_document)
+  }
+}

@@ -1,0 +1,176 @@
+# Google Cloud. "Schema": that of the provider google 7.33.0, read on 2026-12-25.
+
+service "Cloud Run" {
+  source = "Cloud Run, Zonal redundancy (2026-01-22): regional, and routed around a zone that fails."
+  type "google_cloud_run_v2_service" { most = template.scaling.max_instance_count }
+  type "google_cloud_run_service" { most = template.metadata.annotations["autoscaling.knative.dev/maxScale"] }
+  type "google_cloud_run_v2_job" { worker = true }
+  kind      = "Workload"
+  published = "*.run.app"
+  managed   = this.most != 1
+  sockets   = [for db in mentioned(template.volumes.cloud_sql_instance, template.metadata.annotations) : { name = "a Cloud SQL connection", value = db }]
+  containers = [for c in template.containers ?? template.spec.containers ?? template.template.containers : {
+    name     = c.name
+    image    = c.image
+    env      = all(this.sockets, [for e in c.env : { name = e.name, value = e.value, secret = e.value_source.secret_key_ref.secret ?? e.value_from.secret_key_ref.name }])
+    liveness = c.liveness_probe.http_get.path
+  }]
+  public        = !this.worker && ingress != "INGRESS_TRAFFIC_INTERNAL_ONLY"
+  fix_instances = "Let it scale to more than one instance."
+}
+
+service "Cloud Functions" {
+  type "google_cloudfunctions_function" "google_cloudfunctions2_function" {}
+  kind       = "Workload"
+  managed    = true
+  containers = { env = pairs(service_config.environment_variables ?? environment_variables) }
+  worker     = given(event_trigger)
+  public     = !this.worker
+}
+
+service "Compute Engine instance" {
+  type "google_compute_instance" {}
+  kind          = is_for_operators() ? null : "Workload"
+  zones         = zones_of(zone)
+  script        = script(metadata_startup_script, metadata)
+  checks        = { "vm.spot" = scheduling.preemptible != true, "vm.auto-restart" = scheduling.automatic_restart != false }
+  fix_instances = "Run it as a regional managed instance group of at least two, behind a load balancer."
+}
+
+service "managed instance group" {
+  source = "Schema: no instance without a target size. Compute Engine, Regional MIGs: spread evenly, unless the shape is ANY_SINGLE_ZONE."
+  type "google_compute_instance_group_manager" { zones = zones_of(zone) ?? 1 }
+  type "google_compute_region_instance_group_manager" { zones = distribution_policy_target_shape == "ANY_SINGLE_ZONE" ? 1 : zones_of(distribution_policy_zones) ?? 2 }
+  kind          = "Workload"
+  scaler        = first(users("autoscaler", "group")).policy
+  instances     = this.scaler.min_replicas ?? target_size ?? 0
+  most          = this.scaler.max_replicas
+  script        = script(find(version.instance_template).script)
+  checks        = { "asg.min-size" = this.redundant, "asg.multi-az" = this.redundant ? this.spread : null, "asg.auto-repair" = given(auto_healing_policies) }
+  fix_instances = "Run at least two machines: 'target_size', or 'min_replicas' of its autoscaler."
+  fix_zones     = "Use a regional group over at least two zones."
+}
+
+service "instance template" {
+  type "google_compute_instance_template" "google_compute_region_instance_template" {}
+  script = script(metadata_startup_script, metadata)
+}
+
+service "autoscaler" {
+  type "google_compute_autoscaler" "google_compute_region_autoscaler" {}
+  group  = find(target)
+  policy = autoscaling_policy
+}
+
+service "GKE" {
+  source = "Schema: a cluster whose location is a zone has one control plane; counts of nodes are for each zone."
+  type "google_container_cluster" {}
+  kind       = "Node"
+  technology = "Kubernetes"
+  region     = null
+  managed    = enable_autopilot == true
+  zonal      = location == null ? unknown("it names no location") : length(regexall("-[a-z]$", location)) > 0
+  inline     = [for p in node_pool : max(p.autoscaling.min_node_count ?? p.node_count ?? p.initial_node_count ?? 1, 1)]
+  pools      = users("GKE node pool", "cluster")
+  zones      = zones_of(all(this.zonal ? location : null, node_locations, this.pools.places)) ?? 3
+  instances  = this.managed ? 2 : sum(0, this.pools.total) + zone_count() * sum(0, this.pools.each, this.inline, remove_default_node_pool ? 0 : initial_node_count)
+  checks = {
+    "k8s.control-plane-ha"   = !this.zonal
+    "k8s.nodepool-min-nodes" = this.redundant
+    "k8s.nodepool-zones"     = this.redundant ? this.spread : null
+    "k8s.node-auto-repair"   = every(this.pools.repairs)
+  }
+  fix_instances = "Let the node pools run at least two nodes."
+  fix_zones     = "Name further 'node_locations', or make the cluster regional."
+}
+
+service "GKE node pool" {
+  type "google_container_node_pool" {}
+  cluster = find(cluster, "GKE")
+  places  = node_locations
+  total   = autoscaling.total_min_node_count
+  each    = this.total == null ? max(autoscaling.min_node_count ?? node_count ?? initial_node_count ?? 1, 1) : 0
+  repairs = management.auto_repair != false
+}
+
+service "Cloud SQL" {
+  source = "Schema: ZONAL, without a standby."
+  type "google_sql_database_instance" {}
+  kind          = "Database"
+  technology    = product(database_version)
+  instances     = settings.availability_type == "REGIONAL" ? 2 : 1
+  replication   = "standby"
+  zones         = 2
+  checks        = { "db.multi-az" = this.spread, "db.storage-autogrow" = settings.disk_autoresize != false }
+  fix_instances = "Set 'settings.availability_type' to REGIONAL: a standby in another zone then takes over behind the same address, and is paid for."
+}
+
+service "AlloyDB" {
+  source = "Schema: REGIONAL."
+  type "google_alloydb_instance" {}
+  name          = instance_id
+  kind          = "Database"
+  technology    = "PostgreSQL"
+  instances     = read_pool_config.node_count ?? (availability_type == "ZONAL" ? 1 : 2)
+  replication   = "standby"
+  zones         = 2
+  checks        = { "db.multi-az" = this.spread }
+  fix_instances = "Set 'availability_type' to REGIONAL; give a read pool two nodes."
+}
+
+service "Memorystore" {
+  source = "Schema: the tier BASIC is one node, and a cluster has no replicas."
+  type "google_redis_instance" { instances = tier == "STANDARD_HA" ? (replica_count ?? 1) + 1 : 1 }
+  type "google_redis_cluster" "google_memorystore_instance" { instances = (replica_count ?? 0) + 1 }
+  kind          = "Cache"
+  technology    = "Redis"
+  replication   = "standby"
+  zones         = zone_distribution_config.mode == "SINGLE_ZONE" ? 1 : 2
+  checks        = { "cache.sku" = this.redundant }
+  fix_instances = "Choose the tier STANDARD_HA, or give each shard a replica; or let callers go on without the cache."
+}
+
+service "Spanner and Firestore" {
+  type "google_spanner_instance" { technology = "Spanner" }
+  type "google_firestore_database" { technology = "Firestore" }
+  kind    = "Database"
+  managed = true
+}
+
+service "Cloud Storage" {
+  type "google_storage_bucket" {}
+  kind    = "ObjectStore"
+  managed = true
+  region  = null
+}
+
+service "Pub/Sub" {
+  type "google_pubsub_topic" {}
+  kind      = "Broker"
+  published = "pubsub.googleapis.com"
+  managed   = true
+  region    = null
+  checks    = { "queue.dlq" = every(users("Pub/Sub subscription", "stands_for").keeps) }
+}
+
+service "Pub/Sub subscription" {
+  type "google_pubsub_subscription" {}
+  stands_for = find(topic, "Pub/Sub")
+  keeps      = given(dead_letter_policy)
+}
+
+service "Cloud Load Balancing" {
+  type "google_compute_url_map" { region = null }
+  type "google_compute_region_url_map" {}
+  kind    = "LoadBalancer"
+  managed = true
+  routes  = all([for r in path_matcher.path_rule : { path = first(r.paths), to = r.service }], [for s in all(default_service, path_matcher.default_service) : { to = s }])
+  public  = true
+}
+
+service "backend service" {
+  type "google_compute_backend_service" "google_compute_region_backend_service" { stands_for = find(backend.group) }
+  type "google_compute_backend_bucket" { stands_for = find(bucket_name, "Cloud Storage") }
+  type "google_compute_region_network_endpoint_group" { stands_for = find(cloud_run.service ?? cloud_function.function, "Cloud Run", "Cloud Functions") }
+  type "google_compute_instance_group" { stands_for = find(instances) }
+}

@@ -1,0 +1,222 @@
+using System.Text;
+using Spof.Manifests.Expressions;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Clouds.Terraform;
+
+/// <summary>The native syntax of HCL 2.</summary>
+internal sealed class HclParser(string text, SourcePosition? start) : ExpressionParser(text, start)
+{
+    /// <summary>The function that makes a list of what a splat is applied to.</summary>
+    public const string Splat = "[*]";
+
+    public HclBlock ReadFile()
+    {
+        var file = new HclBlock("", [], Here());
+        ReadDeclarations(() => ReadMember(file));
+        return file;
+    }
+
+    public Expression ReadWhole() => ReadExpression() is var whole && Peek() == '\0' ? whole : throw Expected("the end");
+
+    public Expression ReadTemplateFile() => ReadTemplate(isQuoted: false, "").Text;
+
+    protected override bool IsInWord(char c) => base.IsInWord(c) || c == '-';
+
+    /// <summary>Beside a text, a number or boolean becomes one.</summary>
+    protected override Expression Typed(Conditional choice) =>
+        (choice.Then, choice.Else) is (Literal { Value.Data: string }, Literal { Value.Data: long or bool }) or (Literal { Value.Data: long or bool }, Literal { Value.Data: string })
+            ? new Call("tostring", choice) : choice;
+
+    protected override Expression ReadOperand()
+    {
+        if (IsInWord(Current))
+        {
+            var name = ReadWord();
+            while (TakeHere("::"))
+            {
+                name += "::" + ReadWord();
+            }
+
+            return !StartsLine && Take("(") ? new Call(name, [.. ReadItems(")", () => ReadExpression() is var argument && Take("...") ? new Spread(argument) : argument)]) : new Variable(name);
+        }
+
+        return Take("\"") ? ReadTemplate(isQuoted: true, "").Text
+            : Take("<<") ? ReadHeredoc()
+            : Take("(") ? Before(ReadExpression(), ")")
+            : Take("[") ? Take("for") ? ReadFor("]") : new ListExpression(ReadItems("]", ReadExpression))
+            : Take("{") ? Take("for") ? ReadFor("}") : new ObjectExpression(ReadItems("}", ReadProperty))
+            : throw Expected("an expression");
+    }
+
+    protected override Expression ReadAccesses(Expression target)
+    {
+        while (true)
+        {
+            target = ReadAttributes(target);
+            if (Take(".*"))
+            {
+                target = new For(new(null, Splat, new Call(Splat, target)), ReadAttributes(new Variable(Splat)));
+            }
+            else if (Take(Splat))
+            {
+                return new For(new(null, Splat, new Call(Splat, target)), Nested(() => ReadAccesses(new Variable(Splat))));
+            }
+            else if (Take("["))
+            {
+                target = new MemberAccess(target, Before(ReadExpression(), "]"));
+            }
+            else
+            {
+                return target;
+            }
+        }
+    }
+
+    private Expression ReadAttributes(Expression target)
+    {
+        while (!Sees("..") && !Sees(".*") && Take("."))
+        {
+            target = new MemberAccess(target, new Literal(ReadWord()));
+        }
+
+        return target;
+    }
+
+    private HclBlock ReadMember(HclBlock around)
+    {
+        var (at, name) = (Here(), ReadWord());
+        if (Take("="))
+        {
+            around.Attributes[name] = new(null, ReadExpression(), at);
+            return around;
+        }
+
+        var labels = new List<string>();
+        while (!Take("{"))
+        {
+            labels.Add(StartsLine ? throw new EvaluationException("'=' or '{' is expected here", at) : Take("\"") ? Before(ReadWhile(c => c is not ('"' or '\n' or '\0')), "\"") : ReadWord());
+        }
+
+        var block = new HclBlock(name, labels, at);
+        while (!Take("}"))
+        {
+            Nested(() => Current == '\0' ? throw new EvaluationException("this block is not closed", at) : ReadMember(block));
+        }
+
+        around.Blocks.Add(block);
+        return around;
+    }
+
+    private Property ReadProperty()
+    {
+        var (at, isBare, key) = (Here(), Current != '(', ReadExpression());
+        Expect(Sees(":") ? ":" : "=");
+        return new(isBare && key is Variable word ? new Literal(word.Name) : key, ReadExpression(), at);
+    }
+
+    private Loop ReadLoop() => ReadWord() is var first && Take(",") ? new(first, Before(ReadWord(), "in"), ReadExpression()) : new(null, Before(first, "in"), ReadExpression());
+
+    private For ReadFor(string end)
+    {
+        var (loop, key, body, groups) = (Before(ReadLoop(), ":"), end == "}" ? Before(ReadExpression(), "=>") : null, ReadExpression(), Take("..."));
+        return Before(new For(loop, body, Take("if") ? ReadExpression() : null, key, groups), end);
+    }
+
+    private Expression ReadHeredoc()
+    {
+        var (isIndented, mark) = (TakeHere("-"), ReadWord());
+        SkipPast("\n");
+        var (at, lines) = (Here(), new List<string>());
+        while (ReadWhile(c => c is not ('\n' or '\0')) is var line && line.Trim() != mark)
+        {
+            lines.Add(TakeHere("\n") ? line : throw new EvaluationException("this heredoc has no end", at));
+        }
+
+        var margin = isIndented ? lines.Where(line => !string.IsNullOrWhiteSpace(line)).Select(line => line.Length - line.TrimStart().Length).DefaultIfEmpty().Min() : 0;
+        return new HclParser(string.Concat(lines.Select(line => line[(string.IsNullOrWhiteSpace(line) ? 0 : margin)..] + "\n")), at) { Depth = Depth }.ReadTemplateFile();
+    }
+
+    /// <summary>Reads up to one of some directives; the empty one stands for the end of the template.</summary>
+    private (Expression Text, string End) ReadTemplate(bool isQuoted, params string[] ends)
+    {
+        var (at, parts, end) = (Here(), new List<Expression>(), (string?)null);
+        while (end is null)
+        {
+            parts.Add(new Literal(new(ReadLiteral(isQuoted), at)));
+            if (TakeHere("${~") || TakeHere("${"))
+            {
+                parts.Add(Closed(ReadExpression()));
+            }
+            else if (!TakeHere("%{~") && !TakeHere("%{"))
+            {
+                end = !isQuoted || TakeHere("\"") ? "" : throw Expected("the end of the text");
+            }
+            else if (Sees("if") || Sees("for"))
+            {
+                parts.Add(Nested(() => ReadDirective(isQuoted)));
+            }
+            else
+            {
+                end = Closed(ReadWord());
+            }
+        }
+
+        // One interpolation with nothing around it keeps its type.
+        var whole = parts is [var literal] ? literal
+            : end == "" && parts is [Literal { Value.Data: "" }, var only, Literal { Value.Data: "" }] ? only : new Call(Call.Interpolate, [.. parts]);
+        return ends.Contains(end) ? (whole, end) : throw Expected("another directive");
+    }
+
+    private Expression ReadDirective(bool isQuoted)
+    {
+        if (ReadWord() == "for")
+        {
+            return new Call("join", new Literal(""), new For(Closed(ReadLoop()), ReadTemplate(isQuoted, "endfor").Text));
+        }
+
+        var (condition, (then, end)) = (Closed(ReadExpression()), ReadTemplate(isQuoted, "else", "endif"));
+        return new Conditional(condition, then, end == "else" ? ReadTemplate(isQuoted, "endif").Text : new Literal(""));
+    }
+
+    /// <summary>A tilde strips blanks up to the end of its line.</summary>
+    private T Closed<T>(T inside)
+    {
+        if (!Take("~}"))
+        {
+            return Before(inside, "}");
+        }
+
+        ReadWhile(c => c is ' ' or '\t');
+        TakeHere("\n");
+        return inside;
+    }
+
+    private string ReadLiteral(bool isQuoted)
+    {
+        var literal = new StringBuilder();
+        while (Rest is not ([] or ['$' or '%', '{', ..]) && !(isQuoted && Current is '"' or '\n'))
+        {
+            _ = TakeHere("$${") ? literal.Append("${") : TakeHere("%%{") ? literal.Append("%{") : isQuoted && TakeHere("\\") ? literal.Append(ReadEscape()) : literal.Append(Text[Index++]);
+        }
+
+        var whole = literal.ToString();
+        return Rest is [_, '{', '~', ..] ? (whole.EndsWith('\n') ? whole[..^1] : whole).TrimEnd(' ', '\t') : whole;
+    }
+
+    private string ReadEscape()
+    {
+        var (meant, length) = Rest switch
+        {
+            ['n', ..] => ("\n", 1),
+            ['r', ..] => ("\r", 1),
+            ['t', ..] => ("\t", 1),
+            ['"' or '\\', ..] => ($"{Current}", 1),
+            ['u', .. { Length: >= 4 } digits] => (CodePoint(digits[..4]), 5),
+            ['U', .. { Length: >= 8 } digits] => (CodePoint(digits[..8]), 9),
+            _ => throw Expected("an escape sequence"),
+        };
+        Index += length;
+        return meant;
+    }
+}

@@ -1,0 +1,90 @@
+using System.Text.RegularExpressions;
+using Spof.Manifests.Expressions;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Clouds.Terraform;
+
+/// <summary>
+/// What <c>terraform show -json</c> says of a plan: exactly which resources there are, and their values. Of one that is known only after the deployment a plan keeps
+/// nothing but the names that it refers to; where the source is at hand, that tells the rest, and the lines.
+/// </summary>
+internal sealed partial class TerraformPlan(CloudDeployment deployment, string path)
+{
+    private readonly Value _plan = YamlConversion.Plain.ToValue(deployment.Document(path));
+    private readonly Evaluation _evaluation = deployment.Evaluation;
+    private readonly HashSet<string> _keys = [];
+
+    public Value Variables => Value.MapOf(_plan["variables"].Entries.Select(e => (e.Key, e.Value["value"])));
+
+    public static bool IsPlan(string text) => text.Contains("\"planned_values\"", StringComparison.Ordinal) && text.Contains("\"format_version\"", StringComparison.Ordinal);
+
+    public void ReplaceResources()
+    {
+        var written = deployment.Resources.ToLookup(r => r.Key);
+        var planned = _plan["resource_changes"].Items.FindAll(r => r["mode"].Text == "managed" && r["change"]["after"].IsObject);
+        _keys.UnionWith(planned.Select(r => KeyOf(r["address"].String)));
+        _evaluation.Gaps.RemoveWhere(gap => gap.Deploys is not null);
+        deployment.Resources.Clear();
+        foreach (var resource in planned)
+        {
+            var (address, change, module) = (resource["address"].String, resource["change"], ModuleStep().Matches(resource["module_address"].Text ?? "").ToArray());
+            var source = written[KeyOf(address)].FirstOrDefault();
+            var configured = ModuleAt(module)["resources"].Items.Find(r => r["address"].Text == $"{resource["type"].Text}.{resource["name"].Text}") ?? Value.Null;
+            HideSensitive(change["after"], change["after_sensitive"]);
+            var properties = Complete(change["after"], change["after_unknown"], source?.Properties ?? Value.Null, configured["expressions"], names => Referred(names, module, resource["index"]));
+            var region = _plan["configuration"]["provider_config"][configured["provider_config_key"].Text ?? ""].Find("expressions.region.constant_value");
+            deployment.Add(new(KeyOf(address), "tf:" + address, resource["type"].String, source?.Label ?? resource["name"].String, source?.At ?? resource.At!, properties) { Region = source?.Region ?? (() => region) });
+        }
+    }
+
+    [GeneratedRegex("""module\.([\w-]+)(\[("[^"]*"|\d+)\])?""")]
+    private static partial Regex ModuleStep();
+
+    private static Value ItemOf(Value list, int index) => list.IsList ? list.Items.ElementAtOrDefault(index) ?? Value.Null : list;
+
+    private static Value MemberOf(Value block, string key) => (block.Data as LazyObject)?[key] ?? block[key];
+
+    private string KeyOf(string address) => $"{deployment.Root.Name} {address}";
+
+    private Value ModuleAt(Match[] steps) => steps.Aggregate(_plan["configuration"]["root_module"], (module, step) => module["module_calls"][step.Groups[1].Value]["module"]);
+
+    private void HideSensitive(Value values, Value marks) => marks.Entries.Where(e => e.Value.Data is true).ToList().ForEach(e => _evaluation.Symbols.Hide(values[e.Key]));
+
+    private Value Complete(Value known, Value isUnknown, Value written, Value expression, Func<Value, List<Value>> referred)
+    {
+        if (isUnknown.Data is true)
+        {
+            var leadsSomewhere = _evaluation.Symbols.In(Operands.Identity(_evaluation.Budget.Walk(written))).Any(symbol => _keys.Contains(symbol.Resource ?? ""));
+            return leadsSomewhere || expression["references"].IsNull ? written : referred(expression) switch
+            {
+                [] => _evaluation.Symbols.Unknown($"{expression.At}:{expression.At?.Column}", "the plan does not hold it"),
+                [var only] => only,
+                var several => Value.ListOf(several),
+            };
+        }
+
+        var data = known.IsList ? known.Items.Select((item, i) => Complete(item, ItemOf(isUnknown, i), ItemOf(written, i), ItemOf(expression, i), referred)).ToList()
+            : known.Map is null ? known.Data
+            : Value.MapOf(known.Entries.Keys.Union(isUnknown.Entries.Keys)
+                .Select(key => (key, Complete(known[key], isUnknown[key], MemberOf(written, key), expression["references"].IsList ? expression : expression[key], referred)))).Data;
+        return new(data is "" ? null : data, written.At ?? known.At);
+    }
+
+    /// <summary>The resources that an expression names, through variables and outputs. A plan lists each name once more without its last step, and holds no locals.</summary>
+    private List<Value> Referred(Value expression, Match[] module, Value index)
+    {
+        var names = expression["references"].Items.ConvertAll(name => name.String);
+        var prefix = KeyOf(string.Concat(module.Select(step => step.Value + ".")));
+        return _evaluation.Nested(() => Value.ListOf(names.Where(name => !names.Exists(other => other.StartsWith(name + "[", StringComparison.Ordinal))).SelectMany(name => name.Split('.') switch
+        {
+            ["var", var input] when module is [.. var outer, var own] => Referred(ModuleAt(outer)["module_calls"][own.Groups[1].Value]["expressions"][input], outer, Value.Null),
+            ["module", _, var output] when (Match[])[.. module, ModuleStep().Match(name)] is var inner => Referred(ModuleAt(inner)["outputs"][output]["expression"], inner, Value.Null),
+            [_, _] => Instances(prefix + name).Select(key => _evaluation.Symbols.Reference(key, "id")),
+            _ => [],
+        }))).Items;
+
+        IEnumerable<string> Instances(string key) => _keys.Contains(key) ? [key]
+            : (names.Contains("count.index") || names.Contains("each.key")) && $"{key}[{Templates.GoText.ToJson(index)}]" is var same && _keys.Contains(same) ? [same]
+            : _keys.Where(k => k.StartsWith(key + "[", StringComparison.Ordinal));
+    }
+}

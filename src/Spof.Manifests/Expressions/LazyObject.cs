@@ -1,0 +1,54 @@
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Expressions;
+
+/// <summary>A resource or module whose members are evaluated when they are first asked for. One that fails, or needs itself, is a gap and unknown.</summary>
+internal sealed class LazyObject(Evaluation evaluation, StringComparer? names = null)
+{
+    private readonly Dictionary<string, Member> _members = new(names);
+
+    /// <summary>What a member is that nobody has set; null where there are no others.</summary>
+    public Func<string, Value>? Otherwise { get; set; }
+
+    public IEnumerable<string> Names => _members.Keys;
+
+    /// <summary>A member that is declared; null for all others.</summary>
+    public Value? this[string name]
+    {
+        get
+        {
+            if (_members.TryGetValue(name, out var member) && member.Value is null)
+            {
+                var compute = member.Compute ?? throw new EvaluationException("a value depends on itself", member.At);
+                try
+                {
+                    member.Compute = null;
+                    member.Value = evaluation.Guard(member.At, compute);
+                }
+                finally
+                {
+                    member.Compute = compute;
+                }
+            }
+
+            return member?.Value;
+        }
+    }
+
+    public LazyObject Declare(string name, SourcePosition? at, Func<Value> compute)
+    {
+        _members[name] = new(at) { Compute = compute };
+        return this;
+    }
+
+    public Value? Find(string name) => this[name] is var own && own is null or { IsNull: true } && Otherwise is not null ? Otherwise(name) : own;
+
+    private sealed class Member(SourcePosition? at)
+    {
+        public SourcePosition? At => at;
+
+        public Func<Value>? Compute { get; set; }
+
+        public Value? Value { get; set; }
+    }
+}

@@ -1,0 +1,48 @@
+using System.Text.Json.Serialization;
+
+namespace Spof.Model;
+
+/// <summary>What only a resource of a cloud has.</summary>
+/// <param name="Type">Its type, as its format spells it.</param>
+public sealed record CloudService(string Type)
+{
+    /// <summary>True where the provider runs as many instances as it takes and says no number: the loss of one stops nothing, that of a zone may.</summary>
+    public bool IsManaged { get; init; }
+
+    /// <summary>True for a program that nobody calls: it takes messages or does jobs.</summary>
+    [JsonIgnore]
+    public bool IsWorker { get; init; }
+
+    /// <summary>True for virtual machines, of which no file says what runs on them.</summary>
+    [JsonIgnore]
+    public bool IsMachine { get; init; }
+
+    /// <summary>A host as this service has them, by which its published availability is found; null where the catalogue names none.</summary>
+    public string? HostPattern { get; init; }
+
+    /// <summary>How this service gets a second instance; null where the catalogue does not say.</summary>
+    public Remedy? InstanceFix { get; init; }
+
+    /// <summary>How it is spread over zones; null where the catalogue does not say.</summary>
+    public Remedy? ZoneFix { get; init; }
+}
+
+/// <summary>A check of one resource that fails, or of which that is not known.</summary>
+/// <param name="Concept">Such as <c>db.multi-az</c>.</param>
+/// <param name="RuleId">The rule that reports it.</param>
+/// <param name="Problem">What is wrong, as the predicate of a sentence about the resource.</param>
+/// <param name="At">The property that decides it, or the resource where that is absent.</param>
+public sealed record ConceptCheck(string Concept, string RuleId, string Problem, Evidence At)
+{
+    /// <summary>The rule about workloads of Kubernetes and Compose, which are checked only where the user gives it a level.</summary>
+    public const string WorkloadRule = "SPOF6010";
+
+    /// <summary>Null where the cure is that of the service for instances or zones.</summary>
+    public string? Fix { get; init; }
+
+    /// <summary>The checks of other scanners for the concept, each as <c>scanner:id</c>, with blanks between them.</summary>
+    public string Peers { get; init; } = "";
+
+    /// <summary>Null where it is known to fail.</summary>
+    public string? UnknownReason { get; init; }
+}

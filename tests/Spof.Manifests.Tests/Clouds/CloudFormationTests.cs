@@ -1,0 +1,70 @@
+using Spof.Manifests.Clouds;
+using Spof.Manifests.Tests.Scanning;
+
+namespace Spof.Manifests.Tests.Clouds;
+
+/// <summary>Templates of CloudFormation and SAM.</summary>
+public sealed class CloudFormationTests
+{
+    private const string Head = """
+        Parameters:
+          Stage: { Type: String, Default: prod }
+          Names: { Type: CommaDelimitedList, Default: 'a, b' }
+          Open: { Type: String }
+          Stored: { Type: 'AWS::SSM::Parameter::Value<String>', Default: /size }
+        Mappings: { Sizes: { prod: { Count: 3 } } }
+        Conditions:
+          IsProd: !Equals [!Ref Stage, prod]
+          IsOpen: !Equals [!Ref Open, yes]
+          Never: !And [!Condition IsOpen, !Not [{ Condition: IsProd }]]
+        Globals: { Function: { Layers: [first], Environment: { Variables: { A: a, B: a } } } }
+        Resources:
+
+        """;
+
+    [Theory]
+    [InlineData("!If [IsProd, 2, 1]", "2")]
+    [InlineData("!If [Never, 2, 1]", "1")]
+    [InlineData("!If [IsOpen, 2, 1]", "'?'")]
+    [InlineData("[1, !Ref 'AWS::NoValue']", "[1]")]
+    [InlineData("!FindInMap [Sizes, !Ref Stage, Count]", "3")]
+    [InlineData("!FindInMap [Sizes, dev, Count, { DefaultValue: 1 }]", "1")]
+    [InlineData("{ 'Fn::Join': ['-', { Ref: Names }] }", "'a-b'")]
+    [InlineData("!Select [1, !Split [':', 'x:y']]", "'y'")]
+    [InlineData("!Select [1, !GetAZs '']", "'b'")]
+    [InlineData("!Sub ['${Stage} ${!Stage} ${Own} ${X.Arn}', { Own: 1 }]", "'prod ${Stage} 1 ?'")]
+    [InlineData("!Base64 { 'Fn::Sub': '${Stage}' }", "'prod'")]
+    [InlineData("!Cidr [10.0.0.0/16, 2, 8]", "['10.0.0.0/24','10.0.1.0/24']")]
+    [InlineData("{ 'Fn::Length': !Ref Names }", "2")]
+    [InlineData("!Ref Stored", "'?'")]
+    [InlineData("!ImportValue elsewhere", "'?'")]
+    public void An_intrinsic_function_has_its_value(string written, string value) =>
+        Assert.Equal([$"X {{'V':{value}}}"], Resources($"  X:\n    Type: AWS::SNS::Topic\n    Properties:\n      V: {written}"));
+
+    [Fact]
+    public void A_loop_makes_resources_and_a_condition_takes_one_away() => Assert.Equal(["Ta {'V':'a'}", "Tb {'V':'b'}"], Resources("""
+          Fn::ForEach::All: [N, !Ref Names, { 'T${N}': { Type: 'AWS::SNS::Topic', Properties: { V: !Ref N } } }]
+          Gone: { Type: 'AWS::SNS::Topic', Condition: Never }
+        """));
+
+    [Fact]
+    public void Globals_are_merged_and_their_lists_come_first() => Assert.Equal(
+        ["F {'Environment':{'Variables':{'A':'a','B':'b'}},'Layers':['first','own']}"],
+        Resources("  F: { Type: 'AWS::Serverless::Function', Properties: { Layers: [own], Environment: { Variables: { B: b } } } }"));
+
+    [Fact]
+    public void A_nested_stack_is_found_by_the_end_of_its_address_and_gives_its_outputs() => Assert.Equal(["Inner/T {'V':'prod'}", "X {'V':'prod!'}"], Resources(
+        """
+          Inner: { Type: 'AWS::CloudFormation::Stack', Properties: { TemplateURL: !Sub 'https://${Open}/v1/parts/inner.yaml', Parameters: { P: !Ref Stage } } }
+          X: { Type: 'AWS::SNS::Topic', Properties: { V: !GetAtt Inner.Outputs.O } }
+        """,
+        ("parts/inner.yaml", "Parameters: { P: { Type: String } }\nResources: { T: { Type: 'AWS::SNS::Topic', Properties: { V: !Ref P } } }\nOutputs: { O: { Value: !Sub '${P}!' } }")));
+
+    private static string[] Resources(string text, params (string, string)[] more)
+    {
+        using var tree = new TempTree([("main.yaml", Head + text), .. more]);
+        var made = Evaluated.In(tree, CloudFormat.CloudFormation);
+        Assert.Empty(made.Evaluation.Gaps);
+        return [.. made.Resources.Select(r => $"{r.Label} {made.Shown(r.Properties)}".Replace('"', '\''))];
+    }
+}

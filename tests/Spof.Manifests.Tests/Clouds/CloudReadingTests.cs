@@ -1,0 +1,134 @@
+using Spof.Manifests.Clouds.Catalogue;
+using Spof.Manifests.Tests.Scanning;
+using Spof.Model;
+
+namespace Spof.Manifests.Tests.Clouds;
+
+/// <summary>Which deployment is judged, and what becomes of input that cannot be evaluated.</summary>
+public sealed class CloudReadingTests
+{
+    private static readonly Dictionary<string, string> Templates = new()
+    {
+        ["main.tf"] = "variable \"n\" { default = 1 }\nresource \"aws_ecs_service\" \"desk\" { desired_count = var.n }\n",
+        ["main.bicep"] = "param n int = 1\nresource desk 'Microsoft.Search/searchServices@2023-11-01' = { name: 'desk', properties: { replicaCount: n } }\n",
+        ["template.yaml"] = "Parameters: { n: { Default: 1 } }\nResources:\n  desk: { Type: 'AWS::ECS::Service', Properties: { DesiredCount: !Ref n } }\n",
+    };
+
+    [Theory]
+    [InlineData("main.tf", "3", "env/prod.tfvars", "n = 3", "env/dev.tfvars", "n = 2")]
+    [InlineData("main.tf", "1", "prod.tfvars", "", "dev.tfvars", "n = 2")]
+    [InlineData("main.tf", "4", "prod.tfvars", "", "common.tfvars", "n = 4")]
+    [InlineData("main.tf", "2, 3", "eu.tfvars", "n = 2", "us.tfvars.json", """{ "n": 3 }""")]
+    [InlineData("main.tf", "5", "prod.tfvars", "n = 3", "deploy.sh", "terraform apply -var-file=prod.tfvars -var n=5")]
+    [InlineData("main.tf", "3", "prod.tfvars", "n = 3", "deploy-dev.sh", "terraform apply -var n=5")]
+    [InlineData("main.tf", "unknown", "deploy.sh", "terraform apply -var=\"n=$COUNT\"")]
+    [InlineData("main.tf", "3", "x_override.tf", "resource \"aws_ecs_service\" \"desk\" { desired_count = terraform.workspace == \"prod\" ? 3 : 1 }")]
+    [InlineData("main.tf", "3", "envs/prod/main.tf", "module \"m\" {\nsource = \"../..\"\nn = 3\n}", "envs/dev/main.tf", "module \"m\" { source = \"../..\" }")]
+    [InlineData("main.bicep", "3", "prod.bicepparam", "using 'main.bicep'\nparam n = 3", "main.bicepparam", "using 'main.bicep'\nparam n = 2")]
+    [InlineData("main.bicep", "2", "main.parameters.json", """{ "$schema": "deploymentParameters.json#", "parameters": { "n": { "value": "${COUNT=2}" } } }""")]
+    [InlineData("main.bicep", "1", "main.json", """{ "$schema": "deploymentTemplate.json#", "metadata": { "_generator": {} }, "resources": [{ "type": "Microsoft.Search/searchServices", "name": "old" }] }""")]
+    [InlineData("main.bicep", "4", "deploy.sh", "az deployment group create -f main.bicep --parameters n=4")]
+    [InlineData("template.yaml", "3", "params/prod.json", """[{ "ParameterKey": "n", "ParameterValue": "3" }]""")]
+    [InlineData("template.yaml", "3", "samconfig.toml", "[default.deploy.parameters]\nparameter_overrides = \"n=2\"\n[prod.deploy.parameters]\nregion = \"x\"\nparameter_overrides = \"a=b n=\\\"3\\\"\"")]
+    [InlineData("template.yaml", "2, 1", "cdk.json", """{ "app": "dotnet run" }""", "cdk.out/Shop.template.json", """{ "Resources": { "A": { "Type": "AWS::ECS::Service", "Properties": { "DesiredCount": 2 } } } }""")]
+    [InlineData("main.tf", "2, 3", "eu.tfvars", "n = 2", "us.tfvars", "n = 3", "common.tfvars", "n = 4")]
+    [InlineData("main.tf", "3", "env/prod/size.tfvars", "n = 3", "env/prod/network.tfvars", "other = 1")]
+    [InlineData("main.tf", "2", "prod.tfvars", "n = 3", "small.tfvars", "n = 2", "deploy.sh", "terraform apply -var-file prod.tfvars -var-file small.tfvars")]
+    [InlineData("main.tf", "4", ".github/workflows/cd.yml", "jobs:\n  a:\n    environment: production\n    env:\n      TF_VAR_n: 4\n  staging:\n    steps:\n    - run: terraform apply -var n=2")]
+    [InlineData("main.tf", "3", "prod.tfvars", "n = 3", "deploy.sh", "export TF_VAR_n=4")]
+    [InlineData("main.tf", "3", "prod.tfvars", "n = 3", "plan.json", """{ "format_version": "1.2", "planned_values": {} }""")]
+    [InlineData("main.tf", "1, 2", "p.tf", "provider \"aws\" {}", "tests/a/main.tf", "module \"m\" {\nsource = \"../..\"\nn = 2\n}")]
+    [InlineData("main.bicep", "2", "alerts.bicep", "", "alerts.parameters.json", """{ "parameters": { "n": { "value": 2 } } }""")]
+    [InlineData("main.bicep", "1, 1", "billing/main.bicep", "resource b 'Microsoft.Search/searchServices@2023-11-01' = { name: 'bills' }")]
+    [InlineData("main.bicep", "4", "azure-pipelines.yml", "steps:\n- inputs:\n    csmFile: main.bicep\n    overrideParameters: '-a b -n 4'")]
+    [InlineData("template.yaml", "3", "prod.json", """["n=3"]""")]
+    [InlineData("template.yaml", "3", "samconfig.yaml", "prod: { deploy: { parameters: { parameter_overrides: [n=3] } } }")]
+    public void Production_is_judged(string template, string instances, params string[] files)
+    {
+        using var tree = new TempTree([(template, Templates[template]), .. files.Chunk(2).Select(f => (f[0], f[1]))]);
+
+        var model = tree.Read();
+
+        Assert.Equal(instances, Judged(model));
+        Assert.DoesNotContain(model.Gaps, g => g.Kind != GapKind.Note);
+    }
+
+    [Fact]
+    public void What_the_user_states_wins_and_the_evidence_names_both_lines()
+    {
+        using var tree = new TempTree(("main.tf", Templates["main.tf"]), ("prod.tfvars", "n = 3"), ("dev.tfvars", "\n\nn = 2"));
+
+        var at = tree.Read(o => o with { Stated = new() { VariableFiles = ["dev.tfvars"] } }).Targets.Single(t => !t.IsVariant).Workloads[0].InstancesAt.At;
+
+        Assert.Equal("main.tf:2 dev.tfvars:3", $"{at} {at.ValueAt}");
+        Assert.Contains(tree.Read(o => o with { Stated = new() { Variables = ["nn=7"] } }).Gaps, g => g.IsError);
+        Assert.Equal("7", Judged(tree.Read(o => o with { Stated = new() { Variables = ["n=7"] } })));
+        Assert.Contains(tree.Read(o => o with { Stated = new() { Modules = [new(".", ["none.tfvars"], null, new("spof.yml", 1))] } }).Gaps, g => g.IsError);
+    }
+
+    [Theory]
+    [InlineData("main.tf", "locals { a = (1 + }", 3, "an expression is expected")]
+    [InlineData("main.tf", "module \"m\" { source = \"./\" }", 3, "calls itself")]
+    [InlineData("main.tf", "module \"m\" { source = \"../outside\" }", 3, "'../outside' is not in the scanned files")]
+    [InlineData("main.tf", "module \"m\" { source = \"git::https://me:kN7pw2Lq@git.corp/infra/db.git?ref=1\" }", 3, "module 'infra/db.git' is not")]
+    [InlineData("main.tf", "resource \"aws_instance\" \"many\" { count = 5000 }", 3, "a count from 0 to 2000")]
+    [InlineData("main.tf", "resource \"hcloud_server\" \"one\" {}", 3, "'hcloud_server' are not understood")]
+    [InlineData("main.tf", "locals { a = local.a }\nresource \"terraform_data\" \"x\" { count = local.a }", 3, "depends on itself")]
+    [InlineData("main.bicep", "var a = 'open", 3, "the end of the text")]
+    [InlineData("main.bicep", "module m 'main.bicep' = { name: 'm' }", 3, "calls itself")]
+    [InlineData("main.bicep", "module m 'br/own:db:1' = { name: 'm' }", 3, "is not in the scanned files")]
+    [InlineData("template.yaml", "  Inner: { Type: 'AWS::CloudFormation::Stack', Properties: { TemplateURL: template.yaml } }", 4, "holds itself")]
+    [InlineData("template.yaml", "Rules: { Two: { Assertions: [{ Assert: !Equals [!Ref n, 2] }] } }", 4, "break this rule")]
+    public void What_cannot_be_evaluated_is_a_gap_at_its_line_and_the_rest_goes_on(string template, string more, int line, string reason)
+    {
+        using var tree = new TempTree((template, Templates[template] + more));
+
+        var model = tree.Read();
+
+        Assert.Equal("1", Judged(model));
+        Assert.Equal($"{template}:{line}", $"{Assert.Single(model.Gaps).At}");
+        Assert.Contains(reason, model.Gaps[0].Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_evaluation_that_uses_up_its_steps_ends_with_an_error()
+    {
+        using var tree = new TempTree(("main.tf", "resource \"aws_ecs_service\" \"desk\" { desired_count = length([for a in range(1000) : [for b in range(1000) : range(1000)[0]]]) }"));
+
+        Assert.Contains(tree.Read().Gaps, g => g.IsError && g.Reason.Contains("more steps", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void No_part_of_a_sensitive_value_is_shown()
+    {
+        using var tree = new TempTree(("terraform.tfvars", "word = \"marmalade\""), ("main.tf", """
+            variable "word" { sensitive = true }
+            resource "aws_lambda_function" "desk" {
+              function_name = "desk-${var.word}"
+              environment { variables = { HOOK_URL = "https://hooks.corp/${var.word}", DB_HOST = var.word } }
+            }
+            """));
+
+        var desk = tree.Read().Targets[0].Workloads[0];
+
+        Assert.Equal("desk", desk.Name);
+        Assert.Equal(["https://hooks.corp/not-shown", "(unknown)"], desk.Containers[0].Environment.Select(s => s.Display));
+    }
+
+    [Fact]
+    public void Each_public_module_is_read_with_next_to_no_input()
+    {
+        var terraform = ResourceCatalogue.Parse("modules.hcl").Blocks.Where(m => m.Blocks.Count > 0).Select(m => m.Labels[0]).ToList();
+        var bicep = ResourceCatalogue.TextOf("modules.avm").Split("// module ").Skip(1).Select(part => part.Split(' ', '\n')[0]);
+        using var tree = new TempTree(
+            ("main.tf", string.Concat(terraform.Select((name, i) => $"module \"m{i}\" {{ source = \"{name}\" }}\n"))),
+            ("main.bicep", string.Concat(bicep.Select((name, i) => $"module m{i} 'br/public:{name}:1' = {{ params: {{ name: 'm{i}', primaryAgentPoolProfiles: [] }} }}\n"))));
+
+        var model = tree.Read();
+
+        Assert.Empty(model.Gaps);
+        Assert.All(model.Targets, target => Assert.InRange(target.Workloads.Length, 17, 20));
+    }
+
+    private static string Judged(ManifestModel model) => string.Join(", ", model.Targets.Where(t => !t.IsVariant).SelectMany(t => t.Workloads, (_, w) => w.Instances));
+}

@@ -1,0 +1,184 @@
+using Spof.Model;
+using Spof.Tool.Tests.Joins;
+
+namespace Spof.Tool.Tests.Clouds;
+
+/// <summary>A program with the infrastructure that deploys it.</summary>
+public sealed class CloudSystemTests
+{
+    private const string Database = """
+        resource "aws_db_instance" "loans" {
+          engine   = "postgres"
+          multi_az = STANDBY
+        }
+
+        """;
+
+    private const string Service = """
+        module "network" {
+          source             = "terraform-aws-modules/vpc/aws"
+          azs                = ["eu-west-1a", "eu-west-1b"]
+          public_subnets     = ["10.0.0.0/24", "10.0.1.0/24"]
+          private_subnets    = ["10.0.2.0/24", "10.0.3.0/24", "10.0.4.0/24"]
+          enable_nat_gateway = true
+          single_nat_gateway = false
+        }
+        resource "aws_secretsmanager_secret" "all" {}
+        resource "aws_secretsmanager_secret_version" "all" {
+          secret_id     = aws_secretsmanager_secret.all.id
+          secret_string = jsonencode({ loans = format("Host=%s;Port=%d;Password=kN7pw2Lq", aws_db_instance.loans.address, aws_db_instance.loans.port), other = "Host=other.corp" })
+        }
+        resource "aws_ecs_task_definition" "desk" {
+          container_definitions = jsonencode([{ image = "acme/desk", secrets = [{ name = "ConnectionStrings__Loans", valueFrom = "${aws_secretsmanager_secret.all.arn}:loans::" }] }])
+        }
+        resource "aws_ecs_service" "desk" {
+          desired_count   = 2
+          task_definition = aws_ecs_task_definition.desk.arn
+          network_configuration { subnets = module.network.private_subnets }
+          dynamic "load_balancer" {
+            for_each = module.door.target_groups
+            content { target_group_arn = load_balancer.value.arn }
+          }
+        }
+        module "door" {
+          source        = "terraform-aws-modules/alb/aws"
+          target_groups = { desk = {} }
+        }
+        """;
+
+    private const string Azure = """
+        var token = uniqueString(resourceGroup().id)
+        resource plan 'Microsoft.Web/serverfarms@2023-12-01' = { name: 'plan', sku: { name: 'P1v3', capacity: 2 }, properties: { zoneRedundant: true } }
+        resource db 'Microsoft.DBforPostgreSQL/flexibleServers@2024-08-01' = { name: 'loans-${token}', properties: { highAvailability: { mode: STANDBY ? 'ZoneRedundant' : 'Disabled' } } }
+        resource vault 'Microsoft.KeyVault/vaults@2023-07-01' = {
+          name: 'keys'
+          resource text 'secrets' = { name: 'ConnectionStrings--Loans', properties: { value: 'Host=loans-${token}.postgres.database.azure.com;Password=kN7pw2Lq' } }
+        }
+        resource site 'Microsoft.Web/sites@2023-12-01' = {
+          name: 'front'
+          tags: { 'azd-service-name': 'web' }
+          properties: { serverFarmId: plan.id }
+          resource settings 'config' = { name: 'appsettings', properties: SETTINGS }
+        }
+        """;
+
+    private static readonly Dictionary<string, (string Path, string Text)[]> Forms = new()
+    {
+        ["ECS with a secret in JSON"] = [("main.tf", Database + Service)],
+        ["a reference to a vault"] = [("infra/main.bicep", Azure.Replace("SETTINGS", "{ ConnectionStrings__Loans: '@Microsoft.KeyVault(SecretUri=${vault::text.properties.secretUri})' }"))],
+        ["a vault as configuration"] = [("infra/main.bicep", Azure.Replace("SETTINGS", "{ Vault: vault.properties.vaultUri }"))],
+        ["SAM with an import"] =
+        [
+            ("data.yaml", """
+                Resources:
+                  loans: { Type: 'AWS::RDS::DBInstance', Properties: { Engine: postgres, MultiAZ: STANDBY } }
+                Outputs:
+                  Host: { Value: !GetAtt loans.Endpoint.Address, Export: { Name: !Sub '${AWS::StackName}-host' } }
+                """),
+            ("template.yaml", """
+                Resources:
+                  Front:
+                    Type: AWS::Serverless::Function
+                    Properties:
+                      Handler: desk
+                      Events: { All: { Type: HttpApi } }
+                      Environment: { Variables: { ConnectionStrings__Loans: !Join ['', ['Host=', !ImportValue data-host, ';Password=kN7pw2Lq']] } }
+                """),
+        ],
+        ["the state of another root"] =
+        [
+            ("data/main.tf", Database + "terraform {\n backend \"s3\" { key = \"data\" }\n}\noutput \"db\" { value = aws_db_instance.loans }"),
+            ("app/main.tf", "data \"terraform_remote_state\" \"data\" { config = { key = \"data\" } }\n" + Service.Replace("aws_db_instance.loans", "data.terraform_remote_state.data.outputs.db")),
+        ],
+        ["the provider for Kubernetes"] =
+        [
+            ("main.tf", Database + """
+                resource "kubernetes_secret_v1" "loans" {
+                  metadata { name = "loans" }
+                  data = { ConnectionStrings__Loans = "Host=${aws_db_instance.loans.address};Password=kN7pw2Lq" }
+                }
+                resource "kubernetes_deployment_v1" "desk" {
+                  metadata { name = "desk" }
+                  spec {
+                    replicas = 2
+                    template {
+                      metadata { labels = { app_name = "desk" } }
+                      spec {
+                        container {
+                          image = "acme/desk"
+                          env_from {
+                            secret_ref { name = kubernetes_secret_v1.loans.metadata[0].name }
+                          }
+                        }
+                      }
+                    }
+                  }
+                }
+                resource "helm_release" "door" {
+                  chart = "${path.module}/door"
+                  set   = [{ name = "type", value = "LoadBalancer" }]
+                }
+                """),
+            ("door/Chart.yaml", "name: door"),
+            ("door/templates/all.yaml", "apiVersion: v1\nkind: Service\nmetadata: { name: door }\nspec: { type: {{ .Values.type }}, selector: { app_name: desk }, ports: [{ port: 80 }] }"),
+        ],
+    };
+
+    public static TheoryData<string> Names => [.. Forms.Keys];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task The_database_without_a_standby_is_an_error_in_every_form_and_its_twin_is_clean(string form)
+    {
+        var weak = await Desk(false, Forms[form]).ScanAsync();
+
+        Assert.Equal("Error SPOF7001 loans", Verdict(weak));
+        Assert.Equal(EvidenceLayer.Code, weak.Findings[0].Chain[0].Layer);
+        Assert.Equal("", Verdict(await Desk(true, Forms[form]).ScanAsync()));
+    }
+
+    [Theory]
+    [InlineData("desired_count   = 2", "desired_count = 1", "Error SPOF7001 desk")]
+    [InlineData("module.network.private_subnets", "[module.network.private_subnets[0], module.network.private_subnets[2]]", "Warning SPOF7004 eu-west-1a")]
+    [InlineData("single_nat_gateway = false", "single_nat_gateway = true", "")]
+    public async Task Tasks_and_their_zones_count(string written, string changed, string verdict) =>
+        Assert.Equal(verdict, Verdict(await Desk(true, ("main.tf", Database + Service.Replace(written, changed))).ScanAsync()));
+
+    [Theory]
+    [InlineData("true", "Error SPOF7001 api.stripe.com, Warning SPOF7004 eu-west-1a")]
+    [InlineData("false", "Error SPOF7001 api.stripe.com")]
+    public async Task One_NAT_gateway_matters_where_a_third_party_is_called(string isSingle, string verdict) => Assert.Equal(verdict, Verdict(
+        await Desk(true, ("main.tf", Database + Service.Replace("single_nat_gateway = false", "single_nat_gateway = " + isSingle)))
+            .Program("desk", "", """app.MapGet("/", () => new HttpClient().GetStringAsync("https://api.stripe.com/v1"));""").ScanAsync()));
+
+    [Theory]
+    [InlineData("zoneRedundant: true", "zoneRedundant: false", "Warning SPOF6002 front")]
+    [InlineData("'ZoneRedundant'", "'SameZone'", "Warning SPOF7004 loans")]
+    [InlineData("name: 'loans-${token}'", "name: 'loans-${token}', location: 'ukwest'", "Warning SPOF7004 ukwest")]
+    public async Task A_zone_is_told_once(string written, string changed, string verdict) =>
+        Assert.Equal(verdict, Verdict(await Desk(true, ("infra/main.bicep", Forms["a reference to a vault"][0].Text.Replace(written, changed))).ScanAsync()));
+
+    [Theory]
+    [InlineData("postgres", "Warning SPOF7001 loans")]
+    [InlineData("mysql", "")]
+    public async Task Without_an_address_a_client_in_a_cluster_is_taken_to_use_the_only_store_of_its_product(string engine, string verdict) =>
+        Assert.Equal(verdict, Verdict(await Desk(false, ("main.tf", Database.Replace("postgres", engine))).Deploy("desk", 2).ScanAsync()));
+
+    [Theory]
+    [InlineData(1, "Warning SPOF7001 nodes")]
+    [InlineData(3, "")]
+    public async Task Pods_need_the_nodes_of_their_cluster(int count, string verdict) => Assert.Equal(verdict, Verdict(
+        await Desk(true, ("main.tf", $"resource \"azurerm_kubernetes_cluster\" \"nodes\" {{\n default_node_pool {{\n node_count = {count}\n zones = [1, 2, 3]\n }}\n}}")).Deploy("desk", 2).ScanAsync()));
+
+    private static SmallSystem Desk(bool hasStandby, params (string Path, string Text)[] files) => files.Aggregate(
+        new SmallSystem().File("azure.yaml", files[0].Path.EndsWith(".bicep", StringComparison.Ordinal) ? "services: { web: { project: ./desk } }" : "")
+            .Program("desk", "", """app.MapGet("/", () => Npgsql.NpgsqlDataSource.Create(builder.Configuration.GetConnectionString("Loans")!).OpenConnection());""", "", "Npgsql@10.0.3"),
+        (system, file) => system.File(file.Path, file.Text.Replace("STANDBY", hasStandby ? "true" : "false")));
+
+    private static string Verdict(Assessment scan)
+    {
+        Assert.Empty(scan.System.Gaps);
+        Assert.DoesNotContain(scan.Findings.SelectMany(f => f.Chain), e => e.Text.Contains("kN7pw2Lq", StringComparison.Ordinal));
+        return string.Join(", ", scan.Findings.Where(f => f is { Level: > FindingLevel.Note, RuleId: [_, _, _, _, '6' or '7', ..] }).Select(f => $"{f.Level} {f.RuleId} {f.NodeName}"));
+    }
+}
