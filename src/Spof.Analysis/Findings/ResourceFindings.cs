@@ -13,7 +13,7 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
 
     private readonly AffectedEntryPoints _affected = new(analysis);
 
-    private readonly HashSet<string> _told = [.. losses.Where(f => f is { Verdict: Verdict.Certain, Class: <= FailureClass.Zone }).SelectMany(f => f.Witness.Take(1))];
+    private readonly HashSet<string> _told = [.. losses.Where(f => f is { Level: > FindingLevel.Note, Class: <= FailureClass.Zone }).SelectMany(f => f.Witness.Take(1).Append(f.NodeId))];
 
     public IEnumerable<Finding> All() =>
         from component in analysis.Index.Components
@@ -26,8 +26,8 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
         check.UnknownReason is not null ? JudgedLevel.Note("whether it is so depends on something unknown")
         : !OfRedundancy.Contains(check.RuleId) ? JudgedLevel.Note("it does not by itself make one instance or zone stop the system")
         : !needing.Any(e => e.Tier <= Levels.LeastCritical) ? JudgedLevel.Note("no entry point of tier 0 or 1 is seen to need it")
-        : _told.Contains(component.Id) || check.RuleId == OfRedundancy[0] || component.Placements.Any(p => p is { Kind: DomainKind.Zone, Shares.Length: 1 })
-            ? JudgedLevel.Note("the finding about its loss says what stops")
+        : _told.Contains(component.Id) || component.Placements.SelectMany(p => p.Shares).Any(share => _told.Contains(share.DomainId)) || component is { Kind: ComponentKind.LoadBalancer } && check.RuleId == OfRedundancy[0]
+            ? JudgedLevel.Note("the finding about the loss says what stops")
         : JudgedLevel.Warning("an entry point of tier 0 or 1 needs it");
 
     private Finding FromCheck(Component component, ConceptCheck check, EntryPoint[] needing) => new FindingDraft

@@ -10,7 +10,7 @@ namespace Spof.Code.Entries;
 /// <summary>Finds what starts work in the programs of a scan, each with the source of all projects that run in its process.</summary>
 internal static class ProgramEntries
 {
-    private static readonly string[] Servers = ["WebApplication", "WebHost", "ConfigureWebHost", "ConfigureWebHostDefaults", "WebHostBuilder"];
+    private static readonly string[] Servers = ["WebApplication", "WebHost", "ConfigureWebHost", "ConfigureWebHostDefaults", "WebHostBuilder", "HttpTrigger"];
 
     public static void Follow(ProjectReading program, ProjectOrder order, IReadOnlyDictionary<string, ProjectReading> readings,
         CancellationToken cancellationToken)
@@ -27,7 +27,7 @@ internal static class ProgramEntries
 
         // A worker that starts no server answers none of the routes that its libraries declare.
         var serves = program.File.Kind != ProjectKind.Worker
-            || Servers.Any(name => trees.Any(t => NameMentions.MentionsOfName(name, t, cancellationToken).Any(n => n.Parent is ExpressionSyntax)));
+            || Servers.Any(name => trees.Any(t => NameMentions.MentionsOfName(name, t, cancellationToken).Any(n => n.Parent is ExpressionSyntax or AttributeSyntax)));
         var entries = EntryFacts.Extract(code, program.Sources.All).Where(e => serves || e.Entry.Form != EntryForm.Route);
         program.Entries = [.. entries.Select(Map).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)];
         var messages = new MessageFacts(code);

@@ -129,7 +129,9 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
             var isConsumer = IsConsumer(component) || workload.Cloud?.IsWorker == true;
             if (workload.Role == WorkloadRole.ScheduledJob || isConsumer)
             {
-                var kind = isConsumer && workload.Role == WorkloadRole.Service ? EntryPointKind.Consumer : EntryPointKind.ScheduledJob;
+                // Only its code shows that a function app takes requests.
+                var isCalled = workload.Cloud is not null && graph.ProgramOf(component) is { Kind: ProjectKind.Worker } program && program.Entries.Any(e => e.Kind == EntryKind.Route);
+                var kind = isCalled ? EntryPointKind.LoadBalancer : isConsumer && workload.Role == WorkloadRole.Service ? EntryPointKind.Consumer : EntryPointKind.ScheduledJob;
                 found.TryAdd(component.Id, Entry(component.Id, component, kind, workload.At));
             }
         }

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Entries;
 
-/// <summary>Work that no request starts: hosted services, consumers of messages, scheduled jobs, methods of gRPC services and hubs.</summary>
+/// <summary>Work that no request starts: hosted services, consumers of messages, scheduled jobs, methods of gRPC services and hubs, Azure Functions.</summary>
 internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySource
 {
     private const string CallContext = "ServerCallContext";
@@ -31,7 +31,7 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySo
             }
         }
 
-        foreach (var entry in OfOwnConsumers().Concat(OfSubscriptions()).Where(e => found.Add(e.Type.Declared!)).Select(e => e.Entry).Concat(OfRemoteMethods()))
+        foreach (var entry in OfOwnConsumers().Concat(OfSubscriptions()).Where(e => found.Add(e.Type.Declared!)).Select(e => e.Entry).Concat(OfRemoteMethods()).Concat(OfFunctions()))
         {
             yield return entry;
         }
@@ -78,6 +78,27 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySo
             }
         }
     }
+
+    /// <summary>Azure Functions, by the trigger on one of their parameters. Routes have the prefix that <c>host.json</c> has by default.</summary>
+    private IEnumerable<Entry> OfFunctions() =>
+        from declared in code.Declared.All
+        from method in declared.Methods
+        where method.AttributeLists.Count > 0
+        from function in method.AttributeLists.SelectMany(l => l.Attributes).Where(a => TreeNames.NameOf(a.Name) is "Function" or "FunctionName")
+        from trigger in method.ParameterList.Parameters.SelectMany(p => p.AttributeLists).SelectMany(l => l.Attributes)
+        let kind = TreeNames.NameOf(trigger.Name) ?? ""
+        where kind.EndsWith("Trigger", StringComparison.Ordinal)
+        let name = TextsOf(function, null).FirstOrDefault() ?? method.Identifier.ValueText
+        let type = code.Types.Open(declared)
+        let form = kind switch { "HttpTrigger" => EntryForm.Route, "TimerTrigger" => EntryForm.Job, _ => EntryForm.Consumer }
+        from said in form == EntryForm.Route
+            ? TextsOf(trigger, null).DefaultIfEmpty("ANY").Select(verb => $"{verb.ToUpperInvariant()} /api/{TextsOf(trigger, "Route").FirstOrDefault() ?? name}")
+            : [(form == EntryForm.Job ? "job " : "consume ") + name]
+        select new Entry(form, said, method, [.. work.OfMethod(type, method, type)]);
+
+    /// <summary>The texts among the arguments of an attribute that have this name, or none.</summary>
+    private static IEnumerable<string> TextsOf(AttributeSyntax attribute, string? name) => (attribute.ArgumentList?.Arguments ?? default)
+        .Where(a => a.NameEquals?.Name.Identifier.ValueText == name).Select(a => (a.Expression as LiteralExpressionSyntax)?.Token.Value).OfType<string>();
 
     private IEnumerable<CodeType> Below(string name) =>
         code.Declared.Below(name).Where(t => !t.IsAbstract && !t.IsInterface).Select(t => code.Types.Open(t))

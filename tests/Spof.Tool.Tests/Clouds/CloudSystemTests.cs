@@ -170,6 +170,30 @@ public sealed class CloudSystemTests
     public async Task Pods_need_the_nodes_of_their_cluster(int count, string verdict) => Assert.Equal(verdict, Verdict(
         await Desk(true, ("main.tf", $"resource \"azurerm_kubernetes_cluster\" \"nodes\" {{\n default_node_pool {{\n node_count = {count}\n zones = [1, 2, 3]\n }}\n}}")).Deploy("desk", 2).ScanAsync()));
 
+    [Theory]
+    [InlineData("""HttpTrigger(AuthorizationLevel.Anonymous, "get", Route = "loans")""", "GET /api/loans", "Error SPOF7001 loans")]
+    [InlineData("""TimerTrigger("0 0 * * * *")""", "job Loans", "Warning SPOF7001 loans")]
+    public async Task The_trigger_of_a_function_says_whether_somebody_waits_for_it(string trigger, string entry, string verdict)
+    {
+        var scan = await Desk(false, ("infra/main.bicep", Forms["a reference to a vault"][0].Text.Replace("name: 'front'", "name: 'front', kind: 'functionapp'")))
+            .File("desk/desk.csproj", """
+                <Project Sdk="Microsoft.NET.Sdk">
+                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><AzureFunctionsVersion>v4</AzureFunctionsVersion></PropertyGroup>
+                  <ItemGroup><PackageReference Include="Npgsql" Version="10.0.3" /></ItemGroup>
+                </Project>
+                """)
+            .File("desk/Program.cs", $$"""
+                public static class Functions
+                {
+                    [Function("Loans")]
+                    public static object Run([{{trigger}}] object call) => Npgsql.NpgsqlDataSource.Create(System.Environment.GetEnvironmentVariable("ConnectionStrings__Loans")).OpenConnection();
+                }
+                """).ScanAsync();
+
+        Assert.Contains(scan.System.Projects[0].Entries, e => e.Name == entry);
+        Assert.Equal(verdict, Verdict(scan));
+    }
+
     private static SmallSystem Desk(bool hasStandby, params (string Path, string Text)[] files) => files.Aggregate(
         new SmallSystem().File("azure.yaml", files[0].Path.EndsWith(".bicep", StringComparison.Ordinal) ? "services: { web: { project: ./desk } }" : "")
             .Program("desk", "", """app.MapGet("/", () => Npgsql.NpgsqlDataSource.Create(builder.Configuration.GetConnectionString("Loans")!).OpenConnection());""", "", "Npgsql@10.0.3"),

@@ -24,6 +24,7 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
     {
         ("jsondecode" or "yamldecode", [var text]) => evaluation.Decode(text),
         ("nonsensitive" or "ephemeralasnull", [var value]) => value,
+        ("split", [{ Data: "," }, { IsOpaque: true } ids]) when evaluation.Symbols.In(ids.Text).All(symbol => symbol is { Resource: not null, Label: "id" }) => OfTexts(name, arguments)!,
         ("sensitive", [var value]) => evaluation.Symbols.Hide(Walked(value)),
         ("coalesce", _) => Array.Find(Unified(arguments), a => a.Data is not (null or "")) ?? throw Operands.Wanted("a value that is not empty"),
         ("alltrue" or "anytrue", [var all]) => evaluation.Decide(name == "anytrue", all.Unknown is null ? all.List.Select(item => item.Or(false)) : [evaluation.Symbols.Below(all, name)]),

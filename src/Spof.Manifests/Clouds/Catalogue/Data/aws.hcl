@@ -124,6 +124,12 @@ service "EC2 instance" {
   fix_zones     = "Put the machines into subnets of different zones."
 }
 
+service "Elastic IP" {
+  type "aws_eip" "aws_eip_association" "AWS::EC2::EIP" "AWS::EC2::EIPAssociation" {}
+  address    = mentioned(allocation_id)
+  stands_for = all(find(instance ?? instance_id), users("Elastic IP", "address"))
+}
+
 service "Lambda" {
   source = "Lambda Developer Guide, Resilience: it runs in several zones; in a VPC, in those of its subnets."
   type "aws_lambda_function" "AWS::Lambda::Function" {}
@@ -188,7 +194,7 @@ service "Elastic Beanstalk" {
   option        = { for o in this.options : o.name => o.value }
   instances     = this.option.environment_type == "SingleInstance" ? 1 : this.option.min_size ?? (given(template_name) ? unknown("its options stand in a saved configuration") : 1)
   most          = this.option.environment_type == "SingleInstance" ? 1 : this.option.max_size ?? 4
-  subnets       = given(this.option.subnets) ? all([for id in split(",", this.option.subnets) : id]) : null
+  subnets       = given(this.option.subnets) ? split(",", this.option.subnets) : null
   zones         = given(this.subnets) ? subnet_zones(this.subnets) : 3
   containers    = { env = [for o in this.options : o if has(o.namespace, "application:environment")] }
   worker        = (tier.name ?? tier) == "Worker"

@@ -165,6 +165,7 @@ service "virtual machine" {
 service "network interface" {
   type "azurerm_network_interface" { pools = users("pool member", "card").pool }
   type "Microsoft.Network/networkInterfaces" { pools = all(ip_configurations.load_balancer_backend_address_pools, ip_configurations.application_gateway_backend_address_pools).id }
+  address    = mentioned(ip_configuration.public_ip_address_id, ip_configurations.public_ip_address)
   stands_for = users("virtual machine", "cards")
 }
 
@@ -312,7 +313,7 @@ service "Cosmos DB" {
   places     = all(geo_location ?? locations)
   automatic  = any(automatic_failover_enabled, enable_automatic_failover, multiple_write_locations_enabled, enable_multiple_write_locations)
   region     = count(this.places) >= 2 && this.automatic ? null : location
-  zones      = any(first(this.places).zone_redundant, first(this.places).is_zone_redundant) ? 3 : null
+  zones      = any(first(this.places).zone_redundant, first(this.places).is_zone_redundant) || (count(this.places) >= 2 && this.automatic) ? 3 : null
   hosts      = ["${this.name}.documents.azure.com", "${this.name}.mongo.cosmos.azure.com"]
   checks     = { "db.multi-az" = this.spread, "db.multi-region" = count(this.places) >= 2, "db.auto-failover" = count(this.places) >= 2 ? this.automatic : null }
   fix_zones  = "Make the location that takes the writes zone redundant."
@@ -510,6 +511,7 @@ service "Application Gateway" {
   type "Microsoft.Network/applicationGateways" { pools = [for p in backend_address_pools : { name = p.name, to = all(p.backend_addresses.fqdn, p.backend_addresses.ip_address) }] }
   kind      = "Gateway"
   balancer  = this
+  address   = mentioned(frontend_ip_configuration, frontend_ip_configurations)
   managed   = has(sku.name, "v2") || sku.name == "Basic"
   instances = this.managed ? 2 : sku.capacity ?? 1
   zones     = zones_of(zones) ?? (this.managed ? 3 : null)
@@ -565,7 +567,7 @@ service "public address" {
   type "azurerm_public_ip" "Microsoft.Network/publicIPAddresses" {}
   pinned     = zones
   sku        = sku.name ?? sku
-  stands_for = users("Azure Load Balancer", "address")
+  stands_for = all(users("Azure Load Balancer", "address"), users("Application Gateway", "address"), users("network interface", "address"))
 }
 
 service "Front Door" {

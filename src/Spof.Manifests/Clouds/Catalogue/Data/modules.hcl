@@ -268,6 +268,35 @@ module "azure/aks/azurerm" {
   }
 }
 
+# As of 2026-07-21. As in Bicep, a count that is left to a verified module is unknown.
+module "azure/avm-res-web-serverfarm/azurerm" {
+  variable "worker_count" {}
+  variable "zone_balancing_enabled" {}
+  resource "azurerm_service_plan" "this" {
+    inputs                 = true
+    worker_count           = var.worker_count
+    zone_balancing_enabled = var.zone_balancing_enabled
+  }
+}
+
+# As of 2026-08-21.
+module "azure/avm-res-web-site/azurerm" {
+  resource "azurerm_linux_web_app" "this" {
+    inputs            = true
+    service_plan_id   = var.service_plan_resource_id
+    connection_string = values(var.connection_strings ?? {})
+  }
+}
+
+# As of 2026-08-21.
+module "azure/avm-res-dbforpostgresql-flexibleserver/azurerm" {
+  variable "high_availability" {}
+  resource "azurerm_postgresql_flexible_server" "this" {
+    inputs            = true
+    high_availability = var.high_availability
+  }
+}
+
 # 28.1.1. Only that for MySQL has a standby by default.
 module "*/sql-db/google//modules/postgresql" "*/sql-db/google//modules/mssql" "*/sql-db/google//modules/mysql" {
   resource "google_sql_database_instance" "this" {
