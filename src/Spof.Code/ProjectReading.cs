@@ -30,6 +30,9 @@ internal sealed class ProjectReading(ProjectFile file)
 
     public ImmutableArray<CodeDependency> Dependencies { get; private set; } = [];
 
+    /// <summary>Of a program: what it asks through its sidecar, with all its libraries.</summary>
+    public ImmutableArray<CodeDependency> DaprDependencies { get; set; } = [];
+
     public ImmutableArray<StateHolder> State { get; private set; } = [];
 
     /// <summary>What starts work in it, and what each needs; none for a library.</summary>

@@ -18,12 +18,19 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 
     public TargetDeclaration Declaration { get; } = declaration;
 
+    /// <summary>The workloads that have a sidecar of Dapr.</summary>
+    public List<WorkloadDeclaration> DaprApps { get; } = [.. declaration.Workloads.Where(w => w.Dapr is not null)];
+
     public IReadOnlyCollection<Component> Components => _components.Values;
 
     public IReadOnlyList<Dependency> Dependencies => _dependencies;
 
     /// <summary>What the component with that id needs, in the order in which it was found.</summary>
     public IReadOnlyList<Dependency> DependenciesOf(string id) => _dependenciesOf.TryGetValue(id, out var own) ? own : [];
+
+    /// <summary>Those that answer to an app id, which a namespace may follow; those of the caller's scope before all others.</summary>
+    public List<WorkloadDeclaration> DaprAppsCalled(string appId, string? scope) =>
+        [.. DaprApps.Where(app => app.Dapr!.AppId == appId || $"{app.Dapr.AppId}.{app.Scope}" == appId).GroupBy(app => app.Scope == scope).OrderBy(same => same.Key).TakeLast(1).SelectMany(same => same)];
 
     public void AddComponent(Component component)
     {
@@ -141,6 +148,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             Id = Declaration.Id,
             Name = Declaration.Name,
             Kind = Declaration.Kind,
+            Platform = Declaration.Platform,
             Role = role,
             Variant = Declaration.Variant,
             Components = components,

@@ -21,6 +21,11 @@ internal sealed class TargetLinker(
         {
             var projects = deployed[workload.Id].Select(d => d.Project).DistinctBy(p => p.Id).ToImmutableArray();
             graph.AddComponent(ComponentFactory.Create(IdOf(workload, projects, runs), workload, projects));
+            if (workload.Dapr is not null && projects is [var program])
+            {
+                // Those who call an actor look for its program, whichever is linked first.
+                graph.SetProgram(graph.Find(workload.Id)!.Id, program);
+            }
         }
 
         DomainRegister.AddPlacements(graph);
@@ -105,7 +110,7 @@ internal sealed class TargetLinker(
     private string? Environment => options.Environment ?? options.Settings.Environment;
 
     private ImmutableArray<DeployedProject> Deployed(WorkloadDeclaration workload) =>
-        [.. workload.Containers.Select(c => matcher.Match(workload, c)).OfType<DeployedProject>()];
+        [.. workload.Containers.Select(c => matcher.Match(workload, c)).OfType<DeployedProject>().Select(run => run with { Project = DaprEdges.WithSubscriptions(run.Project, workload.Dapr) })];
 
     /// <summary>The code names a component that alone runs it in this target; else the manifest does.</summary>
     private static string IdOf(WorkloadDeclaration workload, ImmutableArray<CodeProject> projects, Dictionary<string, int> runs) =>
@@ -143,7 +148,12 @@ internal sealed class TargetLinker(
             }
 
             var called = graph.Dependencies.Skip(edges).SelectMany(d => d.Targets).ToHashSet(StringComparer.Ordinal);
-            environmentEdges.AddVariableEdges(component, workload, container, new ReadCode(run is not null, understood, read, called));
+            environmentEdges.AddVariableEdges(component, workload, container, new ReadCode(run is not null, understood, read, called) { HasAllAddresses = run is not null && !graph.HasUnlinked(component.Id) });
+        }
+
+        if (workload.Dapr is not null)
+        {
+            codeEdges.ThroughDapr(graph.Find(workload.Id)!, workload.Scope).AddSidecar(isCodeRead: !deployed.IsEmpty);
         }
     }
 

@@ -43,6 +43,7 @@ public static class ManifestReader
             format.Read(claimed, reading);
         }
 
+        Clouds.AzureDeveloperProject.All(reading).ToList().ForEach(project => project.Join());
         reading.AddGaps(Clouds.CloudFormat.UnusedStatements([.. owners.Where(o => o.Format is Clouds.CloudFormat).Select(o => o.File!)], reading));
         var unclaimed = owners.Where(o => o.Format is null).Select(o => o.Path);
         var unread = unclaimed.Where(path => !Chart.IsPart(path, reading.Files) && !reading.WasRead(path)).ToList();

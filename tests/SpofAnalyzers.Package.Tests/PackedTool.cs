@@ -41,7 +41,7 @@ public sealed class PackedTool : IAsyncLifetime
     {
         var packed = await DotNet.RunAsync(
             Checkout.Root, Environment.GetEnvironmentVariable("NUGET_PACKAGES") ?? "",
-            ["pack", Path.Combine("src", "Spof.Tool"), "-c", Checkout.Configuration, "-o", Feed, "-p:PackageVersion=" + Version, .. options]);
+            ["pack", Path.Combine("src", "Spof.Tool"), "-c", Checkout.Configuration, "-o", Feed, "-p:PackageVersion=" + Version, "-p:BuildProjectReferences=false", .. options]);
         Assert.True(packed.ExitCode == 0, packed.Output);
     }
 

@@ -40,7 +40,7 @@ internal sealed class FixCatalogue
 
     /// <summary>A cloud is not told to run another instance: a property of the resource is set.</summary>
     private static Fix OfService(Fix fix, Component component) =>
-        fix is { StateMoves: 0, Kind: FixKind.Replica or FixKind.Standby or FixKind.Quorum or FixKind.AutomaticFailover } && component is { Cloud.InstanceFix: { } remedy, Capacity: null }
+        fix is { StateMoves: 0, Kind: FixKind.Replica or FixKind.Standby or FixKind.Quorum or FixKind.AutomaticFailover } && component is { InstanceFix: { } remedy, Capacity: null }
             ? fix with { Text = $"{remedy.Change[..^1]} ('{component.Name}').", Caution = remedy.Caution ?? fix.Caution } : fix;
 
     private IEnumerable<Fix> ForComponent(Component component)
@@ -161,7 +161,7 @@ internal sealed class FixCatalogue
             default:
                 yield return Replica(component, 2, component.Instances.Max > 1
                     ? $"let '{name}' never run fewer than two instances: the autoscaler's minimum, or the variant that asks for one."
-                    : $"run two instances of '{name}' {(_target.Kind == TargetKind.Compose ? "behind one address" : "on different hosts")}.");
+                    : $"run two instances of '{name}' {(_target.RunsAs == TargetKind.Compose ? "behind one address" : "on different hosts")}.");
                 break;
         }
     }
@@ -185,7 +185,7 @@ internal sealed class FixCatalogue
             state is null ? Sentence(text) : $"{Fixes.MoveState(state)} and then {text}",
             state is not null ? Fixes.StateMovesFirst
                 : component.Kind is ComponentKind.LoadBalancer or ComponentKind.Gateway ? "Both take the same configuration: roll a change out to one first."
-                : (_target.Kind == TargetKind.Compose ? Fixes.OneComposeHost : "") + "Check that two at once do no harm (timers, migrations, locks).",
+                : (_target.RunsAs == TargetKind.Compose ? Fixes.OneComposeHost : "") + "Check that two at once do no harm (timers, migrations, locks).",
             target => ModelChanges.RunAtLeast(instances, target, component.Id))
         {
             StateMoves = state is null ? 0 : 1,
@@ -203,9 +203,9 @@ internal sealed class FixCatalogue
         var inside = _index.ComponentsIn(_index.Domains.IndexOf(domainId)).Select(c => _index.Components[c]).Where(c => c.CanFail).ToArray();
         string[] stateful = [.. inside.Where(c => _state.StateNames(c) is not null).Select(c => $"'{c.Name}'")];
         yield return new(FixKind.Spread, domainId, domain.Name,
-            inside.Where(c => c.Placements.Any(p => p.Shares is [var only] && only.DomainId == domainId)).Select(c => domain.Kind == DomainKind.Zone ? c.Cloud?.ZoneFix ?? c.Cloud?.InstanceFix : c.Cloud?.InstanceFix)
+            inside.Where(c => c.Placements.Any(p => p.Shares is [var only] && only.DomainId == domainId)).Select(c => domain.Kind == DomainKind.Zone ? c.Cloud?.ZoneFix ?? c.InstanceFix : c.InstanceFix)
                 .Distinct().ToList() is [_, ..] remedies && !remedies.Contains(null) ? string.Join(' ', remedies.Select(r => r!.Change))
-                : _target.Kind == TargetKind.Compose
+                : _target.RunsAs == TargetKind.Compose
                 ? "Run the system where several hosts share it (Kubernetes, Docker Swarm), two instances of each service and a standby of each store."
                 : $"Run what lies in {word} '{domain.Name}' in a second {word} too: two instances of each service, kept apart by required anti-affinity, a standby of each store, three members of a quorum.",
             (stateful.Length == 0 ? "" : $"First move to a shared store what {Messages.Names(stateful)} {(stateful.Length == 1 ? "keeps" : "keep")} in the process. ")

@@ -110,7 +110,7 @@ internal static class ModelChanges
         Instances = Count.Exactly(instances),
         Placements =
         [
-            .. component.Placements.Select(p => p.Shares.IsEmpty || (p.Kind == DomainKind.Host && target.Kind != TargetKind.Compose)
+            .. component.Placements.Select(p => p.Shares.IsEmpty || (p.Kind == DomainKind.Host && target.RunsAs != TargetKind.Compose)
                 ? new Placement { Kind = p.Kind, Together = Count.Exactly(1) }
                 : p with { Shares = [p.Shares[0] with { Instances = p.Shares[0].Instances + instances - (component.Instances.Min ?? 1) }, .. p.Shares.Skip(1)] }),
         ],

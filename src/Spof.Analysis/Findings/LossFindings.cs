@@ -140,7 +140,7 @@ internal sealed class LossFindings
         var fix = startOnly && _members.ClusterOf(component) is null ? Fixes.StartUp
             : cause is not null ? cause.Fix.ToString()
             : _members.ClusterOf(component) is { } cluster ? Fixes.OneMemberNamed + (cluster.Kind == ComponentKind.Cache ? " " + Fixes.AskSentinels : "")
-            : component.Cloud?.InstanceFix is { } ofService ? (_state.StateNames(component) is { } kept ? $"{Fixes.MoveState(kept)} first. " : "") + ofService
+            : component.InstanceFix is { } ofService ? (_state.StateNames(component) is { } kept ? $"{Fixes.MoveState(kept)} first. " : "") + ofService
             : isManual ? Fixes.ManualFailover
             : onlyPrimary ? Fixes.PrimaryWithoutFailover
             : component is { Replication: ReplicationStyle.Unknown, Instances.Min: > 1 } ? Fixes.UnknownReplication
@@ -150,7 +150,7 @@ internal sealed class LossFindings
             : component is { Kind: ComponentKind.Workload, Instances: { Min: 1, Max: > 1 } } ? Fixes.LowerBound
             : failureClass == FailureClass.ThirdParty || IsForeignService(component) ? Fixes.OfOutsideHost(component)
             : !_reasons.Value.AreShown(_analysis.Index.IndexOf(nodeId)) ? Fixes.NeedNotShown + Fixes.OfSingleInstance(component.Kind)
-            : component.Kind == ComponentKind.Workload && _target.Kind == TargetKind.Compose ? Fixes.ComposeWorkload
+            : component.Kind == ComponentKind.Workload && _target.RunsAs == TargetKind.Compose ? Fixes.ComposeWorkload
             : component.LosesItsData() ? Fixes.VolumeFirst + Fixes.OfSingleInstance(component.Kind)
             : Fixes.OfSingleInstance(component.Kind);
         return Build(new Lost(isManual ? "SPOF7006" : "SPOF7001", failureClass, nodeId, component.Name, impacts, fix)
@@ -203,7 +203,7 @@ internal sealed class LossFindings
 
     private string FixOfDomain(FailureClass failureClass, params string[] components) =>
         failureClass == FailureClass.Zone && components.Select(id => _evidence.ComponentOf(id)!.Cloud?.ZoneFix).Distinct().ToList() is var own && !own.Contains(null)
-            ? string.Join(' ', own) : Fixes.OfDomain(failureClass, _target.Kind);
+            ? string.Join(' ', own) : Fixes.OfDomain(failureClass, _target.RunsAs);
 
     private Finding Build(Lost draft)
     {

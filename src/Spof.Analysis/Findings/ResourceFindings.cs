@@ -3,13 +3,16 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>SPOF6001 to SPOF6010: the checks that a component does not pass, weighed by what needs it.</summary>
+/// <summary>SPOF6001 to SPOF6013: the checks that a component does not pass, weighed by what needs it.</summary>
 /// <param name="analysis">The target.</param>
 /// <param name="losses">What the graph says of single losses there.</param>
 internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Finding> losses)
 {
     /// <summary>The rules about what one loss of an instance or a zone stops; the others are notes.</summary>
     private static readonly string[] OfRedundancy = ["SPOF6001", "SPOF6002", "SPOF6003"];
+
+    /// <summary>The rules that say what no finding about a loss does.</summary>
+    private static readonly string[] OfSurprise = ["SPOF6011", "SPOF6013"];
 
     private readonly AffectedEntryPoints _affected = new(analysis);
 
@@ -24,7 +27,8 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
 
     private JudgedLevel LevelOf(Component component, ConceptCheck check, EntryPoint[] needing) =>
         check.UnknownReason is not null ? JudgedLevel.Note("whether it is so depends on something unknown")
-        : !OfRedundancy.Contains(check.RuleId) ? JudgedLevel.Note("it does not by itself make one instance or zone stop the system")
+        : OfSurprise.Contains(check.RuleId) && needing.Length > 0 ? JudgedLevel.Warning("what is deployed keeps less than its author is likely to think, and an entry point needs it")
+        : !OfRedundancy.Concat(OfSurprise).Contains(check.RuleId) ? JudgedLevel.Note("it does not by itself make one instance or zone stop the system")
         : !needing.Any(e => e.Tier <= Levels.LeastCritical) ? JudgedLevel.Note("no entry point of tier 0 or 1 is seen to need it")
         : _told.Contains(component.Id) || component.Placements.SelectMany(p => p.Shares).Any(share => _told.Contains(share.DomainId)) || component is { Kind: ComponentKind.LoadBalancer } && check.RuleId == OfRedundancy[0]
             ? JudgedLevel.Note("the finding about the loss says what stops")
@@ -44,7 +48,7 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
         Chain = [check.At],
         Witness = [component.Id],
         Confidence = Confidence.VeryHigh,
-        Fix = check.Fix ?? ((component.Instances.Min > 1 ? component.Cloud!.ZoneFix : null) ?? component.Cloud!.InstanceFix ?? component.Cloud.ZoneFix)?.ToString() ?? Fixes.OfSingleInstance(component.Kind),
+        Fix = check.Fix ?? ((component.Instances.Min > 1 ? component.Cloud!.ZoneFix : null) ?? component.InstanceFix ?? component.Cloud!.ZoneFix)?.ToString() ?? Fixes.OfSingleInstance(component.Kind),
         Discriminator = check.Concept,
         Properties = ImmutableSortedDictionary<string, string>.Empty.Add("concept", check.Concept).Add("otherScanners", check.Peers),
     }.In(analysis);

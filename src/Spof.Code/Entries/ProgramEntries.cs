@@ -24,16 +24,23 @@ internal static class ProgramEntries
         var trees = parts.SelectMany(p => p.Sources.All).Distinct().ToArray();
         var dependencies = parts.SelectMany(CalledDependencies.In).ToArray();
         var code = new ProgramCode(trees, dependencies, cancellationToken);
+        var dapr = parts.Any(DaprCalls.MayBeIn) ? new DaprCalls(code, program.File.LogicalName) : null;
+        if (dapr is not null)
+        {
+            program.DaprDependencies = [.. dapr.Dependencies];
+            code = new ProgramCode(trees, [.. dependencies.Where(d => !dapr.StandsFor(d)), .. dapr.Called], cancellationToken);
+        }
 
         // A worker that starts no server answers none of the routes that its libraries declare.
         var serves = program.File.Kind != ProjectKind.Worker
             || Servers.Any(name => trees.Any(t => NameMentions.MentionsOfName(name, t, cancellationToken).Any(n => n.Parent is ExpressionSyntax or AttributeSyntax)));
-        var entries = EntryFacts.Extract(code, program.Sources.All).Where(e => serves || e.Entry.Form != EntryForm.Route);
+        var entries = EntryFacts.Extract(code, program.Sources.All).Select(e => dapr?.Complete(e) ?? e).Where(e => serves || e.Entry.Form != EntryForm.Route);
         program.Entries = [.. entries.Select(Map).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)];
         var messages = new MessageFacts(code);
         program.AsksForQuorumQueues = messages.AsksForQuorumQueues();
         program.Messages =
         [
+            .. dapr?.Messages ?? [],
             .. messages.Find().Select(m =>
                 new MessageUse(m.IsSent, [.. m.Names.Where(n => ShownText.TextToShow(n, true) == n)], EvidenceMap.ToEvidence(m.At.GetLocation())!)
                 {

@@ -63,7 +63,7 @@ internal sealed class RazorFiles(ScanRoot root, ProjectFile project, CSharpParse
         try
         {
             var text = SourceFile.Read(path);
-            if (Nesting.TooDeepAt(text) is null)
+            if (Nesting.TooDeepAt(text.Length, text.CopyTo) is null)
             {
                 return text.ToString();
             }

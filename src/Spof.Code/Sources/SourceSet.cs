@@ -109,7 +109,7 @@ internal sealed class SourceSet(ScanRoot root)
 
             var text = SourceFile.Read(path);
 
-            if (Nesting.TooDeepAt(text) is { } deep)
+            if (Nesting.TooDeepAt(text.Length, text.CopyTo) is { } deep)
             {
                 return new ParsedSource(null, false, new Gap(At(relative, text.Lines.GetLinePosition(deep)), $"Brackets or operators nest deeper than {Nesting.Limit} levels; the file is not read.", GapKind.Error));
             }

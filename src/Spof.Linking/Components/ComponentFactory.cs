@@ -43,7 +43,8 @@ internal static class ComponentFactory
             UpdateAt = workload.UpdateAt,
             DrainBlockedBy = workload.DisruptionBudget is { } budget && budget.LetsNoneGo(budget.Covered ?? workload.Instances) ? budget.At : null,
             // A second container of a database is no standby.
-            Cloud = workload is { Cloud: { } cloud, Kind: null } && kind.IsStore() ? cloud with { InstanceFix = null } : workload.Cloud,
+            InstanceFix = workload.Kind is null && kind.IsStore() ? null : workload.InstanceFix,
+            Cloud = workload.Cloud,
             Checks = workload.Checks,
             Repair = workload.Repair,
             Relocation = workload.Relocation,

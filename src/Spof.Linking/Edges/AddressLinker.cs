@@ -90,7 +90,7 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
     /// </summary>
     private (string Id, Match How)? Find(EndpointAddress endpoint, Caller caller, ImmutableArray<Evidence> evidence)
     {
-        if (hosts.Find(endpoint.Host, caller.Scope) is { } found)
+        if ((hosts.Find(endpoint.Host, caller.Scope) ?? DaprAppAt(endpoint, caller)) is { } found)
         {
             var id = graph.Find(found)!.Id;
             return ((_meshRoutes.Contains(id) && caller.From != id && graph.Find(caller.From)!.CanFail ? RouteFor(endpoint, _meshRoutes[id])?.Id : null) ?? id, Match.Declared);
@@ -112,6 +112,10 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
             : ExternalHosts.GetOrAdd(graph, endpoint, caller.Technology, evidence[^1]) is { } host ? (host, isPlatformName ? Match.HostAlone : Match.Declared)
             : null;
     }
+
+    /// <summary>The app that a sidecar is asked for by path, or that a client of Dapr takes the host for.</summary>
+    private string? DaprAppAt(EndpointAddress endpoint, Caller caller) => graph.DaprApps.Count == 0 ? null
+        : graph.DaprAppsCalled(endpoint.Path?.Split('/') is ["", "v1.0", "invoke", var app, ..] ? app : endpoint.Host, caller.Scope).FirstOrDefault()?.Id;
 
     private static RouteDeclaration? RouteFor(EndpointAddress endpoint, IEnumerable<RouteDeclaration> routes) =>
         routes.Where(r => RequestPath.FromPattern(r.Path).Covers(RequestPath.FromPattern(endpoint.Path))).MaxBy(r => r.Path?.Length ?? 0);

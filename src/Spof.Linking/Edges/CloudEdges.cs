@@ -32,16 +32,17 @@ internal static class CloudEdges
     {
         var (target, product) = (graph.Declaration, ComponentKinds.OfClient(client.Technology)?.Technology);
         var stores = target.Workloads.Where(w => w.Cloud is not null && w.Technology == product).ToList();
-        if (stores.Count < 2)
+        if (stores.Count < 2 && target.Kind != TargetKind.Aspire)
         {
             return stores.FirstOrDefault();
         }
 
         var hosts = target.Workloads.Where(w => graph.Find(w.Id)!.Id == caller.Id).SelectMany(w => w.Containers).SelectMany(c => c.Environment).SelectMany(s => s.Endpoints, (_, e) => e.Host).ToHashSet();
-        var told = target.Names.Where(n => hosts.Contains(n.Name)).Select(n => n.Id).Concat(target.Traffic.Where(t => graph.Find(t.FromWorkloadId)?.Id == caller.Id).Select(t => t.ToWorkloadId));
+        var told = target.Names.Where(n => hosts.Contains(n.Name)).SelectMany(n => n.WorkloadIds).Concat(target.Traffic.Where(t => graph.Find(t.FromWorkloadId)?.Id == caller.Id).Select(t => t.ToWorkloadId));
         var name = NameLikeness.Stem(Spof.Text.ConfigurationKey.Leaf(client.Address.Key ?? client.Name));
         var named = stores.IntersectBy(told, s => s.Id).ToList();
         return named is [var only] ? only
+            : target.Kind == TargetKind.Aspire ? null // An app host gives every address.
             : stores.FindAll(s => name.Length > 2 && NameLikeness.Normalise(s.Name).Contains(name, StringComparison.Ordinal)) is [var alike] ? alike
             : Spof.Libraries.Server.Named(client.Technology)?.AmazonName is not null ? named.FirstOrDefault() : null;
     }

@@ -19,6 +19,13 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             {
                 var dependency = needed with { Address = configuration.Choose(needed.Address) };
                 var setting = configuration.SettingOf(dependency.Address);
+                if (DaprEdges.IsCall(dependency))
+                {
+                    read.UnionWith(setting is null ? [] : [setting.Key]);
+                    ThroughDapr(component, scope).AddCall(dependency, setting is null ? dependency.Address.Endpoints.FirstOrDefault()?.Host : setting.Plain);
+                    continue;
+                }
+
                 linked.Add(new LinkedDependency(dependency, Link(component, scope, deployed.Evidence, dependency, setting, configuration, read)) { Setting = setting });
             }
 
@@ -30,6 +37,9 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
 
         return read;
     }
+
+    public DaprEdges ThroughDapr(Component component, string scope) => new(graph, component.Id, (call, address) =>
+        Link(component, scope, [], call, address, new([], new() { Name = component.Name, Environment = [address] }, null), []));
 
     /// <summary>Null when the address leads to no component.</summary>
     private Dependency? Link(
@@ -58,7 +68,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         }
         else if (address.Origin == AddressOrigin.ServiceDiscovery && !endpoints.IsEmpty)
         {
-            var entries = configuration.Below("services:" + endpoints[0].Host).Where(s => s.Endpoints.Length > 0).ToArray();
+            var entries = configuration.Below("services:" + HostText.WithoutEndpointName(endpoints[0].Host)).Where(s => s.Endpoints.Length > 0).ToArray();
             if (entries.Length > 0)
             {
                 read.UnionWith(entries.Select(e => e.Key));
@@ -69,7 +79,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
 
         if (IsLeftToDeployment(endpoints, address, setting, configuration) && CloudEdges.StoreOf(graph, component, dependency) is { } store)
         {
-            (endpoints, scope) = ([new(graph.Declaration.Names.First(n => n.Id == store.Id).Name)], store.Scope);
+            (endpoints, scope) = ([new(graph.Declaration.Names.First(n => n.Scope == store.Scope && n.WorkloadIds.Contains(store.Id)).Name)], store.Scope);
             chain = code.Add(store.At with { Text = $"'{store.Name}' is taken for its {store.Technology}", How = Certainty.Inferred });
         }
 

@@ -25,6 +25,11 @@ internal sealed class EntryNeeds
         var work = needs.Where(n => n.Entry.Kind != EntryKind.Startup && n.Need.Level > NeedLevel.Start).ToArray();
         if (work.Length == 0)
         {
+            if (needs.Length > 0 && DaprEdges.IsCall(dependency) && Array.Exists(_entries, e => e.Kind != EntryKind.Startup))
+            {
+                return dependency with { Phase = Phase.Startup };
+            }
+
             // A store may be asked by a library alone: for sessions, for identities, between the instances.
             return !IsCalled(dependency) || needs.Length > 0 || dependency.Strength == Strength.Unknown ? dependency
                 : _entries.SelectMany(e => e.Unknowns).FirstOrDefault() is { } open
@@ -50,7 +55,7 @@ internal sealed class EntryNeeds
     };
 
     /// <summary>True for what only calls in the code ask, so that nobody asks it where no entry leads to one.</summary>
-    private static bool IsCalled(CodeDependency dependency) => dependency.Technology is Technology.Http or Technology.Grpc;
+    private static bool IsCalled(CodeDependency dependency) => dependency.Technology is Technology.Http or Technology.Grpc || DaprEdges.IsCall(dependency);
 
     private static Phase PhaseOf(EntryKind kind) => kind switch
     {

@@ -7,7 +7,11 @@ namespace Spof.Linking;
 /// <param name="Understood">Name of the project when all of its calls were understood; else null.</param>
 /// <param name="Keys">Keys of the values that it is known to read.</param>
 /// <param name="Called">Ids of what it is known to call: how it needs them, the code shows.</param>
-internal sealed record ReadCode(bool IsThere, string? Understood, IReadOnlySet<string> Keys, IReadOnlySet<string> Called);
+internal sealed record ReadCode(bool IsThere, string? Understood, IReadOnlySet<string> Keys, IReadOnlySet<string> Called)
+{
+    /// <summary>True where the address of each client that was found in it is known.</summary>
+    public bool HasAllAddresses { get; init; }
+}
 
 /// <summary>
 /// Hosts in environment values that no known code reads. A store, what a proxy forwards to and the only service that a program is told of are most
@@ -86,7 +90,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         }
 
         // Who only asks whether another is well goes on when it is not.
-        isObserving |= linked.IsSoft || endpoints.All(e => HealthProbe.IsPath(e.Path));
+        isObserving |= linked.IsSoft || (code.IsThere && linked.Targets.All(id => graph.Find(id)!.Technology == ProductImages.Dashboard)) || endpoints.All(e => HealthProbe.IsPath(e.Path));
 
         if (workload.Replication is { CoordinatorHosts.Length: > 0 } replication && endpoints.All(e => replication.CoordinatorHosts.Contains(e.Host)))
         {
@@ -95,6 +99,8 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         }
 
         var doubt = code.Understood is { } project ? $"nothing that '{project}' is known to call uses '{variable.Key}'" : Doubt(variable, linked);
+        doubt ??= code.HasAllAddresses && !variable.Key.StartsWith("services__", StringComparison.OrdinalIgnoreCase) && linked.Targets.All(id => !graph.Find(id)!.Projects.IsEmpty)
+            ? $"no client in the code of '{component.Name}' lacks an address, so that '{variable.Key}' may only serve for links" : null;
         var isUnread = !isObserving && doubt is null
             && !code.IsThere && component.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer) && !LeadsToStore(endpoints, linked);
         doubt ??= isUnread ? $"no code of '{component.Name}' was read, so nothing shows whether it goes on without what '{variable.Key}' names" : null;

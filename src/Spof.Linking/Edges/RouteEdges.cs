@@ -28,7 +28,7 @@ internal static class RouteEdges
     private static void AddBackends(TargetGraph graph, AddressLinker linker, RouteDeclaration route)
     {
         var linked = route.Backends
-            .Select(b => (Backend: b, Link: linker.Link([b.Address], new Caller(route.Id, b.Scope, Technology.Http), [b.At])))
+            .Select(b => (Backend: b, Link: linker.Link([b.Address with { Path = b.Address.Path ?? route.SentPath }], new Caller(route.Id, b.Scope, Technology.Http), [b.At])))
             .Where(b => b.Link is not null)
             .ToArray();
         var targets = linked.SelectMany(b => b.Link!.Targets).Distinct(StringComparer.Ordinal).ToImmutableArray();

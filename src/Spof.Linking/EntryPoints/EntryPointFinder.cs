@@ -126,7 +126,7 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
                 continue;
             }
 
-            var isConsumer = IsConsumer(component) || workload.Cloud?.IsWorker == true;
+            var isConsumer = IsConsumer(component) || workload.Cloud?.IsWorker == true || graph.ProgramOf(component)?.Entries.Any(e => e.Kind == EntryKind.Consumer) == true;
             if (workload.Role == WorkloadRole.ScheduledJob || isConsumer)
             {
                 // Only its code shows that a function app takes requests.
@@ -144,7 +144,7 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
     }
 
     private bool IsConsumer(Component component) =>
-        component.Projects.Any(p => projects.TryGetValue(p, out var project) && (project.Kind == ProjectKind.Worker || WorksAside(project)));
+        component.Projects.Any(p => projects.TryGetValue(p, out var project) && (project.Kind == ProjectKind.Worker || WorksAside(graph.ProgramOf(component) ?? project)));
 
     /// <summary>True for a web project that takes messages or does jobs, and answers nobody but a probe.</summary>
     private static bool WorksAside(CodeProject project) =>

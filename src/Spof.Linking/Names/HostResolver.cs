@@ -45,7 +45,7 @@ internal sealed class HostResolver
     /// <summary>Id of the component behind the host as seen from the scope; null when none of the target's answers to it.</summary>
     public string? Find(string host, string scope)
     {
-        if (_byName.TryGetValue(Key(scope, host), out var id) || _absolute.TryGetValue(host, out id))
+        if (_byName.TryGetValue(Key(scope, Spof.Text.HostText.WithoutEndpointName(host)), out var id) || _absolute.TryGetValue(host, out id))
         {
             return id;
         }
@@ -55,7 +55,7 @@ internal sealed class HostResolver
             return _absolute.GetValueOrDefault(pattern);
         }
 
-        if (_graph.Declaration.Kind != TargetKind.Kubernetes)
+        if ((_graph.Declaration.Platform ?? _graph.Declaration.Kind) != TargetKind.Kubernetes)
         {
             return null;
         }

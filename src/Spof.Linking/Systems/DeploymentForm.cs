@@ -7,7 +7,7 @@ internal sealed class DeploymentForm
 
     private readonly string _stem;
     private readonly HashSet<string> _services;
-    private readonly (Purpose Purpose, bool RunsNoService, bool IsLocal, int Distance, bool IsVariant) _rank;
+    private readonly (Purpose Purpose, bool RunsNoService, bool IsLocal, int Standing, int Distance, bool IsVariant) _rank;
 
     /// <param name="target">A target with workloads.</param>
     /// <param name="matcher">Tells what runs in them.</param>
@@ -30,7 +30,9 @@ internal sealed class DeploymentForm
 
         // What deploys the product often lies among the scripts that build it.
         Purpose = place == Purpose.Tool && (RunsProduct || (!IsLocal && RunsServices)) ? Purpose.Product : place;
-        _rank = (Purpose, !RunsServices, IsLocal, distance, variant.Length > 0);
+
+        // An app host that names a publisher stands before a Compose project, any other behind it.
+        _rank = (Purpose, !RunsServices, IsLocal, target.Kind != TargetKind.Aspire ? 0 : target.Platform is null ? 1 : -1, distance, variant.Length > 0);
 
         bool IsAsked(string name) => EnvironmentNames.AreSame(name, environment);
     }
@@ -77,8 +79,8 @@ internal sealed class DeploymentForm
         return Array.Find(formats, f => f == "Helm") ?? (formats.Length > 0 && IsInDevelopment ? formats[0] : null);
     }
 
-    private bool IsInDevelopment =>
-        Target.Workloads.SelectMany(w => w.Containers).Count(c => new EffectiveConfiguration([], c, null).Environment == "Development") * 2 > Projects.Length;
+    private bool IsInDevelopment => _rank.Standing > 0
+        || Target.Workloads.SelectMany(w => w.Containers).Count(c => new EffectiveConfiguration([], c, null).Environment == "Development") * 2 > Projects.Length;
 
     private bool RunsOnPlatform => Target.Workloads.Any(w => w is { Containers.IsEmpty: false, Cloud.IsMachine: false });
 

@@ -61,13 +61,10 @@ internal sealed partial class CloudContainers(ResourceIndex index, IReadOnlyDict
         Evidence At(Value value, string text) => new(EvidenceLayer.Manifest, value.At ?? owner.Resource.At, text);
     }
 
-    /// <summary>The project by <c>azure.yaml</c>, else by the handler or the folder of a function.</summary>
+    /// <summary>The project by the handler or the folder of a function.</summary>
     private BuildDeclaration? BuildOf(KnownResource owner, Value container)
     {
-        var manifest = owner["azd_service"].IsNull ? null
-            : RootedPath.FoldersAround(evaluation.Start.Path).Select(folder => RootedPath.Join(folder, "azure.yaml")).LastOrDefault(evaluation.Files.Contains);
-        var project = evaluation.Open(manifest)?.Yaml.Documents.FirstOrDefault()?.Find("services", owner["azd_service"].Text ?? "", "project");
-        var (code, handler) = (project is null ? owner.Member(container, "code") : new(project.Text, project.At), owner.Member(container, "handler"));
+        var (code, handler) = (owner.Member(container, "code"), owner.Member(container, "handler"));
         var at = code.At ?? handler.At ?? owner.Resource.At;
         var path = code is { Unknown: null, Text: { } written } ? RootedPath.Resolve(RootedPath.Folder(at.Path), written) : null;
         var assembly = handler.Unknown is null ? handler.Text?.Split("::")[0] : null;
@@ -100,7 +97,7 @@ internal sealed partial class CloudContainers(ResourceIndex index, IReadOnlyDict
     }
 
     /// <summary>Clients of these are told a name, and no address.</summary>
-    private IEnumerable<KnownResource> StoresNamed(string name) => new[] { "DynamoDB", "S3", "SQS", "Storage account", "Cloud Storage", "Pub/Sub" }.SelectMany(service => index.Named(service, name));
+    private IEnumerable<KnownResource> StoresNamed(string name) => new[] { "DynamoDB", "S3", "SQS", "Storage account", "Key Vault", "Cloud Storage", "Pub/Sub" }.SelectMany(service => index.Named(service, name));
 
     /// <summary>Of several behind one address, as the databases of a server are, that which the text names; else the weakest.</summary>
     private KnownResource? ComponentOf(KnownResource? resource, string? text) => resource?.Components().Where(hosts.ContainsKey)

@@ -54,13 +54,15 @@ internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
         }
     }
 
+    public Remedy? InstanceFix => RemedyOf(resource["fix_instances"].Text);
+
     public CloudService Service => new(resource.Resource.Type)
     {
         IsManaged = _isManaged,
         IsWorker = resource["worker"].Data is true,
         IsMachine = !resource["script"].IsNull,
         HostPattern = resource["published"].Text,
-        InstanceFix = RemedyOf(resource["fix_instances"].Text),
+        AzdService = resource["azd_service"].Text,
         ZoneFix = RemedyOf(HasZones ? resource["fix_zones"].Text : "Move it to a region that has availability zones. In this one it stops with one datacenter."),
     };
 

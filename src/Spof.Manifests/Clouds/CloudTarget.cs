@@ -99,13 +99,30 @@ internal sealed partial class CloudTarget
             Replication = redundancy.Replication,
             Placement = redundancy.Placement,
             Cloud = redundancy.Service,
+            InstanceFix = redundancy.InstanceFix,
             Checks = redundancy.Checks,
             Containers = runs,
+            Dapr = SidecarOf(resource),
             RunsOn = [.. ComponentsIn(resource, "needs").Select(node => _components[node].Id)],
             Egress = resource["egress"].Unknown is null ? [.. ComponentsIn(resource, "egress").Select(gateway => _components[gateway].Id)] : [],
             At = At(resource),
         };
     }
+
+    /// <summary>Where its environment is not among the resources, all components are taken to lie in it.</summary>
+    private DaprSidecar? SidecarOf(KnownResource program) => program["dapr_app"] is not { Text: { } appId } ? null : new(_evaluation.Symbols.Shown(appId), At(program))
+    {
+        IsManaged = true,
+        Components =
+        [
+            .. from component in program["dapr_components"].IsList ? program.ListOf("dapr_components").Select(item => item.Data).OfType<KnownResource>() : _index.OfService("Dapr component")
+               let scopes = component.ListOf("scopes")
+               where scopes.Count == 0 || scopes.Exists(scope => scope.Text == appId || scope.IsOpaque)
+               let metadata = Containers.ContainersOf(component).SelectMany(container => container.Environment).Where(setting => !setting.IsFromList)
+               select Dapr.DaprComponents.Declare(component.Label, _evaluation.Symbols.Shown(component["component_type"].Text), [.. metadata], At(component), component["ignores_errors"].Data is true)
+                   with { IsScoped = scopes.Count > 0 },
+        ],
+    };
 
     /// <summary>Listeners that send the same requests to the same backends are one route.</summary>
     private IEnumerable<RouteDeclaration> RoutesOf(KnownResource proxy) =>

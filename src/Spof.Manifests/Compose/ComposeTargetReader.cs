@@ -1,5 +1,6 @@
 using Spof.Manifests.Clustering;
 using Spof.Manifests.Containers;
+using Spof.Manifests.Dapr;
 using Spof.Manifests.Proxies;
 using Spof.Manifests.Scanning;
 
@@ -19,6 +20,7 @@ internal sealed class ComposeTargetReader(
         var clusters = ClusterDetection.Find(views, new HostNames(names));
         var jobs = services.SelectMany(s => s.DependsOn).Where(d => d.Condition == StartCondition.Completed).Select(d => d.TargetId)
             .ToHashSet(StringComparer.Ordinal);
+        var sidecars = DaprSidecars.OfServices(services.Zip(views), _context, reading);
         var proxies = new ComposeProxies(parsers, views, _context);
         var routes = services.Zip(views, (s, view) => (Service: s, Proxy: proxies.RoutesOfService(s, view))).ToList();
         reading.AddGaps(routes.SelectMany(r => r.Proxy.Gaps));
@@ -29,6 +31,7 @@ internal sealed class ComposeTargetReader(
             Kind = TargetKind.Compose,
             Name = project,
             Workloads = [.. services.Select(s => Clouds.WorkloadChecks.OfCompose(ComposeWorkload.WorkloadOfService(s, IsJob(s, jobs), Definitions(s), _context), s.Node, reading))
+                .Select(w => DaprSidecars.Recognise(w with { Dapr = sidecars.GetValueOrDefault(w.Id) }))
                 .Select(w => clusters.GetValueOrDefault(w.Id)?.Complete(w) ?? w)],
             Names = names,
             Routes = [.. routes.SelectMany(r => r.Proxy.Routes)],

@@ -67,7 +67,7 @@ internal static class KindCatalog
 
     public static bool IsRead(string group, string kind) =>
         (Read.TryGetValue(kind, out var groups) && groups.Contains(group, StringComparer.Ordinal))
-        || OperatorCatalog.Find(group, kind) is not null;
+        || group == Dapr.DaprResources.Group || OperatorCatalog.Find(group, kind) is not null;
 
     public static bool HasNoBearing(string group, string kind) =>
         WithoutBearing.Contains(kind) || ToolGroups.Contains(group, StringComparer.Ordinal);

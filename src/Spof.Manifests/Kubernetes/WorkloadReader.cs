@@ -1,3 +1,4 @@
+using Spof.Manifests.Dapr;
 using Spof.Manifests.Proxies;
 
 namespace Spof.Manifests.Kubernetes;
@@ -76,7 +77,8 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
 
     private WorkloadReading Workload(KubernetesObject source)
     {
-        var (labels, podSpec) = PodOf(source);
+        var (metadata, podSpec) = PodOf(source);
+        var labels = metadata?["labels"];
         var (instances, instancesAt) = source.Kind == "DaemonSet"
             ? (Count.Unknown("a DaemonSet runs one instance on each node, and the number of nodes is not known"), source.ToEvidence())
             : _scaling.InstancesOfWorkload(source);
@@ -119,11 +121,12 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
             Volumes = [.. _volumes.Read(source.Namespace, podSpec!, source.Spec?["volumeClaimTemplates"])],
             Configuration = [.. ConfigurationObjects.ObjectsUsedByPod(source.Namespace, podSpec!)],
             DisruptionBudget = _budgets.BudgetForPods(source.Namespace, labels),
+            Dapr = DaprSidecars.OfPod(source, metadata?["annotations"], objects, configuration),
             At = source.ToEvidence(),
             Variants = [.. source.Variants.Select(v => v.ToEvidence())],
             Unknowns = [.. unknowns],
         };
-        return new WorkloadReading(Clouds.WorkloadChecks.OfKubernetes(declaration, source.Node, podSpec!, objects, reading), labels, containers) { Avoids = PlacementReader.AvoidedPods(podSpec!) };
+        return new WorkloadReading(Clouds.WorkloadChecks.OfKubernetes(DaprSidecars.Recognise(declaration), source.Node, podSpec!, objects, reading), labels, containers) { Avoids = PlacementReader.AvoidedPods(podSpec!) };
     }
 
     /// <summary>Only a bare pod and a job may ask for anything but Always.</summary>
@@ -140,7 +143,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
             ? objects.Find(reference["kind"]?.Text ?? "Deployment", rollout.Namespace, name)
             : null;
 
-    private (YamlNode? Labels, YamlNode? Spec) PodOf(KubernetesObject source)
+    private (YamlNode? Metadata, YamlNode? Spec) PodOf(KubernetesObject source)
     {
         var pod = source.Kind switch
         {
@@ -149,6 +152,6 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
             "Rollout" when ReferenceOf(source) is { } reference => reference.Spec?["template"],
             _ => source.Spec?["template"],
         };
-        return (pod?.Find("metadata", "labels"), pod?["spec"]);
+        return (pod?["metadata"], pod?["spec"]);
     }
 }

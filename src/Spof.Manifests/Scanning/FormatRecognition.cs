@@ -33,7 +33,7 @@ internal static class FormatRecognition
             return UnreadFormat.Beanstalk;
         }
 
-        return name.Equals("aspire-manifest.json", StringComparison.OrdinalIgnoreCase) ? UnreadFormat.AspireManifest : null;
+        return name is "apphost.ts" or "apphost.mts" or "apphost.py" ? UnreadFormat.AspireHost : null;
     }
 
     private static bool MayTell(ReadOnlySpan<char> name) =>
@@ -59,7 +59,6 @@ internal static class FormatRecognition
         return file.Name switch
         {
             "cdk.json" when Has(file, "\"app\"") => UnreadFormat.Cdk,
-            _ when Has(file, "json.schemastore.org/aspire") => UnreadFormat.AspireManifest,
             "railway.json" => UnreadFormat.Railway,
             "docker-bake.json" => UnreadFormat.Bake,
             _ => Has(file, "\"containerDefinitions\"") && Has(file, "\"image\"") ? UnreadFormat.EcsTask : null,
@@ -126,11 +125,6 @@ internal static class FormatRecognition
         if (!HasKey(file, "services"))
         {
             return null;
-        }
-
-        if (file.Name is "azure.yaml" or "azure.yml")
-        {
-            return UnreadFormat.AzureDeveloper;
         }
 
         var root = file.Yaml.Documents.FirstOrDefault();

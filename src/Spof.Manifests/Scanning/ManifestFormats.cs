@@ -23,5 +23,5 @@ internal static class ManifestFormats
         new ApacheConfigParser(), new VarnishConfigParser(), new PgBouncerConfigParser(),
     ];
 
-    public static IReadOnlyList<IManifestFormat> All { get; } = [CloudFormat.Terraform, CloudFormat.Arm, CloudFormat.CloudFormation, new KubernetesFormat(Proxies), new ComposeFormat(Proxies)];
+    public static IReadOnlyList<IManifestFormat> All { get; } = [CloudFormat.Terraform, CloudFormat.Arm, CloudFormat.CloudFormation, new KubernetesFormat(Proxies), new ComposeFormat(Proxies), new Aspire.AspireFormat()];
 }

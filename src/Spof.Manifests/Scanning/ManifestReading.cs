@@ -3,7 +3,6 @@ namespace Spof.Manifests.Scanning;
 /// <summary>One scan under way: what the formats may look up, and what they have found so far.</summary>
 internal sealed class ManifestReading(FileSet files, string environment, string systemName = "system")
 {
-    private readonly List<TargetDeclaration> _targets = [];
     private readonly Dictionary<string, string> _inputs = new(StringComparer.Ordinal);
     private readonly HashSet<string> _ids = [];
     private readonly List<Gap> _gaps = [];
@@ -19,6 +18,12 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
     /// <summary>What the user says is deployed.</summary>
     public StatedDeployments Stated { get; init; } = new();
 
+    /// <summary>What the formats have found so far. Those that are read last join and complete what the others declare.</summary>
+    public List<TargetDeclaration> Targets { get; } = [];
+
+    /// <summary>The keys of configuration that an app host has asked for.</summary>
+    public HashSet<string> TakenNames { get; } = new(StringComparer.OrdinalIgnoreCase);
+
     /// <summary>What Terraform installs into a cluster, and where it says so.</summary>
     public List<(Kubernetes.Deployments.Deployment Deployment, SourcePosition At)> Installed { get; } = [];
 
@@ -28,9 +33,9 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
     public CancellationToken Cancellation { get; init; }
 
     /// <summary>True when manifests say what runs in a cluster.</summary>
-    public bool HasCluster => _targets.Exists(t => t.Kind == TargetKind.Kubernetes && !t.Workloads.IsEmpty);
+    public bool HasCluster => Targets.Exists(t => t.Kind == TargetKind.Kubernetes && !t.Workloads.IsEmpty);
 
-    public void AddTarget(TargetDeclaration target) => _targets.Add(target with { Id = Kubernetes.IngressReader.UniqueId(_ids, target.Id) });
+    public void AddTarget(TargetDeclaration target) => Targets.Add(target with { Id = Kubernetes.IngressReader.UniqueId(_ids, target.Id) });
 
     public void AddGap(Gap gap) => _gaps.Add(gap);
 
@@ -45,7 +50,7 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
     /// <summary>The result in an order that depends on the content alone.</summary>
     public ManifestModel ToModel() => new()
     {
-        Targets = [.. _targets.OrderBy(t => t.Id, StringComparer.Ordinal)],
+        Targets = [.. Targets.OrderBy(t => t.Id, StringComparer.Ordinal)],
         Inputs = [.. _inputs.OrderBy(i => i.Key, StringComparer.Ordinal).Select(i => new InputFile(i.Key, i.Value))],
         Gaps = [.. _gaps.Concat(Files.Gaps).Distinct().OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal)],
     };

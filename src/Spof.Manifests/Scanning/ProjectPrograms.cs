@@ -5,12 +5,18 @@ namespace Spof.Manifests.Scanning;
 /// <summary>C# programs that deploy a system instead of being a part of it: app hosts of Aspire, and apps of the AWS CDK and of Pulumi.</summary>
 internal static class ProjectPrograms
 {
-    private static readonly XmlReaderSettings Safe = new() { DtdProcessing = DtdProcessing.Prohibit, XmlResolver = null };
+    private static readonly string[] TestPackages = ["Aspire.Hosting.Testing", "Microsoft.NET.Test.Sdk", "\"xunit", "MSTest"];
+
+    public static readonly XmlReaderSettings Safe = new() { DtdProcessing = DtdProcessing.Prohibit, XmlResolver = null };
 
     /// <summary>True for a file that may be one by its name.</summary>
     public static bool IsCandidate(ReadOnlySpan<char> name) =>
         name.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase) || name.EndsWith(".fsproj", StringComparison.OrdinalIgnoreCase)
         || (name.EndsWith(".cs", StringComparison.OrdinalIgnoreCase) && name.Contains("apphost", StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>True for an app host in C#.</summary>
+    public static bool IsAppHost(string path, FileSet files) =>
+        IsCandidate(Containers.RootedPath.FileName(path)) && !path.EndsWith(".fsproj", StringComparison.OrdinalIgnoreCase) && files.Open(path) is { } file && RecognizeProgram(file, files) == UnreadFormat.AspireHost;
 
     public static UnreadFormat? RecognizeProgram(ManifestFile file, FileSet files)
     {
@@ -20,7 +26,8 @@ internal static class ProjectPrograms
             return TextLines.HasStart(file.Text, "#:sdk Aspire.AppHost.Sdk") ? UnreadFormat.AspireHost : null;
         }
 
-        return Named(file) ?? (file.Name.Contains("apphost", StringComparison.OrdinalIgnoreCase) && BuildsDistributedApplication(file, files) ? UnreadFormat.AspireHost : null);
+        // The tests of an app host refer to its packages too.
+        return Array.Exists(TestPackages, file.Text.Contains) ? null : Named(file) ?? (file.Name.Contains("apphost", StringComparison.OrdinalIgnoreCase) && BuildsDistributedApplication(file, files) ? UnreadFormat.AspireHost : null);
     }
 
     private static UnreadFormat? Named(ManifestFile project)

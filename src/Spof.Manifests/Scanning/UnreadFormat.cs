@@ -39,11 +39,9 @@ internal sealed record UnreadFormat(string Name)
     public static readonly UnreadFormat Helmfile = new("Helmfile");
     public static readonly UnreadFormat KubernetesTemplate = new("Kubernetes") { What = "template of Kubernetes objects, not rendered" };
     public static readonly UnreadFormat ComposeTemplate = new("Compose") { What = "Compose template, not rendered" };
-    public static readonly UnreadFormat AspireHost = new("Aspire") { What = "Aspire app model in C#", IsLocal = true };
-    public static readonly UnreadFormat AspireManifest = new("Aspire") { What = "Aspire manifest" };
+    public static readonly UnreadFormat AspireHost = new("Aspire") { What = "Aspire app model in another language than C#", IsLocal = true };
     public static readonly UnreadFormat Tye = new("Project Tye") { IsLocal = true };
     public static readonly UnreadFormat DaprRun = new("Dapr") { What = "Dapr multi-app run file", IsLocal = true };
-    public static readonly UnreadFormat AzureDeveloper = new("Azure Developer CLI") { What = "Azure Developer CLI project" };
     public static readonly UnreadFormat AzureContainers = new("Azure Container Apps");
     public static readonly UnreadFormat AzureContainerGroup = new("Azure Container Instances");
     public static readonly UnreadFormat AppServiceProfile = new("Azure App Service") { What = "publish profile for the Azure App Service", Role = UnreadRole.Mentions };

@@ -126,6 +126,17 @@ public static class Technology
     public const string SqlServer = "sqlServer";
     public const string PostgreSql = "postgreSql";
     public const string Redis = "redis";
+
+    /// <summary>
+    /// A call through the sidecar of Dapr, followed by the building block as the type of a component begins with it. The host of its address is the name of the
+    /// component, app or actor.
+    /// </summary>
+    public const string Dapr = "dapr.";
+    public const string DaprApp = Dapr + "invoke";
+    public const string DaprActor = Dapr + "actor";
+    public const string DaprActorState = Dapr + "actorState";
+    public const string DaprWorkflow = Dapr + "workflow";
+    public const string DaprPubSub = Dapr + "pubsub";
 }
 
 /// <summary>One thing that code depends on: a client, a connection, a registration.</summary>

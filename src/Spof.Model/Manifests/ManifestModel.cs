@@ -37,6 +37,9 @@ public sealed record TargetDeclaration
 
     public required string Name { get; init; }
 
+    /// <summary>Of an app host: the format that its publisher writes; null where it names none, and for all other targets.</summary>
+    public TargetKind? Platform { get; init; }
+
     /// <summary>True for infrastructure as code.</summary>
     public bool IsCloud => Kind is TargetKind.Terraform or TargetKind.CloudFormation or TargetKind.Arm;
 
@@ -49,7 +52,7 @@ public sealed record TargetDeclaration
     /// <summary>True for another form of workloads that a judged target deploys. It is compared with that, and assessed only on request.</summary>
     public bool IsVariant { get; init; }
 
-    /// <summary>Of such a variant: what is not read of it.</summary>
+    /// <summary>What is not read of it and counts only where it is judged, as for a variant.</summary>
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 
     /// <summary>Paths of what asks for its charts and overlays.</summary>
@@ -137,6 +140,12 @@ public sealed record WorkloadDeclaration
 
     /// <summary>Null for what is no resource of a cloud.</summary>
     public CloudService? Cloud { get; init; }
+
+    /// <summary>How it gets a second instance in the format that declares it; null where the usual words do.</summary>
+    public Remedy? InstanceFix { get; init; }
+
+    /// <summary>Null for what runs without Dapr.</summary>
+    public DaprSidecar? Dapr { get; init; }
 
     /// <summary>The checks that it does not pass.</summary>
     public ImmutableArray<ConceptCheck> Checks { get; init; } = [];

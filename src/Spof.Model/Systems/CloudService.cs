@@ -20,8 +20,9 @@ public sealed record CloudService(string Type)
     /// <summary>A host as this service has them, by which its published availability is found; null where the catalogue names none.</summary>
     public string? HostPattern { get; init; }
 
-    /// <summary>How this service gets a second instance; null where the catalogue does not say.</summary>
-    public Remedy? InstanceFix { get; init; }
+    /// <summary>What <c>azure.yaml</c> calls it, by its tag; null without one.</summary>
+    [JsonIgnore]
+    public string? AzdService { get; init; }
 
     /// <summary>How it is spread over zones; null where the catalogue does not say.</summary>
     public Remedy? ZoneFix { get; init; }

@@ -117,6 +117,9 @@ public sealed record Component
     /// <summary>The disruption budget that lets none of its instances go; null where one may.</summary>
     public Evidence? DrainBlockedBy { get; init; }
 
+    /// <summary>How it gets a second instance in the format that declares it; null where the usual words do.</summary>
+    public Remedy? InstanceFix { get; init; }
+
     /// <summary>What starts an instance again that ended or hangs.</summary>
     public SelfRepair Repair { get; init; }
 

@@ -77,6 +77,13 @@ public sealed record DeploymentTarget
 
     public required TargetKind Kind { get; init; }
 
+    /// <inheritdoc cref="TargetDeclaration.Platform"/>
+    public TargetKind? Platform { get; init; }
+
+    /// <summary>The kind of what runs it.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public TargetKind RunsAs => Platform ?? Kind;
+
     public TargetRole Role { get; init; }
 
     /// <summary>Name of the values or overlay that it is rendered with, such as "prod"; null for the default.</summary>

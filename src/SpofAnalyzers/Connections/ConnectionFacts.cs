@@ -174,7 +174,7 @@ internal static class ConnectionFacts
     private static ConnectionFact Fact(MadeConnection made, SetupPath? path, ConnectionUses? uses, FactContext context, CancellationToken cancellationToken)
     {
         var (api, address, found, operation) = made;
-        string[] options = [.. api.Options, .. found, .. ConnectionSettings.Around(operation, context)];
+        string[] options = [.. ConnectionSettings.BroughtBy(api, operation.Syntax), .. found, .. ConnectionSettings.Around(operation, context)];
         var contextType = ConnectionNames.ContextType(operation, context) ?? (path is null ? null : ConnectionNames.ContextType(path.Call, context));
         var phase = uses is not null ? ConnectionPhase.PhaseOfConnection(operation, contextType, options, context, cancellationToken) : UsePhase.Request;
         phase |= api.Library.IsNeededAtStart ? UsePhase.Startup : 0;

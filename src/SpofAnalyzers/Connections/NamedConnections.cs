@@ -26,8 +26,8 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
             Name = contextType ?? ConnectionNames.NameOfConnection(operation, api.Server, address),
             Address = address,
             Location = operation.NameLocation(),
-            Options = [.. api.Options, .. ConnectionSettings.Written(node)],
-            FailsCaller = api.Library.Calls is { } calls && api.IsCarried ? ConnectionFailure.ToleratesLoss(calls, context, cancellationToken) : null,
+            Options = [.. ConnectionSettings.BroughtBy(api, node), .. ConnectionSettings.Written(node)],
+            FailsCaller = api.Library.IsSpared ? false : api.Library.Calls is { } calls && api.IsCarried ? ConnectionFailure.ToleratesLoss(calls, context, cancellationToken) : null,
             IsDevelopmentOnly = DevelopmentOnly.Covers(operation),
             IsMatchedByName = true,
         };

@@ -29,6 +29,12 @@ internal sealed record CalledDependency(string Id, IReadOnlyCollection<string> T
     /// <summary>True for what keeps messages until they are fetched.</summary>
     public bool IsBroker { get; init; }
 
+    /// <summary>The routes of another program that its calls ask for, where those do not look like calls of HTTP.</summary>
+    public IReadOnlyDictionary<SyntaxNode, string> Routes { get; init; } = ImmutableDictionary<SyntaxNode, string>.Empty;
+
+    /// <summary>True where a client integration of Aspire registers it.</summary>
+    public bool IsOfIntegration { get; init; }
+
     /// <summary>Try statements whose handlers do not take what its calls throw.</summary>
     public IReadOnlyList<TryUse> Passes { get; init; } = [];
 
@@ -48,6 +54,7 @@ internal sealed record CalledDependency(string Id, IReadOnlyCollection<string> T
             AreTypesOfLibrary = !ConnectionClients.SetsUpContext(connection),
             IsMadeThere = ConnectionClients.IsMadeThere(connection),
             ConnectsLater = ConnectionClients.ConnectsLater(connection),
+            IsOfIntegration = connection.Options.Contains(ClientApis.Aspire),
             IsBroker = connection.Server.Kind == ServerKind.Broker,
         };
 }

@@ -17,6 +17,11 @@ internal sealed class CalledRoutes(ProgramCode code)
             return null;
         }
 
+        if (asked.Routes.TryGetValue(call, out var known))
+        {
+            return known;
+        }
+
         if (asked.Server == Server.Grpc.Name)
         {
             return "grpc " + (name.EndsWith("Async", StringComparison.Ordinal) ? name.Substring(0, name.Length - "Async".Length) : name);
@@ -54,7 +59,7 @@ internal sealed class CalledRoutes(ProgramCode code)
     }
 
     /// <summary>Method and path, without a host and what is asked beside the path.</summary>
-    private static string? Route(string verb, string? uri)
+    public static string? Route(string verb, string? uri)
     {
         if (uri is null)
         {
@@ -63,6 +68,9 @@ internal sealed class CalledRoutes(ProgramCode code)
 
         var start = uri.IndexOf("://", StringComparison.Ordinal) is var scheme && scheme < 0 ? 0 : uri.IndexOf('/', scheme + 3);
         var path = start < 0 ? "" : uri.Substring(start).Split('?', '#')[0].Trim('/');
+
+        // The sidecar of Dapr is asked for "v1.0/invoke/APP/method/PATH".
+        path = path.Split(['/'], 5) is ["v1.0", "invoke", _, "method", var inner] ? inner : path;
         return path.Length == 0 ? null : RouteText.NameToShow(verb.ToUpperInvariant() + " /" + path);
     }
 }

@@ -26,9 +26,10 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
         }
     }
 
-    /// <summary>The calls that add a check: those behind <c>AddHealthChecks()</c>, and of buses that add one by themselves.</summary>
+    /// <summary>The calls that add a check: those behind <c>AddHealthChecks()</c>, and of buses and integrations that add one by themselves.</summary>
     private IEnumerable<InvocationExpressionSyntax> Checks() =>
         from call in code.Declared.CallsNamed("AddHealthChecks").SelectMany(After).Concat(HealthCheckCalls.OwnChecks.SelectMany(code.Declared.CallsNamed))
+            .Concat(HealthCheckCalls.OfIntegrations.SelectMany(code.Declared.CallsNamed).Where(added => !NamedSettings.IsSwitchedOn(added.ArgumentList, "DisableHealthChecks")))
         where new Reachability(code, work.FrameOf(call)).MayRun(call)
         select call;
 
@@ -48,6 +49,8 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
         var name = TreeNames.NameOf(check)!;
         return HealthCheckCalls.Asked.TryGetValue(name, out var server) ? code.Clients.Addressed(server.Name, check.ArgumentList)
             : HealthCheckCalls.OwnChecks.Contains(name) ? code.Clients.Brokers
+            : HealthCheckCalls.OfIntegrations.Contains(name)
+                ? code.Clients.All.Where(d => d.IsOfIntegration && d.MadeAt.SourceTree == check.SyntaxTree && check.Expression.Span.Contains(d.MadeAt.SourceSpan)).Select(d => d.Id)
             : name == "AddDbContextCheck" && TypeOf(check) is { Client: { } context } ? context.Split('|')
             : [];
     }

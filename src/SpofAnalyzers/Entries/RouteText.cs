@@ -27,6 +27,8 @@ internal static class RouteText
                     InterpolationSyntax hole => TextOf(hole.Expression, frame, code, hops - 1) ?? "{" + hole.Expression + "}",
                     _ => "",
                 }));
+            case InvocationExpressionSyntax { Expression: IdentifierNameSyntax { Identifier.Text: "nameof" }, ArgumentList.Arguments: [var named] }:
+                return named.GetLastToken().ValueText;
             case BinaryExpressionSyntax sum:
                 return TextOf(sum.Left, frame, code, hops - 1) is { } left && TextOf(sum.Right, frame, code, hops - 1) is { } right ? left + right : null;
             case SimpleNameSyntax name:

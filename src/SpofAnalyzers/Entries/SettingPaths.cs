@@ -78,8 +78,7 @@ internal sealed class SettingPaths(ProgramCode code)
     private string? Below(ExpressionSyntax around, ExpressionSyntax key, Frame frame, int hops) =>
         PathOf(around, frame, hops - 1) is { } path && Text(key, frame) is { } text ? ConfigurationReads.Join(path, text) : null;
 
-    private string? Text(ExpressionSyntax key, Frame frame) => key is InvocationExpressionSyntax { ArgumentList.Arguments: [{ Expression: var named }] } call && TreeNames.NameOf(call) == "nameof"
-        ? named.ToString().Split('.').Last() : RouteText.TextOf(key, frame, code);
+    private string? Text(ExpressionSyntax key, Frame frame) => RouteText.TextOf(key, frame, code);
 
     private string? OfType(ExpressionSyntax expression, Frame frame) => code.Expressions.TypeOf(expression, frame) switch
     {

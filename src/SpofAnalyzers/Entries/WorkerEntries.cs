@@ -3,6 +3,9 @@ namespace SpofAnalyzers.Entries;
 /// <summary>Work that no request starts: hosted services, consumers of messages, scheduled jobs, methods of gRPC services and hubs, Azure Functions.</summary>
 internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySource
 {
+    /// <summary>What the sidecar of Dapr asks of a program for an actor, before its type.</summary>
+    public const string ActorRoute = "PUT /actors/";
+
     private const string CallContext = "ServerCallContext";
     private const string ConsumerSuffix = "Consumer";
 
@@ -31,7 +34,7 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySo
             }
         }
 
-        foreach (var entry in OfOwnConsumers().Concat(OfSubscriptions()).Where(e => found.Add(e.Type.Declared!)).Select(e => e.Entry).Concat(OfRemoteMethods()).Concat(OfFunctions()))
+        foreach (var entry in OfOwnConsumers().Concat(OfSubscriptions()).Where(e => found.Add(e.Type.Declared!)).Select(e => e.Entry).Concat(OfRemoteMethods()).Concat(OfFunctions()).Concat(OfActors()))
         {
             yield return entry;
         }
@@ -95,6 +98,16 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySo
             ? TextsOf(trigger, null).DefaultIfEmpty("ANY").Select(verb => $"{verb.ToUpperInvariant()} /api/{TextsOf(trigger, "Route").FirstOrDefault() ?? name}")
             : [(form == EntryForm.Job ? "job " : "consume ") + name]
         select new Entry(form, said, method, [.. work.OfMethod(type, method, type)]);
+
+    /// <summary>Each type of actor of Dapr, with all its methods.</summary>
+    private IEnumerable<Entry> OfActors() =>
+        from call in code.Declared.CallsNamed("RegisterActor")
+        from written in RegistrationReader.TypeArgumentsOf(call)?.Arguments ?? default
+        let type = code.Types.Read(written, work.FrameOf(call).Arguments)
+        where type?.Declared is not null
+        let name = call.ArgumentList.Arguments.Select(a => RouteText.TextOf(a.Expression, work.FrameOf(call), code)).FirstOrDefault()
+            ?? type.Declared!.Attributes.SelectMany(attribute => TextsOf(attribute, "TypeName")).FirstOrDefault() ?? type.Name
+        select new Entry(EntryForm.Route, ActorRoute + name, type.Declared!.Parts[0], [.. type.Declared.Methods.SelectMany(method => work.OfMethod(type, method, type))]);
 
     /// <summary>The texts among the arguments of an attribute that have this name, or none.</summary>
     private static IEnumerable<string> TextsOf(AttributeSyntax attribute, string? name) => (attribute.ArgumentList?.Arguments ?? default)

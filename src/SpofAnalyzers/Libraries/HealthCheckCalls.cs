@@ -21,6 +21,10 @@ internal static class HealthCheckCalls
         ["AddAzureBlobStorage"] = Server.AzureStorage,
     };
 
+    /// <summary>The client integrations of Aspire that add a check of their server, without tags (source of 13.6). Those of Cosmos DB and Service Bus do not always.</summary>
+    public static string[] OfIntegrations { get; } =
+        [.. ClientApis.ConnectingMethods.Where(name => ClientApis.MethodsNamed(name).Any(api => api.IsNamed && api.Server != Server.Cosmos && api.Server != Server.ServiceBus))];
+
     /// <summary>Buses that add a check of their own broker by themselves.</summary>
     public static string[] OwnChecks { get; } = ["AddMassTransit"];
 

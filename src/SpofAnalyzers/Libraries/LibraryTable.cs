@@ -80,7 +80,7 @@ internal static class LibraryTable
                 new  MongoDB.Driver                 MongoClient                             =Server,=Servers,connectionString,url,settings,host
                 on   DbContextOptionsBuilder        UseMongoDB                              connectionString
                 on   IServiceCollection             AddMongoDB                              connectionString
-                on   IHostApplicationBuilder        AddMongoDBClient,AddKeyedMongoDBClient  connectionName
+                on   IHostApplicationBuilder        AddMongoDBClient,AddKeyedMongoDBClient,AddMongoDbContext connectionName
                 """,
             Calls = new("IMongoCollection IMongoDatabase IMongoClient MongoClient", Queries + """
                 First Single Any ForEachAsync ToCursorAsync FindAsync FindSync InsertOne InsertOneAsync InsertMany InsertManyAsync ReplaceOne ReplaceOneAsync
@@ -99,6 +99,7 @@ internal static class LibraryTable
                 on   DbContextOptionsBuilder        UseCosmos                               connectionString,accountEndpoint
                 on   IServiceCollection             AddCosmos                               connectionString
                 on   IHostApplicationBuilder        AddAzureCosmosClient,AddKeyedAzureCosmosClient,AddCosmosDbContext connectionName
+                on   IHostApplicationBuilder        AddAzureCosmosDatabase,AddAzureCosmosContainer,AddKeyedAzureCosmosContainer connectionName
                 """,
             Calls = new("Container CosmosClient Database FeedIterator", """
                 CreateItemAsync ReadItemAsync UpsertItemAsync ReplaceItemAsync DeleteItemAsync PatchItemAsync ReadManyItemsAsync ReadNextAsync
@@ -136,6 +137,7 @@ internal static class LibraryTable
             Clients = """
                 new  Oracle.ManagedDataAccess.Client OracleConnection                       connectionString,=ConnectionString
                 on   DbContextOptionsBuilder        UseOracle                               connectionString
+                on   IHostApplicationBuilder        AddOracleDatabaseDbContext              connectionName +retryOnFailure
                 """,
         },
         new(Server.Firebird, ["Firebird"], ["FirebirdSql"])
@@ -148,7 +150,14 @@ internal static class LibraryTable
         new(Server.ClickHouse, ["ClickHouse"], ["ClickHouse"]) { Clients = "new ClickHouse.Client.ADO ClickHouseConnection connectionString,=ConnectionString" },
         new(Server.InfluxDb, ["InfluxDB"], ["InfluxDB"]) { Clients = "new InfluxDB.Client InfluxDBClient,InfluxDBClientOptions url,=Url" },
         new(Server.Neo4J, ["Neo4j"], ["Neo4j"]) { Clients = "static Neo4j.Driver.GraphDatabase Driver uri" },
-        new(Server.Qdrant, ["Qdrant"], ["Qdrant"]) { Clients = "new Qdrant.Client QdrantClient host,address" },
+        new(Server.Qdrant, ["Qdrant"], ["Qdrant"])
+        {
+            Clients = """
+                new  Qdrant.Client                  QdrantClient                            host,address
+                on   IHostApplicationBuilder        AddQdrantClient,AddKeyedQdrantClient    connectionName
+                """,
+            Services = ["QdrantClient"],
+        },
 
         new(Server.EventStore, ["EventStore", "KurrentDB"], ["EventStore.Client", "KurrentDB.Client"])
         {
@@ -228,7 +237,7 @@ internal static class LibraryTable
         {
             Clients = """
                 static StackExchange.Redis.ConnectionMultiplexer Connect,ConnectAsync,SentinelConnect,SentinelConnectAsync,ConnectGroupAsync configuration
-                on   IHostApplicationBuilder        AddRedisClient,AddKeyedRedisClient      connectionName +abortConnect=false
+                on   IHostApplicationBuilder        AddRedisClient,AddKeyedRedisClient,AddRedisClientBuilder connectionName +abortConnect=false
                 """,
             Calls = new("IDatabase IDatabaseAsync", """
                 StringGet StringGetAsync StringSet StringSetAsync HashGet HashGetAsync HashSet HashSetAsync HashGetAllAsync KeyDeleteAsync
@@ -346,6 +355,7 @@ internal static class LibraryTable
                 new  Azure.Storage.Blobs            BlobServiceClient,BlobContainerClient,BlobClient connectionString,serviceUri,blobContainerUri,blobUri
                 on   AzureClientFactoryBuilder      AddBlobServiceClient                    connectionString,serviceUri,configuration
                 on   IHostApplicationBuilder        AddAzureBlobClient,AddKeyedAzureBlobClient,AddAzureBlobServiceClient,AddKeyedAzureBlobServiceClient connectionName
+                on   IHostApplicationBuilder        AddAzureBlobContainerClient,AddKeyedAzureBlobContainerClient connectionName
                 """,
             Calls = new("BlobServiceClient BlobContainerClient BlobClient BlockBlobClient", """
                 Upload UploadAsync UploadBlobAsync Download DownloadAsync DownloadToAsync DownloadContentAsync DownloadStreamingAsync OpenReadAsync OpenWriteAsync
@@ -358,7 +368,7 @@ internal static class LibraryTable
             Clients = """
                 new  Azure.Storage.Queues           QueueServiceClient,QueueClient          connectionString,serviceUri,queueUri
                 on   AzureClientFactoryBuilder      AddQueueServiceClient                   connectionString,serviceUri,configuration
-                on   IHostApplicationBuilder        AddAzureQueueClient,AddKeyedAzureQueueClient,AddAzureQueueServiceClient,AddKeyedAzureQueueServiceClient connectionName
+                on   IHostApplicationBuilder        AddAzureQueue,AddAzureQueueClient,AddKeyedAzureQueueClient,AddAzureQueueServiceClient,AddKeyedAzureQueueServiceClient connectionName
                 """,
             Calls = new(
                 "QueueClient QueueServiceClient", "SendMessage SendMessageAsync PeekMessageAsync CreateIfNotExists CreateIfNotExistsAsync GetPropertiesAsync",

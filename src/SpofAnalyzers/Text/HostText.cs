@@ -136,4 +136,7 @@ internal static class HostText
 
     /// <summary>A listener's wildcard means every address of the machine.</summary>
     private static string Normalize(string host) => host is "*" or "+" ? "0.0.0.0" : HostClassifier.Normalize(host);
+
+    /// <summary>Service discovery calls a named endpoint of a service <c>_name.service</c>.</summary>
+    public static string WithoutEndpointName(string host) => host.StartsWith("_", StringComparison.Ordinal) && host.Split('.') is [_, var service] ? service : host;
 }

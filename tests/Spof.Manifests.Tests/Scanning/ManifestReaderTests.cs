@@ -176,7 +176,6 @@ public sealed class ManifestReaderTests
     }
 
     [Theory]
-    [InlineData("aspire-manifest.json", "{ }", "aspire-manifest.json", "Aspire manifest")]
     [InlineData("a.yaml", "apiVersion: v1\nkind: Pod\nmetadata: { name: \"{{ .Release.Name }}\" }\n", "a.yaml", "Helm template")]
     public void Formats_that_are_not_read_are_listed(string path, string text, string at, string format)
     {

@@ -26,7 +26,7 @@ public sealed class UnreadFormatsTests
     [InlineData("Aspire", "Shop.AppHost/Shop.AppHost.csproj", AppHost)]
     [InlineData("Aspire", "Host.csproj", "<Project Sdk=\"Aspire.AppHost.Sdk/13.0.0\" />")]
     [InlineData("Aspire", "Host.csproj", "<Project><ItemGroup><PackageReference Include=\"Aspire.Hosting.AppHost\" /></ItemGroup></Project>")]
-    [InlineData("Aspire", "apphost.cs", "#:sdk Aspire.AppHost.Sdk@13.0.0\nvar builder = DistributedApplication.CreateBuilder(args);\n")]
+    [InlineData("Aspire", "apphost.ts", "const builder = await createBuilder();")]
     [InlineData("Project Tye", "tye.yaml", "name: shop\nservices:\n- name: api\n  project: src/Api/Api.csproj\n- name: redis\n  image: redis\n")]
     [InlineData("Dapr", "dapr.yaml", "version: 1\napps:\n  - appID: api\n    appDirPath: ./src/Api\n    command: [ dotnet, run ]\n")]
     [InlineData("Nomad", "shop.nomad", "job \"shop\" {\n  group \"api\" { count = 1 }\n}\n")]

@@ -45,6 +45,10 @@ internal sealed class SmallSystem
         spec: { type: {{(name == "desk" ? "LoadBalancer" : "ClusterIP")}}, selector: { app: {{name}} }, ports: [{ port: 80 }] }
         """);
 
+    /// <summary>The same with a sidecar of Dapr.</summary>
+    public SmallSystem Dapr(string name, int replicas) => Deploy(name, replicas)
+        .File($"k8s/{name}.yaml", _files[$"k8s/{name}.yaml"].Replace("{ labels:", $"{{ annotations: {{ dapr.io/enabled: 'true', dapr.io/app-id: {name} }}, labels:"));
+
     public SmallSystem Object(string version, string kind, string name, string body, string labels = "") =>
         File($"k8s/{kind}-{name}.yaml", $"apiVersion: {version}\nkind: {kind}\nmetadata: {{ name: {name}, labels: {{ {labels} }} }}\n{body}\n");
 

@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.Tool.Tests.Samples;
 
-/// <summary>FragileShop as a Helm chart.</summary>
+/// <summary>FragileShop as a Helm chart, and as an app host.</summary>
 public sealed class ChartTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -25,6 +25,20 @@ public sealed class ChartTests : IDisposable
 
         static IEnumerable<string> Verdicts(Assessment assessment) => assessment.Findings.Where(f => f.TargetRole == TargetRole.Judged)
             .Select(f => $"{f.RuleId} {f.Level} {f.Verdict} {f.NodeId} {f.Class} {string.Join(',', f.Modes)} {string.Join(',', f.Stops)}").Order(StringComparer.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_app_host_has_the_single_points_of_the_plain_manifests()
+    {
+        Copy("FragileShop", "both/FragileShop");
+        Copy("FragileShopAppHost", "both/AppHost");
+        Directory.Delete(_folder["both/FragileShop/deploy/k8s"], recursive: true);
+        Array.ForEach(Directory.GetFiles(_folder["both/FragileShop"], "docker-compose*"), File.Delete);
+
+        Assert.Equal(Points(await Scanned.SampleAsync("FragileShop")), Points(await Scanned.FolderAsync(_folder["both"])));
+
+        static IEnumerable<string> Points(Assessment assessment) => assessment.Findings.Where(f => f is { TargetRole: TargetRole.Judged, RuleId: "SPOF7001", Level: > FindingLevel.Note })
+            .Select(f => $"{f.Level} {f.NodeName} {string.Join(',', f.Modes)}").Order(StringComparer.Ordinal);
     }
 
     [Fact]

@@ -49,7 +49,9 @@ internal sealed class SetupPaths(FactContext context, CallerSearch callers, Canc
 
     /// <summary>True for a place of this project whose facts belong to the projects that call the set-up method around it.</summary>
     public bool IsTakenOver(SyntaxNode node) =>
-        context.Sources.Users.Count > 0 && SetupMethod(node) is { } method && OwnerOf(method) == Owner.Callers;
+        context.Sources.Users.Count > 0 && SetupMethod(node) is { } method && OwnerOf(method) != Owner.Itself
+        // An overload that nobody calls goes with those that are called.
+        && method.ContainingType.GetMembers(method.Name).OfType<IMethodSymbol>().Any(overload => OwnerOf(overload) == Owner.Callers);
 
     private IReadOnlyList<SetupPath> To(IMethodSymbol method)
     {

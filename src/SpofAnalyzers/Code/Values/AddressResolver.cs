@@ -19,6 +19,6 @@ internal static class AddressResolver
         }
 
         return endpoints.All(e => (e.Scheme?.IndexOf('+') > 0 && e.Scheme.StartsWith("http", StringComparison.Ordinal))
-            || HostClassifier.Classify(e.Host, HostContext.Empty).Class == HostClass.SingleLabel);
+            || HostClassifier.Classify(HostText.WithoutEndpointName(e.Host), HostContext.Empty).Class == HostClass.SingleLabel);
     }
 }

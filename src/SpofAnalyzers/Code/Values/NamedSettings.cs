@@ -33,4 +33,7 @@ internal static class NamedSettings
     /// <summary>The member, or the top-level statements, that the local belongs to.</summary>
     private static SyntaxNode? Scope(SyntaxNode declaration) => declaration.Ancestors().FirstOrDefault(
         n => n is BaseMethodDeclarationSyntax or AccessorDeclarationSyntax or LocalFunctionStatementSyntax or AnonymousFunctionExpressionSyntax or CompilationUnitSyntax);
+
+    /// <summary>True where a property is given <c>true</c> inside of a node.</summary>
+    public static bool IsSwitchedOn(SyntaxNode node, string property) => Assigned(node, property) is LiteralExpressionSyntax { Token.Value: true };
 }

@@ -90,14 +90,16 @@ service "Container Apps" {
     managed   = true
     instances = 2
   }
-  kind        = "Workload"
-  environment = first(find(container_app_environment_id ?? managed_environment_id ?? environment_id))
-  ingress     = ingress ?? configuration.ingress
-  secrets     = secret ?? configuration.secrets
-  parts       = template.container ?? template.containers
-  instances   = max(template.min_replicas ?? template.scale.min_replicas ?? 0, 1)
-  most        = template.max_replicas ?? template.scale.max_replicas ?? 10
-  zones       = this.environment.zonal ? 3 : null
+  kind            = "Workload"
+  environment     = first(find(container_app_environment_id ?? managed_environment_id ?? environment_id))
+  ingress         = ingress ?? configuration.ingress
+  secrets         = secret ?? configuration.secrets
+  dapr_app        = given(dapr) || configuration.dapr.enabled == true ? (dapr ?? configuration.dapr).app_id ?? this.name : null
+  dapr_components = this.environment.components
+  parts           = template.container ?? template.containers
+  instances       = max(template.min_replicas ?? template.scale.min_replicas ?? 0, 1)
+  most            = template.max_replicas ?? template.scale.max_replicas ?? 10
+  zones           = this.environment.zonal ? 3 : null
   containers = [for c in this.parts : {
     name  = c.name
     image = c.image
@@ -124,7 +126,19 @@ service "Container Apps" {
 
 service "Container Apps environment" {
   type "azurerm_container_app_environment" "Microsoft.App/managedEnvironments" {}
-  zonal = (zone_redundancy_enabled ?? zone_redundant) == true
+  zonal      = (zone_redundancy_enabled ?? zone_redundant) == true
+  components = users("Dapr component", "environment")
+}
+
+service "Dapr component" {
+  type "azurerm_container_app_environment_dapr_component" "Microsoft.App/managedEnvironments/daprComponents" {}
+  environment    = find(container_app_environment_id ?? parent)
+  component_type = component_type
+  scopes         = scopes
+  ignores_errors = ignore_errors == true
+  containers = { env = [for m in metadata : (m.secret_name ?? m.secret_ref) == null ? m : [
+    for s in named(secret ?? secrets, "name", m.secret_name ?? m.secret_ref) : { name = m.name, value = s.value, secret = s.key_vault_secret_id ?? s.key_vault_url }
+  ]] }
 }
 
 service "Container Instances" {

@@ -31,10 +31,12 @@ defaults {
   public     = false
 
   # Programs
-  script      = null                                                                                     # Of a virtual machine: what it runs at its start.
-  containers  = this.script == null ? null : { env = { name = "start-up script", value = this.script } } # name, image, env (name, value or secret), code, handler, liveness.
-  worker      = false                                                                                    # Nobody calls it.
-  azd_service = null                                                                                     # What azure.yaml calls it.
+  script          = null                                                                                     # Of a virtual machine: what it runs at its start.
+  containers      = this.script == null ? null : { env = { name = "start-up script", value = this.script } } # name, image, env (name, value or secret), code, handler, liveness.
+  worker          = false                                                                                    # Nobody calls it.
+  dapr_app        = null                                                                                     # Its app id, where it has a sidecar of Dapr.
+  dapr_components = null                                                                                     # What that sidecar may load.
+  azd_service     = null                                                                                     # What azure.yaml calls it.
 
   # Judgements
   checks        = {} # By concept: true, false, unknown, or null where it does not apply.

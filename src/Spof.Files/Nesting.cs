@@ -1,9 +1,7 @@
-using Microsoft.CodeAnalysis.Text;
-
-namespace Spof.Code.Sources;
+namespace Spof.Files;
 
 /// <summary>
-/// Guards the parser and what walks its trees: some of it calls itself for each bracket or prefix operator without watching its stack,
+/// Guards the parser of C# and what walks its trees: some of it calls itself for each bracket or prefix operator without watching its stack,
 /// and a process whose stack is full cannot be saved.
 /// </summary>
 internal static class Nesting
@@ -15,19 +13,21 @@ internal static class Nesting
     /// Reads characters, also those of comments and strings: to be wrong about a file that holds hundreds of unclosed brackets in its
     /// texts costs that file, with a gap.
     /// </summary>
+    /// <param name="length">Of the text, in characters.</param>
+    /// <param name="copyTo">Its <see cref="string.CopyTo(int, char[], int, int)"/>.</param>
     /// <returns>Where the text nests deeper than <see cref="Limit"/>; null when it never does.</returns>
-    public static int? TooDeepAt(SourceText text)
+    public static int? TooDeepAt(int length, Action<int, char[], int, int> copyTo)
     {
         var depth = 0;
 
         // "<" may be a comparison: it was one where something follows that no list of types holds.
         var angles = 0;
         var prefixes = 0;
-        var buffer = new char[Math.Min(text.Length, 8192)];
-        for (var start = 0; start < text.Length; start += buffer.Length)
+        var buffer = new char[Math.Min(length, 8192)];
+        for (var start = 0; start < length; start += buffer.Length)
         {
-            var part = buffer.AsSpan(0, Math.Min(buffer.Length, text.Length - start));
-            text.CopyTo(start, buffer, 0, part.Length);
+            var part = buffer.AsSpan(0, Math.Min(buffer.Length, length - start));
+            copyTo(start, buffer, 0, part.Length);
             for (var i = 0; i < part.Length; i++)
             {
                 var c = part[i];

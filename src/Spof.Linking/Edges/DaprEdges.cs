@@ -1,0 +1,188 @@
+namespace Spof.Linking;
+
+/// <summary>What one program needs through Dapr: the servers of its components, other apps, the sidecars on the way, and for actors the control plane.</summary>
+/// <param name="graph">The target.</param>
+/// <param name="from">Id of the program's component.</param>
+/// <param name="link">Follows an address as for any other client; gives null where it leads nowhere.</param>
+internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDependency, Setting, Dependency?> link)
+{
+    /// <summary>Between sidecars Dapr repeats a call three times when the other one does not answer, and sets no time limit (runtime 1.18).</summary>
+    private static readonly Resilience BuiltIn = new() { HasRetry = true, HasCircuitBreaker = false };
+
+    private readonly WorkloadDeclaration? _own = graph.DaprApps.FirstOrDefault(app => graph.Find(app.Id)!.Id == from);
+
+    private ImmutableArray<DaprComponent> Components => _own?.Dapr!.Components ?? [];
+
+    public static bool IsCall(CodeDependency dependency) => dependency.Technology.StartsWith(Technology.Dapr, StringComparison.Ordinal);
+
+    /// <summary>The program in which each route that a subscription or an input binding leads to is a consumer.</summary>
+    public static CodeProject WithSubscriptions(CodeProject program, DaprSidecar? sidecar)
+    {
+        var bindings = (sidecar?.Components ?? []).Where(c => c.Type.StartsWith("bindings", StringComparison.Ordinal)).Select(c => new DaprSubscription(c.Name, null, c.Name, c.At));
+        foreach (var subscription in bindings.Concat(sidecar?.Subscriptions ?? []))
+        {
+            var path = "/" + subscription.Path.Trim('/');
+            if (program.Entries.FirstOrDefault(e => e.Name.Split(' ', 2) is ["POST" or "ANY", var own] && own.Equals(path, StringComparison.OrdinalIgnoreCase)) is { } route)
+            {
+                var source = Call($"{program.Id}/subscription {path}", subscription.Component, subscription.At);
+                program = program with
+                {
+                    Dependencies = program.Dependencies.Add(source),
+                    Messages = program.Messages.Add(new(IsSent: false, subscription.Topic is { } topic ? [topic] : [], subscription.At)),
+                    Entries = program.Entries.Replace(route, route with
+                    {
+                        Kind = EntryKind.Consumer, Name = "consume " + path, Needs = route.Needs.Add(new(source.Id, NeedLevel.Hard, Access.Both, null, source.Evidence)),
+                    }),
+                };
+            }
+        }
+
+        return program;
+    }
+
+    /// <param name="call">As the entries of the program need it.</param>
+    /// <param name="name">Of the component, app or type of actor; null where it is not known.</param>
+    public void AddCall(CodeDependency call, string? name)
+    {
+        AddNeed(call, _own?.Dapr!.WorkloadId);
+        switch (call.Technology)
+        {
+            case Technology.DaprApp when name is not null && !Components.Any(c => c.Name == name && c.Type == ""):
+                AddApp(call with { Resilience = PolicyOf("apps", name) ?? BuiltIn }, name);
+                break;
+            case Technology.DaprActor:
+                AddActor(call with { Resilience = PolicyOf("actors", name) ?? BuiltIn }, name);
+                break;
+            case Technology.DaprActorState or Technology.DaprWorkflow:
+                AddComponent(call, Components.FirstOrDefault(c => c.KeepsActorState), "keeps the state of actors");
+                AddControlPlane(call, call.Technology == Technology.DaprWorkflow ? [DaprSidecar.Placement, DaprSidecar.Scheduler] : [DaprSidecar.Placement]);
+                break;
+            case var block when name is null:
+                var only = Components.Where(c => (Technology.Dapr + c.Type).StartsWith(block, StringComparison.Ordinal)).ToList() is [var one] ? one : null;
+                AddComponent(call with { Evidence = [call.Evidence[0] with { How = Certainty.Inferred }] }, only, "is the only one that the call can mean, and the code does not show the name");
+                break;
+            case Technology.Dapr + "secretstores" when name == "kubernetes":
+                break;
+            default:
+                AddComponent(call, Components.FirstOrDefault(c => c.Name == name), $"is called '{name}'");
+                break;
+        }
+    }
+
+    /// <summary>A sidecar does not start without what it connects to, used or not. Of a program whose code is not read, only the scopes show what it uses.</summary>
+    public void AddSidecar(bool isCodeRead)
+    {
+        var sidecar = _own!.Dapr!;
+        foreach (var component in Components.Where(c => !isCodeRead || c is { IsNeededAtStart: true, Address.Endpoints.IsEmpty: false }))
+        {
+            var loaded = Call(from, component.Name, sidecar.At with { How = isCodeRead ? Certainty.Resolved : Certainty.Inferred });
+            var doubt = new Unknown(Unknown.Strength, $"no code of '{_own.Name}' was read, so nothing shows whether it uses the component '{component.Name}'", component.At.At);
+            AddComponent(isCodeRead ? loaded with { Phase = Phase.Startup } : component.IsScoped ? loaded : loaded with { Strength = Strength.Unknown, Unknowns = [doubt] }, component, "");
+        }
+
+        var start = Call(from, sidecar.AppId, sidecar.At) with { Phase = Phase.Startup };
+        AddNeed(start with { Phase = Phase.Request }, isCodeRead ? null : sidecar.WorkloadId);
+        AddNeed(start, PartOfControlPlane(DaprSidecar.Sentry));
+        AddNeed(start, PartOfControlPlane(DaprSidecar.Operator));
+    }
+
+    private static CodeDependency Call(string id, string name, Evidence at) =>
+        new() { Id = id, Technology = Technology.Dapr, Name = name, Strength = Strength.Hard, Address = new() { Endpoints = [new(name)] }, Evidence = [at] };
+
+    private Resilience? PolicyOf(string kind, string? name) => _own?.Dapr!.Policies is { } policies ? policies.GetValueOrDefault($"{kind}/{name}") ?? policies.GetValueOrDefault(kind + "/") : null;
+
+    private string? PartOfControlPlane(string technology) => graph.Components.FirstOrDefault(c => c.Technology == technology)?.Id;
+
+    private void AddApp(CodeDependency call, string name)
+    {
+        if (graph.DaprAppsCalled(name, _own?.Scope) is [_, ..] apps)
+        {
+            AddApps(call, apps);
+        }
+        else
+        {
+            var host = SettingFactory.Create("Url", name.Contains("://", StringComparison.Ordinal) ? name : "http://" + name, []);
+            AddAddress(call with { Technology = Technology.Http }, graph.DaprApps.Count == 0 || name.Contains(':') ? host : SettingFactory.Missing(name, $"no program of this target has the app id '{name}'", []));
+        }
+    }
+
+    private void AddApps(CodeDependency call, List<WorkloadDeclaration> apps)
+    {
+        graph.CountEndpoint(resolved: true);
+        graph.AddDependency(Need(call, [.. apps.Select(app => app.Id)]) with { Client = call.Resilience, Evidence = [call.Evidence[0], apps[0].Dapr!.At with { How = Certainty.Resolved }] });
+        AddNeed(call, apps is [var only] ? only.Dapr!.WorkloadId : null);
+    }
+
+    /// <summary>An actor lives in the app that registers its type. What one of another app needs, the route to it carries.</summary>
+    private void AddActor(CodeDependency call, string? type)
+    {
+        var hosts = graph.DaprApps.Where(app => graph.ProgramOf(graph.Find(app.Id)!)?.Entries.Any(e => e.Name.EndsWith("/actors/" + type, StringComparison.Ordinal)) == true).ToList();
+        AddControlPlane(call, DaprSidecar.Placement);
+        if (hosts.Contains(_own!))
+        {
+            AddComponent(call, Components.FirstOrDefault(c => c.KeepsActorState), "keeps the state of actors");
+        }
+        else if (hosts.Count > 0)
+        {
+            AddApps(call, hosts);
+        }
+        else
+        {
+            AddAddress(call, SettingFactory.Missing(call.Name, "no program with a sidecar is seen to register this type of actor", []));
+        }
+    }
+
+    /// <summary>Where no file installs a part, it is there all the same, with an unknown number of instances.</summary>
+    private void AddControlPlane(CodeDependency call, params string[] parts)
+    {
+        foreach (var technology in _own is { Dapr.IsManaged: false } ? parts : [])
+        {
+            if (PartOfControlPlane(technology) is null)
+            {
+                var name = technology.ToLowerInvariant().Replace(' ', '-');
+                graph.AddComponent(ComponentFactory.External(new(name), ComponentKind.Coordination, technology, "no scanned file installs the control plane of Dapr", _own!.Dapr!.At));
+            }
+
+            AddNeed(call, PartOfControlPlane(technology));
+        }
+    }
+
+    private void AddComponent(CodeDependency call, DaprComponent? component, string wanted)
+    {
+        if (component is null)
+        {
+            AddAddress(call, SettingFactory.Missing(call.Name, _own is null ? "no scanned file gives the program a sidecar of Dapr" : $"no component in the scope of '{_own.Dapr!.AppId}' {wanted}", []));
+        }
+        else if (component.Address is { } address)
+        {
+            AddAddress(call with { Technology = component.Technology, Resilience = PolicyOf("components", component.Name) ?? new() }, address);
+        }
+        else if (component.Type.EndsWith("in-memory", StringComparison.Ordinal) && call.Strength == Strength.Hard && graph.Find(from) is { } program && !program.Checks.Any(c => c.At == component.At))
+        {
+            var problem = $"uses the component '{component.Name}', which keeps everything in the memory of one sidecar: no other instance sees it, and a restart loses it";
+            graph.Replace(program with { Checks = program.Checks.Add(new("dapr.in-memory " + component.Name, "SPOF6013", problem, component.At) { Fix = "Give the component a type with a server, such as Redis or PostgreSQL." }) });
+        }
+    }
+
+    /// <summary>The sidecar is the client, so that the limits of the drivers of .NET do not count.</summary>
+    private void AddAddress(CodeDependency call, Setting address)
+    {
+        if (link(call with { Address = new() { Key = call.Name } }, address) is { } edge)
+        {
+            graph.AddDependency(edge with { Client = call.Resilience });
+        }
+    }
+
+    private void AddNeed(CodeDependency call, string? target)
+    {
+        if (target is not null)
+        {
+            graph.AddDependency(Need(call, [target]));
+        }
+    }
+
+    private Dependency Need(CodeDependency call, string[] targets) => new()
+    {
+        From = from, Code = [call.Id], Targets = [.. targets.Select(id => graph.Find(id)!.Id)], Strength = call.Strength, Phase = call.Phase, Evidence = call.Evidence[..1], Unknowns = call.Unknowns,
+    };
+}

@@ -1,0 +1,93 @@
+using System.Text.RegularExpressions;
+using System.Xml;
+using System.Xml.Linq;
+using Spof.Manifests.Aspire.CSharp;
+using Spof.Manifests.Containers;
+using Spof.Manifests.Scanning;
+
+namespace Spof.Manifests.Aspire;
+
+/// <summary>The files of an app host: a project, or a program in one file.</summary>
+internal sealed partial class AppHost
+{
+    private const string ProjectEnding = ".csproj";
+
+    private readonly FileSet _files;
+    private readonly List<(string Path, string TypeName, bool IsLibrary)> _references;
+
+    public AppHost(ManifestFile file, FileSet files)
+    {
+        (File, _files) = (file, files);
+        _references = [.. ReferencesOf(file)];
+        var libraries = _references.Where(r => r.IsLibrary).Select(r => r.Path).ToList();
+        for (var i = 0; i < libraries.Count; i++)
+        {
+            libraries.AddRange([.. ReferencesOf(files.Open(libraries[i])).Select(r => r.Path).Except(libraries)]);
+        }
+
+        var others = libraries.SelectMany(SourcesOf).ToLookup(source => Hosting().IsMatch(source.Text));
+        var symbols = Elements(file, "DefineConstants").Where(e => e.AncestorsAndSelf().All(a => a.Attribute("Condition") is null)).SelectMany(e => e.Value.Split(';'));
+        Source = new([.. SourcesOf(file.Path), .. others[true]], others[false], ["DEBUG", .. symbols.Where(symbol => symbol != "" && !NoIdentifier().IsMatch(symbol))]);
+    }
+
+    public ManifestFile File { get; }
+
+    public string Folder => File.Folder;
+
+    public string Name => IsProject(File.Path) || Folder == "" ? Path.GetFileNameWithoutExtension(File.Name) : RootedPath.FileName(Folder);
+
+    public ProgramSource Source { get; }
+
+    /// <summary>The project file behind <c>Projects.Shop_Api</c>; null where it is not in the tree.</summary>
+    public string? ProjectNamed(string type) => ProjectAt(_references.Find(r => r.TypeName == type).Path)
+        ?? Clouds.CloudRoot.Nearest(_files.Paths.Where(path => IsProject(path) && TypeNameOf(path) == type), path => path, File.Path).FirstOrDefault();
+
+    /// <summary>The file at a path, or the project in that folder; null where there is none.</summary>
+    public string? ProjectAt(string? path) => ProjectAt(path, _files);
+
+    /// <inheritdoc cref="ProjectAt(string)"/>
+    public static string? ProjectAt(string? path, FileSet files) =>
+        path is null || files.Contains(path) ? path : files.In(path).FirstOrDefault(file => IsProject(file) && RootedPath.Folder(file) == path);
+
+    private static bool IsProject(string path) => path.EndsWith(ProjectEnding, StringComparison.OrdinalIgnoreCase);
+
+    private static string TypeNameOf(string project) => NoIdentifier().Replace(Path.GetFileNameWithoutExtension(project), "_");
+
+    /// <summary>None of a file that is no XML: the reader of code tells of a broken project.</summary>
+    private static IEnumerable<XElement> Elements(ManifestFile? project, string name)
+    {
+        try
+        {
+            using var reader = XmlReader.Create(new StringReader(project?.Text ?? ""), ProjectPrograms.Safe);
+            return project is not null && IsProject(project.Path) && project.Text.Contains(name, StringComparison.Ordinal) ? XElement.Load(reader).Descendants().Where(e => e.Name.LocalName == name) : [];
+        }
+        catch (XmlException)
+        {
+            return [];
+        }
+    }
+
+    private static string? Metadata(XElement item, string name) => item.Attribute(name)?.Value ?? item.Element(item.Name.Namespace + name)?.Value;
+
+    private static IEnumerable<(string Path, string TypeName, bool IsLibrary)> ReferencesOf(ManifestFile? project) =>
+        from item in Elements(project, "ProjectReference")
+        let path = RootedPath.Resolve(project!.Folder, Metadata(item, "Include") ?? "/")
+        where path is not null
+        select (path, Metadata(item, "AspireProjectMetadataTypeName") ?? TypeNameOf(path), "false".Equals(Metadata(item, "IsAspireProjectResource"), StringComparison.OrdinalIgnoreCase));
+
+    [GeneratedRegex(@"\W")]
+    private static partial Regex NoIdentifier();
+
+    [GeneratedRegex("IResourceBuilder|IDistributedApplicationBuilder")]
+    private static partial Regex Hosting();
+
+    /// <summary>What lies in the folder of a project and not in that of another one below it, and what it links.</summary>
+    private IEnumerable<ManifestFile> SourcesOf(string project)
+    {
+        var folder = RootedPath.Folder(project);
+        List<string> below = IsProject(project) ? [.. _files.In(folder)] : [project];
+        var foreign = below.Where(IsProject).Select(RootedPath.Folder).Except([folder]).Concat([RootedPath.Join(folder, "obj"), RootedPath.Join(folder, "bin")]).ToHashSet();
+        var linked = Elements(_files.Open(project), "Compile").Select(item => RootedPath.Resolve(folder, Metadata(item, "Include") ?? "/")).OfType<string>().SelectMany(path => _files.Below(path.Split('*')[0]));
+        return below.Where(path => !RootedPath.FoldersAround(path).Any(foreign.Contains)).Union(linked).Where(path => path.EndsWith(".cs", StringComparison.Ordinal)).Select(_files.Open).OfType<ManifestFile>();
+    }
+}

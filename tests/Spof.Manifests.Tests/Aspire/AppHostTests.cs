@@ -1,0 +1,196 @@
+using System.Text.Json.Nodes;
+using Spof.Manifests.Tests.Scanning;
+using Spof.Model;
+
+namespace Spof.Manifests.Tests.Aspire;
+
+/// <summary>What is deployed for an app host. In the programs <c>b</c> is the builder, <c>desk</c> a project, and <c>open</c> a condition that nobody knows.</summary>
+public sealed class AppHostTests
+{
+    private const string Compose = """b.AddDockerComposeEnvironment("box");""";
+    private const string Cluster = """var env = b.AddKubernetesEnvironment("k8s");""";
+    private const string Apps = """var env = b.AddAzureContainerAppEnvironment("apps");""";
+    private const string Plan = """var env = b.AddAzureAppServiceEnvironment("plan");""";
+    private const string AzureYaml = "services: { app: { project: ./Host/Host.csproj, host: containerapp } }";
+
+    [Theory]
+    [InlineData("", "1")]
+    [InlineData("desk.WithReplicas(b.ExecutionContext.IsPublishMode ? 3 : 1);", "3")]
+    [InlineData("if (b.ExecutionContext.IsRunMode || b.Environment.IsDevelopment()) desk.WithReplicas(3);", "1")]
+    [InlineData("""desk.WithReplicas(b.Environment.EnvironmentName switch { "Staging" => 2, "Production" or "Live" => 4, _ => 1 });""", "4")]
+    [InlineData("switch (b.ExecutionContext.Operation) { default: break; case DistributedApplicationOperation.Publish: desk.WithReplicas(2); break; }", "2")]
+    [InlineData("desk.WithReplicas(Sizes.Web.Large); static class Sizes { const int Unit = 2; public static class Web { public static int Large => Unit * 2; } }", "4")]
+    [InlineData("desk.Twice(); static class X { public static T Twice<T>(this T r, int n = 2) => r.WithReplicas(n); }", "2")]
+    [InlineData("desk.Big(); static class X { extension(IResourceBuilder<RedisResource> r) { public void Big() { } } extension(IResourceBuilder<ProjectResource> r) { public void Big() => r.WithReplicas(5); } }", "5")]
+    [InlineData("Size[] all = [new(1), new(3)]; desk.WithReplicas(all.Where(s => s is { N: > 1 }).First().N); record Size(int N);", "3")]
+    [InlineData("""foreach (var (name, n) in new Dictionary<string, int> { ["x"] = 7, ["desk"] = 2 }) if (name == desk.Resource.Name) desk.WithReplicas(n);""", "2")]
+    [InlineData("var n = 0; for (var i = 0; i < 9; i++) { if (i % 2 == 0) continue; if (i > 5) break; n++; } desk.WithReplicas(n);", "3")]
+    [InlineData("foreach (var p in b.Resources.OfType<ProjectResource>()) b.CreateResourceBuilder(p).WithAnnotation(new ReplicaAnnotation(2));", "2")]
+    [InlineData("""desk.WithReplicas(b.Configuration.GetValue("Scale:Desk", 1));""", "6")]
+    [InlineData("""desk.WithReplicas(b.Configuration.GetSection("Scale").Get<Scale>()!.Desk); class Scale { public int Desk { get; set; } = 1; }""", "6")]
+    [InlineData("""desk.WithReplicas(int.TryParse(b.Configuration["Other"], out var n) ? n : 2);""", "2")]
+    [InlineData("""desk.WithReplicas(b.Configuration.GetValue<int>("Other"));""", "unknown")]
+    [InlineData("desk.WithReplicas(Company.Sizes.Large);", "unknown")]
+    [InlineData("desk.WithCompanyScaling();", "unknown")]
+    [InlineData("if (open) desk.WithReplicas(3);", "up to 3")]
+    [InlineData("if (open) desk.WithReplicas(3); else desk.WithReplicas(2);", "2 to 3")]
+    [InlineData("if (open) throw new Exception(); desk.WithReplicas(2);", "2")]
+    [InlineData("Scale(); void Scale() { if (open) return; desk.WithReplicas(3); }", "up to 3")]
+    [InlineData("desk.WithReplicas(N()); int N() { if (open) { return 4; } return 2; }", "2 to 4")]
+    public void The_program_is_evaluated_for_publishing(string code, string instances) =>
+        Assert.Equal(instances, $"{Desk(Read(code, ("Host/appsettings.json", """{ "Scale": { "Desk": 5 } }"""), ("Host/appsettings.Production.json", """{ "scale": { "desk": 6 } }"""))).Instances}");
+
+    [Theory]
+    [InlineData("""desk.WithReference(b.AddPostgres("pg").WithPgAdmin().AddDatabase("loans"));""", "pg 1", "ConnectionStrings__loans=pg:5432")]
+    [InlineData("""desk.WithReference(b.AddAzureRedis("hot").RunAsContainer(), connectionName: "Cache");""", "hot 1", "ConnectionStrings__Cache=hot:6380")]
+    [InlineData("""desk.WithReference(b.AddRedis("hot").PublishAsConnectionString());""", "hot unknown", "ConnectionStrings__hot=hot:6379")]
+    [InlineData("""desk.WithReference(open ? b.AddAzureManagedRedis("hot") : b.AddValkey("hot"));""", "hot unknown", "ConnectionStrings__hot=hot:10000")]
+    [InlineData("""desk.WithReference(b.AddAzureSqlServer("sql").AddDatabase("loans"));""", "loans at least 2", "ConnectionStrings__loans=loans:1433")]
+    [InlineData("""desk.WithReference(b.AddExternalService("pay", new Uri("https://pay.acme.io")));""", "", "services__pay__http__0=https://pay.acme.io")]
+    [InlineData("""desk.WithReference(b.AddOrleans("silo").WithClustering(b.AddRedis("hot")).AsClient());""", "hot 1", "ConnectionStrings__hot=hot:6379")]
+    [InlineData("""desk.WithReference(b.AddAWSCDKStack("stack").AddSQSQueue("jobs"));""", "jobs at least 2", "ConnectionStrings__jobs=http://jobs")]
+    [InlineData("""desk.WithReference(b.AddNovelty("new"));""", "new unknown", "ConnectionStrings__new=http://new")]
+    [InlineData("""var pdf = b.AddContainer("pdf", "acme/pdf"); desk.WithEnvironment(c => c.EnvironmentVariables["Pdf"] = ReferenceExpression.Create($"{pdf.GetEndpoint("http")}/v2"));""", "pdf 1", "Pdf=http://pdf/v2")]
+    [InlineData("""b.AddContainer("mail", "mailpit").ExcludeFromManifest(); if (b.ExecutionContext.IsRunMode) b.AddSeq("logs"); b.AddConnectionString("unused");""", "", "")]
+    public void A_reference_leads_to_what_can_be_lost(string code, string others, string settings)
+    {
+        var model = Read(code);
+
+        Assert.Equal(others, string.Join(", ", Judged(model).Workloads.Skip(1).Select(w => $"{w.Name} {w.Instances}")));
+        Assert.Equal(settings, string.Join(", ", Desk(model).Containers[0].Environment.Select(s => $"{s.Key}={s.Display}")));
+    }
+
+    [Theory]
+    [InlineData("", 3, "")]
+    [InlineData(Compose, 1, "replicas start-order")]
+    [InlineData(Compose + "desk.PublishAsDockerComposeService((_, s) => { s.Deploy ??= new(); s.Deploy.Replicas = 3; });", 3, "start-order")]
+    [InlineData(Cluster, 3, "start-order health-check volume")]
+    [InlineData(Cluster + """env.WithProperties(e => e.DefaultStorageType = "pvc"); desk.WithHttpProbe(ProbeType.Liveness, "/alive");""", 3, "start-order")]
+    [InlineData(Cluster + "desk.PublishAsKubernetesService(r => { if (r.Workload is Deployment d) d.Spec.Replicas = 5; });", 5, "start-order health-check volume")]
+    [InlineData(Apps, 3, "start-order health-check")]
+    [InlineData(Apps + "desk.PublishAsAzureContainerApp((_, app) => app.Template.Scale.MinReplicas = 0);", 1, "replicas start-order health-check")]
+    [InlineData(Plan, 1, "replicas start-order resource")]
+    [InlineData(Plan + "env.ConfigureInfrastructure(i => i.GetProvisionableResources().OfType<AppServicePlan>().Single().Sku.Capacity = 3);", 3, "start-order resource")]
+    [InlineData("""b.AddNovelEnvironment("new");""", null, "")]
+    public void A_publisher_keeps_a_part_of_the_model(string code, int? instances, string lost)
+    {
+        var model = Read("""desk.WithReplicas(3).WithHttpHealthCheck("/health").WaitFor(b.AddPostgres("pg").WithDataVolume());""" + code);
+
+        Assert.Equal(instances, Desk(model).Instances.Min);
+        Assert.Equal(lost, string.Join(' ', Judged(model).Workloads.SelectMany(w => w.Checks).Select(c => c.Concept.Split("aspire.")).Where(c => c.Length == 2).Select(c => c[1])));
+    }
+
+    [Theory]
+    [InlineData("AddAzurePostgresFlexibleServer", "PostgreSqlFlexibleServer", "HighAvailability = new() { Mode = Modes.ZoneRedundant }")]
+    [InlineData("AddAzureRedis", "RedisResource", "Sku.Name = RedisSkuName.Standard")]
+    [InlineData("AddAzureSqlServer", "SqlDatabase", "IsZoneRedundant = true")]
+    [InlineData("AddAzureStorage", "StorageAccount", "Sku = new StorageSku { Name = StorageSkuName.StandardZrs }")]
+    [InlineData("AddAzureCosmosDB", "CosmosDBAccount", "Locations[0].Value.IsZoneRedundant = true")]
+    public void A_resource_of_Azure_survives_a_zone_only_where_it_is_told_to(string method, string type, string change)
+    {
+        Assert.False(Survives(""));
+        Assert.True(Survives($".ConfigureInfrastructure(i => {{ foreach (var r in i.GetProvisionableResources().OfType<{type}>()) r.{change}; }})"));
+
+        bool Survives(string more) => Judged(Read($"""b.{method}("store"){more}.AddDatabase("loans");""")).Workloads[1] is { Instances.Min: > 1 } store && store.Placement.Spread.Any(s => s.Kind == DomainKind.Zone);
+    }
+
+    [Theory]
+    [InlineData(1, "azure.yaml", AzureYaml)]
+    [InlineData(4, "azure.yaml", AzureYaml, "Host/infra/desk.tmpl.yaml", "properties:\n  scale:\n    minReplicas: 4")]
+    [InlineData(2, "out/desk/desk.module.bicep", "resource desk 'Microsoft.App/containerApps@2024-03-01' = { name: 'desk', properties: { template: { scale: { minReplicas: 2 } } } }")]
+    [InlineData(1, "aspire-output/docker-compose.yaml", "services: { desk: { image: '${DESK_IMAGE}' } }")]
+    [InlineData(3, "aspire-manifest.json", """{ "resources": { "desk": { "type": "project.v0" } } }""")]
+    public void Published_files_are_evidence_of_the_same_target(int instances, params string[] files)
+    {
+        var model = Read("desk.WithReplicas(3);", [.. files.Chunk(2).Select(file => (file[0], file[1]))]);
+
+        Assert.Equal(instances, Desk(model).Instances.Min);
+        Assert.Equal(instances < 3, Desk(model).Checks.Any(c => c.RuleId == "SPOF6011"));
+        Assert.Equal(["Desk/Town.Desk.csproj"], Desk(model).Containers[0].Build!.ProjectFiles);
+        Assert.DoesNotContain(model.Gaps, g => g.Kind != GapKind.Note);
+    }
+
+    [Fact]
+    public void A_Compose_file_that_a_person_wrote_is_another_target() =>
+        Assert.Contains(Read("", ("compose.yaml", "services: { desk: { image: acme/desk } }")).Targets, t => t.Kind == TargetKind.Compose);
+
+    [Fact]
+    public void A_manifest_alone_has_references_and_no_replicas()
+    {
+        var model = Read("", ("Host/Host.csproj", ""), ("aspire-manifest.json", """
+            { "resources": {
+              "desk": { "type": "project.v0", "path": "Desk/Town.Desk.csproj", "env": { "ConnectionStrings__loans": "{loans.connectionString}" } },
+              "loans": { "type": "value.v0", "connectionString": "{pg.connectionString};Database=loans" },
+              "pg": { "type": "container.v0", "image": "postgres:17", "connectionString": "Host={pg.bindings.tcp.host};Port={pg.bindings.tcp.port};Password={key.value}" } } }
+            """));
+
+        Assert.Equal(["desk unknown", "pg 1"], Judged(model).Workloads.Select(w => $"{w.Name} {w.Instances}"));
+        Assert.Equal("pg (database loans)", Desk(model).Containers[0].Environment[0].Display);
+    }
+
+    [Fact]
+    public void Routes_of_YARP_are_the_ways_in()
+    {
+        var target = Judged(Read("""b.AddYarp("door").WithExternalHttpEndpoints().WithConfiguration(y => y.AddRoute("/loans/{**rest}", y.AddCluster(desk)).WithTransformPathRemovePrefix("/loans"));"""));
+
+        var route = Assert.Single(target.Routes);
+        Assert.Equal(("desk", "/", route.Id), (route.Backends[0].Address.Host, route.SentPath, Assert.Single(target.Exposures).TargetId));
+    }
+
+    [Theory]
+    [InlineData("b.AddCompanyPlatform();")]
+    [InlineData("Company.Platform.Apply(b);")]
+    [InlineData("b.Eventing.Subscribe<BeforeStartEvent>((e, _) => desk.WithReplicas(2));")]
+    [InlineData("""foreach (var name in Directory.GetFiles(".")) b.AddRedis(name);""")]
+    [InlineData("while (true) { }")]
+    [InlineData("Again(); void Again() => Again();")]
+    [InlineData("""var text = "x"; while (true) text += text;""")]
+    [InlineData("b.AddRedis(")]
+    public void What_is_not_followed_is_a_gap_and_the_rest_stands(string code)
+    {
+        var model = Read(code);
+
+        Assert.Contains(model.Gaps, g => g.Deploys == "Aspire");
+        Assert.Equal("desk", Desk(model).Name);
+    }
+
+    [Fact]
+    public void No_secret_is_shown()
+    {
+        var desk = Desk(Read("""desk.WithEnvironment("Hook", $"https://hooks.acme.io/{b.AddParameter("key", "walnut", secret: true)}").WithEnvironment("Db", "Host=db.corp;Password=walnut").WithArgs("--token", "walnut");"""));
+
+        Assert.DoesNotContain("walnut", System.Text.Json.JsonSerializer.Serialize(desk), StringComparison.Ordinal);
+        Assert.Equal(["hooks.acme.io", "db.corp"], desk.Containers[0].Environment.SelectMany(s => s.Endpoints, (_, e) => e.Host));
+    }
+
+    [Theory]
+    [InlineData("", "pg 1, cache 1, api 3 after pg Healthy, web 1 after api Healthy, tool 1", VolumeKind.Claim)]
+    [InlineData(Compose, "pg 1, cache 1, stock 1, api 1 after pg Started, web 1 after api Started, tool 1", VolumeKind.Host)]
+    [InlineData(Cluster, "pg 1, cache 1, api 3, web 1, tool 1", VolumeKind.Ephemeral)]
+    public void The_measured_app_host_gives_what_each_publisher_wrote(string environment, string workloads, VolumeKind volume)
+    {
+        var table = Path.GetFullPath(Path.Join(AppContext.BaseDirectory, "../../../../../../shared/oracles/tables/aspire.json"));
+        Assert.SkipUnless(File.Exists(table), "the measured tables are absent");
+
+        var model = Read("", ("Host/AppHost.cs", $"{JsonNode.Parse(File.ReadAllText(table))![0]!["files"]!["Program.cs"]}".Replace("b.Build", environment + "b.Build")));
+
+        Assert.Equal(workloads, string.Join(", ", Judged(model).Workloads.Select(w => $"{w.Name} {w.Instances}{string.Concat(w.DependsOn.Select(d => $" after {d.TargetId[7..]} {d.Condition}"))}")));
+        Assert.Equal(volume, Judged(model).Workloads[0].Volumes[0].Kind);
+        Assert.Contains(model.Targets.Single(t => t.IsVariant).Workloads, w => w.Name == "devonly");
+    }
+
+    private static TargetDeclaration Judged(ManifestModel model) => Assert.Single(model.Targets, t => !t.IsVariant);
+
+    private static WorkloadDeclaration Desk(ManifestModel model) => Judged(model).Workloads[0];
+
+    private static ManifestModel Read(string code, params (string Path, string Text)[] more)
+    {
+        var program = $"""
+            var b = DistributedApplication.CreateBuilder(args);
+            var (desk, open) = (b.AddProject<Projects.Town_Desk>("desk"), File.Exists("flag"));
+            {code}
+            """;
+        using var tree = new TempTree([("Host/Host.csproj", """<Project Sdk="Aspire.AppHost.Sdk/13.6.5" />"""), ("Desk/Town.Desk.csproj", "<Project />"), ("Host/AppHost.cs", program), .. more]);
+        return tree.Read();
+    }
+}

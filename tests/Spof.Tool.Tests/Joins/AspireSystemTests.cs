@@ -1,0 +1,89 @@
+using Spof.Model;
+
+namespace Spof.Tool.Tests.Joins;
+
+/// <summary>Programs with the app host that deploys them.</summary>
+public sealed class AspireSystemTests
+{
+    private const string Hot = """desk.WithReference(b.AddRedis("hot"));""";
+
+    [Theory]
+    [InlineData("""builder.AddRedisClient("hot");""", "(StackExchange.Redis.IConnectionMultiplexer r) => r.GetDatabase().StringGet(\"k\")", "", "hot")]
+    [InlineData("""builder.AddRedisOutputCache("hot");""", "() => 1", "", "")]
+    [InlineData("""builder.AddRedisOutputCache("hot");""", "() => 1", "/health", "hot")]
+    [InlineData("""builder.AddRedisOutputCache("hot");""", "() => 1", "/alive", "")]
+    [InlineData("""builder.AddRedisOutputCache("hot", s => s.DisableHealthChecks = true);""", "() => 1", "/health", "")]
+    public async Task An_integration_joins_by_name_and_brings_a_health_check(string setup, string handler, string probe, string points)
+    {
+        var system = Host(Hot + (probe == "" ? "" : $"""desk.WithHttpProbe(ProbeType.Readiness, "{probe}");""")).Program("desk", setup, $$"""
+            app.MapGet("/", {{handler}});
+            app.MapHealthChecks("/health");
+            app.MapHealthChecks("/alive", new() { Predicate = c => c.Tags.Contains("live") });
+            """, "", "Aspire.StackExchange.Redis", "Aspire.StackExchange.Redis.OutputCaching");
+
+        Assert.Equal(points, string.Join(' ', (await system.SinglePointsAsync()).Select(f => f.NodeName)));
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData(", s => s.DisableRetry = true", false)]
+    public async Task A_context_retries_unless_that_is_switched_off(string settings, bool retries)
+    {
+        var scan = await Host("""desk.WithReference(b.AddPostgres("pg").AddDatabase("loans"));""").Program(
+            "desk", $"""builder.AddNpgsqlDbContext<Loans>("loans"{settings});""", """app.MapGet("/", (Loans db) => db.SaveChanges());""",
+            "class Loans : Microsoft.EntityFrameworkCore.DbContext;", "Aspire.Npgsql.EntityFrameworkCore.PostgreSQL").ScanAsync();
+
+        Assert.Equal(retries, scan.System.Targets[0].Dependencies.Single(d => d.Targets is ["aspire:pg"]).Client!.HasRetry == true);
+    }
+
+    [Theory]
+    [InlineData("https+http://stock")]
+    [InlineData("http://_admin.stock")]
+    public async Task A_name_of_service_discovery_is_a_link_and_the_defaults_count_for_its_client(string address)
+    {
+        var scan = await Host("""desk.WithReference(b.AddContainer("stock", "acme/stock").GetEndpoint("admin"));""").Program(
+            "desk", $"""builder.AddServiceDefaults(); builder.Services.AddHttpClient("stock", c => c.BaseAddress = new("{address}"));""",
+            """app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("stock").GetStringAsync("/"));""",
+            "static class Defaults { public static void AddServiceDefaults<T>(this T b) where T : IHostApplicationBuilder => b.Services.ConfigureHttpClientDefaults(h => h.AddStandardResilienceHandler()); }",
+            "Microsoft.Extensions.Http.Resilience@10.0.0").ScanAsync();
+
+        Assert.Equal(3, scan.System.Targets[0].Dependencies.Single(d => d.Targets is ["aspire:stock"]).Client?.Retries);
+    }
+
+    [Fact]
+    public async Task An_address_that_no_client_can_be_using_is_no_need()
+    {
+        var system = Host("""desk.WithEnvironment("ReturnUrl", b.AddProject<Projects.blog>("blog").GetEndpoint("http"));""")
+            .Program("desk", "", """app.MapGet("/", () => 1);""", "", "Acme.Absent").Program("blog", "", "");
+
+        Assert.Empty(await system.SinglePointsAsync());
+    }
+
+    [Theory]
+    [InlineData("", false, TargetKind.Compose)]
+    [InlineData("""b.AddKubernetesEnvironment("k8s");""", false, TargetKind.Aspire)]
+    [InlineData("""b.AddKubernetesEnvironment("k8s");""", true, TargetKind.Kubernetes)]
+    public async Task One_form_of_the_system_is_judged(string code, bool hasCluster, TargetKind judged)
+    {
+        var system = Host(code).Program("desk", "", "").File("compose.yaml", "services: { desk: { image: acme/desk } }");
+
+        Assert.Equal(judged, Assert.Single((await (hasCluster ? system.Deploy("desk", 2) : system).ScanAsync()).System.Targets, t => t.Role == TargetRole.Judged).Kind);
+    }
+
+    [Fact]
+    public async Task Replicas_that_are_not_published_are_a_warning_at_their_line()
+    {
+        var finding = await Host("""b.AddDockerComposeEnvironment("box");""").Program("desk", "", "").FindingAsync("SPOF6011");
+
+        Assert.Equal((FindingLevel.Warning, 4), (finding!.Level, finding.Chain[0].At.Line));
+        Assert.StartsWith("'desk' has 2 replicas in the app model, and the Docker Compose publisher deploys 1.", finding.Message, StringComparison.Ordinal);
+    }
+
+    internal static SmallSystem Host(string code) => new SmallSystem().File("apphost.cs", $"""
+        #:sdk Aspire.AppHost.Sdk@13.6.5
+        var b = DistributedApplication.CreateBuilder(args);
+        var desk = b.AddCSharpApp("desk", "./desk").WithExternalHttpEndpoints()
+            .WithReplicas(2);
+        {code}
+        """);
+}
