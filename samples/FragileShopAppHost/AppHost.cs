@@ -4,7 +4,7 @@ var ordersDb = builder.AddPostgres("orders-db").WithDataVolume().AddDatabase("or
 var cache = builder.AddRedis("session-cache");
 
 // In production operators run these two, as clusters of three. Aspire has no word for that.
-var catalogueDb = builder.AddPostgres("catalogue-db").PublishAsConnectionString();
+var catalogueDb = builder.ExecutionContext.IsPublishMode ? builder.AddConnectionString("catalogue-db") : builder.AddPostgres("catalogue-db");
 var queue = builder.AddRabbitMQ("shop-queue").ExcludeFromManifest().GetEndpoint("tcp").Property(EndpointProperty.Host);
 
 var inventory = builder.AddProject<Projects.Inventory>("inventory")
@@ -34,7 +34,7 @@ builder.AddProject<Projects.Notifier>("notifier")
     .WithEnvironment("RabbitMq__Host", $"{queue}");
 
 builder.AddContainer("edge", "nginx", "1.29-alpine")
-    .WithBindMount("../FragileShop/deploy/nginx/nginx.conf", "/etc/nginx/nginx.conf", isReadOnly: true)
+    .WithBindMount("nginx.conf", "/etc/nginx/nginx.conf", isReadOnly: true)
     .WithHttpEndpoint(targetPort: 8080)
     .WithExternalHttpEndpoints()
     .WaitFor(storefront);

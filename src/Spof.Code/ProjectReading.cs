@@ -58,7 +58,9 @@ internal sealed class ProjectReading(ProjectFile file)
     /// <summary>Calls that may name an endpoint and could neither be bound to a symbol nor told by their name.</summary>
     public int UnknownCalls => Facts.Candidates - Facts.Bound - Facts.MatchedByName;
 
-    public IEnumerable<Gap> Gaps => [.. File.Gaps, .. References.Gaps, .. Sources.Gaps, .. Configuration.Gaps, .. AnalyzerConfig?.Gaps ?? [], .. Catalogues.Gaps];
+    /// <summary>An app host is evaluated without its packages.</summary>
+    public IEnumerable<Gap> Gaps =>
+        [.. File.Gaps, .. References.Gaps.Where(_ => File.Kind != ProjectKind.AppHost), .. Sources.Gaps, .. Configuration.Gaps, .. AnalyzerConfig?.Gaps ?? [], .. Catalogues.Gaps];
 
     public void Compile(IEnumerable<CSharpCompilation> referenced) =>
         Compilation = CSharpCompilation.Create(

@@ -44,12 +44,12 @@ public static class ManifestReader
         }
 
         Clouds.AzureDeveloperProject.All(reading).ToList().ForEach(project => project.Join());
-        reading.AddGaps(Clouds.CloudFormat.UnusedStatements([.. owners.Where(o => o.Format is Clouds.CloudFormat).Select(o => o.File!)], reading));
+        var unused = Clouds.CloudFormat.UnusedStatements([.. owners.Where(o => o.Format is Clouds.CloudFormat).Select(o => o.File!)], reading);
         var unclaimed = owners.Where(o => o.Format is null).Select(o => o.Path);
         var unread = unclaimed.Where(path => !Chart.IsPart(path, reading.Files) && !reading.WasRead(path)).ToList();
         var manifestFolders = owners.Where(o => o.Format is not null).Select(o => o.File!.Folder).ToHashSet(StringComparer.Ordinal);
         reading.AddGaps(UnreadFormats.Gaps(unread, reading.Files, manifestFolders, reading.HasCluster));
-        return reading.ToModel();
+        return reading.ToModel() with { UnusedStatements = [.. unused] };
     }
 
     private static (string Path, ManifestFile? File, IManifestFormat? Format) Classify(

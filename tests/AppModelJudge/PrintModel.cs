@@ -23,7 +23,8 @@ internal sealed class PrintModel : IObserver<DiagnosticListener>, IObserver<KeyV
         }
 
         var parts = built.Services.GetRequiredService<DistributedApplicationModel>().Resources
-            .Where(r => r is ProjectResource or ContainerResource or ExecutableResource && !r.IsExcludedFromPublish() && !r.IsBuildOnlyContainer()).ToList();
+            .Where(r => r is ProjectResource or ContainerResource or ExecutableResource && !r.IsExcludedFromPublish())
+            .Where(r => !r.Annotations.OfType<DockerfileBuildAnnotation>().Any(build => !build.HasEntrypoint)).ToList();
         foreach (var part in parts)
         {
             Console.WriteLine($"{part.Name} x{part.GetReplicaCount()}");
@@ -48,7 +49,7 @@ internal sealed class PrintModel : IObserver<DiagnosticListener>, IObserver<KeyV
     {
         IResourceWithParent child => NamesIn(child.Parent),
         ProjectResource or ContainerResource or ExecutableResource => [((IResource)value).Name],
-        IValueWithReferences composed => composed.References.SelectMany(NamesIn),
+        IValueWithReferences composed and not ParameterResource => composed.References.SelectMany(NamesIn),
         _ => [],
     };
 }

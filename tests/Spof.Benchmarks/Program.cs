@@ -92,6 +92,10 @@ var scanners = new Option<DirectoryInfo>("--scanners") { Required = true, Descri
 var clouds = new Command("clouds", "Cost of a scan of Kubernetes, Terraform and CloudFormation, beside other scanners.") { built, scanners, folder };
 clouds.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), new CloudBenchmark(ExecutableIn(parsed.GetValue(built)!), parsed.GetValue(scanners)!.FullName, Console.Out).RunAsync));
 
+var appHost = new Command("apphost", "What an app host of Aspire adds to the scan of its solution.") { built, projects, files, times, folder };
+appHost.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), where => new AppHostBenchmark(ExecutableIn(parsed.GetValue(built)!), Console.Out)
+    .RunAsync(where, parsed.GetValue(projects), parsed.GetValue(files), parsed.GetValue(times))));
+
 var renderers = new Option<DirectoryInfo>("--renderers") { Required = true, Description = "Folder with helm and kustomize." };
 var render = new Command("render", "Cost of rendering and judging charts and overlays, beside the real tools.") { built, renderers, repetitions, folder };
 render.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), new RenderBenchmark(
@@ -103,7 +107,7 @@ var profileScans = new Command("profile", "Finds the methods that scans compile,
 profileScans.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), async where =>
     Console.WriteLine(await new ScanProfile(parsed.GetValue(published)!.FullName).WriteAsync(parsed.GetValue(profile)!.FullName, parsed.GetValue(sample)!.FullName, where) + " methods")));
 
-return await new RootCommand("Measures spof against references in the same run.") { compare, render, clouds, profileScans, load, analyzers, editor, faultTree, cutSets, advice, assess, solve, generate, open, openSources, readSources, routes, parseSources }.Parse(args).InvokeAsync();
+return await new RootCommand("Measures spof against references in the same run.") { compare, render, clouds, appHost, profileScans, load, analyzers, editor, faultTree, cutSets, advice, assess, solve, generate, open, openSources, readSources, routes, parseSources }.Parse(args).InvokeAsync();
 
 static string ExecutableIn(DirectoryInfo tool) => Path.Join(tool.FullName, OperatingSystem.IsWindows() ? "spof.exe" : "spof");
 

@@ -61,9 +61,10 @@ internal sealed class FixCatalogue
 
         if (IsNeeded(component, Phase.Startup) && _members.ClusterOf(component) is null)
         {
+            var outside = Fixes.OfStartOutsideOfCode(_target, id);
             yield return new(FixKind.StartWithout, id, name,
-                $"Let services start without '{name}': connect on first use and retry with a delay.",
-                "A start that goes on without its data must not answer as if it had it.",
+                outside is not null ? $"{outside.Change[..^1]} ('{name}')." : $"Let services start without '{name}': connect on first use and retry with a delay.",
+                outside?.Caution ?? "A start that goes on without its data must not answer as if it had it.",
                 target => ModelChanges.GoOnWithout(target, id, atStartOnly: true));
         }
 

@@ -183,4 +183,7 @@ internal static class Fixes
             "Run at least two instances, spread over hosts and zones. Check first that no state lives in the process and that two "
             + "at once do no harm (timers, migrations, locks).",
     };
+
+    /// <summary>How starts do without a component, where no change of code helps; else null.</summary>
+    public static Remedy? OfStartOutsideOfCode(DeploymentTarget target, string id) => target.Dependencies.FirstOrDefault(d => d.StartFix is not null && d.Targets.Contains(id))?.StartFix;
 }

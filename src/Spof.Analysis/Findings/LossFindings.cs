@@ -137,7 +137,7 @@ internal sealed class LossFindings
             : null;
         var causes = impacts.Own.Where(i => i.Mode != Mode.Start).Select(i => _evidence.CauseOf(i.Cut.Witness, i.Mode));
         var cause = causes.Contains(null) ? null : causes.FirstOrDefault();
-        var fix = startOnly && _members.ClusterOf(component) is null ? Fixes.StartUp
+        var fix = startOnly && _members.ClusterOf(component) is null ? Fixes.OfStartOutsideOfCode(_target, nodeId)?.ToString() ?? Fixes.StartUp
             : cause is not null ? cause.Fix.ToString()
             : _members.ClusterOf(component) is { } cluster ? Fixes.OneMemberNamed + (cluster.Kind == ComponentKind.Cache ? " " + Fixes.AskSentinels : "")
             : component.InstanceFix is { } ofService ? (_state.StateNames(component) is { } kept ? $"{Fixes.MoveState(kept)} first. " : "") + ofService

@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Code.Mapping;
 using Spof.Text;
+using SpofAnalyzers.Clients;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Entries;
 
@@ -55,6 +56,7 @@ internal sealed class DaprCalls
     public IEnumerable<CalledDependency> Called => _uses.GroupBy(IdOf, (id, uses) => new CalledDependency(id, [], [.. uses.Where(use => !use.IsOfRoute).Select(use => use.Place)], uses.First().Place, uses.Any(use => use.IsAtStart))
     {
         Server = uses.First().Technology == Technology.DaprApp ? Libraries.Server.Http.Name : "",
+        Passes = [.. uses.Where(use => use.ThrowsOwn).SelectMany(use => use.At.Ancestors().OfType<TryStatementSyntax>()).Where(t => !t.Catches.Any(TakesItsFailure)).Select(t => new TryUse(t.SyntaxTree, t.SpanStart, null, true))],
         Routes = uses.Where(use => use.Route is not null).DistinctBy(use => use.At).ToDictionary(use => use.At, use => use.Route!),
     });
 
@@ -82,6 +84,8 @@ internal sealed class DaprCalls
             Needs = [.. own.DistinctBy(IdOf).Select(use => new EntryNeedFact(IdOf(use), Need.Hard, null, [use.Place])), .. fact.Needs.Where(need => !ids.Contains(need.Dependency))],
         };
     }
+
+    private static bool TakesItsFailure(CatchClauseSyntax handler) => LastName(handler.Declaration?.Type) is null or nameof(Exception) or nameof(AggregateException) or "DaprException" or "InvocationException";
 
     private static ExpressionSyntax? ReceiverOf(InvocationExpressionSyntax call) => (call.Expression as MemberAccessExpressionSyntax)?.Expression;
 
@@ -132,12 +136,13 @@ internal sealed class DaprCalls
         from call in CallsOf(row.Methods)
         where IsOnClient(call)
         let all = ArgumentsOf(call)
-        let verb = all is [MemberAccessExpressionSyntax first, ..] && LastName(first.Expression) == nameof(HttpMethod) ? LastName(first) : null
+        let verb = all is [var first, ..] && Written(first) is MemberAccessExpressionSyntax method && LastName(method.Expression) == nameof(HttpMethod) ? LastName(method) : null
         let arguments = all.Skip(verb is null ? 0 : 1)
         select Naming(row.Technology, call, row.Technology == Technology.DaprWorkflow ? null : arguments.FirstOrDefault()) with
         {
             Topic = NameIn(arguments.ElementAtOrDefault(1)),
             Route = row.Technology == Technology.DaprApp ? CalledRoutes.Route(verb ?? "POST", TextOf(arguments.ElementAtOrDefault(1))) : null,
+            ThrowsOwn = row.Technology != Technology.DaprWorkflow,
             IsAtStart = TreeNames.NameOf(call)!.StartsWith("Add", StringComparison.Ordinal),
         };
 
@@ -167,9 +172,11 @@ internal sealed class DaprCalls
             InvocationExpressionSyntax registration when RegistrationReader.Registers(TreeNames.NameOf(registration) ?? "") => _code.Declared.Trees.Select(tree => tree.GetRoot()),
             _ => [],
         };
+        var key = taker is InvocationExpressionSyntax { ArgumentList.Arguments: [var first, _] } keyed && TreeNames.NameOf(keyed)!.Contains("Keyed", StringComparison.Ordinal) ? first.Expression : null;
         return from call in users.SelectMany(user => user.DescendantNodes()).OfType<InvocationExpressionSyntax>()
                where HttpVerbs.Any(verb => TreeNames.NameOf(call)?.StartsWith(verb, StringComparison.Ordinal) == true) && ReceiverOf(call) is { } client
-                   && _code.Expressions.TypeOf(client, _work.FrameOf(call))?.Name == nameof(HttpClient) && !_code.Clients.All.Any(d => d.Addresses.Count > 0 && _code.Clients.AskedBy(call).Contains(d.Id))
+                   && _code.Expressions.TypeOf(client, _work.FrameOf(call)) is { Name: nameof(HttpClient) } type && (type.Key == key?.ToString() || type.Key == TextOf(key))
+                   && !_code.Clients.All.Any(d => d.Addresses.Count > 0 && _code.Clients.AskedBy(call).Contains(d.Id))
                select call;
     }
 
@@ -185,7 +192,8 @@ internal sealed class DaprCalls
     private IEnumerable<Use> OfRoutes() =>
         from node in _code.Declared.Trees.SelectMany(tree => new[] { "Topic", "FromState" }.SelectMany(name => NameMentions.MentionsOfName(name, tree, _code.CancellationToken)))
             .Select(name => name.Parent is QualifiedNameSyntax ? name.Parent.Parent : name.Parent).OfType<AttributeSyntax>().Concat<SyntaxNode>(CallsOf("WithTopic"))
-        let arguments = node is InvocationExpressionSyntax call ? ArgumentsOf(call) : [.. (((AttributeSyntax)node).ArgumentList?.Arguments ?? default).Select(a => a.Expression)]
+        let arguments = NamedSettings.Assigned(node.ChildNodes().Last(), "PubsubName") is { } pubsub ? [pubsub, NamedSettings.Assigned(node.ChildNodes().Last(), "Name")!]
+            : node is InvocationExpressionSyntax call ? ArgumentsOf(call) : [.. (((AttributeSyntax)node).ArgumentList?.Arguments ?? default).Select(a => a.Expression)]
         let isState = LastName((node as AttributeSyntax)?.Name) == "FromState"
         where isState || arguments.Length > 1
         select Naming(isState ? OfClients[0].Technology : Technology.DaprPubSub, node, arguments.FirstOrDefault()) with { IsOfRoute = true, Topic = NameIn(arguments.ElementAtOrDefault(1)) };
@@ -201,6 +209,9 @@ internal sealed class DaprCalls
         public string? Topic { get; init; }
 
         public string? Route { get; init; }
+
+        /// <summary>True where a failure comes as a <c>DaprException</c>, and not as one of HTTP or gRPC.</summary>
+        public bool ThrowsOwn { get; init; }
 
         public bool IsAtStart { get; init; }
 

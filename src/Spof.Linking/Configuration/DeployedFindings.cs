@@ -22,8 +22,14 @@ internal static class DeployedFindings
         var open = code.OpenFindings.Where(o => runs.Contains(o.Finding.ProjectId)).ToLookup(o => PlaceOf(o.Finding));
         var said = code.Findings.ToLookup(PlaceOf);
         var decided = open.SelectMany(same => same).SelectMany(o => runs[o.Finding.ProjectId].Select(run => Decide(o, said[PlaceOf(o.Finding)].FirstOrDefault(), run))).OfType<CodeFinding>();
-        return code.Findings.Where(f => !open.Contains(PlaceOf(f))).Concat(decided.OrderByDescending(f => f.IsReplicated).ThenByDescending(f => f.Level).DistinctBy(PlaceOf));
+        return code.Findings.Where(f => !open.Contains(PlaceOf(f))).Select(f => Unprobed(f, runs[f.ProjectId]))
+            .Concat(decided.OrderByDescending(f => f.IsReplicated).ThenByDescending(f => f.Level).DistinctBy(PlaceOf));
     }
+
+    /// <summary>The template of Aspire maps its health pages for development alone. That does no harm until the app host asks for a probe.</summary>
+    private static CodeFinding Unprobed(CodeFinding finding, IEnumerable<RunningProgram> runs) =>
+        finding.RuleId == "SPOF5002" && !finding.Properties.ContainsKey(CodeFinding.LevelStated)
+        && runs.Any() && runs.All(run => run.Graph.Declaration.Kind == TargetKind.Aspire && run.Workload.Containers.All(c => c.Probes.IsEmpty)) ? finding with { Level = FindingLevel.Note } : finding;
 
     private static (string RuleId, SourcePosition? At, string NodeId) PlaceOf(CodeFinding finding) => (finding.RuleId, finding.Evidence.FirstOrDefault()?.At, finding.NodeId);
 

@@ -9,6 +9,9 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     /// <summary>Between sidecars Dapr repeats a call three times when the other one does not answer, and sets no time limit (runtime 1.18).</summary>
     private static readonly Resilience BuiltIn = new() { HasRetry = true, HasCircuitBreaker = false };
 
+    private static readonly Remedy OutOfScope = new(
+        "Keep its component of Dapr out of the start: give it 'scopes' that name only the apps that use it, or 'ignoreErrors'.", "A sidecar that has ignored the error goes on without the component.");
+
     private readonly WorkloadDeclaration? _own = graph.DaprApps.FirstOrDefault(app => graph.Find(app.Id)!.Id == from);
 
     private ImmutableArray<DaprComponent> Components => _own?.Dapr!.Components ?? [];
@@ -18,7 +21,8 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     /// <summary>The program in which each route that a subscription or an input binding leads to is a consumer.</summary>
     public static CodeProject WithSubscriptions(CodeProject program, DaprSidecar? sidecar)
     {
-        var bindings = (sidecar?.Components ?? []).Where(c => c.Type.StartsWith("bindings", StringComparison.Ordinal)).Select(c => new DaprSubscription(c.Name, null, c.Name, c.At));
+        var bindings = (sidecar?.Components ?? []).Where(c => c.Type.Split('.') is ["bindings", not ("http" or "smtp"), ..] && !program.Dependencies.Any(d => IsCall(d) && d.Name == c.Name))
+            .Select(c => new DaprSubscription(c.Name, null, c.Name, c.At));
         foreach (var subscription in bindings.Concat(sidecar?.Subscriptions ?? []))
         {
             var path = "/" + subscription.Path.Trim('/');
@@ -59,7 +63,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
                 break;
             case var block when name is null:
                 var only = Components.Where(c => (Technology.Dapr + c.Type).StartsWith(block, StringComparison.Ordinal)).ToList() is [var one] ? one : null;
-                AddComponent(call with { Evidence = [call.Evidence[0] with { How = Certainty.Inferred }] }, only, "is the only one that the call can mean, and the code does not show the name");
+                AddComponent(call with { Evidence = [call.Evidence[0] with { How = Certainty.Inferred }] }, only, null);
                 break;
             case Technology.Dapr + "secretstores" when name == "kubernetes":
                 break;
@@ -77,7 +81,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         {
             var loaded = Call(from, component.Name, sidecar.At with { How = isCodeRead ? Certainty.Resolved : Certainty.Inferred });
             var doubt = new Unknown(Unknown.Strength, $"no code of '{_own.Name}' was read, so nothing shows whether it uses the component '{component.Name}'", component.At.At);
-            AddComponent(isCodeRead ? loaded with { Phase = Phase.Startup } : component.IsScoped ? loaded : loaded with { Strength = Strength.Unknown, Unknowns = [doubt] }, component, "");
+            AddComponent(isCodeRead ? loaded with { Phase = Phase.Startup } : component.IsScoped ? loaded : loaded with { Strength = Strength.Unknown, Unknowns = [doubt] }, component, null);
         }
 
         var start = Call(from, sidecar.AppId, sidecar.At) with { Phase = Phase.Startup };
@@ -147,19 +151,20 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         }
     }
 
-    private void AddComponent(CodeDependency call, DaprComponent? component, string wanted)
+    private void AddComponent(CodeDependency call, DaprComponent? component, string? wanted)
     {
         if (component is null)
         {
-            AddAddress(call, SettingFactory.Missing(call.Name, _own is null ? "no scanned file gives the program a sidecar of Dapr" : $"no component in the scope of '{_own.Dapr!.AppId}' {wanted}", []));
+            AddAddress(call, SettingFactory.Missing(call.Name, _own is null ? "no scanned file gives the program a sidecar of Dapr"
+                : wanted is null ? "the code does not show which component or app it asks for" : $"no component in the scope of '{_own.Dapr!.AppId}' {wanted}", []));
         }
         else if (component.Address is { } address)
         {
             AddAddress(call with { Technology = component.Technology, Resilience = PolicyOf("components", component.Name) ?? new() }, address);
         }
-        else if (component.Type.EndsWith("in-memory", StringComparison.Ordinal) && call.Strength == Strength.Hard && graph.Find(from) is { } program && !program.Checks.Any(c => c.At == component.At))
+        else if (component.Type.Split('.') is [_, "in-memory" or "sqlite"] && call.Strength == Strength.Hard && graph.Find(from) is { } program && !program.Checks.Any(c => c.At == component.At))
         {
-            var problem = $"uses the component '{component.Name}', which keeps everything in the memory of one sidecar: no other instance sees it, and a restart loses it";
+            var problem = $"uses the component '{component.Name}', which keeps everything with one sidecar: no other instance sees it, and it goes with the instance";
             graph.Replace(program with { Checks = program.Checks.Add(new("dapr.in-memory " + component.Name, "SPOF6013", problem, component.At) { Fix = "Give the component a type with a server, such as Redis or PostgreSQL." }) });
         }
     }
@@ -169,7 +174,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     {
         if (link(call with { Address = new() { Key = call.Name } }, address) is { } edge)
         {
-            graph.AddDependency(edge with { Client = call.Resilience });
+            graph.AddDependency(edge with { Client = call.Resilience, StartFix = call.Id == from ? OutOfScope : null });
         }
     }
 
@@ -184,5 +189,6 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     private Dependency Need(CodeDependency call, string[] targets) => new()
     {
         From = from, Code = [call.Id], Targets = [.. targets.Select(id => graph.Find(id)!.Id)], Strength = call.Strength, Phase = call.Phase, Evidence = call.Evidence[..1], Unknowns = call.Unknowns,
+        StartFix = call.Id == from ? graph.Find(targets[0])!.InstanceFix : null,
     };
 }

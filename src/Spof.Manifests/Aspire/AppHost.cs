@@ -38,8 +38,8 @@ internal sealed partial class AppHost
 
     public ProgramSource Source { get; }
 
-    /// <summary>The project file behind <c>Projects.Shop_Api</c>; null where it is not in the tree.</summary>
-    public string? ProjectNamed(string type) => ProjectAt(_references.Find(r => r.TypeName == type).Path)
+    /// <summary>The project file behind <c>Projects.Shop_Api</c>; null where it is not known. It may lie beside the scanned folder, where the reader of code finds it.</summary>
+    public string? ProjectNamed(string type) => (_references.Find(r => r.TypeName == type).Path is var referenced && referenced is ['.', '.', ..] ? referenced : ProjectAt(referenced))
         ?? Clouds.CloudRoot.Nearest(_files.Paths.Where(path => IsProject(path) && TypeNameOf(path) == type), path => path, File.Path).FirstOrDefault();
 
     /// <summary>The file at a path, or the project in that folder; null where there is none.</summary>
@@ -71,8 +71,8 @@ internal sealed partial class AppHost
 
     private static IEnumerable<(string Path, string TypeName, bool IsLibrary)> ReferencesOf(ManifestFile? project) =>
         from item in Elements(project, "ProjectReference")
-        let path = RootedPath.Resolve(project!.Folder, Metadata(item, "Include") ?? "/")
-        where path is not null
+        let written = (Metadata(item, "Include") ?? "").Replace('\\', '/')
+        let path = RootedPath.Resolve(project!.Folder, written) ?? string.Join('/', written.Split('/').Skip(RootedPath.FoldersAround(project.Path).Count() - 1))
         select (path, Metadata(item, "AspireProjectMetadataTypeName") ?? TypeNameOf(path), "false".Equals(Metadata(item, "IsAspireProjectResource"), StringComparison.OrdinalIgnoreCase));
 
     [GeneratedRegex(@"\W")]

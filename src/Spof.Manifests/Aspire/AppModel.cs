@@ -14,6 +14,9 @@ internal sealed partial class AppModel : Instance, ILibrary
 
     private readonly List<(Value Condition, Func<Value> Run)> _deferred = [];
 
+    /// <summary>The resource whose deployment a callback is changing.</summary>
+    private AppResource? _configured;
+
     public AppModel(AppHost host, Evaluation evaluation, HostConfiguration configuration, bool isPublished)
         : base("IDistributedApplicationBuilder")
     {
@@ -46,10 +49,24 @@ internal sealed partial class AppModel : Instance, ILibrary
             _deferred.ToList().ForEach(step => Program.Branches.Choose(step.Condition, step.Run, () => Value.Null));
         });
         Evaluation.Budget.Resume();
+        if (Host.Source.Types.FirstOrDefault(type => type.BaseNames.Contains("InfrastructureResolver") && Redundancy().IsMatch(string.Concat(type.Parts))) is { } resolver)
+        {
+            Resources.FindAll(r => r.Kind == ResourceKind.Cloud).ForEach(r => r.UnknownReason = $"what the resolver '{resolver.Name}' does to it is not followed");
+        }
+
         Host.Source.Errors.ForEach(at => Evaluation.AddGap(at, "this is no valid C#, so that the app model may lack a part", GapKind.Error));
     }
 
     public void Defer(AppResource about, Func<Value> step) => _deferred.Add((Program.Branches.Condition is { } open && open != about.Condition ? open : true, step));
+
+    /// <summary>Runs a callback that changes how a resource is deployed. Where it hands that on to code which is not in the tree, the outcome is not known.</summary>
+    public Value Configure(AppResource resource, MethodCall call, params Value[] handed)
+    {
+        _configured = resource;
+        Program.Call(call[0], handed);
+        _configured = null;
+        return Value.Null;
+    }
 
     public Value Settle(Value value) => Configuration.Settle(value);
 
@@ -66,6 +83,11 @@ internal sealed partial class AppModel : Instance, ILibrary
     /// <summary>What is not followed is a gap where it may change the model.</summary>
     public void Miss(Value receiver, MethodCall call)
     {
+        if (receiver.Data is StaticName helper && helper.Last != "BicepFunction" && call.Values.Any(value => value.Data is Instance and not AppResource))
+        {
+            _configured?.UnknownReason = $"what '{helper.Last}' does to it is not known";
+        }
+
         if (Changes().IsMatch(call.Name) || call.Values.Any(value => value.Data is AppModel || (value.Data is Function function && Changes().IsMatch(function.Syntax.ToString())))
             || (receiver.Data is AppModel && call.Name.StartsWith("Add", StringComparison.Ordinal)))
         {
@@ -140,6 +162,9 @@ internal sealed partial class AppModel : Instance, ILibrary
     [GeneratedRegex(@"\b(WithReplicas|ReplicaAnnotation|WithReference|AddProject|AddContainer|MinReplicas|Replicas)\b")]
     private static partial Regex Changes();
 
+    [GeneratedRegex("Zone|HighAvailability|Sku|Replica")]
+    private static partial Regex Redundancy();
+
     [GeneratedRegex("[^A-Za-z0-9_]+")]
     private static partial Regex NoName();
 
@@ -152,6 +177,9 @@ internal sealed partial class AppModel : Instance, ILibrary
                 var isSecret = call.Arguments.Index().Any(a => a.Item.Value.Data is true && (a.Item.Name == "secret" || (a.Item.Name is null && (a.Index != 2 || call.Name != "AddParameter"))));
                 resource.Given = isSecret ? Program.Unknown($"the parameter '{resource.Name}' is secret")
                     : call.Name == "AddParameter" && written.Data is string ? written : Configuration.Find(written.Data as string ?? "Parameters:" + resource.Name);
+                break;
+            case "AddConnectionString" when !call.Callback.IsNull:
+                Program.Call(call.Callback, resource.Given = new BaseLibrary(Program, this).TextBuilder());
                 break;
             case "AddConnectionString":
                 // What a developer has set for the own machine says nothing of what is given when it is deployed.

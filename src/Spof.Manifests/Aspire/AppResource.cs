@@ -62,6 +62,9 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
 
     public Value IsExcluded { get => this[nameof(IsExcluded)]; set => Set(value); }
 
+    /// <summary>True where its manifest has only a connection string for it. A compute environment deploys it all the same.</summary>
+    public Value IsConnectionString { get => this[nameof(IsConnectionString)]; set => Set(value); }
+
     public Value HasHealthCheck { get => this[nameof(HasHealthCheck)]; set => Set(value); }
 
     /// <summary>True where it is bound to a persistent volume of the cluster.</summary>

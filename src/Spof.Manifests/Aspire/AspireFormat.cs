@@ -53,7 +53,8 @@ internal sealed class AspireFormat : IManifestFormat
         var (evaluation, host) = (model.Evaluation, model.Host);
         var target = new TargetDeclaration
         {
-            Id = $"aspire:{host.Name}{(isVariant ? "@run" : "")}", Kind = TargetKind.Aspire, Name = isVariant ? "run mode" : host.Name, IsVariant = isVariant, RenderedFrom = [host.File.Path],
+            Id = $"aspire:{host.Name}{(isVariant ? "@run" : "")}", Kind = TargetKind.Aspire, Name = isVariant ? "run mode" : host.Name, IsVariant = isVariant,
+            Variant = model.IsPublished ? null : "run mode", RenderedFrom = [host.File.Path],
         };
         evaluation.Try(null, () => target = new AspireTarget(model, reading).Declare(target));
         if (model.Configuration.TakenAsUnset.Count > 0)

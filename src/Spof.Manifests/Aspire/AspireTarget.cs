@@ -1,7 +1,6 @@
 using Spof.Manifests.Aspire.CSharp;
 using Spof.Manifests.Clouds;
 using Spof.Manifests.Clustering;
-using Spof.Manifests.Containers;
 using Spof.Manifests.Dapr;
 using Spof.Manifests.Scanning;
 using Spof.Manifests.Values;
@@ -17,22 +16,28 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
     public TargetDeclaration Declare(TargetDeclaration head)
     {
         var all = model.Resources.Where(r => r.Server == r && r.Kind is not (ResourceKind.Value or ResourceKind.DaprComponent) && r.Given.IsNull).GroupBy(r => r.Host).Select(Publish).ToList();
-        var deployed = Deployed(all);
+        var deployed = all.FindAll(p => p.Resource.Kind != ResourceKind.Environment);
         var cloud = all.Select(p => p.ToCloud()).OfType<CloudResource>().ToList() is [_, ..] resources ? new CloudTarget(resources, model.Evaluation).Declare(head).Workloads.ToDictionary(w => w.Id) : [];
         var files = new PublishedFiles(model.IsPublished ? deployed.ConvertAll(p => p.Resource) : [], _azd?.Infrastructure, reading);
         var scope = files.Targets.Find(t => !t.IsCloud)?.Workloads[0].Scope ?? model.Host.File.Path;
         var parts = deployed.Select(p => (Published: p, Workload: p.Declare(scope, cloud.GetValueOrDefault(p.Id), files.TwinOf(p.Resource)))).Where(part => Runs(part.Workload)).ToList();
+        var named = NamedBy(parts.SelectMany(part => part.Workload.Containers).SelectMany(container => container.Environment));
+        parts.RemoveAll(part => !Counts(part.Published, named) && files.TwinOf(part.Published.Resource) is null);
         var ids = parts.ToDictionary(part => part.Published.Resource.Host, part => part.Workload.Id);
+        var withChildren = model.Resources.ToLookup(r => r.Server);
         ImmutableArray<NameDeclaration> names =
         [
             .. from seenFrom in parts.Select(part => part.Workload.Scope).Distinct()
                from part in parts
-               select new NameDeclaration { Id = part.Published.Id, Name = part.Published.Resource.Host, Scope = seenFrom, WorkloadIds = [part.Workload.Id], At = part.Workload.At },
+               from resource in withChildren[part.Published.Resource]
+               select new NameDeclaration { Id = $"aspire:{resource.Name}", Name = resource.Host, Scope = seenFrom, WorkloadIds = [part.Workload.Id], At = part.Workload.At },
         ];
         var views = parts.ConvertAll(part => part.Published.Container.ViewIn(part.Workload));
         var clusters = ClusterDetection.Find(views, new HostNames(names));
         var proxies = parts.Zip(views).SelectMany(pair => pair.First.Published.Container.RoutesOf(pair.Second, views, reading)).ToList();
-        var routes = proxies.SelectMany(proxy => proxy.Routes).Concat(files.Targets.SelectMany(t => t.Routes)).DistinctBy(route => route.Id).ToImmutableArray();
+        var routeIds = new HashSet<string>();
+        var routes = proxies.SelectMany(proxy => proxy.Routes).Concat(files.Targets.SelectMany(t => t.Routes))
+            .DistinctBy(route => (route.Id, route.Backends.FirstOrDefault()?.Address.Host)).Select(route => route with { Id = Kubernetes.IngressReader.UniqueId(routeIds, route.Id) }).ToImmutableArray();
         var exposures = files.Targets.SelectMany(t => t.Exposures).ToList();
         model.Evaluation.Gaps.UnionWith(proxies.SelectMany(proxy => proxy.Gaps));
         var platform = deployed.Select(p => p.Publisher.Platform).FirstOrDefault(known => known is not null) ?? files.Targets.Find(t => !t.IsCloud)?.Kind;
@@ -52,7 +57,7 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
                 .. exposures,
                 .. from part in parts
                    let isPublic = part.Published.Resource.IsPublic
-                   where !isPublic.IsNull && !exposures.Exists(e => e.TargetId == part.Workload.Id)
+                   where !isPublic.IsNull && !exposures.Exists(e => e.TargetId == part.Workload.Id || part.Workload.Cloud is null)
                    from id in routes.Where(route => route.ViaWorkloadId == part.Workload.Id).Select(route => route.Id).DefaultIfEmpty(part.Workload.Id)
                    select new ExposureDeclaration(id, ExposureKind.PublishedPort, id, null, part.Published.Resource.ToEvidence(isPublic.At, "external endpoint")),
             ],
@@ -60,15 +65,15 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
         };
     }
 
+    /// <summary>The hosts in some settings and in those of the components of Dapr.</summary>
+    private HashSet<string?> NamedBy(IEnumerable<Setting> settings) =>
+    [
+        .. settings.Concat(model.Resources.Where(r => r.Kind == ResourceKind.DaprComponent).SelectMany(r => new ResourceContainer(model, r).Settings)).SelectMany(s => s.Endpoints.Select(e => e.Host).Append(s.Plain)),
+    ];
+
     /// <summary>What runs elsewhere counts where something is told its name. So does a server of Azure SQL beside its databases.</summary>
-    private List<PublishedResource> Deployed(List<PublishedResource> all)
-    {
-        var named = all.Where(p => p.WhyElsewhere is null).Select(p => p.Container)
-            .Concat(model.Resources.Where(r => r.Kind == ResourceKind.DaprComponent).Select(r => new ResourceContainer(model, r)))
-            .SelectMany(container => container.Settings).SelectMany(s => s.Endpoints.Select(e => e.Host).Append(s.Plain)).ToHashSet();
-        return all.FindAll(p => p.Resource.Kind != ResourceKind.Environment
-            && (named.Contains(p.Resource.Host) || p.IsDropped || p.Resource.UnknownReason is not null || (p.WhyElsewhere is null && !all.Exists(other => other.Resource.Parent == p.Resource))));
-    }
+    private bool Counts(PublishedResource published, HashSet<string?> named) => named.Contains(published.Resource.Host) || published.IsDropped
+        || ((published.WhyElsewhere is null || published.WhyElsewhere == published.Resource.UnknownReason) && !model.Resources.Exists(other => other.Parent == published.Resource && other.Server == other));
 
     private bool Runs(WorkloadDeclaration workload)
     {

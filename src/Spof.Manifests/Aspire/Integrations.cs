@@ -87,7 +87,7 @@ internal static class Integrations
         ("Adminer DbGate Dbx Stripe McpInspector OllamaLocal DevTunnel AWSDynamoDBLocal AWSAPIGatewayEmulator AWSLambdaServiceEmulator LocalStack DurableTaskScheduler ScalarApiReference",
             new(ResourceKind.Container) { IsForDevelopment = true }),
 
-        ("AzurePostgresFlexibleServer", Azure("DBforPostgreSQL/flexibleServers", "PostgreSqlFlexibleServer", "AvailabilityZone=1", "HighAvailability.Mode=Disabled") with { Connection = Postgres }),
+        ("AzurePostgresFlexibleServer", Azure("DBforPostgreSQL/flexibleServers", "PostgreSqlFlexibleServer", "Sku.Tier=Burstable", "AvailabilityZone=1", "HighAvailability.Mode=Disabled") with { Connection = Postgres }),
         ("AzureSqlServer AzureSqlDatabase", Azure("Sql/servers/databases", "SqlDatabase") with { Connection = SqlServer }),
         ("AzureRedis", Azure("Cache/redis", "RedisResource", "Sku.Name=Basic") with { Connection = "*:6380" }),
         ("AzureManagedRedis AzureRedisEnterprise", Azure("Cache/redisEnterprise", "RedisEnterpriseCluster") with { Connection = "*:10000" }),

@@ -16,21 +16,19 @@ internal sealed partial class PublishedFiles
     public PublishedFiles(IReadOnlyList<AppResource> resources, string? infrastructure, ManifestReading reading)
     {
         var templates = resources.Where(r => r.Kind == ResourceKind.External).ToLookup(r => r.Path);
-        foreach (var target in reading.Targets.Where(t => t is { IsVariant: false, Kind: not TargetKind.Aspire }).ToList())
-        {
-            var pairs = target.Workloads.Select(w => (Workload: w, Resource: ResourceOf(w, target))).Where(pair => pair.Resource is not null).DistinctBy(pair => pair.Resource).ToList();
-            var isItsOwn = target.RenderedFrom.Any(path => templates.Contains(path) || (infrastructure is not null && RootedPath.FoldersAround(path).Contains(infrastructure)));
-            if (resources.Count == 0 || !(isItsOwn || pairs.Exists(pair => IsGenerated(pair.Workload, reading.Files))))
-            {
-                continue;
-            }
+        var found = (from target in reading.Targets
+                     where resources.Count > 0 && target is { IsVariant: false, OtherEnvironment: null, Kind: not TargetKind.Aspire }
+                     let pairs = target.Workloads.Select(w => (Workload: w, Resource: ResourceOf(w, target))).Where(pair => pair.Resource is not null).DistinctBy(pair => pair.Resource).ToList()
+                     where target.RenderedFrom.Any(path => templates.Contains(path) || RootedPath.FoldersAround(path).Contains(infrastructure)) || pairs.Exists(pair => IsGenerated(pair.Workload, reading.Files))
+                     select (Target: target, Pairs: pairs)).ToList();
 
+        // Several that deploy the same resource are deployments of their own.
+        var copies = found.SelectMany(one => one.Pairs).ToLookup(pair => pair.Resource);
+        foreach (var (target, pairs) in found.Where(one => one.Pairs.TrueForAll(pair => copies[pair.Resource].Count() == 1)))
+        {
+            pairs.ForEach(pair => _twins[pair.Resource!] = pair.Workload);
             reading.Targets.Remove(target);
-            if (!pairs.Exists(pair => _twins.ContainsKey(pair.Resource!)))
-            {
-                pairs.ForEach(pair => _twins[pair.Resource!] = pair.Workload);
-                Targets.Add(target);
-            }
+            Targets.Add(target);
         }
 
         AppResource? ResourceOf(WorkloadDeclaration workload, TargetDeclaration target)

@@ -1,6 +1,5 @@
 using Spof.Manifests.Aspire.CSharp;
 using Spof.Manifests.Clouds;
-using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Aspire;
@@ -33,6 +32,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     public string? WhyElsewhere =>
         resource.Kind == ResourceKind.External ? resource.UnknownReason ?? (resource.Path is null ? "the app model only names it" : "a template describes it")
         : model.IsPublished && (resource.IsExcluded.Data is true || resource.Integration.IsForDevelopment) ? "it is left out of what the app host publishes"
+        : !resource.IsConnectionString.IsNull && environment is null ? "its manifest has only a connection string for it"
         : IsDropped ? $"{publisher.Name} does not deploy it" : null;
 
     public bool IsDropped => resource is { IsProgram: true, Kind: not ResourceKind.StaticFiles, IsExcluded.Data: not true, Integration.IsForDevelopment: false } && !publisher.Deploys(resource);
@@ -40,7 +40,12 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     /// <summary>What the callback for its publisher was handed.</summary>
     private Instance Written => resource.Part(publisher.Callback);
 
-    private Value Stated => InTemplate.Or(Written.Find(publisher.ReplicasAt));
+    private Value Stated => InTemplate.Or(OfAutoscaler).Or(Written.Find(publisher.ReplicasAt)).Or(IsScaleReplaced ? 1 : Value.Null);
+
+    private Value OfAutoscaler => Written.Part("AdditionalResources").Members.Values.Select(added => added.Data).OfType<Instance>().Select(added => added.Find("Spec.MinReplicas")).FirstOrDefault(least => !least.IsNull, Value.Null);
+
+    /// <summary>A new object has nothing of what the publisher put into the old one.</summary>
+    private bool IsScaleReplaced => Written.Find("Template.Scale").Data is Instance { Type: not ResourceCalls.ScaleOfPublisher };
 
     private Value Replicas => Stated.Or(publisher.KeepsReplicas ? resource.Replicas : Value.Null).Or(1);
 
@@ -81,7 +86,8 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         var own = Container.Declare(publisher.KeepsProbes);
         if (inFiles?.Containers is [var written, ..])
         {
-            own = own with { Probes = written.Probes, Resources = written.Resources, Environment = [.. written.Environment.Where(s => s.Endpoints.Any(e => e.Host.Contains('.'))).UnionBy(own.Environment, s => s.Key)] };
+            var isKnown = written.Environment.ToLookup(s => s.UnknownReason is null && s.Endpoints.Any(e => !e.Host.AsSpan().ContainsAny("${")));
+            own = own with { Probes = written.Probes, Resources = written.Resources, Environment = [.. isKnown[true].Concat(own.Environment).Concat(isKnown[false].Where(s => s.Plain is not null)).DistinctBy(s => s.Key)] };
         }
 
         return workload with
@@ -104,7 +110,8 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
 
     /// <summary>One instance of what may not be there, or may be something else, is no known weakness.</summary>
     private WorkloadDeclaration Doubted(WorkloadDeclaration workload) =>
-        (WhyElsewhere ?? resource.UnknownReason ?? (resource.IsProgram && Store is null && (publisher == Publisher.Unknown || !publisher.Deploys(resource)) ? "it is not known what its publisher makes of it" : null)
+        (WhyElsewhere ?? resource.UnknownReason ?? (publisher == Publisher.AppService && resource.IsProgram ? environment?.UnknownReason : null)
+            ?? (resource.IsProgram && Store is null && (publisher == Publisher.Unknown || !publisher.Deploys(resource)) ? "it is not known what its publisher makes of it" : null)
             ?? (workload.Instances.Min < 2 || HasAlternative ? (resource.Condition?.Unknown ?? resource.IsExcluded.Unknown)?.Reason : null)) is { } reason
             ? workload with { Instances = Count.Unknown(reason), InstancesAt = resource.ToEvidence(), Replication = null, Checks = [], Cloud = null, InstanceFix = null, Repair = SelfRepair.Unknown } : workload;
 
@@ -136,8 +143,10 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         : workload with { InstanceFix = workload.InstanceFix is { } fix ? fix with { Caution = $"In the app host that is done in 'ConfigureInfrastructure'. {fix.Caution}".TrimEnd() } : null };
 
     private Remedy SecondInstance() => Store is not null
-        ? new($"Publish it as a service with a standby: {(resource.Integration.Managed is { } managed ? $"'{managed}' with 'RunAsContainer', or " : "")}'PublishAsConnectionString' for one that runs elsewhere.",
+        ? new($"Publish it as a service with a standby: {(resource.Integration.Managed is { } managed ? $"'{managed}' with 'RunAsContainer' and high availability, or " : "")}'AddConnectionString' in publish mode for one that runs elsewhere.",
             "Aspire deploys a store as one container, and a second one would be no copy of it.")
+        : resource.Replicas.Data is > 1L && !publisher.KeepsReplicas && publisher.SecondInstance is { Change: var change } way
+            ? way with { Change = $"Have its {resource.Replicas.Text} replicas published: {char.ToLowerInvariant(change[0])}{change[1..]}" }
         : resource.Kind == ResourceKind.Project && publisher.KeepsReplicas && Stated.IsNull ? new("Give it 'WithReplicas(2)' in the app host.") : publisher.SecondInstance;
 
     private IEnumerable<ConceptCheck> Differences(WorkloadDeclaration deployed, ContainerDeclaration container, string maker)
@@ -147,6 +156,12 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             yield return Difference(LossRule, "resource", null, $"is in the app model, and {maker} does not deploy it",
                 resource.HasImage ? "Use a managed service for it, or another compute environment." : "Add 'PublishAsDockerFile', or 'ExcludeFromManifest' where it is for development.");
             yield break;
+        }
+
+        if (!resource.IsConnectionString.IsNull)
+        {
+            yield return Difference(LossRule, "connection string", resource.IsConnectionString.At, $"is to be a connection string by the app model, and {maker} deploys it as one container",
+                "Call 'AddConnectionString' in publish mode: 'PublishAsConnectionString' changes the manifest alone.");
         }
 
         if (resource.Replicas is { Unknown: null, Data: long asked } && deployed.Instances.Min is { } runs && (runs < asked || (asked == 0 && runs > 0)))

@@ -12,6 +12,9 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
     /// <summary>What stands for a port that the publisher chooses.</summary>
     public const string AnyPort = "{port}";
 
+    /// <summary>The type of the scale that a container app comes with.</summary>
+    public const string ScaleOfPublisher = "<scale>";
+
     private static readonly string[] WordsOfScale = ["Replica", "Scal", "Instances", "Availab", "Redundan", "ECSFargate", "ElasticCache", "LambdaFunction"];
 
     private readonly Interpreter _program = model.Program;
@@ -30,6 +33,8 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
         "GetEndpoint" or "PrimaryEndpoint" => Endpoint(resource),
         "GetOutput" or "GetSecretOutput" or "Host" or "HostName" => resource.Host,
         "Port" => AnyPort,
+        "GetConnectionProperty" => _program.Member(Self, call[0].Text ?? ""),
+        var name when call.IsRead && Array.Exists(["ConnectionString", "Uri", "Endpoint"], end => name.EndsWith(end, StringComparison.Ordinal)) => resource.ConnectionString,
         _ when call.IsRead => resource.Own is { } own ? resource.Members.GetValueOrDefault(call.Name) ?? _program.Member(new(own), call.Name) : _program.Unknown($"'{call.Name}' of '{resource.Name}' is known only when it is deployed"),
         ['A', 'd', 'd', _, ..] when call[0, "name"].Data is string => AddChild(),
         ['W', 'i', 't', 'h', ..] or ['W', 'a', 'i', 't', ..] or ['A', 'd', 'd', ..] or ['A', 's', ..] or ['O', 'n', ..] => Change(),
@@ -81,6 +86,12 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
                 break;
             case "WithClustering" or "WithGrainStorage" or "WithReminders" or "WithStreaming" or "WithGrainDirectory" or "WithPostgres":
                 ForEachResource(call.Values.LastOrDefault(value => value.Data is AppResource or OneOf, Value.Null), other => Refer(other, other.Name, isEndpoint: false));
+                break;
+            case "WithConnectionStringRedirection" when call[0].Data is AppResource other:
+                resource.Given = other.ConnectionString;
+                break;
+            case "WithAnnotation" or "Add" when call[0].Data is Instance { Type: "EnvironmentCallbackAnnotation" } annotation:
+                resource.Invoke(new("WithEnvironment", call.At, [.. annotation.Arguments.Select(given => ((string?)null, given))]));
                 break;
             case "WithHostStorage":
                 SetVariable(HostStorage, call[0]);
@@ -183,14 +194,17 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
             case "PublishWithContainerFiles" or "PublishWithStaticFiles":
                 ForEachResource(call[0], other => other.IsExcluded = other.HasImage ? other.IsExcluded : Yes);
                 break;
-            case "PublishAsConnectionString" or "PublishAsExisting" or "RunAsExisting" or "AsExisting" when resource.Kind != ResourceKind.Environment:
+            case "PublishAsConnectionString":
+                resource.IsConnectionString = Yes;
+                break;
+            case var name when name.Contains("AsExisting", StringComparison.Ordinal) && resource.Kind != ResourceKind.Environment:
                 resource.Integration = resource.Integration with { Kind = resource.Kind == ResourceKind.Value ? resource.Kind : ResourceKind.External };
                 break;
             case "WithComputeEnvironment":
                 ForEachResource(call[0], other => resource.ComputeEnvironment = other);
                 break;
             case "ConfigureInfrastructure" or "ConfigureConstruct":
-                model.Defer(resource, () => _program.Call(call.Callback, Provisioning.InfrastructureOf(resource, model)));
+                model.Defer(resource, () => model.Configure(resource, call, Provisioning.InfrastructureOf(resource, model)));
                 break;
             case "WithProperties":
                 _program.Call(call.Callback, new Value(resource.Infrastructure));
@@ -208,10 +222,11 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
                 break;
             case "PublishAsKubernetesService":
                 resource.Part(call.Name).Members.TryAdd("Workload", new(new Instance(resource.Integration.Type is null or "yarp" ? "Deployment" : "StatefulSet")));
-                _program.Call(call.Callback, new Value(resource.Part(call.Name)));
+                model.Configure(resource, call, new Value(resource.Part(call.Name)));
                 break;
             case "PublishAsDockerComposeService" or "PublishAsAzureContainerApp" or "PublishAsAzureAppServiceWebsite":
-                _program.Call(call.Callback, new(new Instance()), new(resource.Part(call.Name)));
+                resource.Part(call.Name).Part("Template").Members.TryAdd("Scale", new(new Instance(ScaleOfPublisher)));
+                model.Configure(resource, call, new(new Instance()), new(resource.Part(call.Name)));
                 break;
             default:
                 return false;

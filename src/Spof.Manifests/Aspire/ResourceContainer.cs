@@ -91,7 +91,8 @@ internal sealed class ResourceContainer
                       let section = Value.MapOf(("Routes", Value.MapOf((_resource.Name, data))), ("Clusters", data))
                       select yarp.Parse(new("", GoText.ToJson(Value.MapOf(("ReverseProxy", section))), route.At!, view.Scope, view.WorkloadId) { Environment = view.Variable });
         List<ProxyRoutes> found = [.. ofModel, .. new ContainerProxies(ManifestFormats.Proxies, reading.AddInput).Read(view, neighbours), .. new[] { ofProject }.OfType<ProxyRoutes>()];
-        return found.Count > 0 || ContainerProxies.ProxyIn(view) is not { } proxy ? found
+        var lacksFile = _resource.Mounts.Exists(mount => mount.IsBind && ProxyConfigurationPath.IsAt(mount.Target.Text ?? "") && !FilesAt(mount.Source).Any());
+        return found.Count > 0 || (lacksFile ? "the proxy" : ContainerProxies.ProxyIn(view)) is not { } proxy ? found
             : [ProxyRoutes.None with { Unknowns = [new($"routes of {view.WorkloadId}", $"the configuration of {proxy} is not in the scanned files", _resource.At) { LeadsFrom = view.WorkloadId }] }];
     }
 

@@ -28,11 +28,11 @@ internal sealed class CloudFormat(
     public string Name => name;
 
     /// <summary>A file or name that the user gives and no template takes is an error: else another deployment would be judged in silence.</summary>
-    public static IEnumerable<Gap> UnusedStatements(IReadOnlyList<ManifestFile> templates, ManifestReading reading) =>
+    public static IEnumerable<string> UnusedStatements(IReadOnlyList<ManifestFile> templates, ManifestReading reading) =>
         from parts in reading.Stated.Parameters.Concat(reading.Stated.VariableFiles).Concat(reading.Stated.Variables).Select(given => given.Split('=', 2))
         where parts.Length == 1 ? !reading.WasRead(parts[0])
             : !reading.TakenNames.Overlaps([Spof.Text.ConfigurationKey.Normalize(parts[0]), "Parameters:" + parts[0]]) && !templates.Any(file => Regex.IsMatch(file.Text, $@"\b{Regex.Escape(parts[0])}\b"))
-        select new Gap(new(".", 1), $"No template in the scanned files takes '{parts[0]}'.", GapKind.Error) { Deploys = "a template", Subject = GapSubject.Rendering };
+        select parts[0];
 
     public bool IsCandidate(string path) => isCandidate(path);
 

@@ -1,9 +1,10 @@
+using System.Text.RegularExpressions;
 using Spof.Libraries;
 
 namespace Spof.Manifests.Dapr;
 
 /// <summary>The types of components, by the reference of Dapr 1.14.</summary>
-internal static class DaprComponents
+internal static partial class DaprComponents
 {
     /// <summary>Where a component has the address of its server, best first.</summary>
     private static readonly string[] AddressKeys =
@@ -49,4 +50,13 @@ internal static class DaprComponents
 
         Setting? Named(string key) => metadata.FirstOrDefault(s => s.Key.Equals(key, StringComparison.OrdinalIgnoreCase));
     }
+
+    /// <summary>An address as the drivers of Go take it, in a form that those of .NET have. Dapr fills in the namespace of the sidecar.</summary>
+    public static string AsInDotNet(string text) => GoAddress().Match(text) is { Success: true } found ? "Host=" + found.Groups["host"].Value : OwnNamespace().Replace(text, "");
+
+    [GeneratedRegex(@"(?:^| )host=(?<host>[\w.,-]+)(?: |$)|@tcp\((?<host>[\w.-]+)")]
+    private static partial Regex GoAddress();
+
+    [GeneratedRegex(@"\.\{namespace\}[.a-z]*")]
+    private static partial Regex OwnNamespace();
 }

@@ -76,7 +76,7 @@ internal sealed class DaprResources(IReadOnlyList<YamlNode> documents, Func<Yaml
 
         Setting SettingOf(string key, YamlNode? value, YamlNode item)
         {
-            var setting = (value?.Text ?? resolve(item)) is { } text ? SettingFactory.Create(key, text, [], isSecret: value is null or EvaluatedScalar { Unknown: not null })
+            var setting = (value?.Text ?? resolve(item)) is { } text ? SettingFactory.Create(key, DaprComponents.AsInDotNet(text), [], isSecret: value is null or EvaluatedScalar { Unknown: not null })
                 : SettingFactory.Missing(key, $"'{key}' of the component '{name}' is a secret that is not in the scanned files", []);
             return setting with { Evidence = [new(EvidenceLayer.Manifest, (value ?? item).At, $"{name}: {key} = {setting.Display}")] };
         }

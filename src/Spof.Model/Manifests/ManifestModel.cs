@@ -10,6 +10,9 @@ public sealed record ManifestModel
 
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 
+    /// <summary>Files and names of variables or parameters that the user gives, and that nothing takes.</summary>
+    public ImmutableArray<string> UnusedStatements { get; init; } = [];
+
     public static ManifestModel Empty { get; } = new();
 }
 

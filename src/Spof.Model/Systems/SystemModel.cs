@@ -153,6 +153,9 @@ public sealed record Dependency
 
     public Resilience? Client { get; init; }
 
+    /// <summary>How a start does without it, where that is no matter of the caller's code; else null.</summary>
+    public Remedy? StartFix { get; init; }
+
     /// <summary>The setting that makes it, or makes it worse; null where there is none.</summary>
     public Weakness? Weakness { get; init; }
 

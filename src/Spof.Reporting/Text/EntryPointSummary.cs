@@ -9,7 +9,7 @@ internal sealed class EntryPointSummary
     private readonly ILookup<string, EntryPointAssessment> _answers;
     private readonly Dictionary<string, OpenCalls> _openCalls;
     private readonly Finding[] _findings;
-    private readonly ILookup<string, string> _sharedHostsOf;
+    private readonly ILookup<string, Finding> _sharedHostsOf;
     private readonly ILookup<string, (Finding Finding, int Rank)> _findingsOf;
     private readonly Dictionary<string, Component> _components;
 
@@ -25,7 +25,7 @@ internal sealed class EntryPointSummary
         _findingsOf = _findings.Select((finding, rank) => (finding, rank)).ToLookup(f => f.finding.NodeId, StringComparer.Ordinal);
         _sharedHostsOf = _findings
             .Where(f => f is { Class: FailureClass.Host or FailureClass.Zone, Verdict: Verdict.Possible, Level: > FindingLevel.None, Nodes.IsEmpty: true })
-            .SelectMany(f => f.Stops, (f, entryPoint) => (EntryPoint: entryPoint, Shared: SafeText.MakeSafe(f.NodeName)))
+            .SelectMany(f => f.Stops, (f, entryPoint) => (EntryPoint: entryPoint, Shared: f))
             .ToLookup(s => s.EntryPoint, s => s.Shared, StringComparer.Ordinal);
         _components = target.Components.ToDictionary(c => c.Id, StringComparer.Ordinal);
         Domain[] domains = [.. DomainsThatStop().DistinctBy(d => d.Name)];
@@ -79,8 +79,9 @@ internal sealed class EntryPointSummary
     /// <summary>Several instances help only where they are apart, and nothing may say that they are.</summary>
     private string[] SharedHostsOf(EntryPoint entry)
     {
-        string[] together = [.. _sharedHostsOf[entry.Id].Distinct()];
-        return together.Length == 0 ? [] : [$"whether one host holds all of {Words.List(together, 2)}"];
+        string[] together = [.. _sharedHostsOf[entry.Id].Select(f => SafeText.MakeSafe(f.NodeName)).Distinct()];
+        var domain = _sharedHostsOf[entry.Id].Any(f => f.Class == FailureClass.Host) ? "host" : "zone";
+        return together.Length == 0 ? [] : [$"whether one {domain} holds all of {Words.List(together, 2)}"];
     }
 
     private string NameOf(FailureEvent lost, EntryPoint entry)

@@ -84,7 +84,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
 
         if (lines.Length > 0 || _system.Coverage.Share < 1)
         {
-            output.WriteFilled("  ", $"What mends it: {commands.Doctor()}", screen.Width);
+            output.WriteFilled("  ", $"{(lines.Length > 0 ? "What mends it" : "What is not known")}: {commands.Doctor()}", screen.Width);
             output.WriteLine();
         }
     }

@@ -35,7 +35,7 @@ internal sealed class ScanOptions
 
     public Option<string[]> Variables { get; } = new("--var") { HelpName = "name=value", Description = "A variable for all root modules of Terraform; repeatable." };
 
-    public Option<string[]> Parameters { get; } = new("--parameters") { HelpName = "file", Description = "Parameters of Bicep, ARM or CloudFormation: a file, or name=value; repeatable." };
+    public Option<string[]> Parameters { get; } = new("--parameters") { HelpName = "file", Description = "For Bicep, ARM, CloudFormation or Aspire: a file, or name=value; repeatable." };
 
     public Option<string> Verbosity { get; } = new(VerbosityName, "-v")
     {

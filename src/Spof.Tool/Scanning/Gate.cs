@@ -46,7 +46,7 @@ internal static class Gate
 
         if (Array.Find(judged, t => t.StandsInFor is not null) is { } local)
         {
-            return new GateResult(ExitCode.Incomplete, $"not judged: {local.StandsInFor} is not read (--target takes the Compose files for production)");
+            return new GateResult(ExitCode.Incomplete, $"not judged: {local.StandsInFor} is not read (--target takes the {(local.Kind == TargetKind.Aspire ? "app host" : "Compose files")} for production)");
         }
 
         if (assessment.Basis == AnswerBasis.TooLittle)

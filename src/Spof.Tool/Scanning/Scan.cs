@@ -21,6 +21,11 @@ internal static class Scan
         var manifests = Task.Run(() => ManifestReader.Read(ManifestOptions(request), cancellationToken), cancellationToken);
         var code = await ReadCodeAsync(request, progress, cancellationToken);
         var declared = await manifests;
+        if (declared.UnusedStatements is [var unused, ..])
+        {
+            throw new UserError($"no template or app host in the scanned files takes '{unused}'");
+        }
+
         CollectWhatWasRead();
         var system = Linker.Link(code, declared, new LinkOptions
         {

@@ -56,7 +56,7 @@ internal static class KnownHosts
         redis.azure.net redis.chinacloudapi.cn redis.usgovcloudapi.net redisenterprise.cache.azure.net
         documents.azure.com cosmos.azure.com mongodb.net docdb.amazonaws.com docdb-elastic.amazonaws.com
         servicebus.windows.net servicebus.chinacloudapi.cn servicebus.usgovcloudapi.net
-        blob.core.windows.net queue.core.windows.net table.core.windows.net file.core.windows.net
+        blob.core.windows.net queue.core.windows.net table.core.windows.net file.core.windows.net vault.azure.net
         amazonaws.com amazonaws.com.cn
         """.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries), StringComparer.Ordinal);
 

@@ -30,6 +30,11 @@ public sealed class AppHostTests
     [InlineData("""desk.WithReplicas(b.Configuration.GetSection("Scale").Get<Scale>()!.Desk); class Scale { public int Desk { get; set; } = 1; }""", "6")]
     [InlineData("""desk.WithReplicas(int.TryParse(b.Configuration["Other"], out var n) ? n : 2);""", "2")]
     [InlineData("""desk.WithReplicas(b.Configuration.GetValue<int>("Other"));""", "unknown")]
+    [InlineData("""b.Configuration.AddJsonFile("appsettings.json"); desk.WithReplicas(b.Configuration.GetValue("Scale:Desk", 1));""", "5")]
+    [InlineData("""b.Configuration["Tier"] = "large"; desk.WithReplicas(b.Configuration.GetValue<Tier>("Tier") == Tier.Large ? 2 : 1); enum Tier { Small, Large }""", "2")]
+    [InlineData("""b.Configuration.AddAzureKeyVault(); desk.WithReplicas(b.Configuration.GetValue("Other", 3));""", "unknown")]
+    [InlineData("var n = 1; Action grow = () => Twice(ref n); grow += () => n++; grow(); desk.WithReplicas(n); void Twice(ref int m) => m *= 2;", "3")]
+    [InlineData("List<int> all = [3, 1]; all.Sort(); desk.WithReplicas(all[0]);", "unknown")]
     [InlineData("desk.WithReplicas(Company.Sizes.Large);", "unknown")]
     [InlineData("desk.WithCompanyScaling();", "unknown")]
     [InlineData("if (open) desk.WithReplicas(3);", "up to 3")]
@@ -44,11 +49,14 @@ public sealed class AppHostTests
     [InlineData("""desk.WithReference(b.AddPostgres("pg").WithPgAdmin().AddDatabase("loans"));""", "pg 1", "ConnectionStrings__loans=pg:5432")]
     [InlineData("""desk.WithReference(b.AddAzureRedis("hot").RunAsContainer(), connectionName: "Cache");""", "hot 1", "ConnectionStrings__Cache=hot:6380")]
     [InlineData("""desk.WithReference(b.AddRedis("hot").PublishAsConnectionString());""", "hot unknown", "ConnectionStrings__hot=hot:6379")]
+    [InlineData(Cluster + """desk.WithReference(b.AddRedis("hot").PublishAsConnectionString());""", "hot 1", "ConnectionStrings__hot=hot:6379")]
     [InlineData("""desk.WithReference(open ? b.AddAzureManagedRedis("hot") : b.AddValkey("hot"));""", "hot unknown", "ConnectionStrings__hot=hot:10000")]
     [InlineData("""desk.WithReference(b.AddAzureSqlServer("sql").AddDatabase("loans"));""", "loans at least 2", "ConnectionStrings__loans=loans:1433")]
     [InlineData("""desk.WithReference(b.AddExternalService("pay", new Uri("https://pay.acme.io")));""", "", "services__pay__http__0=https://pay.acme.io")]
     [InlineData("""desk.WithReference(b.AddOrleans("silo").WithClustering(b.AddRedis("hot")).AsClient());""", "hot 1", "ConnectionStrings__hot=hot:6379")]
     [InlineData("""desk.WithReference(b.AddAWSCDKStack("stack").AddSQSQueue("jobs"));""", "jobs at least 2", "ConnectionStrings__jobs=http://jobs")]
+    [InlineData("""var pg = b.AddPostgres("pg"); desk.WithReference(b.AddConnectionString("db", text => text.Append($"{pg};Pooling=true")));""", "pg 1", "ConnectionStrings__db=pg:5432")]
+    [InlineData("""b.AddAzurePostgresFlexibleServer("burstable").ConfigureInfrastructure(i => i.GetProvisionableResources().First().HighAvailability.Mode = Modes.SameZone);""", "burstable unknown", "")]
     [InlineData("""desk.WithReference(b.AddNovelty("new"));""", "new unknown", "ConnectionStrings__new=http://new")]
     [InlineData("""var pdf = b.AddContainer("pdf", "acme/pdf"); desk.WithEnvironment(c => c.EnvironmentVariables["Pdf"] = ReferenceExpression.Create($"{pdf.GetEndpoint("http")}/v2"));""", "pdf 1", "Pdf=http://pdf/v2")]
     [InlineData("""b.AddContainer("mail", "mailpit").ExcludeFromManifest(); if (b.ExecutionContext.IsRunMode) b.AddSeq("logs"); b.AddConnectionString("unused");""", "", "")]
@@ -69,6 +77,9 @@ public sealed class AppHostTests
     [InlineData(Cluster + "desk.PublishAsKubernetesService(r => { if (r.Workload is Deployment d) d.Spec.Replicas = 5; });", 5, "start-order health-check volume")]
     [InlineData(Apps, 3, "start-order health-check")]
     [InlineData(Apps + "desk.PublishAsAzureContainerApp((_, app) => app.Template.Scale.MinReplicas = 0);", 1, "replicas start-order health-check")]
+    [InlineData(Apps + "desk.PublishAsAzureContainerApp((_, app) => app.Template.Scale = new() { MaxReplicas = 9 });", 1, "replicas start-order health-check")]
+    [InlineData(Apps + "desk.PublishAsAzureContainerApp((_, app) => app.Template.Scale.MaxReplicas = 9);", 3, "start-order health-check")]
+    [InlineData(Apps + "desk.PublishAsAzureContainerApp((_, app) => Company.Harden(app));", null, "start-order health-check")]
     [InlineData(Plan, 1, "replicas start-order resource")]
     [InlineData(Plan + "env.ConfigureInfrastructure(i => i.GetProvisionableResources().OfType<AppServicePlan>().Single().Sku.Capacity = 3);", 3, "start-order resource")]
     [InlineData("""b.AddNovelEnvironment("new");""", null, "")]
@@ -81,7 +92,7 @@ public sealed class AppHostTests
     }
 
     [Theory]
-    [InlineData("AddAzurePostgresFlexibleServer", "PostgreSqlFlexibleServer", "HighAvailability = new() { Mode = Modes.ZoneRedundant }")]
+    [InlineData("AddAzurePostgresFlexibleServer", "PostgreSqlFlexibleServer", "Sku.Tier = Tiers.GeneralPurpose; r.HighAvailability = new() { Mode = Modes.ZoneRedundant }")]
     [InlineData("AddAzureRedis", "RedisResource", "Sku.Name = RedisSkuName.Standard")]
     [InlineData("AddAzureSqlServer", "SqlDatabase", "IsZoneRedundant = true")]
     [InlineData("AddAzureStorage", "StorageAccount", "Sku = new StorageSku { Name = StorageSkuName.StandardZrs }")]
@@ -89,7 +100,7 @@ public sealed class AppHostTests
     public void A_resource_of_Azure_survives_a_zone_only_where_it_is_told_to(string method, string type, string change)
     {
         Assert.False(Survives(""));
-        Assert.True(Survives($".ConfigureInfrastructure(i => {{ foreach (var r in i.GetProvisionableResources().OfType<{type}>()) r.{change}; }})"));
+        Assert.True(Survives($".ConfigureInfrastructure(i => {{ foreach (var r in i.GetProvisionableResources().OfType<{type}>()) {{ r.{change}; }} }})"));
 
         bool Survives(string more) => Judged(Read($"""b.{method}("store"){more}.AddDatabase("loans");""")).Workloads[1] is { Instances.Min: > 1 } store && store.Placement.Spread.Any(s => s.Kind == DomainKind.Zone);
     }
@@ -113,6 +124,15 @@ public sealed class AppHostTests
     [Fact]
     public void A_Compose_file_that_a_person_wrote_is_another_target() =>
         Assert.Contains(Read("", ("compose.yaml", "services: { desk: { image: acme/desk } }")).Targets, t => t.Kind == TargetKind.Compose);
+
+    [Fact]
+    public void Two_published_deployments_of_one_resource_both_stay() => Assert.Equal(2, Read(
+        "", ("eu/aspire-output/compose.yaml", "services: { desk: { image: a, scale: 3 } }"), ("us/aspire-output/compose.yaml", "services: { desk: { image: a } }")).Targets.Count(t => t.Kind == TargetKind.Compose));
+
+    [Fact]
+    public void An_address_in_a_published_file_stands_before_that_of_the_model() => Assert.Equal(["desk", "pg"], Judged(Read(
+        """desk.WithReference(b.AddConnectionString("db"));""",
+        ("aspire-output/compose.yaml", "services: { desk: { image: a, environment: { ConnectionStrings__db: Host=pg } }, pg: { image: postgres } }"))).Workloads.Select(w => w.Name));
 
     [Fact]
     public void A_manifest_alone_has_references_and_no_replicas()

@@ -61,7 +61,7 @@ public sealed class CloudReadingTests
         var at = tree.Read(o => o with { Stated = new() { VariableFiles = ["dev.tfvars"] } }).Targets.Single(t => !t.IsVariant).Workloads[0].InstancesAt.At;
 
         Assert.Equal("main.tf:2 dev.tfvars:3", $"{at} {at.ValueAt}");
-        Assert.Contains(tree.Read(o => o with { Stated = new() { Variables = ["nn=7"] } }).Gaps, g => g.IsError);
+        Assert.Equal(["nn"], tree.Read(o => o with { Stated = new() { Variables = ["nn=7"] } }).UnusedStatements);
         Assert.Equal("7", Judged(tree.Read(o => o with { Stated = new() { Variables = ["n=7"] } })));
         Assert.Contains(tree.Read(o => o with { Stated = new() { Modules = [new(".", ["none.tfvars"], null, new("spof.yml", 1))] } }).Gaps, g => g.IsError);
     }

@@ -12,7 +12,7 @@ public sealed class CloudCorpusTests
     [InlineData("terraform-aws-rds", "complete-mysql", "2 >")]
     [InlineData("terraform-aws-rds", "complete-mysql-default", "1 >")]
     [InlineData("todo-csharp-sql", "app-api", "1 > kv Todo")]
-    [InlineData("eshop-on-dapr", "catalog-api", "1 > seq Microsoft.eShopOnDapr.Services.CatalogDb")]
+    [InlineData("eshop-on-dapr", "catalog-api", "1 > seq kv sb Microsoft.eShopOnDapr.Services.CatalogDb")]
     public async Task A_component_is_as_its_files_say(string tree, string name, string expected)
     {
         var target = (await Scanned.CorpusAsync(tree)).System.Targets.First(t => t.Components.Any(c => c.Name == name));

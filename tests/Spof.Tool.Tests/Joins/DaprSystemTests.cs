@@ -12,6 +12,7 @@ public sealed class DaprSystemTests
     [InlineData(Read, "hot")]
     [InlineData("""dapr.GetStateAsync<int>(key: "k", storeName: app.Configuration["Store"] ?? "loans")""", "hot")]
     [InlineData("{ try { return " + Read + ".Result; } catch (Exception) { return 0; } }", "")]
+    [InlineData("{ try { return " + Read + ".Result; } catch (HttpRequestException) { return 0; } }", "hot")]
     [InlineData("""dapr.InvokeMethodAsync<int>(HttpMethod.Get, "stock", "count")""", "hot stock")]
     [InlineData("""dapr.InvokeMethodAsync<int>(HttpMethod.Get, "stock", "hours")""", "stock")]
     [InlineData("""{ var http = DaprClient.CreateInvokeHttpClient("stock"); return http.GetStringAsync("/hours"); }""", "stock")]
@@ -31,7 +32,13 @@ public sealed class DaprSystemTests
     [InlineData(Store + "\nscopes: [other]", false)]
     [InlineData("spec: { type: state.redis, ignoreErrors: true, metadata: [{ name: redisHost, value: 'hot:6379' }] }", false)]
     public async Task A_sidecar_starts_only_with_the_components_in_its_scope(string component, bool isNeeded) =>
-        Assert.Equal(isNeeded, (await Cluster("1", component).SinglePointsAsync()).Any(f => f is { NodeName: "hot", Modes: [Mode.Start] }));
+        Assert.Equal(isNeeded, (await Cluster("1", component).SinglePointsAsync()).Any(f => f is { NodeName: "hot", Modes: [Mode.Start] } && f.Fix.Contains("'scopes'", StringComparison.Ordinal)));
+
+    [Theory]
+    [InlineData("user=app host=hot password=walnut")]
+    [InlineData("app:walnut@tcp(hot:3306)/loans")]
+    [InlineData("hot.{namespace}.svc.cluster.local:6379")]
+    public async Task Addresses_are_read_as_the_sidecar_reads_them(string address) => Assert.Equal("hot", await ServingAsync(Cluster(Read, Store.Replace("hot:6379", address))));
 
     [Fact]
     public async Task A_component_out_of_scope_is_not_known() =>

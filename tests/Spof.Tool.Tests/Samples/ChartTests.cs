@@ -30,12 +30,11 @@ public sealed class ChartTests : IDisposable
     [Fact]
     public async Task The_app_host_has_the_single_points_of_the_plain_manifests()
     {
-        Copy("FragileShop", "both/FragileShop");
-        Copy("FragileShopAppHost", "both/AppHost");
-        Directory.Delete(_folder["both/FragileShop/deploy/k8s"], recursive: true);
-        Array.ForEach(Directory.GetFiles(_folder["both/FragileShop"], "docker-compose*"), File.Delete);
+        Copy("FragileShop", "FragileShop");
+        Copy("FragileShopAppHost", "AppHost");
+        var request = new Tool.Scanning.ScanRequest { Folder = _folder["AppHost"], Root = _folder.Root, Settings = SpofSettings.Default };
 
-        Assert.Equal(Points(await Scanned.SampleAsync("FragileShop")), Points(await Scanned.FolderAsync(_folder["both"])));
+        Assert.Equal(Points(await Scanned.SampleAsync("FragileShop")), Points(await Tool.Scanning.Scan.RunAsync(request, null, TestContext.Current.CancellationToken)));
 
         static IEnumerable<string> Points(Assessment assessment) => assessment.Findings.Where(f => f is { TargetRole: TargetRole.Judged, RuleId: "SPOF7001", Level: > FindingLevel.Note })
             .Select(f => $"{f.Level} {f.NodeName} {string.Join(',', f.Modes)}").Order(StringComparer.Ordinal);

@@ -15,13 +15,15 @@ internal sealed class BaseLibrary(Interpreter program, ILibrary library)
         return value.IsOpaque ? value : !value.IsNull;
     }
 
-    /// <summary>The number or boolean that a text spells; any other value as it is.</summary>
-    public static Value Parse(Value text) => text with { Data = long.TryParse(text.Text, out var number) ? number : bool.TryParse(text.Text, out var flag) ? flag : text.Data };
+    /// <summary>The number, boolean or member of an enumeration that a text spells; any other value as it is.</summary>
+    public static Value Parse(Value text, SourceType? type = null) =>
+        text with { Data = type?.EnumMember(text.Text) is { } member ? member : long.TryParse(text.Text, out var number) ? number : bool.TryParse(text.Text, out var flag) ? flag : text.Data };
 
     public Value? Create(string type, MethodCall call) => type switch
     {
         "List" or "HashSet" or "Collection" or "BicepList" => _collections.ListOf(call[0].Items),
-        "Uri" or "BicepValue" => call[0],
+        "Uri" or "BicepValue" or "HostUrl" or "ConnectionStringReference" or "EndpointReference" => call[0],
+        "StringBuilder" or "ReferenceExpressionBuilder" => TextBuilder(),
         _ => null,
     };
 
@@ -34,13 +36,14 @@ internal sealed class BaseLibrary(Interpreter program, ILibrary library)
         ("string", "Format") => call.Values.Skip(1).Index().Aggregate(program.TextOf(call[0]), (text, part) => Replace(text.String, $"{{{part.Index}}}", part.Item)),
         ("path", "Combine" or "Join") => program.Join("/", call.Values),
         ("path", "GetFullPath") or ("task" or "valuetask", "FromResult") => call[0],
+        ("task", "Run") => program.Call(call.Callback),
         ("directory", "GetCurrentDirectory") => ".",
         ("int" or "long" or "bool" or "enum", "Parse") or ("convert", "ToInt32" or "ToBoolean") => Parse(call[0]),
         ("int" or "long" or "bool" or "enum", "TryParse") => Give(call, Parse(library.Settle(call[0]))),
         ("math", "Max" or "Min") when (call[0].Data, call[1].Data) is (long a, long b) => a > b == (call.Name == "Max") ? call[0] : call[1],
         ("enumerable", "Range") when (call[0].Data, call[1].Data) is (long start, long count and >= 0 and <= int.MaxValue) => _collections.ListOf(Enumerable.Range(0, (int)count).Select(i => (Value)(start + i))),
         ("enumerable" or "array", "Empty") or ("immutablearray" or "immutablelist" or "immutablehashset", "Create") => _collections.ListOf(call.Values),
-        ("array", _) when call[0].IsList => Invoke(call[0], call),
+        ("array" or "parallel", _) when call[0].IsList => Invoke(call[0], call),
         ("console" or "debug" or "argumentnullexception" or "argumentexception", _) => Value.Null,
         _ => null,
     };
@@ -57,6 +60,19 @@ internal sealed class BaseLibrary(Interpreter program, ILibrary library)
             : receiver.Unknown is null && library.Settle(call[0]) is { Unknown: null, Data: not StaticName } other ? Asked(text, other.Text ?? "", call) : null,
         _ => null,
     };
+
+    /// <summary>Collects what is appended, and gives it as its text.</summary>
+    public Value TextBuilder()
+    {
+        var (state, builder) = (new Instance(), Value.Null);
+        return builder = Instance.Answering(call => call.Name.StartsWith("Append", StringComparison.Ordinal) ? Append(call[0]) : state["text"]);
+
+        Value Append(Value part)
+        {
+            program.Branches.Set(state, "text", program.Join("", state["text"], part));
+            return builder;
+        }
+    }
 
     private Value Replace(string text, string old, Value by) => program.Join("", program.Evaluation.Replace(text, old, program.TextOf(by).String));
 

@@ -21,7 +21,8 @@ internal sealed class Collections(Interpreter program)
     /// <summary>Null for a call that is not known.</summary>
     public Value? OfDictionary(Instance map, MethodCall call)
     {
-        var key = call[0].Text ?? "";
+        var ignoresCase = map.Arguments.Any(given => (given.Data as StaticName)?.Last.EndsWith("IgnoreCase", StringComparison.Ordinal) == true);
+        var key = (ignoresCase ? map.Members.Keys.FirstOrDefault(own => own.Equals(call[0].Text, StringComparison.OrdinalIgnoreCase)) : null) ?? call[0].Text ?? "";
         return call.Name switch
         {
             "Add" or "TryAdd" when call.Arguments.Count > 0 => program.Branches.Set(map, call.Arguments.Count == 1 ? $"{map.Members.Count}" : key, call.Values.Last().PlacedAt(call.At)),
@@ -49,9 +50,11 @@ internal sealed class Collections(Interpreter program)
         {
             "Add" => Replace(list, [.. items, call[0]]),
             "AddRange" => Replace(list, [.. items, .. All(call[0])]),
+            "RemoveAll" => Replace(list, [.. Keep(items, mapped.Select(gone => program.Evaluation.Not(program.Truth(gone))))]),
             "Clear" => Replace(list, []),
             "Remove" => Replace(list, [.. items.Where(item => !Equals(item.Data, call[0].Data))]),
-            "ToList" or "ToArray" or "ToHashSet" or "ToImmutableArray" or "AsEnumerable" or "AsReadOnly" or "Cast" or "OrderBy" or "Order" => new(items),
+            "ToList" or "ToArray" or "ToHashSet" or "ToImmutableArray" or "AsEnumerable" or "AsReadOnly" or "Cast" => new(items),
+            "OrderBy" or "Order" => ListOf(items.Zip(call.Callback.IsNull ? items : mapped).OrderBy(pair => pair.Second.Data as long?).ThenBy(pair => pair.Second.Text).Select(pair => pair.First)),
             "Distinct" => ListOf(items.DistinctBy(item => item.Data)),
             "Select" or "ConvertAll" or "ForEach" => ListOf(mapped),
             "SelectMany" => ListOf(mapped.SelectMany(All)),
@@ -75,7 +78,7 @@ internal sealed class Collections(Interpreter program)
         };
     }
 
-    private static Value Replace(List<Value> list, Value[] items)
+    public static Value Replace(List<Value> list, Value[] items)
     {
         list.Clear();
         list.AddRange(items);

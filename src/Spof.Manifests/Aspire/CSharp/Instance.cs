@@ -91,8 +91,8 @@ internal sealed record OneOf(Value Condition, Value One, Value Other);
 /// <summary>A call with its arguments evaluated.</summary>
 internal sealed record MethodCall(string Name, SourcePosition? At, params IReadOnlyList<(string? Name, Value Value)> Arguments)
 {
-    /// <summary>The name by which an indexer is asked.</summary>
-    public const string Indexer = "Item";
+    /// <summary>The names by which an indexer is read and written.</summary>
+    public const string Indexer = "Item", IndexerSetter = "SetItem";
 
     /// <summary>True where a property is read.</summary>
     public bool IsRead { get; init; }

@@ -34,8 +34,8 @@ internal sealed partial class Interpreter
     /// <summary>An <c>out</c> argument is an object that takes the value.</summary>
     private MethodCall CallOf(string name, SyntaxNode at, BaseArgumentListSyntax? arguments, Scope scope) => new(name, ProgramSource.At(at),
     [
-        .. (arguments?.Arguments ?? default).Select(argument => (argument.NameColon?.Name.Identifier.ValueText, argument.RefKindKeyword.IsKind(SyntaxKind.OutKeyword)
-            ? new(new Output(value => Assign(argument.Expression, value, scope))) : Evaluate(argument.Expression, scope))),
+        .. (arguments?.Arguments ?? default).Select(argument => (argument.NameColon?.Name.Identifier.ValueText, argument.RefKindKeyword.Text is "out" or "ref"
+            ? new(new Output(Evaluate(argument.Expression is DeclarationExpressionSyntax ? null : argument.Expression, scope), value => Assign(argument.Expression, value, scope))) : Evaluate(argument.Expression, scope))),
     ])
     {
         TypeArguments = [.. ((at as GenericNameSyntax)?.TypeArgumentList.Arguments ?? default).Select(type => TypeOf(type, scope) with { Declared = TypeOf(ItemTypeOf(type) ?? type, scope).Declared })],
@@ -63,7 +63,8 @@ internal sealed partial class Interpreter
     {
         evaluation.Budget.Spend(StepsOfCall);
         var type = (one.Data as StaticName)?.Declared ?? (one.Data as Instance)?.Class;
-        if (type?.Named(call.Name).FirstOrDefault(m => m is MethodDeclarationSyntax && BodyOf(m) is not null && Accepts(m, call)) is { } method)
+        if (type?.Named(call.Name).Where(m => m is MethodDeclarationSyntax && BodyOf(m) is not null && Accepts(m, call))
+            .MaxBy(m => ParametersOf(m).Zip(call.Values).Count(pair => ProgramSource.NameOf(pair.First.Type) == (pair.Second.Data as Instance)?.Type)) is { } method)
         {
             return Run(new(method, new(null) { This = one.Data as Instance, Owner = source.OwnerOf(method) }), call);
         }
@@ -81,6 +82,11 @@ internal sealed partial class Interpreter
         library.Miss(receiver, call);
         var unknown = Unknown(receiver.Unknown?.Reason ?? $"what '{call.Name}' gives is not known");
         call.Values.Select(value => value.Data).OfType<Output>().ToList().ForEach(output => output.Write(unknown));
+        if (receiver.Data is List<Value> changed && call.Name is "Sort" or "Reverse" or "Insert" or "InsertRange" or "RemoveAt" or "RemoveRange")
+        {
+            Collections.Replace(changed, [.. changed.Select(item => item.DependingOn(unknown.Unknown))]);
+        }
+
         return unknown;
     }
 
@@ -139,6 +145,7 @@ internal sealed partial class Interpreter
     {
         var scope = Bind(function, call);
         var outputs = scope.Members.Where(m => m.Value.Data is Output).ToList();
+        scope.Fill(outputs.Select(output => (output.Key, ((Output)output.Value.Data!).Before)));
         var answer = RunBody(function.Syntax, scope);
         outputs.ForEach(output => ((Output)output.Value.Data!).Write(scope[output.Key]));
         return answer;
@@ -159,5 +166,5 @@ internal sealed partial class Interpreter
     }
 }
 
-/// <summary>An <c>out</c> argument.</summary>
-internal sealed record Output(Action<Value> Write);
+/// <summary>An <c>out</c> or <c>ref</c> argument.</summary>
+internal sealed record Output(Value Before, Action<Value> Write);

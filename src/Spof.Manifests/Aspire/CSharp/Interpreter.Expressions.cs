@@ -30,7 +30,7 @@ internal sealed partial class Interpreter
 
     public Value AreEqual(Value one, Value other) => (library.Settle(one), library.Settle(other)) switch
     {
-        ({ Data: Instance { IsBlank: true } }, _) => UnknownOf(one),
+        ({ Data: Instance { IsBlank: true } }, _) or ({ Data: Instance { Class.Parts: [RecordDeclarationSyntax, ..] } }, { Data: Instance }) => UnknownOf(one),
         var (a, b) when (a.Data is StaticName) != (b.Data is StaticName) => UnknownOf(a.Data is StaticName ? a : b),
         var (a, b) => (a.Unknown ?? b.Unknown) is { } doubt ? Unknown(doubt.Reason) : Equals(a.Data, b.Data),
     };
@@ -103,6 +103,7 @@ internal sealed partial class Interpreter
         _ => (left, right()) switch
         {
             ({ Unknown: null, Data: long a }, { Unknown: null, Data: long b }) when Arithmetic(sign, a, b) is { } result => result,
+            (var a, { Data: Function } b) => Instance.Answering(call => new[] { a, b }.Select(function => Dispatch(function, call)).ToList()[^1]),
             var (a, b) when sign == "+" && (a.Data is string || b.Data is string) => Join("", a, b),
             var (a, b) => UnknownOf(a.Unknown is null ? b : a),
         },
@@ -166,6 +167,7 @@ internal sealed partial class Interpreter
 
     private Value Store(Value target, string member, Value value, SyntaxNode at) => OnEach(target, one => one.Data switch
     {
+        Instance { Methods: { } answer } when at is ElementAccessExpressionSyntax && answer(new(MethodCall.IndexerSetter, null, (null, member), (null, value))) is { } stored => stored,
         Instance instance => Branches.Set(instance, member, value.PlacedAt(ProgramSource.At(at))),
         StaticName { Declared: { } type } => Branches.Set(StaticsOf(type), member, value),
         List<Value> items when ushort.TryParse(member, out var index) && index < items.Count => items[index] = value,

@@ -41,6 +41,10 @@ internal sealed class SourceType(ProgramSource source, string name, SourceType? 
 
     private IEnumerable<string> OwnBaseNames => Parts.SelectMany(part => part.BaseList?.Types ?? default).Select(written => ProgramSource.NameOf(written.Type));
 
+    /// <summary>Of an enumeration: the member that a text spells in any case; else null.</summary>
+    public string? EnumMember(string? text) =>
+        Parts.OfType<EnumDeclarationSyntax>().SelectMany(part => part.Members, (_, member) => member.Identifier.ValueText).FirstOrDefault(member => member.Equals(text, StringComparison.OrdinalIgnoreCase));
+
     /// <summary>Methods, properties, variables of fields and members of an enumeration, the inherited ones too.</summary>
     public IEnumerable<SyntaxNode> Named(string member) => Lineage.SelectMany(type => source.MembersOf(type, member));
 }
@@ -68,6 +72,9 @@ internal sealed partial class ProgramSource
 
     /// <summary>The file with top-level statements, else the method <c>Main</c>; null where there is neither.</summary>
     public SyntaxNode? EntryPoint { get; private set; }
+
+    /// <summary>The types of the files that are parsed so far.</summary>
+    public IReadOnlyList<SourceType> Types => [.. _types.Values.SelectMany(named => named)];
 
     /// <summary>The first place in each file that is no valid C#.</summary>
     public List<SourcePosition> Errors { get; } = [];

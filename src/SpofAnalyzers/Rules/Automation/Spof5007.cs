@@ -7,7 +7,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof5007() : OperationRule(Rule)
 {
     private const string FixStore =
-        "Publish it as a managed resource ('AddAzure…', 'PublishAsConnectionString' to a cluster of yours), or say that it is for development ('ExcludeFromManifest').";
+        "Publish it as a managed resource ('AddAzure…', 'AddConnectionString' in publish mode for a cluster of yours), or say that it is for development ('ExcludeFromManifest').";
 
     private const string FixProject = "Add 'WithReplicas(2)', or set the scale where it is published ('PublishAs…').";
 

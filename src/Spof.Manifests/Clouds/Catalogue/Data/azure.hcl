@@ -49,7 +49,7 @@ service "App Service" {
   instances   = this.plan.per_site ? min(this.plan.instances, this.config.worker_count, this.config.number_of_workers) : this.plan.instances
   most        = this.plan.most
   shared_host = this.plan.instances == 1 ? this.plan.label : null
-  zones       = this.plan.zonal ? 3 : null
+  zones       = this.plan.zonal && !any([for s in known(this.plan.sku) : is(s, "B1", "B2", "B3", "S1", "S2", "S3")]) ? 3 : null # These tiers cannot be zone redundant.
   containers  = { image = this.image, env = all(this.env, [for c in this.connections : { name = "ConnectionStrings__${c.name}", value = c.value }]) }
   azd_service = tags["azd-service-name"]
   grants      = all(users("grant", "holder").scope, mentioned(identity.identity_ids, identity.user_assigned_identities).grants)
@@ -120,7 +120,7 @@ service "Container Apps" {
     "wl.local-storage"     = every([for v in template.volume ?? template.volumes : (v.storage_type ?? "EmptyDir") != "EmptyDir"])
     "wl.session-affinity"  = this.ingress.sticky_sessions.affinity != "sticky"
   }
-  fix_instances = "Set 'minReplicas' (in Terraform 'min_replicas') to at least 2. They are paid for while they idle."
+  fix_instances = "Keep at least two replicas: 'minReplicas' (in Terraform 'min_replicas'). They are paid for while they idle."
   fix_zones     = "Make its environment zone redundant. That takes a virtual network, and a new environment."
 }
 
@@ -268,7 +268,7 @@ service "SQL Database" {
   managed    = true
   zones      = (first(find(elastic_pool_id)).zonal ?? zone_redundant) ? 3 : 1
   checks     = { "db.multi-az" = this.spread, "db.auto-failover" = given(known(this.server).groups) ? any(this.server.groups.automatic) : null }
-  fix_zones  = "Set 'zoneRedundant' (in Terraform 'zone_redundant') on the database or its pool. The tiers Basic and Standard do not have it."
+  fix_zones  = "Make the database or its pool zone redundant: 'zoneRedundant' (in Terraform 'zone_redundant'). The tiers Basic and Standard do not have it."
 }
 
 service "elastic pool" {
@@ -309,7 +309,8 @@ service "flexible server" {
     grows      = storage.auto_grow_enabled != false && storage.auto_grow != "Disabled"
   }
   kind          = "Database"
-  instances     = is(high_availability.mode, "ZoneRedundant", "SameZone") ? 2 : 1
+  burstable     = is("Burstable", known(sku.tier)) || has(known(sku_name), "B_Standard")
+  instances     = !is(high_availability.mode, "ZoneRedundant", "SameZone") ? 1 : this.burstable ? unknown("its tier, Burstable, cannot have the high availability that it asks for") : 2
   replication   = "standby"
   zones         = high_availability.mode == "ZoneRedundant" ? 2 : zones_of(zone ?? availability_zone) ?? 1
   checks        = { "db.replica-count" = this.redundant, "db.multi-az" = this.redundant ? this.spread : null, "db.storage-autogrow" = this.grows }
