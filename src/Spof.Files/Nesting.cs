@@ -23,7 +23,7 @@ internal static class Nesting
         // "<" may be a comparison: it was one where something follows that no list of types holds.
         var angles = 0;
         var prefixes = 0;
-        // The calls of a chain nest too: those of each open bracket since its last separator.
+        // The calls of a chain nest too: those of each open bracket since its last separator or operator.
         var links = new int[Limit + 2];
         var buffer = new char[Math.Min(length, 8192)];
         for (var start = 0; start < length; start += buffer.Length)
@@ -46,7 +46,7 @@ internal static class Nesting
                 else if (!char.IsWhiteSpace(c))
                 {
                     depth += c switch { '(' or '[' or '{' => 1, ')' or ']' or '}' when depth > 0 => -1, _ => 0 };
-                    links[depth] = c switch { ')' => links[depth] + 1, ',' or ';' or '(' or '[' or '{' or '}' => 0, _ => links[depth] };
+                    links[depth] = c switch { ')' => links[depth] + 1, ',' or ';' or '(' or '[' or '{' or '}' or '+' or '-' or '*' or '&' or '|' => 0, _ => links[depth] };
                     angles = c switch
                     {
                         '<' => angles + 1,

@@ -185,6 +185,7 @@ public sealed class CodeReaderTests
     [InlineData("- ", "1", "")]
     [InlineData("await\n", "x", "")]
     [InlineData("new List<", "int", ">")]
+    [InlineData("", "this", ".Next(1 + 1)")]
     public async Task A_file_that_nests_without_end_is_an_error_gap_and_the_others_are_read(string open, string middle, string close)
     {
         var nested = string.Concat(Enumerable.Repeat(open, 20_000)) + middle + string.Concat(Enumerable.Repeat(close, 20_000));
