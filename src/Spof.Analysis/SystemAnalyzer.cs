@@ -30,7 +30,7 @@ public static class SystemAnalyzer
     /// <param name="risks">Accepted risks; one that does not apply becomes a remark.</param>
     /// <param name="today">Day of the scan, for the end of acceptances.</param>
     public static Assessment JudgeBySettings(Assessment assessment, SpofSettings settings, AcceptedRisks risks, DateOnly today) =>
-        RiskAcceptance.Apply(StatedLevels.Apply(assessment, settings), risks, today) with { LeastCoverage = settings.LeastCoverage };
+        RiskAcceptance.Apply(ManifestSuppressions.Apply(StatedLevels.Apply(assessment, settings)), risks, today) with { LeastCoverage = settings.LeastCoverage };
 
     /// <summary>What to change in one target, by prices and with a budget of the user.</summary>
     /// <param name="assessment">An assessed system.</param>

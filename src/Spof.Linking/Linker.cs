@@ -33,6 +33,7 @@ public static class Linker
             // Both readers walk the tree: what neither can follow is told once.
             Gaps = [.. code.Gaps.Concat(manifests.Gaps).Concat(choice.Judged.SelectMany(f => f.Target.Gaps)).Distinct().Select(choice.Weigh).OrderBy(g => g.At)],
             Remarks = [.. overlay.Unmatched(linked).OrderBy(r => r.At)],
+            Suppressions = manifests.Suppressions,
             Assumptions = [.. Assumptions.AssumptionsOfTargets(linked, manifests.Targets), .. code.Assumptions],
             Projects = code.Projects,
             CodeFindings = [.. DeployedFindings.Judge(code, targets.Running, linked).Where(f => !overlay.Contradicts(f) && !aside.Contains(f.ProjectId))],

@@ -14,14 +14,18 @@ internal static class CommandLine
     /// <summary>Runs one command; every way out has an exit code of <see cref="ExitCode"/>.</summary>
     public static async Task<int> RunAsync(string[] args, TextWriter output, TextWriter error, CancellationToken cancellationToken = default)
     {
-        var parsed = Create(output, error).Parse(args);
+        var root = Create(output, error);
         if (args.Length == 0)
         {
-            WriteWelcome(output);
+            WriteWelcome(output, root);
             return (int)ExitCode.Passed;
         }
 
-        var misspelled = Misspelled.In(parsed);
+        // A shell that asks for completions gives a line that is not whole yet.
+        var parsed = root.Parse(args);
+        var isCompleting = args[0].StartsWith("[suggest", StringComparison.Ordinal);
+        parsed = EnvironmentOptions.AddTo(args, parsed) is var all && all.Length > args.Length ? root.Parse(all) : parsed;
+        var misspelled = isCompleting ? null : Misspelled.In(parsed);
         if (misspelled is not null || parsed.Errors.Count > 0)
         {
             foreach (var problem in misspelled is null ? parsed.Errors.Select(e => e.Message) : [misspelled])
@@ -29,7 +33,7 @@ internal static class CommandLine
                 await SayAsync(error, problem);
             }
 
-            await error.WriteLineAsync($"spof: see 'spof {parsed.CommandResult.Command.Name switch { "spof" => "", var name => name + " " }}--help'");
+            await error.WriteLineAsync($"spof: see '{Misspelled.FullName(parsed.CommandResult.Command)} --help'");
             return (int)ExitCode.Failure;
         }
 
@@ -79,28 +83,38 @@ internal static class CommandLine
             RoutesCommand.Create(output, error),
             ExplainCommand.Create(output, error),
             DoctorCommand.Create(output, error),
+            GraphCommand.Create(output, error),
+            ReportCommand.Create(output, error),
             FaultTreeCommand.Create(output),
+            DiffCommand.Create(output),
+            WatchCommand.Create(output, error),
+            BaselineCommand.Create(output, error),
+            RiskCommand.Create(output, error),
+            InitCommand.Create(output, error),
+            ConfigCommand.Create(output),
+            CompletionsCommand.Create(output),
+            McpCommand.Create(),
         };
         CommandHelp.AddTo(root);
         return root;
     }
 
-    private static void WriteWelcome(TextWriter output) => output.WriteLine(
-        $"""
-        spof {Version}: if this disappears, does the system stop?
+    private static void WriteWelcome(TextWriter output, RootCommand root)
+    {
+        output.WriteLine($"spof {Version}: if this disappears, does the system stop?");
+        foreach (var command in root.Subcommands)
+        {
+            var heading = command.Name switch { "scan" => "Look", "diff" => "Decide", "init" => "Set up", _ => null };
+            output.WriteLine($"{(heading is null ? "" : output.NewLine + heading + output.NewLine)}  {command.Name,-13}{command.Description}");
+        }
 
-        Look
-          scan       Build the graph, find single points of failure, write reports
-          fail       If this disappears, what stops?
-          advise     What to change first, and what each change cures
-          routes     Which route, consumer or job needs what
-          explain    A rule, a finding, or all that was found about a part
-          doctor     What was found, read, skipped and not linked, and what mends it
-          faulttree  Cut sets and probability of an Open-PSA fault tree
+        output.WriteLine(
+            """
 
-        Examples
-          spof scan                          the solution and manifests below this folder
-          spof scan -o spof.sarif -o spof.json
-          spof fail orders-db                what stops without it, and what does not
-        """);
+            Examples
+              spof scan                  the solution and manifests below this folder
+              spof scan -o report.html   a page to click through and pass around
+              spof fail orders-db        what stops without it, and what does not
+            """);
+    }
 }

@@ -101,13 +101,20 @@ var render = new Command("render", "Cost of rendering and judging charts and ove
 render.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), new RenderBenchmark(
     ExecutableIn(parsed.GetValue(built)!), parsed.GetValue(renderers)!.FullName, parsed.GetValue(repetitions), Console.Out).RunAsync));
 
+var browser = new Option<FileInfo>("--browser") { Required = true, Description = "Path of Chromium." };
+var cytoscape = new Option<FileInfo>("--cytoscape") { Required = true, Description = "Path of cytoscape.min.js." };
+var components = new Option<int>("--components") { DefaultValueFactory = _ => 5000, Description = "Of the generated cluster." };
+var page = new Command("page", "Cost of the page of a large system, beside Cytoscape.") { built, browser, cytoscape, components, repetitions, folder };
+page.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), where => new PageBenchmark(
+    ExecutableIn(parsed.GetValue(built)!), parsed.GetValue(browser)!.FullName, parsed.GetValue(cytoscape)!.FullName, Console.Out).RunAsync(where, parsed.GetValue(components), parsed.GetValue(repetitions))));
+
 var published = new Argument<DirectoryInfo>("tool") { Description = "Folder of the tool, published with -p:ScanProfile= ." };
 var profile = new Option<FileInfo>("--out") { DefaultValueFactory = _ => new FileInfo("src/Spof.Tool/scan.mibc"), Description = "The profile." };
 var profileScans = new Command("profile", "Finds the methods that scans compile, so that the next package holds them.") { published, sample, profile, folder };
 profileScans.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), async where =>
     Console.WriteLine(await new ScanProfile(parsed.GetValue(published)!.FullName).WriteAsync(parsed.GetValue(profile)!.FullName, parsed.GetValue(sample)!.FullName, where) + " methods")));
 
-return await new RootCommand("Measures spof against references in the same run.") { compare, render, clouds, appHost, profileScans, load, analyzers, editor, faultTree, cutSets, advice, assess, solve, generate, open, openSources, readSources, routes, parseSources }.Parse(args).InvokeAsync();
+return await new RootCommand("Measures spof against references in the same run.") { compare, render, clouds, appHost, page, profileScans, load, analyzers, editor, faultTree, cutSets, advice, assess, solve, generate, open, openSources, readSources, routes, parseSources }.Parse(args).InvokeAsync();
 
 static string ExecutableIn(DirectoryInfo tool) => Path.Join(tool.FullName, OperatingSystem.IsWindows() ? "spof.exe" : "spof");
 

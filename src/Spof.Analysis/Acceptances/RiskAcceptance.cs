@@ -50,7 +50,7 @@ internal static class RiskAcceptance
         return assessment with
         {
             Findings = [.. findings],
-            System = assessment.System with { Remarks = [.. assessment.System.Remarks.Concat(remarks).OrderBy(r => r.At)] },
+            System = assessment.System with { Remarks = [.. assessment.System.Remarks.Concat(remarks).Distinct().OrderBy(r => r.At)] },
         };
     }
 
@@ -105,7 +105,7 @@ internal static class RiskAcceptance
     }
 
     private static Remark? Note(RiskEntry entry, (int Found, ImmutableArray<string> LeftOut, RiskEntry? Other) accepted) =>
-        accepted.Found == 0 ? new Remark(entry.At, $"the acceptance of {entry.Subject} is stale: there is no such finding; remove the entry", IsError: false)
+        accepted.Found == 0 ? new Remark(entry.At, $"the acceptance of {entry.Subject} is stale: there is no such finding; remove the entry", IsError: false) { IsStale = true }
         : accepted.LeftOut.Length > 0 ? new Remark(entry.At, $"the acceptance of {entry.Subject} does not cover {string.Join(", ", accepted.LeftOut.Distinct())}; the finding stands", IsError: false)
         : accepted.Other is { } other ? new Remark(entry.At, $"the acceptance of {entry.Subject} repeats that of {other.Subject} ({other.At}); the one with the later day counts", IsError: false)
         : null;
@@ -146,7 +146,7 @@ internal static class RiskAcceptance
         var isLowered = state == AcceptanceState.Grace && finding.Level > FindingLevel.Warning;
         return finding with
         {
-            Acceptance = new Acceptance(state, entry.Owner, entry.Reason, entry.Until, entry.Ticket, entry.At),
+            Acceptance = new Acceptance(state, entry.Owner, entry.Reason, entry.Until, entry.Ticket, entry.At) { EndsSoon = late is <= 0 and > -GraceDays },
             Message = state == AcceptanceState.Accepted ? finding.Message : $"{finding.Message} It was accepted by {entry.Owner} until {entry.Until:yyyy-MM-dd}.",
             Level = isLowered ? FindingLevel.Warning : finding.Level,
             LevelReason = isLowered ? $"no error for {GraceDays} days after its acceptance ended" : finding.LevelReason,

@@ -1,6 +1,6 @@
 namespace Spof.Analysis.Acceptances;
 
-/// <summary>Judges an <c>[AcceptSpof]</c> of the code by the rules of <c>.spof/risks.yml</c>: owner, reason and a last day.</summary>
+/// <summary>Judges an <c>[AcceptSpof]</c> of the code, or a comment of a manifest, by the rules of <c>.spof/risks.yml</c>: owner, reason and a last day.</summary>
 internal static class StatedRisk
 {
     /// <exception cref="SettingsException">A field is missing or wrong.</exception>
@@ -10,6 +10,7 @@ internal static class StatedRisk
         Owner = stated.Owner ?? throw Missing(stated, "Owner"),
         Reason = stated.Reason ?? throw Missing(stated, "Reason"),
         Until = RiskEntry.LastDay(stated.Until ?? throw Missing(stated, "Until"), stated.At, today),
+        Ticket = stated.Ticket,
         At = stated.At,
     };
 

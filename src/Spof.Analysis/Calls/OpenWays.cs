@@ -42,6 +42,14 @@ internal sealed class OpenWays
         return calls.Length == 0 ? null : new OpenCalls(_index.Target.EntryPoints[entryPoint].Id, [.. calls.Take(CallsNamed).Select(c => Told(_calls[c]))], calls.Length);
     }
 
+    /// <summary>The same for a <see cref="LossModel"/>.</summary>
+    public OpenModel Describe()
+    {
+        var kinds = _calls.Select(call => call.Kind).Distinct().ToList();
+        int[][] ends = [.. kinds.Select(kind => Enumerable.Range(0, _index.Components.Length).Where(c => CanLeadTo(kind, _index.Components[c])).ToArray())];
+        return new(_callers, Array.ConvertAll(_calls, call => kinds.IndexOf(call.Kind)), ends, _ofEntryPoint);
+    }
+
     /// <summary>Number of the component that makes the call.</summary>
     public int CallerOf(int call) => _callers[call];
 

@@ -86,6 +86,15 @@ internal sealed class CascadeWalk
         return [.. way];
     }
 
+    /// <summary>What it follows, for a <see cref="LossModel"/>.</summary>
+    public LoadModel Describe(Func<FunctionGraph, LossWalk> walkOf) => new(Array.ConvertAll(_modes, mode => walkOf(mode.Graph)),
+    [
+        .. from one in _groups
+           let capacity = one.Value.Capacity
+           let most = SurvivorLoads.Carriers(_index.Components[one.Key], one.Value.Instances)
+           select new LoadGroup(one.Key, one.Value.Instances, most, capacity.LoadOf(one.Value.Instances), capacity.Most!.Value * capacity.MaxUtilisation, _moving.SourcesOf(one.Key)),
+    ]);
+
     private void Run(IReadOnlyDictionary<int, int> lost, HashSet<int> overloaded)
     {
         foreach (var (graph, propagation) in _modes)

@@ -45,6 +45,9 @@ internal sealed class MovingLoad
         return (from.Sum(f => _index.Components[f].Capacity!.Load / _alternatives[f].Count(a => !isDown(a))), from);
     }
 
+    /// <summary>All whose load may move to a component.</summary>
+    public MovedLoad[] SourcesOf(int component) => [.. _sources[component].Select(from => new MovedLoad(from, _index.Components[from].Capacity!.Load, _alternatives[from]))];
+
     private int[]? AlternativesOf(Dependency[] callers)
     {
         if (callers.Length == 0 || callers.Any(d => d.Needed >= d.Targets.Length))

@@ -8,8 +8,11 @@ namespace Spof.Analysis.Findings;
 /// <param name="losses">What the graph says of single losses there.</param>
 internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Finding> losses)
 {
+    /// <summary>The property of a finding that names the checks of other scanners for the same.</summary>
+    public const string OtherScanners = "otherScanners";
+
     /// <summary>The rules about what one loss of an instance or a zone stops; the others are notes.</summary>
-    private static readonly string[] OfRedundancy = ["SPOF6001", "SPOF6002", "SPOF6003"];
+    public static readonly string[] OfRedundancy = ["SPOF6001", "SPOF6002", "SPOF6003"];
 
     /// <summary>The rules that say what no finding about a loss does.</summary>
     private static readonly string[] OfSurprise = ["SPOF6011", "SPOF6013"];
@@ -50,6 +53,6 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
         Confidence = Confidence.VeryHigh,
         Fix = check.Fix ?? ((component.Instances.Min > 1 ? component.Cloud!.ZoneFix : null) ?? component.InstanceFix ?? component.Cloud!.ZoneFix)?.ToString() ?? Fixes.OfSingleInstance(component.Kind),
         Discriminator = check.Concept,
-        Properties = ImmutableSortedDictionary<string, string>.Empty.Add("concept", check.Concept).Add("otherScanners", check.Peers),
+        Properties = ImmutableSortedDictionary<string, string>.Empty.Add("concept", check.Concept).Add(OtherScanners, check.Peers),
     }.In(analysis);
 }

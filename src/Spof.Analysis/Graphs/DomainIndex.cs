@@ -41,6 +41,9 @@ internal sealed class DomainIndex
 
     public string IdOf(int domain) => _ids[domain];
 
+    /// <summary>-1 for an outermost one.</summary>
+    public int ParentOf(int domain) => _parent[domain];
+
     public DomainKind KindOf(int domain) => _kinds[domain];
 
     /// <summary>Number of the domain with this id, or -1.</summary>

@@ -69,6 +69,9 @@ internal sealed class PlacementShares
     /// <summary>One layout per placement that names domains, in the domains that it names; those of providers have no probability and take no part.</summary>
     public Layout[] AsDeclared { get; }
 
+    /// <summary>Those of every level.</summary>
+    public IEnumerable<Layout> AllLayouts => _byKind.SelectMany(layouts => layouts);
+
     /// <summary>One layout per placement that names domains, seen at one level; each describes the same instances in its own way.</summary>
     public ReadOnlySpan<Layout> Layouts(DomainKind kind) => _byKind[(int)kind];
 
@@ -85,8 +88,7 @@ internal sealed class PlacementShares
     }
 
     /// <summary>Instances that are surely lost when all the marked domains are.</summary>
-    public int LostWith(bool[] isLost) =>
-        _byKind.SelectMany(layouts => layouts).Select(layout => layout.LostWith(isLost)).DefaultIfEmpty().Max();
+    public int LostWith(bool[] isLost) => AllLayouts.Select(layout => layout.LostWith(isLost)).DefaultIfEmpty().Max();
 
     private static Layout LayoutOf(Placement placement, DomainKind kind, DomainIndex domains)
     {

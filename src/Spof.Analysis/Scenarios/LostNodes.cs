@@ -63,7 +63,8 @@ internal sealed record LostNodes(ImmutableArray<string> Ids, Dictionary<int, int
         }
     }
 
-    private static int InstancesOf(string id, Component changed, TargetIndex? today) =>
+    /// <summary>The instances that go with a component as a whole.</summary>
+    public static int InstancesOf(string id, Component changed, TargetIndex? today) =>
         today?.IndexOf(id) is >= 0 and var c && today.Components[c].Instances.Min is { } before && before < changed.Instances.Min
             ? before
             : Redundancy.Never;

@@ -13,17 +13,20 @@ internal sealed class Scenario
 
     public Scenario(TargetIndex index, Mode mode)
     {
-        _walks =
-        [
-            Walk(EntryPointState.Stopped, FunctionGraphBuilder.Build(index, mode, Reading.Favourable)),
-            Walk(EntryPointState.PossiblyStopped, FunctionGraphBuilder.Build(index, mode, Reading.Unfavourable)),
-            Walk(EntryPointState.Degraded, FunctionGraphBuilder.Build(index, mode, Reading.Favourable, withSoft: true)),
-        ];
+        _walks = [.. new[] { EntryPointState.Stopped, EntryPointState.PossiblyStopped, EntryPointState.Degraded }.Zip(GraphsOf(index, mode), Walk)];
         var entryPoints = index.Target.EntryPoints;
         _entryPointsAt = Enumerable.Range(0, entryPoints.Length).ToLookup(e => _walks[0].Graph.EntryFunction(entryPoints[e]));
 
         static (EntryPointState, FunctionGraph, Propagation) Walk(EntryPointState state, FunctionGraph graph) => (state, graph, new Propagation(graph));
     }
+
+    /// <summary>Those that tell what is stopped, possibly stopped and degraded.</summary>
+    public static FunctionGraph[] GraphsOf(TargetIndex index, Mode mode) =>
+    [
+        FunctionGraphBuilder.Build(index, mode, Reading.Favourable),
+        FunctionGraphBuilder.Build(index, mode, Reading.Unfavourable),
+        FunctionGraphBuilder.Build(index, mode, Reading.Favourable, withSoft: true),
+    ];
 
     /// <param name="downIn">The functions of a graph that are lost by themselves.</param>
     public void Lose(Func<FunctionGraph, IEnumerable<int>> downIn)

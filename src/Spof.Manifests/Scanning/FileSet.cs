@@ -11,6 +11,7 @@ internal sealed class FileSet
     private readonly HashSet<string> _known;
     private readonly Dictionary<string, ManifestFile?> _opened = new(StringComparer.Ordinal);
     private readonly List<Gap> _gaps = [];
+    private readonly Dictionary<string, Suppression[]> _suppressions = new(StringComparer.Ordinal);
 
     public FileSet(string root, IReadOnlyList<string> paths, long maxFileSize)
     {
@@ -25,6 +26,9 @@ internal sealed class FileSet
 
     /// <summary>What could not be opened so far.</summary>
     public IEnumerable<Gap> Gaps => _gaps;
+
+    /// <summary>What a file that was opened tells scanners to pass over.</summary>
+    public Suppression[] SuppressionsIn(string path) => _suppressions.GetValueOrDefault(path, []);
 
     public bool Contains(string path) => _known.Contains(path);
 
@@ -63,6 +67,7 @@ internal sealed class FileSet
 
             using var reader = new StreamReader(stream);
             var text = reader.ReadToEnd();
+            _suppressions.GetOrAdd(path, _ => SuppressionReader.Read(path, text));
             return text.Contains('\0', StringComparison.Ordinal)
                 ? Refuse(path, "The file is not text and is not read.", GapKind.Unread)
                 : new ManifestFile(path, text, () => Load(path)?.Text ?? "");

@@ -52,6 +52,7 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
     {
         Targets = [.. Targets.OrderBy(t => t.Id, StringComparer.Ordinal)],
         Inputs = [.. _inputs.OrderBy(i => i.Key, StringComparer.Ordinal).Select(i => new InputFile(i.Key, i.Value))],
+        Suppressions = [.. Files.Paths.SelectMany(Files.SuppressionsIn).Where(s => WasRead(s.At.Path) || Kubernetes.Helm.Chart.IsPart(s.At.Path, Files))],
         Gaps = [.. _gaps.Concat(Files.Gaps).Distinct().OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal)],
     };
 }

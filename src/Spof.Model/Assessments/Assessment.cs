@@ -15,6 +15,15 @@ public sealed record Assessment
     /// <summary>Ranked: the first one is the one to fix first.</summary>
     public ImmutableArray<Finding> Findings { get; init; } = [];
 
+    /// <summary>Those of the judged targets and of the code, without what is switched off.</summary>
+    public IEnumerable<Finding> JudgedFindings => Findings.Where(f => f is { TargetRole: TargetRole.Judged, Level: > FindingLevel.None });
+
+    /// <summary>Of these, the ones whose risk nobody has taken.</summary>
+    public IEnumerable<Finding> OpenFindings => JudgedFindings.Where(f => !f.IsAccepted);
+
+    /// <summary>What differs from a baseline; null where none was given.</summary>
+    public SystemChanges? Changes { get; init; }
+
     /// <summary>The change to make first, with its target: the first line of <c>spof advise</c>. Null where none is known.</summary>
     public (string TargetId, Advice Advice)? FirstAdvice =>
         Targets.FirstOrDefault(t => !t.Advice.IsEmpty) is { } target ? (target.TargetId, target.Advice[0]) : null;
@@ -237,6 +246,28 @@ public sealed record Finding
 
     /// <summary>What the code itself says about taking the risk; null when it says nothing.</summary>
     public StatedAcceptance? Stated { get; init; }
+
+    /// <summary>Where another scanner is told to pass over the same; null where none is. That names no owner and no end, so it accepts nothing here.</summary>
+    public SkippedCheck? AcceptedElsewhere { get; init; }
+
+    /// <summary>True where a baseline has it, no worse than now and without an acceptance that has ended: it does not trip the gate.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsInBaseline { get; init; }
+
+    /// <summary>True for a single point of failure that is certain and worth a warning: one loss stops requests.</summary>
+    [JsonIgnore]
+    public bool StopsAlone => this is { Nodes.IsEmpty: true, Stops.IsEmpty: false, Verdict: Verdict.Certain, Level: > FindingLevel.Note, Modes: not [Mode.Start] }
+        and ({ Class: not null } or { RuleId: "SPOF7010" or "SPOF7011" });
+
+    /// <summary>
+    /// The line that a person would change; null without any evidence. Of a finding about code, the code. Nobody here can change an outside host, so of one of those the call
+    /// or the key that names it. Of a domain the first line that puts something into it. Of everything else what declares it: the manifest, else the configuration key.
+    /// </summary>
+    [JsonIgnore]
+    public Evidence? Place => Class is null or FailureClass.ThirdParty || (Class is FailureClass.Instance && NodeId.StartsWith("host:", StringComparison.Ordinal)) ? Chain.FirstOrDefault()
+        : (Class is FailureClass.Instance ? Chain.LastOrDefault(e => e.Layer == EvidenceLayer.Manifest) : Chain.FirstOrDefault(e => e.Layer == EvidenceLayer.Manifest))
+            ?? Chain.LastOrDefault(e => e.Layer == EvidenceLayer.Config)
+            ?? Chain.FirstOrDefault();
 
     /// <summary>True while an acceptance holds.</summary>
     public bool IsAccepted => Acceptance?.State == AcceptanceState.Accepted;

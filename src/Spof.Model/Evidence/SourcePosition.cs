@@ -15,6 +15,21 @@ public sealed record SourcePosition(string Path, int Line, int Column = 1) : ICo
     /// <summary>The place itself; for one inside a packed chart, the start of the archive.</summary>
     public SourcePosition OnDisk() => Path.IndexOf(".tgz/", StringComparison.Ordinal) is >= 0 and var end ? new(Path[..(end + 4)], 1) : this;
 
+    /// <summary>The place on disk as seen from the root of the repository; what lies beside the scanned folder starts with "..".</summary>
+    /// <param name="folder">The scanned folder from the root, with a trailing slash; empty for the root itself.</param>
+    public SourcePosition FromRoot(string folder)
+    {
+        var place = OnDisk();
+        var path = place.Path;
+        while (folder.Length > 0 && path.StartsWith("../", StringComparison.Ordinal))
+        {
+            path = path[3..];
+            folder = folder[..(folder.LastIndexOf('/', folder.Length - 2) + 1)];
+        }
+
+        return place with { Path = folder + path };
+    }
+
     public int CompareTo(SourcePosition? other)
     {
         if (other is null)

@@ -56,6 +56,9 @@ internal sealed record TargetDocument
 
     public required TargetKind Kind { get; init; }
 
+    /// <summary>Of an app host: the format that its publisher writes.</summary>
+    public TargetKind? Platform { get; init; }
+
     public TargetRole Role { get; init; }
 
     public string? Variant { get; init; }

@@ -25,12 +25,14 @@ public static class SpofJson
     };
 
     /// <summary>Writes UTF-8 without a byte order mark, ending with a line feed.</summary>
-    public static void Write(Stream stream, Assessment assessment)
+    public static void Write(Stream stream, Assessment assessment) => WriteDocument(stream, ToDocument(assessment));
+
+    internal static void WriteDocument<T>(Stream stream, T document)
     {
         // Through a writer of our own, because that of the serializer keeps whatever our converters write until the end.
         using (var writer = new Utf8JsonWriter(stream, WriterOptions))
         {
-            JsonSerializer.Serialize(writer, ToDocument(assessment), Options.TypeInfo<SpofDocument>());
+            JsonSerializer.Serialize(writer, document, Options.TypeInfo<T>());
         }
 
         stream.WriteByte((byte)'\n');
@@ -90,6 +92,8 @@ public static class SpofJson
                 new OneLineConverter<Gap>(compact),
                 new OneLineConverter<InputFile>(compact),
                 new OneLineConverter<JointLoss>(compact),
+                new OneLineConverter<KnownEntryPoint>(compact),
+                new OneLineConverter<KnownFinding>(compact),
                 new OneLineConverter<LateAnswer>(compact),
                 new OneLineConverter<LeftOut>(compact),
                 new OneLineConverter<Overload>(compact),
@@ -134,6 +138,7 @@ public static class SpofJson
                     Id = t.Id,
                     Name = t.Name,
                     Kind = t.Kind,
+                    Platform = t.Platform,
                     Role = t.Role,
                     Variant = t.Variant,
                     StandsInFor = t.StandsInFor,
@@ -181,6 +186,7 @@ public static class SpofJson
                     Id = t.Id,
                     Name = t.Name,
                     Kind = t.Kind,
+                    Platform = t.Platform,
                     Role = t.Role,
                     Variant = t.Variant,
                     StandsInFor = t.StandsInFor,

@@ -7,6 +7,7 @@ namespace Spof.Model.Json;
 /// <summary>How each type of the model is written, found while compiling: a tool that is compiled to machine code cannot find it out later.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(SpofDocument))]
+[JsonSerializable(typeof(BaselineDocument))]
 [JsonSerializable(typeof(CodeModel))]
 internal sealed partial class SpofJsonTypes : JsonSerializerContext
 {

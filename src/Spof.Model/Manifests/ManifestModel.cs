@@ -13,6 +13,9 @@ public sealed record ManifestModel
     /// <summary>Files and names of variables or parameters that the user gives, and that nothing takes.</summary>
     public ImmutableArray<string> UnusedStatements { get; init; } = [];
 
+    /// <summary>What comments and annotations of these files tell us, or other scanners, to pass over.</summary>
+    public ImmutableArray<Suppression> Suppressions { get; init; } = [];
+
     public static ManifestModel Empty { get; } = new();
 }
 

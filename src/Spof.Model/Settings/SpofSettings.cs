@@ -29,6 +29,12 @@ public sealed record SpofSettings
     /// <summary>True when an entry point whose estimated availability misses its target fails the scan.</summary>
     public bool BudgetGate { get; init; }
 
+    /// <summary>The file of findings that do not trip the gate, from the scanned folder; null for none.</summary>
+    public string? Baseline { get; init; }
+
+    /// <summary>True when what the baseline has is not listed either.</summary>
+    public bool NewOnly { get; init; }
+
     public StatedDeployments Deployments { get; init; } = new();
 
     /// <summary>Glob patterns of manifests to read; empty for all.</summary>

@@ -12,6 +12,9 @@ public sealed record SystemModel
 
     public ImmutableArray<DeploymentTarget> Targets { get; init; } = [];
 
+    /// <summary>Those whose findings count for the gate.</summary>
+    public IEnumerable<DeploymentTarget> JudgedTargets => Targets.Where(t => t.Role == TargetRole.Judged);
+
     /// <summary>Other values and overlays of what is judged.</summary>
     public ImmutableArray<Variant> Variants { get; init; } = [];
 
@@ -24,6 +27,9 @@ public sealed record SystemModel
 
     /// <summary>Statements of the user that do not apply.</summary>
     public ImmutableArray<Remark> Remarks { get; init; } = [];
+
+    /// <inheritdoc cref="ManifestModel.Suppressions"/>
+    public ImmutableArray<Suppression> Suppressions { get; init; } = [];
 
     public ImmutableArray<Assumption> Assumptions { get; init; } = [];
 
@@ -251,6 +257,10 @@ public sealed record Coverage(
 {
     /// <summary>(resolved endpoints + known values) ÷ all that was met, from 0 to 1; null when there was nothing to know.</summary>
     public double? Share => Endpoints + Values + InputsNotRead is var all and > 0 ? (double)(EndpointsResolved + ValuesKnown) / all : null;
+
+    /// <summary>How much of what was met is not known.</summary>
+    [JsonIgnore]
+    public int Missing => Endpoints - EndpointsResolved + Values - ValuesKnown + InputsNotRead;
 
     public static Coverage operator +(Coverage one, Coverage other) => new(
         one.EndpointsResolved + other.EndpointsResolved, one.Endpoints + other.Endpoints,

@@ -15,10 +15,10 @@ internal sealed class SarifPlaces(Utf8JsonWriter json, SarifOptions options)
     /// <param name="text">The short text that stands there; null when it is not known.</param>
     public void Write(SourcePosition at, string? text)
     {
-        at = at.OnDisk();
+        at = at.FromRoot(options.PathPrefix);
         json.WriteStartObject("physicalLocation");
         json.WriteStartObject("artifactLocation");
-        json.WriteString("uri", string.Join('/', FromRoot(at.Path).Split('/').Select(Uri.EscapeDataString)));
+        json.WriteString("uri", string.Join('/', at.Path.Split('/').Select(Uri.EscapeDataString)));
         json.WriteString("uriBaseId", Root);
         json.WriteEndObject();
         json.WriteStartObject("region");
@@ -40,18 +40,5 @@ internal sealed class SarifPlaces(Utf8JsonWriter json, SarifOptions options)
     {
         var hashes = _lineHashes.GetOrAdd(at.Path, _ => options.ReadFile?.Invoke(at.Path) is { } text ? LineHashes.HashLines(text) : []);
         return at.Line <= hashes.Count ? hashes[at.Line - 1] : null;
-    }
-
-    /// <summary>A path as seen from the root of the repository; what lies beside the scanned folder starts with "..".</summary>
-    private string FromRoot(string path)
-    {
-        var folder = options.PathPrefix;
-        while (folder.Length > 0 && path.StartsWith("../", StringComparison.Ordinal))
-        {
-            path = path[3..];
-            folder = folder[..(folder.LastIndexOf('/', folder.Length - 2) + 1)];
-        }
-
-        return folder + path;
     }
 }

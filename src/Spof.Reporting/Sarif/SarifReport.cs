@@ -15,14 +15,16 @@ public sealed class SarifReport
     private readonly Finding[] _results;
     private readonly IGrouping<string, Finding>[] _rules;
     private readonly SarifPlaces _places;
+    private readonly EntryPointNames _names;
 
     private SarifReport(Utf8JsonWriter json, Assessment assessment, SarifOptions options)
     {
         _json = json;
         _assessment = assessment;
         _options = options;
-        _results = [.. assessment.Findings.Where(f => f.Level != FindingLevel.None && !f.IsAccepted && f.TargetRole == TargetRole.Judged)];
-        _rules = [.. _results.GroupBy(r => r.RuleId).OrderBy(r => r.Key, StringComparer.Ordinal)];
+        _names = new(assessment.System);
+        _results = [.. assessment.OpenFindings];
+        _rules = [.. _results.Take(options.MaxResults).GroupBy(RuleOf).OrderBy(r => r.Key, StringComparer.Ordinal)];
         _places = new SarifPlaces(json, options);
     }
 
@@ -54,7 +56,8 @@ public sealed class SarifReport
         var writer = new SarifResults(_json, _places);
         foreach (var finding in _results.Take(_options.MaxResults))
         {
-            writer.Write(finding, Array.FindIndex(_rules, r => r.Key == finding.RuleId));
+            var rule = RuleOf(finding);
+            writer.Write(finding, rule, Array.FindIndex(_rules, r => r.Key == rule), _assessment.Changes is null ? null : finding.IsInBaseline ? "unchanged" : "new");
         }
 
         _json.WriteEndArray();
@@ -63,6 +66,8 @@ public sealed class SarifReport
         _json.WriteEndObject();
         _json.Flush();
     }
+
+    private string RuleOf(Finding finding) => _options.TitlesByFinding && finding.StopsAlone ? $"{finding.RuleId}/{GraphSlice.KeyOf(finding.NodeName)}" : finding.RuleId;
 
     private void WriteTool()
     {
@@ -86,14 +91,14 @@ public sealed class SarifReport
 
     private void WriteRule(IGrouping<string, Finding> rule)
     {
-        var id = rule.Key;
+        var id = rule.First().RuleId;
         var page = RuleBook.Find(id);
         var title = page?.Title ?? id;
         var level = LevelOf(rule.Max(r => r.Level));
         _json.WriteStartObject();
-        _json.WriteString("id", id);
-        _json.WriteString("name", PascalCase(title));
-        _json.WriteMessage("shortDescription", Cut(Sentence(title)));
+        _json.WriteString("id", rule.Key);
+        _json.WriteString("name", PascalCase(title + rule.Key[id.Length..]));
+        _json.WriteMessage("shortDescription", Cut(Sentence(rule.Key == id ? title : _names.TitleOf(rule.First()))));
         _json.WriteMessage("fullDescription", Cut(Sentence(page?.Summary ?? title)));
         _json.WriteString("helpUri", RuleBook.HelpLink(id));
         _json.WriteStartObject("help");

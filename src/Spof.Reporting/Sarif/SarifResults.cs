@@ -7,16 +7,23 @@ namespace Spof.Reporting;
 internal sealed class SarifResults(Utf8JsonWriter json, SarifPlaces places)
 {
     /// <param name="finding">The finding.</param>
-    /// <param name="ruleIndex">Position of its rule in the run.</param>
-    public void Write(Finding finding, int ruleIndex)
+    /// <param name="ruleId">Of its rule in the run.</param>
+    /// <param name="ruleIndex">Position of that rule.</param>
+    /// <param name="baselineState">Null without a baseline.</param>
+    public void Write(Finding finding, string ruleId, int ruleIndex, string? baselineState)
     {
-        var main = FindingPlaces.MainOf(finding);
+        var main = finding.Place;
         var related = finding.Chain.Where(e => e != main).ToArray();
         json.WriteStartObject();
-        json.WriteString("ruleId", finding.RuleId);
+        json.WriteString("ruleId", ruleId);
         json.WriteNumber("ruleIndex", ruleIndex);
         json.WriteString("level", LevelOf(finding.Level));
         json.WriteNumber("rank", Math.Clamp(Math.Round(finding.Rank, 1), 0, 100));
+        if (baselineState is not null)
+        {
+            json.WriteString("baselineState", baselineState);
+        }
+
         json.WriteMessage("message", Message(finding, related));
         json.WriteStartArray("locations");
         json.WriteStartObject();

@@ -17,7 +17,7 @@ internal sealed class FindingLines(TextWriter output, Assessment assessment, Scr
     public void Write(IReadOnlyList<Finding> findings, int most)
     {
         var shown = findings.Take(findings.Count <= most + 1 ? findings.Count : most)
-            .Select(f => new Row(f.Level, Cut(Name(f), WidestName), What(f), FindingPlaces.MainOf(f) is { } main ? SafeText.MakeSafe(main.At.ToString()) : "", SafeText.MakeSafe(Words.FirstStep(f.Fix, f.NodeName))))
+            .Select(f => new Row(f.IsInBaseline ? FindingLevel.None : f.Level, Cut(Name(f), WidestName), What(f), f.Place is { } main ? SafeText.MakeSafe(main.At.ToString()) : "", SafeText.MakeSafe(Words.FirstStep(f.Fix, f.NodeName))))
             .ToArray();
         var (name, what, step) = (Widest(r => r.Name), Widest(r => r.What), Widest(r => r.Step));
 
@@ -32,7 +32,7 @@ internal sealed class FindingLines(TextWriter output, Assessment assessment, Scr
         var room = screen.Width - (2 + name + 2 + (showsWhat ? what + 2 : 0) + place + 2);
         foreach (var row in shown)
         {
-            var mark = row.Level == FindingLevel.Error ? screen.Red("✖") : screen.Yellow("!");
+            var mark = row.Level switch { FindingLevel.Error => screen.Red("✖"), FindingLevel.None => screen.Faint("="), _ => screen.Yellow("!") };
             var kind = showsWhat ? row.What.PadRight(what) + "  " : "";
             output.WriteLine($"{mark} {screen.Bold(row.Name)}{new string(' ', name - row.Name.Length)}  {kind}{screen.Faint(row.Place)}{new string(' ', place - row.Place.Length)}  {Cut(row.Step, Math.Max(room, 24))}".TrimEnd());
         }

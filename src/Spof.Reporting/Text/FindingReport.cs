@@ -42,6 +42,7 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
             WriteList("When to accept", accept.Split('\n'));
         }
 
+        WriteList("Accepted", finding.AcceptedElsewhere is { } elsewhere ? [Words.Describe(elsewhere)] : []);
         WriteList("How to accept", HowToAccept());
         output.WriteLine();
         output.WriteLine($"More: spof explain {finding.RuleId}");
@@ -51,7 +52,8 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
         ? ["Accepted " + Words.Describe(taken)]
         :
         [
-            "In .spof/risks.yml, with a last day within a year:",
+            Words.HowToAccept(finding),
+            "That writes into .spof/risks.yml, with a last day within a year:",
             $"- finding: {finding.Fingerprint}",
             "  owner: WHO ANSWERS FOR IT",
             "  reason: WHY IT IS TAKEN",

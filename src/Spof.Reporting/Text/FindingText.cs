@@ -13,10 +13,7 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
         .DistinctBy(c => c.Key)
         .ToDictionary(c => c.Key, c => c.Component);
 
-    private readonly Dictionary<(string? Target, string Id), string> _entryNames = assessment.System.Targets
-        .SelectMany(t => t.EntryPoints.Select(e => (Key: ((string?)t.Id, e.Id), e.Name)))
-        .DistinctBy(e => e.Key)
-        .ToDictionary(e => e.Key, e => e.Name);
+    private readonly EntryPointNames _entryNames = new(assessment.System);
 
     private readonly bool _hasSeveralTargets = assessment.System.Targets.Count(t => t.Role == TargetRole.Judged) > 1;
 
@@ -78,6 +75,11 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
             output.WriteWrapped(ended.State == AcceptanceState.Accepted ? "accepted  " : "expired   ", Words.Describe(ended));
         }
 
+        if (finding.AcceptedElsewhere is { } elsewhere)
+        {
+            output.WriteWrapped("accepted  ", Words.Describe(elsewhere));
+        }
+
         output.WriteLine($"{WrappedText.Indent}accept    .spof/risks.yml: - {{ finding: {finding.Fingerprint[..8]}, owner: …, reason: …, until: … }}");
         output.WriteLine($"{WrappedText.Indent}          {SafeText.MakeSafe(commands.Explain(finding.Fingerprint[..8]))}");
         output.WriteLine();
@@ -86,5 +88,5 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
     private string Where(Finding finding) => _hasSeveralTargets ? "  in " + SafeText.MakeSafe(finding.TargetId ?? "code") : "";
 
     private string Names(Finding finding, IEnumerable<string> entryIds, int count = 0) =>
-        Words.List(entryIds.Select(id => SafeText.MakeSafe(_entryNames.GetValueOrDefault((finding.TargetId, id), id))), count: count);
+        Words.List(entryIds.Select(id => SafeText.MakeSafe(_entryNames.NameOf(finding, id))), count: count);
 }

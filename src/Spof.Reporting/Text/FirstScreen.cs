@@ -23,7 +23,7 @@ public sealed class FirstScreen(TextWriter output, Assessment assessment, Screen
             output.WriteFilled(remark.IsError ? "! " : "  ", $"{remark.At}  {remark.Text}", screen.Width);
         }
 
-        Finding[] open = [.. assessment.Findings.Where(f => f is { TargetRole: TargetRole.Judged, IsAccepted: false, Level: >= FindingLevel.Warning })];
+        Finding[] open = [.. assessment.OpenFindings.Where(f => f.Level >= FindingLevel.Warning).OrderBy(f => f.IsInBaseline)];
         var end = End(open);
         if (open.Length > 0)
         {
@@ -38,6 +38,11 @@ public sealed class FirstScreen(TextWriter output, Assessment assessment, Screen
     private string End(Finding[] open)
     {
         using var text = new StringWriter { NewLine = "\n" };
+        if (assessment.Changes is { } changes)
+        {
+            text.WriteLine($"Beside the baseline: {ChangeText.Counts(assessment, changes)}");
+        }
+
         if (assessment.Basis != AnswerBasis.TooLittle && BestChange.In(assessment) is { } best)
         {
             text.WriteFilled("Best change: ", best, screen.Width);

@@ -45,6 +45,18 @@ internal static class Words
     public static string Describe(Acceptance acceptance) =>
         $"by {acceptance.Owner}{(acceptance.State == AcceptanceState.Accepted ? " until" : ", ended")} {acceptance.Until:yyyy-MM-dd}: {acceptance.Reason} ({acceptance.At})";
 
+    /// <summary>Such as "elsewhere, as checkov:CKV_AWS_157 (main.tf:12); that does not count here".</summary>
+    public static string Describe(SkippedCheck skipped) => $"elsewhere, as {skipped.Check} ({skipped.At}); that does not count here";
+
+    /// <summary>"accepted", "expired", and beside a baseline "known" or "new"; else null.</summary>
+    public static string? StateOf(Finding finding, Assessment assessment) =>
+        finding.Acceptance is not null ? (finding.IsAccepted ? "accepted" : "expired") : finding.IsInBaseline ? "known" : assessment.Changes is null ? null : "new";
+
+    public static string HowToAccept(Finding finding) => $"spof risk accept {finding.Fingerprint[..8]} --owner WHO --reason WHY --until DATE";
+
+    /// <summary>A share from 0 to 1, never rounded up: "91 %".</summary>
+    public static string Known(double? share) => $"{Math.Floor((share ?? 0) * 100)} %";
+
     /// <summary>Availability, cut off and never rounded up: 98.42, 99.9866.</summary>
     public static string Percent(double percent)
     {

@@ -25,6 +25,23 @@ internal sealed class AssessmentSource
     /// <summary>Commands that ask the same system something else.</summary>
     public NextCommands Next(ParseResult parsed) => Scan.Next(parsed, parsed.GetValue(_path)!, parsed.GetValue(_from));
 
+    /// <summary>What would be scanned, also where the answer comes from a file.</summary>
+    public ScanRequest Request(ParseResult parsed) => Scan.Request(parsed, parsed.GetValue(_path)!);
+
+    /// <exception cref="UserError">The file is no result of a scan.</exception>
+    public static Assessment ReadResult(string path)
+    {
+        try
+        {
+            using var stream = File.OpenRead(path);
+            return SpofJson.Read(stream);
+        }
+        catch (JsonException problem)
+        {
+            throw new UserError($"'{path}' is no result of spof scan: {problem.Message}");
+        }
+    }
+
     /// <exception cref="UserError">The file is no result of a scan, or the scan cannot be done.</exception>
     public async Task<Assessment> LoadAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken) =>
         (await ReadAsync(parsed, stderr, cancellationToken)).Assessment;
@@ -40,24 +57,25 @@ internal sealed class AssessmentSource
         return NothingToAnalyse.BecauseNothingRuns(assessment.System, judged, asked) is { } reason ? throw new NothingToAnalyse(reason) : assessment;
     }
 
+    /// <summary>A new answer, for a command that removes what that lacks.</summary>
+    /// <exception cref="UserError">A finding may be missing only because something was not read.</exception>
+    public async Task<Assessment> LoadWholeAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken)
+    {
+        var assessment = parsed.GetValue(_from) is null ? await LoadAsync(parsed, stderr, cancellationToken) : throw new UserError("this changes files by what a new scan says; leave out --from");
+        return assessment.Basis == AnswerBasis.TooLittle || assessment.System.Inputs.IsEmpty || assessment.System.Gaps.Any(g => g.IsError)
+            ? throw new UserError($"nothing is removed while inputs are broken or not read: {Next(parsed).Doctor()}") : assessment;
+    }
+
     /// <summary>The answer, and the solution or project that the user asked about; null for a folder or an earlier result.</summary>
     private async Task<(Assessment Assessment, string? Asked)> ReadAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken)
     {
         if (parsed.GetValue(_from) is { } from)
         {
-            try
-            {
-                await using var stream = File.OpenRead(from);
-                return (SpofJson.Read(stream), null);
-            }
-            catch (JsonException problem)
-            {
-                throw new UserError($"'{from}' is no result of spof scan: {problem.Message}");
-            }
+            return (ReadResult(from), null);
         }
 
         using var progress = new ProgressLine(stderr, enabled: !Scan.IsSilent(parsed));
-        var request = Scan.Request(parsed, parsed.GetValue(_path)!);
+        var request = Request(parsed);
         return (await Scanning.Scan.RunAsync(request, progress, cancellationToken), Path.GetFileName(request.ProjectFile));
     }
 }

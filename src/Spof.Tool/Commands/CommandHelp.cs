@@ -16,6 +16,8 @@ internal static class CommandHelp
             ("spof scan", "the solution and manifests below this folder"),
             ("spof scan src/Shop.slnx -v normal", "one solution, with the chain of evidence of each finding"),
             ("spof scan -o spof.sarif -o spof.json", "also write files, for code scanning and for later questions"),
+            ("spof scan -o report.html", "a page to click through and pass around"),
+            ("spof scan --since origin/main", "only what this branch makes worse"),
             ("spof scan --fail-on warning", "end in exit code 1 from a warning on"),
         ],
         ["fail"] =
@@ -28,6 +30,16 @@ internal static class CommandHelp
         ["routes"] = [("spof routes", "what each route, consumer and job needs"), ("spof routes Shop --format csv", "one program, a row a need")],
         ["explain"] = [("spof explain orders-db", "what was found about it"), ("spof explain SPOF7001", "what a rule says, and why")],
         ["doctor"] = [("spof doctor", "what a scan lacks, and what mends it")],
+        ["graph"] = [("spof graph --format dot", "the whole system, for Graphviz"), ("spof graph --focus orders --depth 2", "one part of it, as Mermaid")],
+        ["report"] = [("spof report spof.json -o report.html", "the page of an earlier scan")],
+        ["diff"] = [("spof diff HEAD", "what the files do that are not committed"), ("spof diff v1.2 v1.3 --format md", "between two commits, as a comment")],
+        ["watch"] = [("spof watch", "beside the editor")],
+        ["baseline"] = [("spof baseline create", "from now on, 'spof scan --new-only' fails only on what is new")],
+        ["risk"] = [("spof risk accept orders-db --owner shop --reason \"moves in May\" --until 2027-05-31", ""), ("spof risk list --expiring 30", "")],
+        ["init"] = [("spof init --ci github", "a gate that is green today, and red for what gets worse")],
+        ["config"] = [("spof config show --origin", "each setting, and who says so")],
+        ["completions"] = [("spof completions bash", "its first line says where it goes")],
+        ["mcp"] = [("spof mcp src/Shop.slnx", "the command that an assistant starts")],
         ["faulttree"] = [("spof faulttree plant.xml --order 2", "single events and pairs that cause the top event")],
     };
 
@@ -57,7 +69,7 @@ internal static class CommandHelp
             usual.MaxWidth = Width;
             var result = usual.Invoke(parseResult);
             var output = parseResult.InvocationConfiguration.Output;
-            if (Examples.TryGetValue(parseResult.CommandResult.Command.Name, out var examples))
+            if (Examples.TryGetValue(Misspelled.FullName(parseResult.CommandResult.Command).Split(' ').ElementAtOrDefault(1) ?? "", out var examples))
             {
                 Write(output, "Examples:", examples);
             }
@@ -72,7 +84,7 @@ internal static class CommandHelp
             var width = rows.Max(r => r.Left.Length);
             foreach (var (left, right) in rows)
             {
-                output.WriteLine($"  {left.PadRight(width)}  {right}");
+                output.WriteLine($"  {left.PadRight(width)}  {right}".TrimEnd());
             }
 
             output.WriteLine();

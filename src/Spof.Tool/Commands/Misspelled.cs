@@ -17,15 +17,16 @@ internal static class Misspelled
         if (arguments.Concat(parsed.UnmatchedTokens).FirstOrDefault(t => t.Length > 1 && t[0] == '-' && !escaped.Contains(t)) is { } option)
         {
             var known = command.Options.Concat(parsed.RootCommandResult.Command.Options).SelectMany(o => o.Aliases.Append(o.Name));
-            return $"'{option}' is no option of '{Name(command)}'{DidYouMean(option, known)}";
+            return $"'{option}' is no option of '{FullName(command)}'{DidYouMean(option, known)}";
         }
 
-        return command is RootCommand && parsed.UnmatchedTokens is [var word, ..]
+        return command.Subcommands.Count > 0 && parsed.UnmatchedTokens is [var word, ..]
             ? Path.Exists(word) ? $"'{word}' is no command; to scan it: spof scan {word}" : $"'{word}' is no command{DidYouMean(word, command.Subcommands.Select(c => c.Name))}"
             : null;
     }
 
-    private static string Name(Command command) => command is RootCommand ? "spof" : "spof " + command.Name;
+    /// <summary>Such as "spof risk accept".</summary>
+    public static string FullName(Command command) => command is RootCommand ? "spof" : $"{FullName((Command)command.Parents.First())} {command.Name}";
 
     private static string DidYouMean(string text, IEnumerable<string> known)
     {

@@ -10,19 +10,14 @@ namespace Spof.Tool.Commands;
 /// <summary><c>spof scan</c>: read, link, analyse, report, gate.</summary>
 internal static class ScanCommand
 {
+    public static Option<string?> FailOnOption() =>
+        new Option<string?>("--fail-on") { Description = "Level from which a finding ends in exit code 1; default: error." }.AcceptOnlyFromAmong("error", "warning", "note", "none");
+
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
         var options = new ScanOptions();
-        var pathArgument = new Argument<string>("path")
-        {
-            Description = "Folder, solution or project; the current folder when left out.",
-            DefaultValueFactory = _ => ".",
-        };
-        var output = new Option<string[]>("--output", "-o") { HelpName = "[format=]path", Description = "Also write a file, by its extension .json, .sarif, .opsa.xml or .txt; repeatable; - is stdout." };
-        var format = new Option<OutputFormat?>("--format") { Description = "What stdout carries; default: text." };
-        format.AcceptOnlyFromAmong("text", "json", "sarif");
-        var failOn = new Option<string?>("--fail-on") { Description = "Level from which a finding ends in exit code 1; default: error." };
-        failOn.AcceptOnlyFromAmong("error", "warning", "note", "none");
+        var (outputs, baselines, pathArgument) = (new OutputOptions(), new BaselineOptions(options), ScanOptions.PathArgument());
+        var failOn = FailOnOption();
         var strict = new Option<bool>("--strict") { Description = "An input that is not wholly read, or a statement of spof.yml or .spof/risks.yml that does not apply, ends in exit code 4." };
         var order = new Option<int?>("--order") { HelpName = "2-10", Description = "Also count and list cut sets of up to so many instances and third parties (3 to 10); default: 2." };
         order.Validators.Add(result =>
@@ -32,11 +27,9 @@ internal static class ScanCommand
                 result.AddError("--order takes a number from 2 to 10");
             }
         });
-        var colour = new Option<string>("--color") { Description = "Auto heeds NO_COLOR and FORCE_COLOR.", DefaultValueFactory = _ => "auto" };
-        colour.AcceptOnlyFromAmong("auto", "always", "never");
         var command = new Command("scan", "Build the graph, find single points of failure, write reports") { pathArgument };
         options.AddTo(command);
-        foreach (var option in new Option[] { output, format, failOn, strict, order, colour })
+        foreach (var option in (Option[])[.. outputs.All, failOn, strict, .. baselines.All, order])
         {
             command.Options.Add(option);
         }
@@ -45,7 +38,7 @@ internal static class ScanCommand
         {
             var watch = Stopwatch.StartNew();
             var path = parsed.GetValue(pathArgument)!;
-            var targets = OutputTarget.ParseAll(parsed.GetValue(output) ?? [], parsed.GetValue(format));
+            var targets = outputs.Targets(parsed);
             var detail = options.Detail(parsed);
             var isSilent = options.IsSilent(parsed);
             var kept = KeptBefore();
@@ -56,8 +49,8 @@ internal static class ScanCommand
 
             using var progress = new ProgressLine(stderr, enabled: !isSilent, everyStep: detail == TextDetail.Diagnostic);
             var scanned = TimeSpan.Zero;
-            using var reports = await TimeLimit.RunAsync(parsed.GetValue(options.TimeLimit), AnswerAsync, cancellationToken);
-            var gate = reports.Gate;
+            var (drawn, gate) = await TimeLimit.RunAsync(parsed.GetValue(options.TimeLimit), AnswerAsync, cancellationToken);
+            using var reports = drawn;
             progress.Clear();
             if (kept is null)
             {
@@ -84,16 +77,18 @@ internal static class ScanCommand
                 }
             }
 
-            async Task<Reports> AnswerAsync(CancellationToken limited)
+            async Task<(Reports, GateResult)> AnswerAsync(CancellationToken limited)
             {
                 var request = options.Request(parsed, path) with { MaxOrder = parsed.GetValue(order) ?? AnalysisOptions.Default.MaxOrder };
                 var level = parsed.GetValue(failOn) is { } text ? Enum.Parse<FindingLevel>(text, ignoreCase: true) : request.Settings.FailOn ?? FindingLevel.Error;
+                var baseline = await baselines.LoadAsync(parsed, path, request, limited);
                 var assessment = await Scan.RunAsync(request, progress, limited);
+                assessment = baseline is null ? assessment : Comparison.Compare(assessment, baseline);
                 scanned = watch.Elapsed;
-                var open = assessment with { Findings = [.. assessment.Findings.Where(f => !f.IsAccepted)] };
-                var judged = Gate.JudgeAssessment(open, level, parsed.GetValue(strict), request.Settings.BudgetGate, Path.GetFileName(request.ProjectFile));
+                var judged = Gate.JudgeAssessment(assessment, level, parsed.GetValue(strict), request.Settings.BudgetGate, Path.GetFileName(request.ProjectFile));
                 var next = options.Next(parsed, path, targets.FirstOrDefault(t => t.IsResultFile)?.Path);
-                return new Reports(assessment, request, judged, detail, next, targets, ScreenOf);
+                var style = outputs.Style(parsed, detail, next) with { IsNewOnly = baselines.ShowsNewOnly(parsed, request.Settings), ReadFile = request.ReadFile };
+                return (new Reports(assessment, new(CommandLine.Version, (int)judged.Code, judged.Reason, level, request.Prefix), style, targets, ScreenOf), judged);
             }
 
             // Only where nothing but the screen is written, and where no input lies outside of the root.
@@ -101,16 +96,11 @@ internal static class ScanCommand
                 !parsed.GetValue(options.NoCache) && CacheLocation.Folder() is { } folder && detail != TextDetail.Diagnostic
                 && targets.All(t => t.Path is OutputTarget.Stdout or OutputTarget.Stderr && t.Format != OutputFormat.Opsa)
                 && !parsed.GetValue(options.Exact) && !parsed.GetValue(options.Restore) && parsed.GetValue(options.BinaryLog) is null
-                && parsed.GetValue(options.Config) is null && parsed.GetValue(options.TimeLimit) is null
+                && parsed.GetValue(options.Config) is null && parsed.GetValue(options.TimeLimit) is null && !baselines.IsNamed(parsed)
                     ? new KeptScreen(folder, options.Place(parsed, path), [.. parsed.Tokens.Select(t => t.Value), $"{options.Today(parsed):O}", .. targets.Select(t => $"{ScreenOf(t)}")], cancellationToken)
                     : null;
 
-            Screen ScreenOf(OutputTarget target) => target.Path switch
-            {
-                OutputTarget.Stdout => Terminal.Behind(stdout, parsed.GetValue(colour)!),
-                OutputTarget.Stderr => Terminal.Behind(stderr, parsed.GetValue(colour)!),
-                _ => Screen.None,
-            };
+            Screen ScreenOf(OutputTarget target) => outputs.ScreenOf(parsed, target, stdout, stderr);
         });
         return command;
     }

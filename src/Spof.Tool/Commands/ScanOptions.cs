@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using System.Globalization;
 using Spof.Analysis.Acceptances;
 using Spof.Files;
+using Spof.Tool.Baselines;
 using Spof.Tool.Risks;
 using Spof.Tool.Scanning;
 using Spof.Tool.Settings;
@@ -14,6 +15,8 @@ internal sealed class ScanOptions
 {
     private const string VerbosityName = "--verbosity";
     private const string Diagnostic = "diagnostic";
+
+    public static Argument<string> PathArgument() => new("path") { Description = "Folder, solution or project; the current folder when left out.", DefaultValueFactory = _ => "." };
 
     public Option<string?> Root { get; } = new("--root") { HelpName = "folder", Description = "Root of the repository: build files up to it are read, and paths in SARIF start there; default: nearest parent with .git, else the scanned folder." };
 
@@ -119,13 +122,21 @@ internal sealed class ScanOptions
         return new NextCommands(path == "." ? null : path, resultFile, [.. options]);
     }
 
+    /// <summary>The same scan of what the system was before.</summary>
+    public EarlierState Earlier(ParseResult parsed, string path, CancellationToken cancellationToken) => new(Place(parsed, path).Root, copy => Request(parsed, path, copy), cancellationToken);
+
+    /// <param name="parsed">The command line.</param>
+    /// <param name="path">Scanned path as the user wrote it.</param>
+    /// <param name="copy">A folder that is read in place of the root; null for none.</param>
     /// <exception cref="UserError">The path does not exist, or the configuration is wrong.</exception>
-    public ScanRequest Request(ParseResult parsed, string path)
+    public ScanRequest Request(ParseResult parsed, string path, string? copy = null)
     {
         var (folder, projectFile, root) = Place(parsed, path);
+        string InCopy(string original) => copy is not null && ScanRoot.IsBelow(root, original) ? Path.GetFullPath(Path.GetRelativePath(root, original), copy) : original;
+        var config = parsed.GetValue(Config) is { } named && copy is not null && InCopy(Path.GetFullPath(named)) is var earlier && File.Exists(earlier) ? earlier : parsed.GetValue(Config);
         var noConfig = parsed.GetValue(NoConfig);
         var today = Today(parsed);
-        var settings = noConfig ? SpofSettings.Default : SettingsFile.Load(parsed.GetValue(Config), folder, root);
+        var settings = noConfig ? SpofSettings.Default : SettingsFile.Load(config, InCopy(folder), InCopy(root));
         var deployments = settings.Deployments with
         {
             Values = [.. (parsed.GetValue(Values) ?? []).Select(file => ScannedFile(Values, file, folder))],
@@ -137,11 +148,11 @@ internal sealed class ScanOptions
         };
         return new ScanRequest
         {
-            Folder = folder,
-            ProjectFile = projectFile,
-            Root = root,
+            Folder = InCopy(folder),
+            ProjectFile = projectFile is not null && File.Exists(InCopy(projectFile)) ? InCopy(projectFile) : null,
+            Root = InCopy(root),
             Settings = settings with { Deployments = deployments },
-            Risks = parsed.GetValue(IgnoreAcceptances) ? AcceptedRisks.None with { IsIgnored = true } : noConfig ? AcceptedRisks.None : RisksFile.Load(parsed.GetValue(Config), folder, root, today),
+            Risks = parsed.GetValue(IgnoreAcceptances) ? AcceptedRisks.None with { IsIgnored = true } : noConfig ? AcceptedRisks.None : RisksFile.Load(config, InCopy(folder), InCopy(root), today),
             Today = today,
             Environment = parsed.GetValue(Environment),
             Target = parsed.GetValue(Target),
@@ -149,7 +160,7 @@ internal sealed class ScanOptions
             IsExact = parsed.GetValue(Exact),
             Restores = parsed.GetValue(Restore),
             CacheFolder = parsed.GetValue(NoCache) ? null : CacheLocation.Folder(),
-            BinaryLog = parsed.GetValue(BinaryLog) is { } log ? ExistingFile(log, BinaryLog.Name) : null,
+            BinaryLog = parsed.GetValue(BinaryLog) is { } log && copy is null ? ExistingFile(log, BinaryLog.Name) : null,
         };
     }
 
@@ -181,7 +192,7 @@ internal sealed class ScanOptions
     }
 
     /// <summary>Only counts and switches are shown again.</summary>
-    private static string WithoutSecrets(string assignments) =>
+    public static string WithoutSecrets(string assignments) =>
         assignments.Split(',').All(a => a.Split('=') is [_, var value] && (bool.TryParse(value, out _) || byte.TryParse(value, out _))) ? assignments : assignments.Split('=')[0] + "=…";
 
     private static string ScannedFile(Option option, string path, string folder) => ExistingFile(path, option.Name) is var full && ScanRoot.IsBelow(folder, full)

@@ -10,6 +10,25 @@ internal enum OutputFormat
 
     /// <summary>Open-PSA Model Exchange Format: the system as a fault tree.</summary>
     Opsa,
+    Html,
+
+    /// <summary>Markdown for the summary of a job.</summary>
+    Md,
+
+    /// <summary>Markdown for a pull request; empty where there is nothing to say.</summary>
+    Comment,
+    Csv,
+    JUnit,
+
+    /// <summary>Its code quality report.</summary>
+    GitLab,
+    MsBuild,
+
+    /// <summary>Annotations of GitHub Actions.</summary>
+    GitHub,
+
+    /// <summary>Issues of Azure Pipelines.</summary>
+    Azure,
 }
 
 /// <param name="Format">What is written.</param>
@@ -20,6 +39,9 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
 
     /// <summary>Where text for people goes when stdout carries a file format; no path is empty.</summary>
     public const string Stderr = "";
+
+    /// <summary>As users write them, with commas.</summary>
+    public static string FormatNames => string.Join(", ", Enum.GetNames<OutputFormat>()).ToLowerInvariant();
 
     /// <summary>True for a file that later commands can answer from; nothing can be read back from a device.</summary>
     public bool IsResultFile => Format == OutputFormat.Json && Path is not (Stdout or Stderr) && !System.IO.Path.GetFullPath(Path).StartsWith("/dev/", StringComparison.Ordinal);
@@ -67,8 +89,11 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
         ".xml" when text.EndsWith(".opsa.xml", StringComparison.OrdinalIgnoreCase) => new OutputTarget(OutputFormat.Opsa, text),
         ".sarif" => new OutputTarget(OutputFormat.Sarif, text),
         ".json" => new OutputTarget(OutputFormat.Json, text),
+        ".html" => new OutputTarget(OutputFormat.Html, text),
+        ".md" => new OutputTarget(OutputFormat.Md, text),
+        ".csv" => new OutputTarget(OutputFormat.Csv, text),
         ".txt" => new OutputTarget(OutputFormat.Text, text),
         _ when text.Length == 0 => throw new UserError("'-o' names no file"),
-        var extension => throw new UserError($"cannot tell the format of '{text}' from '{extension}'; write json=…, sarif=…, opsa=… or text=…"),
+        var extension => throw new UserError($"cannot tell the format of '{text}' from '{extension}'; write FORMAT=PATH with one of {FormatNames}"),
     };
 }

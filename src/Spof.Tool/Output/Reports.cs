@@ -2,9 +2,7 @@ using System.Text;
 using Spof.Analysis.Availability;
 using Spof.Analysis.FaultTrees;
 using Spof.Analysis.FaultTrees.OpenPsa;
-using Spof.Files;
 using Spof.Model.Json;
-using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Output;
 
@@ -17,15 +15,14 @@ internal sealed class Reports : IDisposable
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
 
     private readonly Assessment _assessment;
-    private readonly ScanRequest _request;
-    private readonly TextDetail _detail;
-    private readonly NextCommands _commands;
+    private readonly RunContext _run;
+    private readonly ReportStyle _style;
     private readonly List<(string Path, Draft Content)> _drawn = [];
     private readonly List<string> _faults = [];
 
-    public Reports(Assessment assessment, ScanRequest request, GateResult gate, TextDetail detail, NextCommands commands, IEnumerable<OutputTarget> targets, Func<OutputTarget, Screen> screenOf)
+    public Reports(Assessment assessment, RunContext run, ReportStyle style, IEnumerable<OutputTarget> targets, Func<OutputTarget, Screen> screenOf)
     {
-        (_assessment, _request, Gate, _detail, _commands) = (assessment, request, gate, detail, commands);
+        (_assessment, _run, _style) = (assessment, run, style);
         foreach (var target in targets)
         {
             if (target.Format == OutputFormat.Opsa)
@@ -38,9 +35,6 @@ internal sealed class Reports : IDisposable
             }
         }
     }
-
-    /// <summary>How the scan ends.</summary>
-    public GateResult Gate { get; }
 
     /// <exception cref="UserError">An output could not be written; all others are.</exception>
     public void Write(TextWriter stdout, TextWriter stderr)
@@ -83,28 +77,31 @@ internal sealed class Reports : IDisposable
 
     private void Write(OutputFormat format, Stream stream, Screen screen)
     {
-        switch (format)
+        using var text = new StreamWriter(stream, Utf8, leaveOpen: true) { NewLine = "\n" };
+        Action write = format switch
         {
-            case OutputFormat.Json:
-                SpofJson.Write(stream, _assessment);
-                break;
-            case OutputFormat.Sarif:
-                SarifReport.Write(stream, _assessment, new SarifOptions(CommandLine.Version, (int)Gate.Code, PathPrefix: _request.Prefix, ReadFile: ReadFile));
-                break;
-            default:
-                using (var text = new StreamWriter(stream, Utf8, leaveOpen: true) { NewLine = "\n" })
-                {
-                    new TextReport(text, _assessment, _detail, _commands, screen).Write();
-                }
-
-                break;
-        }
+            OutputFormat.Json => () => SpofJson.Write(stream, _assessment),
+            OutputFormat.Sarif => () => SarifReport.Write(
+                stream, _assessment, new(_run.ToolVersion, _run.ExitCode, PathPrefix: _run.PathPrefix, ReadFile: _style.ReadFile) { TitlesByFinding = _style.TitlesByFinding }),
+            OutputFormat.Html => () => HtmlReport.Write(text, _assessment, _run.ToolVersion),
+            OutputFormat.Md => () => new MarkdownReport(_assessment, _run).WriteSummary(text),
+            OutputFormat.Comment => () => new MarkdownReport(_assessment, _run).WriteComment(text, _style.CommentWhen),
+            OutputFormat.Csv => () => FindingCsv.Write(text, _assessment, _run),
+            OutputFormat.JUnit => () => JUnitReport.Write(text, _assessment, _run),
+            OutputFormat.GitLab => () => CodeQualityReport.Write(stream, _assessment, _run),
+            OutputFormat.MsBuild => () => LogLines.WriteMsBuild(text, _assessment, _run),
+            OutputFormat.GitHub => () => LogLines.WriteGitHub(text, _assessment, _run),
+            OutputFormat.Azure => () => LogLines.WriteAzure(text, _assessment, _run),
+            _ when _style.IsNewOnly => () => ChangeReport.WriteText(text, _assessment, screen, _style.Detail),
+            _ => new TextReport(text, _assessment, _style.Detail, _style.Commands, screen).Write,
+        };
+        write();
     }
 
     /// <summary>An Open-PSA file holds one target: of several that are judged, each gets a file with its name.</summary>
     private void DrawFaultTrees(string path)
     {
-        DeploymentTarget[] judged = [.. _assessment.System.Targets.Where(t => t.Role == TargetRole.Judged)];
+        DeploymentTarget[] judged = [.. _assessment.System.JudgedTargets];
         if (judged.Length == 0 || (judged.Length > 1 && path == OutputTarget.Stdout))
         {
             _faults.Add($"an Open-PSA file holds one target, and {judged.Length} are judged{(judged.Length > 1 ? $": choose one with --target {string.Join(" or ", judged.Select(t => t.Id))}, or name a file" : "")}");
@@ -122,11 +119,5 @@ internal sealed class Reports : IDisposable
                 _faults.Add(judged.Length == 1 ? problem.Message : $"{target.Id}: {problem.Message}");
             }
         }
-    }
-
-    private string? ReadFile(string relativePath)
-    {
-        var path = Path.GetFullPath(Path.Combine(_request.Folder, relativePath));
-        return ScanRoot.IsBelow(_request.Root, path) && File.Exists(path) ? File.ReadAllText(path) : null;
     }
 }

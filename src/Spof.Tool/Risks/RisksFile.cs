@@ -16,9 +16,14 @@ internal static class RisksFile
     /// <exception cref="SettingsException">The file is no list of entries.</exception>
     public static AcceptedRisks Load(string? config, string folder, string root, DateOnly today)
     {
-        var file = config is null ? SettingsFile.Find([Name], folder, root) : Path.Combine(Path.GetDirectoryName(Path.GetFullPath(config))!, Name);
-        return file is not null && File.Exists(file)
+        var file = Locate(config, folder, root);
+        return File.Exists(file)
             ? RisksReader.Read(SettingsFile.Shown(file, folder), SettingsFile.Read(file, root), today)
             : AcceptedRisks.None;
     }
+
+    /// <summary>Where it lies, or would be made.</summary>
+    /// <inheritdoc cref="Load" path="/param"/>
+    public static string Locate(string? config, string folder, string root) =>
+        config is null ? SettingsFile.Find([Name], folder, root) ?? Path.Combine(folder, Name) : Path.Combine(Path.GetDirectoryName(Path.GetFullPath(config))!, Name);
 }

@@ -54,13 +54,14 @@ internal static class Gate
             return new GateResult(ExitCode.Incomplete, $"not judged, {Math.Floor((coverage.Share ?? 0) * 100):0} % known (gate.coverage: {assessment.LeastCoverage:0.#} %)");
         }
 
-        var open = assessment.Findings.Where(f => f.TargetRole == TargetRole.Judged && f.Level > FindingLevel.None).ToArray();
+        var open = assessment.OpenFindings.Where(f => !f.IsInBaseline).ToArray();
+        var isNew = assessment.Changes is null ? "" : "new ";
         if (budget && NotEstimated(assessment) is { } unknown)
         {
             return new GateResult(ExitCode.Incomplete, $"the availability of '{unknown.Name}' could not be estimated (gate.budget)");
         }
 
-        var tripped = open.Where(f => f.Level >= failOn).GroupBy(f => f.Level).OrderByDescending(g => g.Key).Select(g => Counted(g.Count(), g.Key.ToString().ToLowerInvariant())).ToArray();
+        var tripped = open.Where(f => f.Level >= failOn).GroupBy(f => f.Level).OrderByDescending(g => g.Key).Select(g => Counted(g.Count(), isNew + g.Key.ToString().ToLowerInvariant())).ToArray();
         var missed = budget ? open.Count(f => f.RuleId == MissedTarget) : 0;
         var level = failOn.ToString().ToLowerInvariant();
         string[] reasons =
@@ -72,7 +73,7 @@ internal static class Gate
         var failed = assessment.System.Gaps.FirstOrDefault(g => g is { IsError: true, Subject: GapSubject.Rendering } && assessment.LeastCoverage > 0);
         return reasons.Length > 0 ? new GateResult(ExitCode.Gate, string.Join("; ", reasons) + alone)
             : failed is not null ? new GateResult(ExitCode.Incomplete, $"not judged: a part of what {failed.Deploys} deploys could not be rendered")
-            : new GateResult(ExitCode.Passed, $"passed (fail-on {level}){alone}");
+            : new GateResult(ExitCode.Passed, $"passed (fail-on {level}){(isNew.Length > 0 ? " beside the baseline" : "")}{alone}");
 
         static string Counted(int n, string word) => n == 1 ? $"1 {word}" : $"{n} {word}s";
     }

@@ -1,5 +1,8 @@
 using Spof.Analysis;
 using Spof.Analysis.Acceptances;
+using Spof.Files;
+using Spof.Tool.Baselines;
+using Spof.Tool.Output;
 
 namespace Spof.Tool.Scanning;
 
@@ -45,6 +48,13 @@ internal sealed record ScanRequest
     /// <summary>Full path of the binary log of a build; null for none.</summary>
     public string? BinaryLog { get; init; }
 
+    /// <summary>Full path of the baseline that the repository keeps, or would keep.</summary>
+    /// <exception cref="UserError">It leads out of the root.</exception>
+    public string BaselineFile => RepositoryFile.Inside(Root, Path.Combine(Folder, Settings.Baseline ?? EarlierState.UsualFile));
+
     /// <summary>The scanned folder as seen from the root, with a trailing slash; empty for the root itself.</summary>
     public string Prefix => Folder == Root ? "" : Path.GetRelativePath(Root, Folder).Replace('\\', '/') + "/";
+
+    /// <summary>The text of a scanned file; null for one that is not there.</summary>
+    public string? ReadFile(string relativePath) => Path.GetFullPath(Path.Combine(Folder, relativePath)) is var path && ScanRoot.IsBelow(Root, path) && File.Exists(path) ? File.ReadAllText(path) : null;
 }

@@ -12,17 +12,13 @@ internal static class SettingsFile
     /// <param name="root">Root of the repository.</param>
     /// <exception cref="UserError">The named file is missing, or a link leads out of the root.</exception>
     /// <exception cref="SettingsException">The file is wrong.</exception>
-    public static SpofSettings Load(string? named, string folder, string root)
-    {
-        if (named is not null && !File.Exists(named))
-        {
-            throw new UserError($"the configuration file '{named}' does not exist");
-        }
+    public static SpofSettings Load(string? named, string folder, string root) =>
+        Locate(named, folder, root) is { } file ? SettingsReader.Read(Shown(file, folder), Read(file, root)) : SpofSettings.Default;
 
-        return (named is null ? Find(Names, folder, root) : Path.GetFullPath(named)) is { } file
-            ? SettingsReader.Read(Shown(file, folder), Read(file, root))
-            : SpofSettings.Default;
-    }
+    /// <summary>Its full path; null where there is none.</summary>
+    /// <inheritdoc cref="Load"/>
+    public static string? Locate(string? named, string folder, string root) =>
+        named is null ? Find(Names, folder, root) : File.Exists(named) ? Path.GetFullPath(named) : throw new UserError($"the configuration file '{named}' does not exist");
 
     /// <summary>The first of these files in the folder, or in the nearest parent up to the root; null where there is none.</summary>
     public static string? Find(IReadOnlyCollection<string> names, string folder, string root)

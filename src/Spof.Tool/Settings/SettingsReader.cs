@@ -23,7 +23,7 @@ internal static class SettingsReader
 
         var inputs = Mapping(root, "inputs", "environment", "manifests");
         var manifests = Mapping(inputs, "manifests", "include", "exclude", "helm", "kustomize", "terraform", "parameters");
-        var gate = Mapping(root, "gate", "failOn", "coverage", "budget");
+        var gate = Mapping(root, "gate", "failOn", "coverage", "budget", "baseline", "newOnly");
         var settings = new SpofSettings
         {
             System = OptionalText(root, "system"),
@@ -44,6 +44,8 @@ internal static class SettingsReader
             FailOn = OneOf<FindingLevel>(gate, "failOn"),
             LeastCoverage = Number(gate, "coverage", 0, 100) ?? Assessment.UsualLeastCoverage,
             BudgetGate = Boolean(gate, "budget") ?? false,
+            Baseline = OptionalText(gate, "baseline") is { } baseline ? Path.Combine(Path.GetDirectoryName(path) ?? "", baseline) : null,
+            NewOnly = Boolean(gate, "newOnly") ?? false,
         };
         return settings.BudgetGate && settings.EntryPoints.All(e => (e.Target ?? e.ReadTarget ?? e.WriteTarget) is null)
             ? throw new SettingsException(gate!["budget"]!.At, "no entry point has a 'target' that its downtime could be held against")

@@ -131,5 +131,8 @@ internal static class YamlValues
     /// <summary>A value that is not what its key asks for.</summary>
     public static SettingsException Wrong(YamlNode node, string key, string expected) => new(node.At, $"'{key}' must be {expected}");
 
+    /// <summary>A text as a file that the tool writes holds it: on one line, and read back as a text whatever it says.</summary>
+    public static string Quoted(string text) => $"'{SafeText.MakeSafe(text, 1000).Replace("'", "''", StringComparison.Ordinal)}'";
+
     private static string CamelCase(string name) => char.ToLowerInvariant(name[0]) + name[1..];
 }

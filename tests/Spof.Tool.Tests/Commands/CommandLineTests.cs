@@ -43,6 +43,16 @@ public sealed class CommandLineTests : IDisposable
     [InlineData("routes")]
     [InlineData("doctor")]
     [InlineData("faulttree")]
+    [InlineData("graph")]
+    [InlineData("report")]
+    [InlineData("diff")]
+    [InlineData("watch")]
+    [InlineData("baseline")]
+    [InlineData("risk")]
+    [InlineData("init")]
+    [InlineData("config")]
+    [InlineData("completions")]
+    [InlineData("mcp")]
     public async Task Help_fits_a_hundred_columns_and_has_examples_and_exit_codes(string command)
     {
         var (code, text, _) = await Shop.RunAsync(command, "--help");

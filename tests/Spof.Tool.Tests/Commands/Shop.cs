@@ -52,6 +52,12 @@ internal sealed class Shop : IDisposable
         File.WriteAllText(Path(relative), text);
     }
 
+    /// <summary>The same with so many instances of the web server.</summary>
+    public static string WithWeb(int replicas) => Manifest.Replace("replicas: 1\n  selector: { matchLabels: { app: web }", $"replicas: {replicas}\n  selector: {{ matchLabels: {{ app: web }}", StringComparison.Ordinal);
+
+    /// <summary>Any other command about this folder.</summary>
+    public Task<(int Code, string Out, string Error)> AskAsync(params string[] args) => RunAsync([.. args, "--path", Folder]);
+
     public Task<(int Code, string Out, string Error)> ScanAsync(params string[] args) => RunAsync(["scan", Folder, .. args]);
 
     /// <summary>With the chain of each finding, where no other verbosity is asked for.</summary>
@@ -65,5 +71,10 @@ internal sealed class Shop : IDisposable
         return (code, output.ToString(), error.ToString());
     }
 
-    public void Dispose() => Directory.Delete(Folder, recursive: true);
+    public void Dispose()
+    {
+        // Git protects its objects from writing, which on Windows keeps them from being deleted.
+        Array.ForEach(new DirectoryInfo(Folder).GetFiles("*", new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.ReparsePoint }), file => file.IsReadOnly = false);
+        Directory.Delete(Folder, recursive: true);
+    }
 }

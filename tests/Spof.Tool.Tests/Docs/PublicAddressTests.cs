@@ -24,7 +24,7 @@ public sealed class PublicAddressTests
     public void No_other_file_holds_the_address()
     {
         var address = new Uri(RuleBook.Home);
-        var files = new[] { "src", "docs", "tests", "samples", "schema", ".github", ".ci" }.SelectMany(f => FilesBelow(new DirectoryInfo(Path.Combine(Repository.Root, f))))
+        var files = new[] { "src", "docs", "tests", "samples", "schema", "templates", ".github", ".ci" }.SelectMany(f => FilesBelow(new DirectoryInfo(Path.Combine(Repository.Root, f))))
             .Concat(Directory.GetFiles(Repository.Root)).ToArray();
         Assert.Contains(files, f => f.EndsWith("SPOF7001.md", StringComparison.Ordinal));
         Assert.Equal([Properties], files.Where(f => File.ReadAllText(f).Contains(address.Host + address.AbsolutePath, StringComparison.OrdinalIgnoreCase)));

@@ -11,9 +11,9 @@ namespace Spof.Tool.Tests.Samples;
 public sealed class SarifValidatorTests
 {
     [Theory]
-    [InlineData("FragileShop")]
-    [InlineData("ResilientShop")]
-    public async Task The_public_validator_finds_no_error_with_the_code_scanning_rules_on(string sample)
+    [InlineData("FragileShop", true)]
+    [InlineData("ResilientShop", false)]
+    public async Task The_public_validator_finds_no_error_with_the_code_scanning_rules_on(string sample, bool titlesByFinding)
     {
         var program = Environment.GetEnvironmentVariable("SPOF_SARIF_MULTITOOL");
         Assert.SkipWhen(string.IsNullOrEmpty(program), "SPOF_SARIF_MULTITOOL names no validator.");
@@ -25,7 +25,7 @@ public sealed class SarifValidatorTests
             var output = Path.Combine(folder, "validation.sarif");
             await using (var stream = File.Create(input))
             {
-                SarifReport.Write(stream, await Scanned.SampleAsync(sample), new SarifOptions("0.1.0", 1, ReadFile: p => File.ReadAllText(Path.Combine(Repository.Sample(sample), p))));
+                SarifReport.Write(stream, await Scanned.SampleAsync(sample), new SarifOptions("0.1.0", 1, ReadFile: p => File.ReadAllText(Path.Combine(Repository.Sample(sample), p))) { TitlesByFinding = titlesByFinding });
             }
 
             var start = new ProcessStartInfo(program!, ["validate", input, "-o", output, "--log", "ForceOverwrite", "--rule-kind", "Sarif;Gh", "--level", "Error;Warning"])

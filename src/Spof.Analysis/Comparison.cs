@@ -1,0 +1,124 @@
+namespace Spof.Analysis;
+
+/// <summary>Answers "what does this change make worse?": holds an assessment against what was there before.</summary>
+public sealed class Comparison
+{
+    private readonly Assessment _now;
+    private readonly Baseline _before;
+    private readonly HashSet<string?> _targets;
+    private readonly Dictionary<(string? Target, string Id), EntryPoint> _entryPoints;
+    private readonly ILookup<(string? Target, string Whole), KnownEntryPoint> _known;
+
+    private Comparison(Assessment now, Baseline before)
+    {
+        (_now, _before) = (now, before);
+        _targets = [.. now.System.JudgedTargets.Select(t => t.Id)];
+        _entryPoints = now.System.JudgedTargets.SelectMany(t => t.EntryPoints, (t, e) => (Key: ((string?)t.Id, e.Id), e)).DistinctBy(e => e.Key).ToDictionary();
+        _known = before.EntryPoints.ToLookup(e => ((string?)e.TargetId, WholeOf(e.Id, e.Routes)));
+    }
+
+    /// <summary>The assessment with its <see cref="Assessment.Changes"/>, and with a mark on each finding that the baseline has.</summary>
+    public static Assessment Compare(Assessment now, Baseline before) => new Comparison(now, before).Run();
+
+    /// <summary>The id of all that answers there, of which an entry point may be some routes.</summary>
+    private static string WholeOf(string id, ImmutableArray<string> routes) => routes.IsEmpty ? id : id[..Math.Max(0, id.LastIndexOf('#'))];
+
+    private static IEnumerable<(string Target, Component Part)> PartsOf(Assessment assessment) =>
+        assessment.System.JudgedTargets.SelectMany(t => t.Components.Where(c => c.CanFail), (t, c) => (t.Id, c));
+
+    /// <summary>The worse of reading and writing.</summary>
+    private static Dictionary<(string? Target, string Id), (double? Minutes, bool IsStated)> DowntimesOf(Assessment assessment) => assessment.Targets
+        .SelectMany(t => t.Availability?.EntryPoints ?? [], (t, e) => (Key: ((string?)t.TargetId, e.EntryPointId), Estimate: e))
+        .GroupBy(e => e.Key, e => e.Estimate)
+        .ToDictionary(modes => modes.Key, modes => (modes.All(e => e.Percent is not null) ? EntryPointAvailability.MinutesPerYear(modes.Min(e => e.Percent!.Value)) : (double?)null, modes.All(e => e.IsStated)));
+
+    private Assessment Run()
+    {
+        var earlier = Match();
+        var changes = _now.JudgedFindings.Select(f => ChangeOf(f, earlier.GetValueOrDefault(f.Fingerprint))).OfType<FindingChange>().ToList();
+        var counting = changes.Where(c => c.Kind <= ChangeKind.Worse).Select(c => c.Now!.Fingerprint).ToHashSet(StringComparer.Ordinal);
+        changes.AddRange(_before.Findings.ExceptBy(earlier.Values.Select(f => f.Fingerprint), f => f.Fingerprint).OrderByDescending(f => f.Level).Select(f => new FindingChange(ChangeKind.Gone, null, f, [])));
+        var source = _before.Source;
+        return _now with
+        {
+            Findings = [.. _now.Findings.Select(f => f with { IsInBaseline = earlier.ContainsKey(f.Fingerprint) && !counting.Contains(f.Fingerprint) && (f.Acceptance is null || f.IsAccepted) })],
+            Changes = new()
+            {
+                Findings = [.. changes.OrderBy(c => c.Kind)],
+                Downtimes = source is null ? [] : [.. Downtimes(source).OrderByDescending(d => d.IsWorse).ThenByDescending(d => d.Now - d.Before)],
+                Parts = source is null ? [] : [.. Parts(source)],
+                KnownBefore = _now.System.Coverage.Missing > source?.System.Coverage.Missing && _now.System.Coverage.Share < source.System.Coverage.Share ? source.System.Coverage.Share : null,
+            },
+        };
+    }
+
+    /// <summary>
+    /// By the fingerprint of each finding, what it was before. A target is called after its folder, and so is a Compose project without a name: where one is no more, its findings
+    /// are told again by rule and name, if that leaves no choice.
+    /// </summary>
+    private Dictionary<string, KnownFinding> Match()
+    {
+        var present = _now.JudgedFindings.Select(f => f.Fingerprint).ToHashSet(StringComparer.Ordinal);
+        var earlier = _before.Findings.Where(f => present.Contains(f.Fingerprint)).DistinctBy(f => f.Fingerprint).ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
+        var oldTargets = _before.EntryPoints.Select(e => e.TargetId).ToHashSet(StringComparer.Ordinal);
+        var orphans = _before.Findings.Where(f => f.TargetId is not null && !_targets.Contains(f.TargetId)).ToLookup(f => (f.RuleId, f.NodeName, f.Class));
+        foreach (var same in _now.JudgedFindings.Where(f => f.TargetId is not null && !oldTargets.Contains(f.TargetId)).GroupBy(f => (f.RuleId, f.NodeName, f.Class)))
+        {
+            if (same.Count() == orphans[same.Key].Count())
+            {
+                same.OrderBy(f => f.Level).Zip(orphans[same.Key].OrderBy(f => f.Level)).ToList().ForEach(pair => earlier.TryAdd(pair.First.Fingerprint, pair.Second));
+            }
+        }
+
+        return earlier;
+    }
+
+    private FindingChange? ChangeOf(Finding now, KnownFinding? before)
+    {
+        var stopped = (before?.Stops ?? []).ToHashSet(StringComparer.Ordinal);
+        ImmutableArray<string> alsoStops = before is null ? [] :
+        [
+            .. from id in now.Stops
+               let entryPoint = _entryPoints.GetValueOrDefault((now.TargetId, id))
+               where entryPoint is not null && Earlier(now.TargetId, entryPoint).Any(e => !stopped.Contains(e.Id))
+               select entryPoint.Name,
+        ];
+        ChangeKind? kind = now.IsAccepted ? (before?.IsAccepted == true ? null : ChangeKind.Accepted)
+            : before is null or { IsAccepted: true } ? ChangeKind.New
+            : now.Level < before.Level ? ChangeKind.Better
+            : now.Level > before.Level || !alsoStops.IsEmpty ? ChangeKind.Worse
+            : now.Place?.At.Path != before.Path ? ChangeKind.Moved
+            : null;
+        return kind is { } changed ? new(changed, now, before, alsoStops) : null;
+    }
+
+    /// <summary>The entry points that took some of the same requests.</summary>
+    private IEnumerable<KnownEntryPoint> Earlier(string? target, EntryPoint entryPoint) =>
+        _known[(target, WholeOf(entryPoint.Id, entryPoint.Routes))].Where(e => e.Routes.IsEmpty || entryPoint.Routes.IsEmpty || e.Routes.Intersect(entryPoint.Routes).Any());
+
+    private IEnumerable<DowntimeChange> Downtimes(Assessment source)
+    {
+        var (before, now) = (DowntimesOf(source), DowntimesOf(_now));
+        return from entryPoint in _entryPoints
+               let earlier = Earlier(entryPoint.Key.Target, entryPoint.Value).Select(e => before.GetValueOrDefault((e.TargetId, e.Id))).OrderBy(e => e.Minutes ?? double.MaxValue).ToArray()
+               where earlier.Length > 0
+               let estimate = now.GetValueOrDefault(entryPoint.Key)
+               let change = new DowntimeChange(entryPoint.Value.Name, earlier[0].Minutes, estimate.Minutes, earlier[0].IsStated && estimate.IsStated)
+               where Downtime.InYear(change.Before, change.IsStated) != Downtime.InYear(change.Now, change.IsStated)
+               select change;
+    }
+
+    private IEnumerable<PartChange> Parts(Assessment source)
+    {
+        var areSeveral = _targets.Count > 1;
+        var (before, now) = (PartsOf(source).ToLookup(Key, p => p.Part), PartsOf(_now).ToLookup(Key, p => p.Part));
+        return from key in now.Concat(before).Select(same => same.Key).Distinct()
+               let was = before[key].FirstOrDefault()
+               let part = now[key].FirstOrDefault()
+               where $"{was?.Instances}" != $"{part?.Instances}"
+               let either = part ?? was!
+               select new PartChange(either.Id, either.Name, either.Kind == ComponentKind.ThirdParty, was?.Instances, part?.Instances);
+
+        (string?, string) Key((string Target, Component Part) one) => (areSeveral ? one.Target : null, one.Part.Name);
+    }
+}

@@ -1,0 +1,112 @@
+using System.Text.RegularExpressions;
+
+namespace Spof.Manifests.Scanning;
+
+/// <summary>
+/// Finds what a file tells scanners to pass over, and the resource that is meant. It reads lines and their indentation, for no parser keeps comments, and a template is
+/// no document of its format yet.
+/// </summary>
+internal sealed partial class SuppressionReader
+{
+    /// <summary>What a file holds that has any.</summary>
+    private static readonly string[] Marks = ["spof:accept", "spof/accept", "checkov", "kube-linter.io/", "kube-score/ignore"];
+
+    private readonly string _path;
+    private readonly string[] _lines;
+
+    private SuppressionReader(string path, string text) => (_path, _lines) = (path, text.Split('\n'));
+
+    public static Suppression[] Read(string path, string text) => Array.Exists(Marks, mark => text.Contains(mark, StringComparison.Ordinal)) ? [.. new SuppressionReader(path, text).All()] : [];
+
+    private static int IndentOf(string line) => line.Length - line.TrimStart().Length;
+
+    /// <summary>False for an empty line, a comment, a decorator and an action of a template.</summary>
+    private static bool IsContent(string line) => line.AsSpan().TrimStart() is [not ('#' or '@'), ..] text && !text.StartsWith("//") && !text.StartsWith("{{");
+
+    private static IEnumerable<(string Check, StatedAcceptance? Stated)> Ours(string text, SourcePosition at)
+    {
+        var statement = Statement().Match(text);
+        string? Field(string name) => statement.Groups["key"].Captures.Zip(statement.Groups["value"].Captures).LastOrDefault(f => f.First.Value == name).Second?.Value.Trim('"');
+        var reason = statement.Groups["reason"].Value.Trim();
+        return [(statement.Groups["rule"].Value.ToUpperInvariant(), new StatedAcceptance(Field("owner"), reason.Length > 0 ? reason : null, Field("until"), at) { Ticket = Field("ticket") })];
+    }
+
+    private IEnumerable<Suppression> All() =>
+        from number in Enumerable.Range(0, _lines.Length)
+        from found in InLine(number)
+        let resource = ResourceAt(number)
+        select new Suppression(found.Check, new(_path, number + 1), resource.First + 1, resource.Last + 1, found.Stated);
+
+    private IEnumerable<(string Check, StatedAcceptance? Stated)> InLine(int number)
+    {
+        var (line, at) = (_lines[number].TrimEnd(), new SourcePosition(_path, number + 1));
+        if (Comment().Match(line) is { Success: true } comment)
+        {
+            return Ours(comment.Groups["text"].Value, at);
+        }
+
+        if (Annotation().Match(line) is { Success: true } annotation)
+        {
+            var text = annotation.Groups["text"].Value.TrimEnd(',').Trim('"', '\'');
+            return text is not ['|', ..] ? Ours(text, at)
+                : Enumerable.Range(number + 1, EndOfBlock(number) - number).Where(n => IsContent(_lines[n])).SelectMany(n => Ours(_lines[n].Trim(), new(_path, n + 1)));
+        }
+
+        return OfOthers().Match(line) is { Success: true } other ? other.Groups["id"].Captures.Select(id => ($"{other.Groups["scanner"].Value}:{id.Value}", (StatedAcceptance?)null)) : [];
+    }
+
+    /// <summary>A document of Kubernetes, a service of Compose, a resource of a cloud; in any other file the statement or block that begins there.</summary>
+    private (int First, int Last) ResourceAt(int number)
+    {
+        var anchor = Array.FindIndex(_lines, number, IsContent) is >= 0 and var next ? next : number;
+        if (_lines[anchor].StartsWith("---", StringComparison.Ordinal) && Array.FindIndex(_lines, anchor + 1, IsContent) is >= 0 and var below)
+        {
+            anchor = below;
+        }
+
+        int[] around = [.. Around(anchor)];
+        switch (Path.GetExtension(_path).ToLowerInvariant())
+        {
+            case ".yaml" or ".yml":
+                var first = Array.FindLastIndex(_lines, anchor, l => l.StartsWith("---", StringComparison.Ordinal)) + 1;
+                var end = Array.FindIndex(_lines, anchor + 1, l => l.StartsWith("---", StringComparison.Ordinal)) is >= 0 and var found ? found : _lines.Length;
+                return Array.Exists(_lines[first..end], l => l.StartsWith("kind:", StringComparison.Ordinal)) ? (first, end - 1)
+                    : around.Length > 1 ? Block(around[^2])
+                    : (anchor, anchor);
+            case ".tf" or ".tofu" or ".bicep":
+                return Block(around[^1]);
+            case ".json" or ".template":
+                return Block(around.Skip(1).FirstOrDefault(NamesType, anchor));
+            default:
+                return Block(anchor);
+        }
+    }
+
+    /// <summary>A line, and those that open the blocks around it, from the inside.</summary>
+    private IEnumerable<int> Around(int number)
+    {
+        for (var at = number; at >= 0; at = at == 0 ? -1 : Array.FindLastIndex(_lines, at - 1, l => IsContent(l) && IndentOf(l) < IndentOf(_lines[at])))
+        {
+            yield return at;
+        }
+    }
+
+    private bool NamesType(int opener) =>
+        _lines[(opener + 1)..(EndOfBlock(opener) + 1)].Where(IsContent).GroupBy(IndentOf).MinBy(level => level.Key)?.Any(l => l.TrimStart().StartsWith("\"type\"", StringComparison.OrdinalIgnoreCase)) == true;
+
+    private (int First, int Last) Block(int opener) => (opener, EndOfBlock(opener));
+
+    private int EndOfBlock(int opener) => (Array.FindIndex(_lines, opener + 1, l => IsContent(l) && IndentOf(l) <= IndentOf(_lines[opener])) is >= 0 and var next ? next : _lines.Length) - 1;
+
+    [GeneratedRegex(@"(^|\s)(#|//)\s{0,8}spof:accept\b(?<text>.*)", RegexOptions.ExplicitCapture)]
+    private static partial Regex Comment();
+
+    [GeneratedRegex("""^\s*["']?spof/accept["']?\s*[:=]\s*(?<text>.+)""", RegexOptions.ExplicitCapture)]
+    private static partial Regex Annotation();
+
+    [GeneratedRegex("""^\s*(?<rule>\S*)(\s+(?<key>\w+)=(?<value>"[^"]*"|\S+))*(\s+--(?<reason>.*))?""", RegexOptions.ExplicitCapture)]
+    private static partial Regex Statement();
+
+    [GeneratedRegex("""(?<scanner>checkov)(:skip=|\.io/skip\d+["']?:\s*["']?)(?<id>\w+)|ignore-check\.(?<scanner>kube-linter)\.io/(?<id>[\w-]+)|(?<scanner>kube-score)/ignore["']?:\s*["']?((?<id>[\w-]+)(,\s*|\b))+""", RegexOptions.ExplicitCapture)]
+    private static partial Regex OfOthers();
+}

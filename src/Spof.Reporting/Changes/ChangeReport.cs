@@ -1,0 +1,65 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Spof.Model.Json;
+
+namespace Spof.Reporting;
+
+/// <summary>What a change does, for a terminal and for programs.</summary>
+public static partial class ChangeReport
+{
+    private const int LabelWidth = 10;
+
+    private static readonly JsonSerializerOptions Options = JsonReports.Options(ChangeTypes.Default);
+
+    /// <param name="output">Takes the text.</param>
+    /// <param name="assessment">One that was compared.</param>
+    /// <param name="screen">How it is shown.</param>
+    /// <param name="detail">From detailed on, notes are listed too; quiet says nothing unless something is worse.</param>
+    public static void WriteText(TextWriter output, Assessment assessment, Screen screen, TextDetail detail)
+    {
+        var changes = assessment.Changes!;
+        if (detail == TextDetail.Quiet && !changes.IsWorse && assessment.OpenFindings.All(f => f.Acceptance is null))
+        {
+            return;
+        }
+
+        output.WriteLine($"{screen.Bold(SafeText.MakeSafe(assessment.System.Name))}: {ChangeText.Counts(assessment, changes)}");
+        foreach (var warning in ChangeText.Warnings(assessment))
+        {
+            output.WriteFilled("! ", warning, screen.Width);
+        }
+
+        foreach (var change in detail >= TextDetail.Detailed ? changes.Findings : changes.Notable)
+        {
+            var head = $"{Words.Describe(change.Kind),-LabelWidth}{SafeText.MakeSafe(change.NodeName)}  {SarifText.LevelOf(change.Now?.Level ?? change.Level)} {change.RuleId}";
+            output.WriteLine();
+            output.WriteLine($"{(change.Kind <= ChangeKind.Worse ? screen.Red(head) : change.Kind == ChangeKind.Gone ? screen.Green(head) : head)}  {screen.Faint(SafeText.MakeSafe($"{change.Now?.Place?.At}"))}".TrimEnd());
+            output.WriteFilled(new string(' ', LabelWidth), ChangeText.Sentence(change, changes), screen.Width);
+            if (change is { Kind: <= ChangeKind.Worse, Now: { } finding })
+            {
+                output.WriteFilled(new string(' ', LabelWidth), finding.Fix, screen.Width);
+            }
+        }
+
+        string[] rest = [.. ChangeText.Downtimes(changes).Take(20).Select(d => $"Downtime of {d.EntryPoints}: {d.Before} → {d.Now}."), .. ChangeText.Remarks(assessment)];
+        output.Write(rest.Length > 0 ? output.NewLine : "");
+        Array.ForEach(rest, line => output.WriteFilled("", line, screen.Width));
+    }
+
+    /// <summary>The members are told in <c>docs/pull-requests.md</c>.</summary>
+    public static string Json(Assessment assessment)
+    {
+        var changes = assessment.Changes!;
+        var findings = changes.Findings.Select(c => new Row(
+            Words.Describe(c.Kind), c.RuleId, SarifText.LevelOf(c.Now?.Level ?? c.Level), c.NodeId, c.NodeName, ChangeText.Sentence(c, changes), c.Now?.Place?.At.ToString(), c.Now?.Fingerprint ?? c.Before!.Fingerprint));
+        return JsonSerializer.Serialize(
+            new Document("1.0", changes.IsWorse, assessment.System.Coverage.Share, changes.KnownBefore, [.. findings], [.. changes.Downtimes], [.. changes.Parts]), Options.TypeInfo<Document>());
+    }
+
+    private sealed record Document(string SchemaVersion, bool IsWorse, double? Known, double? KnownBefore, Row[] Findings, DowntimeChange[] Downtimes, PartChange[] Parts);
+
+    private sealed record Row(string Change, string RuleId, string Level, string NodeId, string NodeName, string Text, string? At, string Fingerprint);
+
+    [JsonSerializable(typeof(Document))]
+    private sealed partial class ChangeTypes : JsonSerializerContext;
+}

@@ -1,0 +1,68 @@
+namespace Spof.Reporting;
+
+/// <summary>What a change does, in the words that the terminal and the comment share.</summary>
+internal static class ChangeText
+{
+    /// <summary>Such as "1 new, 1 gone, 8 in all", of errors and warnings.</summary>
+    public static string Counts(Assessment assessment, SystemChanges changes) => string.Join(", ", changes.Notable
+        .GroupBy(c => c.Kind, (kind, same) => $"{same.Count()} {Words.Describe(kind)}").DefaultIfEmpty("nothing new")
+        .Append($"{assessment.OpenFindings.Count(f => f.Level >= FindingLevel.Warning)} in all"));
+
+    public static string Sentence(FindingChange change, SystemChanges changes) => change switch
+    {
+        { Now: null } => changes.Parts.FirstOrDefault(p => p.Id == change.NodeId) switch
+        {
+            { Now: { } instances } => $"Now {instances} {(instances.Max == 1 ? "instance" : "instances")}.",
+            not null => "It is no part of the system any more.",
+            _ => $"No longer found: {RuleBook.Find(change.RuleId)?.Title ?? change.RuleId}.",
+        },
+        { Kind: ChangeKind.Worse, AlsoStops.IsEmpty: false } => $"It now also stops {Words.List(change.AlsoStops, 4)}.",
+        { Kind: ChangeKind.Accepted, Now.Acceptance: { } taken } => $"{change.Now.Message} Accepted {Words.Describe(taken)}",
+        { Kind: ChangeKind.Moved } => $"It stood in {change.Before!.Path}.",
+        { Kind: ChangeKind.Worse or ChangeKind.Better } => $"{change.Now.Message} Its level was {SarifText.LevelOf(change.Before!.Level)}.",
+        _ => change.Now.Message,
+    };
+
+    /// <summary>Entry points with the same figures share a line.</summary>
+    public static IEnumerable<(string EntryPoints, string Before, string Now)> Downtimes(SystemChanges changes) => changes.Downtimes
+        .GroupBy(d => (Before: Downtime.InYear(d.Before, d.IsStated), Now: Downtime.InYear(d.Now, d.IsStated)), (figures, same) => (Words.List(same.Select(d => d.EntryPoint), 4), figures.Before, figures.Now));
+
+    /// <summary>What a reviewer must know before all else.</summary>
+    public static IEnumerable<string> Warnings(Assessment assessment)
+    {
+        var known = Words.Known(assessment.System.Coverage.Share);
+        if (assessment.Basis != AnswerBasis.Deployment)
+        {
+            yield return assessment.Basis == AnswerBasis.TooLittle ? "No verdict: too little is known of what deploys this system." : "Judged by its code alone: nothing that was read deploys this system.";
+        }
+
+        if (assessment.Changes?.KnownBefore is { } before)
+        {
+            yield return $"Less is known than before, {known} instead of {Words.Known(before)}: what is gone may only be out of sight.";
+        }
+    }
+
+    /// <summary>What else there is to tell, a sentence each.</summary>
+    public static IEnumerable<string> Remarks(Assessment assessment)
+    {
+        if (assessment.Changes?.Parts.Where(p => p is { Before: null, IsThirdParty: true }).Select(p => p.Name).ToArray() is [_, ..] hosts)
+        {
+            yield return $"New third parties: {Words.List(hosts)}.";
+        }
+
+        if (assessment.OpenFindings.Where(f => f.Acceptance is not null).Select(f => f.NodeName).ToArray() is [_, ..] expired)
+        {
+            yield return $"Back, because their acceptance has ended: {Words.List(expired)}.";
+        }
+
+        if (assessment.JudgedFindings.Where(f => f.Acceptance is { EndsSoon: true }).Select(f => $"{f.NodeName} ({f.Acceptance!.Until:O})").ToArray() is [_, ..] ending)
+        {
+            yield return $"Accepted risks that end soon: {Words.List(ending)}.";
+        }
+
+        if (assessment.Changes?.Findings.Count(c => c is { Kind: ChangeKind.New, Level: FindingLevel.Note }) is > 0 and var notes)
+        {
+            yield return $"{Words.Count(notes, "note is", "notes are")} new.";
+        }
+    }
+}

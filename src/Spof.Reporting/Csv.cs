@@ -1,0 +1,15 @@
+namespace Spof.Reporting;
+
+/// <summary>Comma-separated values (RFC 4180).</summary>
+internal static class Csv
+{
+    public static void WriteRow(this TextWriter output, params IEnumerable<string?> cells) => output.Write(string.Join(',', cells.Select(Cell)) + "\n");
+
+    /// <summary>A table program takes a cell that begins so for a formula.</summary>
+    private static string Cell(string? text)
+    {
+        var safe = SafeText.MakeSafe(text ?? "", 2000);
+        safe = safe.Length > 1 && safe[0] is '=' or '+' or '@' or '-' ? "'" + safe : safe;
+        return safe.AsSpan().IndexOfAny(',', '"', '\'') < 0 ? safe : '"' + safe.Replace("\"", "\"\"") + '"';
+    }
+}

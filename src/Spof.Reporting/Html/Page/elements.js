@@ -1,0 +1,64 @@
+// Makes elements. Every text goes in as text, so that no scanned name can become markup.
+
+const byId = id => document.getElementById(id);
+
+function fill(element, attributes, children) {
+  for (const [name, value] of Object.entries(attributes)) {
+    if (typeof value === 'function') element.addEventListener(name, value);
+    else if (value !== undefined) element.setAttribute(name, value);
+  }
+  element.append(...children.flat(Infinity).filter(child => child));
+  return element;
+}
+
+/** `h('p.lead', { id: 'x' }, 'text')`; the attributes may be left out, and a function among them listens. */
+function h(selector, ...rest) {
+  const [tag, ...classes] = selector.split('.');
+  const attributes = rest[0]?.constructor === Object ? rest.shift() : {};
+  return fill(document.createElement(tag), { class: classes.join(' ') || undefined, ...attributes }, rest);
+}
+
+const svg = (tag, attributes, ...children) => fill(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
+
+/** The key brings the focus back after the page is drawn anew. */
+const button = (key, label, click, attributes = {}) => h('button', { type: 'button', 'data-key': key, click, ...attributes }, label);
+
+const ICONS = {
+  workload: 'M12 3l8 4.5v9L12 21l-8-4.5v-9zM4 7.5l8 4.5l8-4.5M12 12v9',
+  database: 'M5 6a7 3 0 1 0 14 0a7 3 0 1 0-14 0v12a7 3 0 0 0 14 0V6M5 12a7 3 0 0 0 14 0',
+  cache: 'M13 3L5 14h6l-1 7l9-11h-7z',
+  broker: 'M3 7h18v10H3zM8 7v10M13 7v10',
+  gateway: 'M3 12h18M8 12l5-7h8M8 12l5 7h8',
+  thirdparty: 'M7 18a4 4 0 0 1 0-8a5.5 5.5 0 0 1 10.5 1a3.5 3.5 0 0 1 0 7z',
+  secretstore: 'M6 11h12v9H6zM9 11V7a3 3 0 0 1 6 0v4',
+  scheduler: 'M4 12a8 8 0 1 0 16 0a8 8 0 1 0-16 0M12 7v5l3 2',
+  node: 'M4 4h16v7H4zM4 13h16v7H4zM7 7.5h2M7 16.5h2',
+};
+const DRAWN_AS = { objectstore: 'database', searchengine: 'database', volume: 'database', loadbalancer: 'gateway', dns: 'gateway', network: 'gateway', identityprovider: 'secretstore' };
+
+const icon = kind => svg('svg', { class: 'icon', viewBox: '0 0 24 24', 'aria-hidden': true }, svg('path', { d: ICONS[DRAWN_AS[kind] ?? kind] ?? ICONS.node }));
+
+/** A state by shape, word and colour. */
+const mark = (tone, word) => h(`span.mark.${tone}`, h('i', { 'aria-hidden': true }), word);
+
+/** The first items, and a button that adds as many again. */
+function paged(container, items, draw, size) {
+  let shown = 0;
+  const more = button(undefined, '', () => show(Math.max(size, 50)), { class: 'more' });
+  function show(count) {
+    container.append(...items.slice(shown, shown += count).map(draw));
+    more.textContent = `${items.length - shown} more`;
+    more.hidden = shown >= items.length;
+  }
+  show(size);
+  return more;
+}
+
+const pagedList = (selector, items, draw, size) => (list => [list, paged(list, items, draw, size)])(h(selector));
+
+function table({ title, note, head, rows }, size) {
+  const body = h('tbody');
+  const more = paged(body, rows, row => h('tr', row.map((cell, i) => h('td', { 'data-label': head[i] }, cell))), size);
+  return h('section.sheet', h('h2', title), h('p.faint', note),
+    rows.length ? [h('table', h('thead', h('tr', head.map(name => h('th', { scope: 'col' }, name)))), body), more] : h('p', 'Nothing to list.'));
+}

@@ -1,0 +1,217 @@
+// The page is a function of the address: what follows "#" holds the tab, the selection and what is gone.
+
+const TABS = { map: 'Map', findings: 'Findings', fixes: 'Fixes', domains: 'Domains', load: 'Load', budget: 'Downtime', accepted: 'Accepted', coverage: 'Coverage', method: 'Method' };
+const STATES = [['up', 'goes on'], ['less', 'goes on with less'], ['open', 'not known'], ['warning', 'may stop'], ['error', 'stops']];
+
+async function unpack(id) {
+  const text = byId(id).textContent, bytes = Uint8Array.fromBase64?.(text) ?? Uint8Array.from(atob(text), c => c.charCodeAt(0));
+  return new Response(new Response(bytes).body.pipeThrough(new DecompressionStream('deflate'))).json();
+}
+
+const targets = await unpack('overview');
+targets.forEach(one => one.nodes = new Map([...one.parts, ...one.domains].map(node => [node.id, node])));
+let state, target, losses, fix, simulation, outcome;
+
+function go(changes) {
+  for (const [key, value] of Object.entries(changes)) {
+    state.delete(key);
+    [value].flat().filter(one => one).forEach(one => state.append(key, one));
+  }
+  history['find' in changes ? 'replaceState' : 'pushState'](null, '', `#${state}`);
+  render();
+}
+
+/** `gone` names what is lost as a whole, `one` each single instance. */
+const without = (key, id) => state.getAll(key).filter(other => other !== id);
+const lose = id => go({ tab: null, part: id, gone: [...without('gone', id), id], one: without('one', id) });
+const restore = id => go({ gone: without('gone', id), one: without('one', id) });
+const restoreAll = () => go({ gone: null, one: null, fix: null });
+
+function readState() {
+  state = new URLSearchParams(location.hash.slice(1));
+  target = targets[Number(state.get('target'))] ?? targets[0];
+  losses = new Map();
+  state.getAll('one').filter(id => target.nodes.has(id)).forEach(id => losses.set(id, (losses.get(id) ?? 0) + 1));
+  state.getAll('gone').filter(id => target.nodes.has(id)).forEach(id => losses.set(id, 0));
+  fix = target.fixes?.find(one => one.id === state.get('fix') && one.model);
+  const tried = fix ?? target;
+  simulation = tried.model && (tried.simulation ??= new Simulation(tried.model));
+  outcome = losses.size > 0 && simulation?.lose(losses);
+}
+
+/** What has become of a part: its tone, a word, and the round in which it fell. Nothing for one that is untouched. */
+function fateOf(part) {
+  const position = outcome && simulation.positions.get(part.id);
+  if (!outcome || position === undefined) return undefined;
+  const own = outcome.fallOf(position), lost = outcome.instances.get(position) ?? 0;
+  if (outcome.overloaded.has(position)) return own.state === STOPPED ? ['error', 'overloaded', 0] : ['warning', 'may be overloaded', 0];
+  if (own.state === STOPPED && own.round === 0) return lost < part.instances ? ['error', 'too few left', 0] : ['gone', 'gone', 0];
+  const worst = (part.routes ?? []).map(id => outcome.fallOf(simulation.positions.get(id) ?? -1)).reduce((a, b) => b.state > a.state ? b : a, own);
+  if (worst !== own && worst.state === STOPPED) return ['error', 'routes stop', worst.round];
+  return worst.state > UP ? [...STATES[worst.state], worst.round] : lost > 0 ? ['up', 'hit, goes on', 0] : undefined;
+}
+
+const selectable = node => ({ 'data-node': node.id, 'aria-pressed': state.get('part') === node.id, dblclick: () => lose(node.id) });
+const isDomainLost = id => losses.has(id) || (target.nodes.has(id) && isDomainLost(target.nodes.get(id).parent));
+
+function card(part, share) {
+  const [tone, word] = (isDomainLost(share?.domainId) ? ['gone', 'gone'] : fateOf(part)) ?? (!outcome && part.level ? [part.level, 'single point'] : []);
+  return button(`part ${part.id} ${share?.domainId}`, [
+    icon(part.kind), h('b', part.name), h('small', part.what, share?.instances < part.instances && `, ${share.instances} here`), tone && mark(tone, word),
+  ], () => go({ part: part.id }), { ...selectable(part), class: `card ${tone ?? ''} ${outcome && tone ? 'hit' : ''}` });
+}
+
+const heading = domain => button(`part ${domain.id}`, [h('small', domain.kind), h('b', domain.name), isDomainLost(domain.id) ? mark('gone', 'gone') : !outcome && domain.level && mark(domain.level, 'single point')],
+  () => go({ part: domain.id }), { ...selectable(domain), class: 'title' });
+
+function mapOf(view, fallen) {
+  const wanted = (state.get('find') ?? '').toLowerCase(), selected = target.nodes.get(state.get('part'));
+  const urgent = target.urgent ??= ['error', 'warning', undefined].flatMap(level => target.parts.filter(part => part.level === level));
+  if (view === 'domains' || wanted) {
+    const isWanted = part => part.name.toLowerCase().includes(wanted), first = target.parts.length > MOST_IN_DOMAINS ? [...fallen.keys()].filter(isWanted) : [];
+    return domainMap(target, placesOf(target, first), wanted ? placesOf(target, urgent.filter(isWanted)) : target.places ??= placesOf(target, urgent), card, heading);
+  }
+  connect(target);
+  const isDown = part => ['gone', 'error'].includes(fallen.get(part)?.[0]);
+  return flowMap(target, selected?.needs ? selected : urgent[0], card,
+    edge => isDown(edge.from) && isDown(edge.to) && edge.strength === 'hard' ? 'broken' : [edge.from, edge.to].includes(selected) ? 'chosen' : '');
+}
+
+function stateOfEntryPoint([read, write, start]) {
+  const worst = Math.max(read, write), [tone, word] = STATES[worst];
+  return worst < NOT_KNOWN && start === STOPPED ? mark('less', 'runs, cannot start') : mark(tone, worst > NOT_KNOWN && read !== write ? `${word} ${read > write ? 'reading' : 'writing'}` : word);
+}
+
+function verdict() {
+  const count = (least, most) => outcome.entryPoints.filter(([read, write]) => Math.max(read, write) >= least && Math.max(read, write) <= most).length;
+  const stopped = count(STOPPED, STOPPED), open = count(NOT_KNOWN, MAY_STOP);
+  const all = `of ${target.entryPoints.length} entry point${target.entryPoints.length === 1 ? '' : 's'}`;
+  return open && !stopped ? `${open} ${all} may stop` : `${stopped} ${all} ${stopped === 1 ? 'stops' : 'stop'}${open ? `; ${open} more may` : ''}`;
+}
+
+function impact(fallen) {
+  const rows = target.entryPoints.map((entry, e) => ({ entry, states: outcome ? outcome.entryPoints[e] : [UP, UP, UP] }))
+    .sort((a, b) => Math.max(b.states[READ], b.states[WRITE]) - Math.max(a.states[READ], a.states[WRITE]) || a.entry.tier - b.entry.tier);
+  const waves = [...Map.groupBy([...fallen].filter(([, [tone]]) => tone === 'gone' || tone === 'error'), ([, fate]) => fate[2]).values()];
+  const names = wave => wave.slice(0, 4).map(([part]) => part.name).join(', ') + (wave.length > 4 ? ` and ${wave.length - 4} more` : '');
+  return h('section.sheet', h('h2', outcome ? verdict() : 'Entry points'),
+    pagedList('ul.entries', rows, ({ entry, states }) => h('li', h('span', entry.name), outcome ? stateOfEntryPoint(states) : h('small', `tier ${entry.tier}`)), 8),
+    waves.length > 1 && [h('h3', 'In this order'), pagedList('ol.wave', waves, wave => h('li', names(wave)), 5)]);
+}
+
+const fixSwitch = one => button(`fix ${one.id}`, one.text, () => go(one === fix ? { fix: null } : { tab: null, fix: one.id, part: one.node, ...losses.size ? {} : { gone: one.node } }),
+  { role: 'switch', 'aria-checked': one === fix });
+
+function selection() {
+  const node = target.nodes.get(state.get('part'));
+  if (!node) return h('section.sheet.hint', h('h2', 'If this disappears, what stops?'), h('p.faint', 'Choose a part, host or zone on the map, and make it disappear.'));
+  connect(target);
+  const lost = losses.get(node.id), fixes = (target.fixes ?? []).filter(one => one.node === node.id && one.model);
+  const links = (title, edges, end) => edges?.length > 0 && [h('h3', title), pagedList('div.row', edges, edge => button(undefined, edge[end].name, () => go({ part: edge[end].id }), { class: 'link' }), 6)];
+  return h('section.sheet.selection', h('h2', node.name), h('p.faint', node.what ?? node.kind), outcome && h('p.verdict', verdict()),
+    h('div.row.actions',
+      button('lose', lost === 0 ? 'Bring it back' : 'Make it disappear', () => (lost === 0 ? restore : lose)(node.id), { class: lost === 0 ? undefined : 'primary' }),
+      lost !== 0 && node.instances > (lost ?? 0) + 1 && button('one', 'Lose one instance', () => go({ one: [...state.getAll('one'), node.id] }))),
+    fixes.length > 0 && [h('h3', 'Try a fix'), fixes.map(fixSwitch)],
+    !outcome && [links('Needs', node.needs, 'to'), links('Needed by', node.users, 'from')],
+    target.findings?.some(f => f.node === node.id) && button('why', 'Show the evidence', () => go({ tab: 'findings', about: node.id }), { class: 'link why' }));
+}
+
+function fallenParts() {
+  const partOf = id => target.nodes.get(id) ?? target.parts[target.owners[id]];
+  const touched = new Set(outcome ? [...outcome.touched()].map(position => partOf(simulation.model.components[position])) : []);
+  return new Map([...touched].filter(part => part).map(part => [part, fateOf(part)]).filter(([, fate]) => fate).sort((a, b) => a[1][2] - b[1][2]));
+}
+
+const search = h('input', { type: 'search', placeholder: 'Find a part', 'aria-label': 'Find a part', 'data-key': 'find', input: () => go({ find: search.value }) });
+
+function mapTab() {
+  const view = state.get('view') ?? (innerWidth > 900 && fitsFlow(target) ? 'flow' : 'domains'), fallen = fallenParts();
+  search.value = state.get('find') ?? '';
+  return h('div.split',
+    h('section.sheet.map', { 'aria-label': 'Map', keydown: onMapKey },
+      h('div.bar', h('div.choice', Object.entries({ flow: 'Who needs whom', domains: 'Where it runs' }).map(([name, label]) => button(name, label, () => go({ view: name, find: null }), { 'aria-pressed': view === name }))), search),
+      mapOf(view, fallen),
+      (losses.size > 0 || fix) && h('div.row.strip', [...losses].map(([id, count]) => button(undefined, `Bring back ${count ? `${count} of ` : ''}${target.nodes.get(id).name}`, () => restore(id))),
+        fix && button(undefined, `Undo the fix of ${target.nodes.get(fix.node)?.name ?? fix.id}`, () => go({ fix: null })), button('reset', 'Reset all', restoreAll, { class: 'link' })),
+      h('p.keys', 'On the map: arrows move, ', h('kbd', 'x'), ' makes it disappear, ', h('kbd', 'r'), ' brings it back. The address of this page holds what you see.')),
+    h('div.stack.side', selection(), impact(fallen)));
+}
+
+function onMapKey(event) {
+  const id = event.target.dataset.node, all = [...event.currentTarget.querySelectorAll('[data-node]')];
+  const move = by => () => all[all.indexOf(event.target) + by]?.focus();
+  const action = { x: () => lose(id), r: () => restore(id), R: restoreAll, '/': () => search.focus(), ArrowDown: move(1), ArrowRight: move(1), ArrowUp: move(-1), ArrowLeft: move(-1) }[event.key];
+  if (id && action && !event.ctrlKey && !event.metaKey && !event.altKey) {
+    event.preventDefault();
+    action();
+  }
+}
+
+const findingRow = (finding, isOpen) => h('details', { open: isOpen ? '' : undefined },
+  h('summary', mark(finding.level, finding.level), h('b', finding.name), h('span', finding.state && h('em', finding.state), finding.message)),
+  h('div.evidence',
+    h('ol.chain', finding.chain.map(hop => h(hop.isInferred ? 'li.inferred' : 'li', h('small', `${hop.layer} · ${hop.at}${hop.isInferred ? ' · inferred' : ''}`), h('code', hop.text)))),
+    h('div', h('h3', 'What to do'), h('p', finding.fix), h('h3', `${finding.rule}, and why it has this level`), h('p.faint', finding.basis),
+      h('h3', 'To accept it'), h('code', finding.accept),
+      target.nodes.has(finding.node) && h('div.row.actions.controls', button(undefined, 'Make it disappear', () => lose(finding.node), { class: 'primary' })))));
+
+function findingsTab() {
+  const about = state.get('about'), findings = target.findings.filter(f => !about || f.node === about);
+  return h('section.sheet', h('h2', about ? `Findings about ${findings[0]?.name ?? 'this part'}` : 'Findings, the most urgent first'),
+    target.findingCount > target.findings.length && h('p.faint', `The page holds the first ${target.findings.length} of ${target.findingCount}; the result in JSON has all.`),
+    findings.length ? pagedList('div', findings, f => findingRow(f, f === findings[0]), 30) : h('p', 'Nothing to list.'));
+}
+
+const fixesTab = () => h('section.sheet', h('h2', 'Fixes, the best first'), h('p.faint', 'Each was tried out on the model. Switch one on to see the same loss with it. Costs are relative, as in "spof advise".'),
+  target.fixes.length ? pagedList('ol.fixes', target.fixes, one => h('li', one.model ? fixSwitch(one) : h('b', one.text), h('p', one.effect), h('p.faint', one.caution)), 30) : h('p', 'None was tried out. Each finding names its own.'));
+
+const tablesOf = (tab, size) => target.tables[tab].map(one => table(one, size));
+
+function renderHeader(tab) {
+  const isDark = (state.get('theme') ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light')) === 'dark';
+  const shown = `${targets.indexOf(target)} ${tab} ${isDark}`;
+  if (byId('tabs').dataset.shown === shown) return;
+  byId('tabs').dataset.shown = shown;
+  const link = (name, key, children, attributes) => button(key + name, children, () => go({ tab: name, about: null }), attributes);
+  document.documentElement.className = isDark ? 'dark' : 'light';
+  byId('tools').replaceChildren(
+    targets.length < 2 ? '' : h('select', { 'aria-label': 'Deployment', 'data-key': 'target', change: event => go({ target: event.target.value, part: null, gone: null, one: null, fix: null, about: null }) },
+      targets.map((one, i) => h('option', { value: i, selected: one === target ? '' : undefined }, `${one.name} (${i + 1} of ${targets.length})`))),
+    button('theme', isDark ? 'Light' : 'Dark', () => go({ theme: isDark ? 'light' : 'dark' })), button('print', 'Print', () => print()));
+  byId('summary').replaceChildren(h('div', h('h1', target.headline), h('p.lead', target.lead)),
+    h('div.figures', target.figures.map(figure => link(figure.tab, 'figure', [h('b', figure.value), h('small', figure.label)]))));
+  byId('tabs').replaceChildren(...Object.entries(TABS).map(([name, label]) => link(name, 'tab', label, { 'aria-current': name === tab ? 'page' : undefined })));
+}
+
+function render() {
+  const focused = document.activeElement, scrolled = document.querySelector('.scroll')?.scrollLeft;
+  readState();
+  const tab = Object.hasOwn(TABS, state.get('tab')) ? state.get('tab') : 'map';
+  renderHeader(tab);
+  byId('content').replaceChildren(tab === 'map' ? mapTab() : !target.model ? '' : tab === 'findings' ? findingsTab() : tab === 'fixes' ? fixesTab() : h('div.stack', tablesOf(tab, 30)));
+  byId('said').textContent = outcome ? `Without ${[...losses.keys()].map(id => target.nodes.get(id).name).join(', ')}: ${verdict()}.` : '';
+  if (scrolled) document.querySelector('.scroll')?.scrollTo(scrolled, 0);
+  if (focused !== document.body) {
+    const keyed = key => document.querySelector(`[data-key="${CSS.escape(key)}"]`);
+    (keyed(focused.dataset.key) ?? keyed('lose') ?? keyed(`tab${tab}`)).focus({ preventScroll: true });
+  }
+}
+
+addEventListener('popstate', render);
+addEventListener('afterprint', render);
+addEventListener('beforeprint', () => byId('content').replaceChildren(h('div.stack',
+  h('section.sheet', h('h2', 'Where it runs'), mapOf('domains', fallenParts())), outcome && impact(fallenParts()),
+  h('section.sheet', h('h2', 'Errors and warnings'), target.findings.filter(f => f.level !== 'note').map(f => findingRow(f, true))),
+  ['load', 'budget', 'accepted', 'coverage'].map(tab => tablesOf(tab, Infinity)))));
+
+render();
+document.body.offsetHeight; // The layout belongs to the first view.
+console.timeStamp('first view');
+await new Promise(resolve => setTimeout(resolve));
+(await unpack('details')).forEach((details, i) => {
+  Object.assign(targets[i], details);
+  for (const [route, owner] of Object.entries(details.owners)) (targets[i].parts[owner].routes ??= []).push(route);
+});
+if (state.size > 0) render();
+document.body.dataset.ready = true;

@@ -1,0 +1,32 @@
+using System.Text.Json;
+
+namespace Spof.Reporting;
+
+/// <summary>The code quality report of GitLab, which itself tells new from known by the fingerprints.</summary>
+public static class CodeQualityReport
+{
+    public static void Write(Stream stream, Assessment assessment, RunContext run)
+    {
+        var names = new EntryPointNames(assessment.System);
+        using var json = new Utf8JsonWriter(stream, new JsonWriterOptions { Indented = true, NewLine = "\n" });
+        json.WriteStartArray();
+        foreach (var finding in assessment.OpenFindings.DistinctBy(f => f.Fingerprint))
+        {
+            var at = run.PlaceOf(finding);
+            json.WriteStartObject();
+            json.WriteString("description", SafeText.MakeSafe(finding.Message, 1000));
+            json.WriteString("check_name", finding.RuleId);
+            json.WriteString("fingerprint", finding.Fingerprint);
+            json.WriteString("severity", finding.Level switch { FindingLevel.Error => names.StopsTierZero(finding) ? "blocker" : "critical", FindingLevel.Warning => "major", _ => "minor" });
+            json.WriteStartObject("location");
+            json.WriteString("path", at.Path);
+            json.WriteStartObject("lines");
+            json.WriteNumber("begin", at.Line);
+            json.WriteEndObject();
+            json.WriteEndObject();
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+    }
+}

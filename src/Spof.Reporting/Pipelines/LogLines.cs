@@ -1,0 +1,64 @@
+namespace Spof.Reporting;
+
+/// <summary>Findings as the lines that editors and pipelines pick out of a log. What a baseline has is left out.</summary>
+public static class LogLines
+{
+    /// <summary>GitHub shows ten annotations of a level for one step.</summary>
+    private const int MostOfLevel = 10;
+
+    /// <summary>As the compiler writes them; the matchers of editors and of setup-dotnet want the bracket at the end.</summary>
+    public static void WriteMsBuild(TextWriter output, Assessment assessment, RunContext run)
+    {
+        var system = SafeText.MakeSafe(assessment.System.Name).Replace('[', '(').Replace(']', ')');
+        foreach (var finding in Counting(assessment))
+        {
+            var at = run.PlaceOf(finding);
+            var level = finding.Level == FindingLevel.Note ? "info" : SarifText.LevelOf(finding.Level);
+            output.WriteLine($"{SafeText.MakeSafe(at.Path, 1000)}({at.Line},{at.Column}): {level} {finding.RuleId}: {SafeText.MakeSafe(finding.Message, 1000).Replace('[', '(').Replace(']', ')')} [{system}]");
+        }
+    }
+
+    /// <summary>Workflow commands of GitHub Actions, for errors and warnings.</summary>
+    public static void WriteGitHub(TextWriter output, Assessment assessment, RunContext run)
+    {
+        var names = new EntryPointNames(assessment.System);
+        foreach (var same in Counting(assessment).Where(f => f.Level >= FindingLevel.Warning).GroupBy(f => SarifText.LevelOf(f.Level)))
+        {
+            var shown = same.Count() > MostOfLevel ? MostOfLevel - 1 : MostOfLevel;
+            foreach (var finding in same.Take(shown))
+            {
+                var at = run.PlaceOf(finding);
+                output.WriteLine($"::{same.Key} file={Property(at.Path)},line={at.Line},col={at.Column},title={Property(names.TitleOf(finding))}::{Data($"{finding.Message} {finding.Fix}")}");
+            }
+
+            if (same.Count() > shown)
+            {
+                output.WriteLine($"::{same.Key}::{same.Count() - shown} more in the summary");
+            }
+        }
+
+        static string Data(string text) => SafeText.MakeSafe(text, 2000).Replace("%", "%25", StringComparison.Ordinal);
+        static string Property(string text) => Data(text).Replace(":", "%3A", StringComparison.Ordinal).Replace(",", "%2C", StringComparison.Ordinal);
+    }
+
+    /// <summary>Logging commands of Azure Pipelines, for errors and warnings.</summary>
+    public static void WriteAzure(TextWriter output, Assessment assessment, RunContext run)
+    {
+        Finding[] findings = [.. Counting(assessment).Where(f => f.Level >= FindingLevel.Warning)];
+        foreach (var finding in findings)
+        {
+            var at = run.PlaceOf(finding);
+            output.WriteLine($"##vso[task.logissue type={SarifText.LevelOf(finding.Level)};sourcepath={Property(at.Path)};linenumber={at.Line};columnnumber={at.Column};code={finding.RuleId}]{Data(finding.Message)}");
+        }
+
+        if (findings.Length > 0 && run.ExitCode == 0)
+        {
+            output.WriteLine("##vso[task.complete result=SucceededWithIssues]");
+        }
+
+        static string Data(string text) => SafeText.MakeSafe(text, 2000).Replace("%", "%AZP25", StringComparison.Ordinal);
+        static string Property(string text) => Data(text).Replace(";", "%3B", StringComparison.Ordinal).Replace("]", "%5D", StringComparison.Ordinal);
+    }
+
+    private static IEnumerable<Finding> Counting(Assessment assessment) => assessment.OpenFindings.Where(f => !f.IsInBaseline);
+}

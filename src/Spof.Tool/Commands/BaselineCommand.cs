@@ -1,0 +1,43 @@
+using System.CommandLine;
+using Spof.Analysis;
+using Spof.Model.Json;
+using Spof.Tool.Baselines;
+using Spof.Tool.Output;
+
+namespace Spof.Tool.Commands;
+
+/// <summary><c>spof baseline</c>: the findings of today in a file, so that only new ones trip the gate.</summary>
+internal static class BaselineCommand
+{
+    public static Command Create(TextWriter stdout, TextWriter stderr)
+    {
+        var (created, pruned) = (new AssessmentSource(), new AssessmentSource());
+        var create = new Command("create", $"Write all findings of today into {EarlierState.UsualFile}, or the file that spof.yml names");
+        created.AddTo(create);
+        create.SetAnswer(created.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        {
+            var request = created.Request(parsed);
+            var baseline = Baseline.FromAssessment(await created.LoadAsync(parsed, stderr, cancellationToken));
+            Write(request.BaselineFile, baseline);
+            stdout.WriteLine($"{RepositoryFile.Shown(request.BaselineFile)}: {baseline.Findings.Length} known. Commit it.");
+            stdout.Write(request.Settings.Baseline is null ? $"Scans use it with --new-only, or with 'gate: {{ baseline: {EarlierState.UsualFile} }}' in spof.yml.{stdout.NewLine}" : "");
+            return (int)ExitCode.Passed;
+        });
+
+        var prune = new Command("prune", "Remove what is gone from the baseline, so that it cannot come back unseen");
+        pruned.AddTo(prune);
+        prune.SetAnswer(pruned.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
+        {
+            var file = pruned.Request(parsed).BaselineFile;
+            var baseline = EarlierState.FromFile(file);
+            var changes = Comparison.Compare(await pruned.LoadWholeAsync(parsed, stderr, cancellationToken), baseline).Changes!;
+            KnownFinding[] gone = [.. changes.Findings.Where(c => c.Kind == ChangeKind.Gone).Select(c => c.Before!)];
+            Write(file, baseline with { Findings = [.. baseline.Findings.Except(gone)] });
+            stdout.WriteLine($"{RepositoryFile.Shown(file)}: {gone.Length} removed, {baseline.Findings.Length - gone.Length} left.");
+            return (int)ExitCode.Passed;
+        });
+        return new("baseline", "Keep today's findings in a file, so that only new ones fail") { create, prune };
+    }
+
+    public static void Write(string file, Baseline baseline) => OutputFile.Write(file, stream => BaselineJson.Write(stream, baseline));
+}

@@ -1,0 +1,24 @@
+using System.CommandLine;
+using Spof.Tool.Output;
+
+namespace Spof.Tool.Commands;
+
+/// <summary><c>spof report</c>: draws the result of a scan once more.</summary>
+internal static class ReportCommand
+{
+    public static Command Create(TextWriter stdout, TextWriter stderr)
+    {
+        var outputs = new OutputOptions();
+        var result = new Argument<string>("result") { Description = "The spof.json of a scan." };
+        var command = new Command("report", "Draw the result of a scan again, without a scan") { result };
+        Array.ForEach(outputs.All, command.Options.Add);
+        command.SetAction(parsed =>
+        {
+            var file = parsed.GetValue(result)!;
+            var style = outputs.Style(parsed, TextDetail.Minimal, NextCommands.Default with { ResultFile = file });
+            using var reports = new Reports(AssessmentSource.ReadResult(file), new(CommandLine.Version), style, outputs.Targets(parsed), target => outputs.ScreenOf(parsed, target, stdout, stderr));
+            reports.Write(stdout, stderr);
+        });
+        return command;
+    }
+}

@@ -1,0 +1,90 @@
+using System.CommandLine;
+using System.Diagnostics;
+using System.Threading.Channels;
+using Spof.Analysis;
+using Spof.Files;
+using Spof.Tool.Output;
+using Spof.Tool.Scanning;
+
+namespace Spof.Tool.Commands;
+
+/// <summary><c>spof watch</c>: after each save, what it has changed.</summary>
+internal static class WatchCommand
+{
+    /// <summary>An editor saves in several steps.</summary>
+    private static readonly TimeSpan Settling = TimeSpan.FromMilliseconds(50);
+
+    public static Command Create(TextWriter stdout, TextWriter stderr)
+    {
+        var (options, pathArgument) = (new ScanOptions(), ScanOptions.PathArgument());
+        var command = new Command("watch", "Scan after each save, and show only what has changed") { pathArgument };
+        options.AddTo(command);
+        command.SetAction(async (parsed, cancellationToken) =>
+        {
+            var path = parsed.GetValue(pathArgument)!;
+            var saves = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+            using var watcher = Watch(options.Place(parsed, path).Root, () => saves.Writer.TryWrite(true));
+            var before = await ScanAsync();
+            new TextReport(stdout, before, options.Detail(parsed), options.Next(parsed, path, null), Terminal.Behind(stdout, "auto")).Write();
+            await stderr.WriteLineAsync("spof: watching; Ctrl+C ends it");
+            while (await saves.Reader.WaitToReadAsync(cancellationToken))
+            {
+                var time = Stopwatch.StartNew();
+                await Task.Delay(Settling, cancellationToken);
+                saves.Reader.TryRead(out _);
+                try
+                {
+                    var now = await ScanAsync();
+                    var compared = Comparison.Compare(now, Baseline.FromAssessment(before));
+                    var broken = now.System.Gaps.Where(g => g.IsError).ExceptBy(before.System.Gaps.Select(g => g.At.Path), g => g.At.Path).FirstOrDefault();
+                    if (broken is not null)
+                    {
+                        // A file that is half written hides findings; it does not cure them.
+                        throw new UserError($"{broken.At}: {broken.Reason}");
+                    }
+
+                    before = now;
+                    if (!compared.Changes!.IsSilent)
+                    {
+                        await stdout.WriteLineAsync();
+                        ChangeReport.WriteText(stdout, compared, Terminal.Behind(stdout, "auto"), options.Detail(parsed));
+                    }
+
+                    await stderr.WriteLineAsync($"spof: {(compared.Changes.IsSilent ? "no change" : "scanned")} ({time.Elapsed.TotalSeconds:0.0} s)");
+                }
+                catch (Exception problem) when (problem is UserError or SettingsException or IOException)
+                {
+                    await stderr.WriteLineAsync("spof: " + SafeText.MakeSafe(problem.Message, 2000));
+                }
+            }
+
+            Task<Assessment> ScanAsync() => TimeLimit.RunAsync(parsed.GetValue(options.TimeLimit), limited => Scan.RunAsync(options.Request(parsed, path), null, limited), cancellationToken);
+        });
+        return command;
+    }
+
+    private static FileSystemWatcher Watch(string root, Action saved)
+    {
+        var watcher = new FileSystemWatcher(root) { IncludeSubdirectories = true };
+        var cache = CacheLocation.Folder();
+        void OnChange(object sender, FileSystemEventArgs change)
+        {
+            var isOfTools = Path.GetRelativePath(root, change.FullPath).Split(Path.DirectorySeparatorChar).Any(name => name is "bin" or "obj" || ToolFolders.IsOne(name))
+                || Path.GetExtension(change.FullPath) is ".log" or ".txt" || (cache is not null && ScanRoot.IsBelow(cache, change.FullPath));
+            if (!isOfTools)
+            {
+                saved();
+            }
+        }
+
+        watcher.Changed += OnChange;
+        watcher.Created += OnChange;
+        watcher.Deleted += OnChange;
+        watcher.Renamed += OnChange;
+
+        // Too many changes at once to be told one by one.
+        watcher.Error += (_, _) => saved();
+        watcher.EnableRaisingEvents = true;
+        return watcher;
+    }
+}

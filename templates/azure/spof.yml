@@ -1,0 +1,33 @@
+# Steps for Azure Pipelines. They need the tool manifest that 'spof init' writes.
+parameters:
+  - name: path
+    default: "."
+  - name: args
+    default: ""
+steps:
+  - task: UseDotNet@2
+    inputs: { version: 10.x }
+  - displayName: Single points of failure
+    env:
+      SCANNED: ${{ parameters.path }}
+      MORE_OPTIONS: ${{ parameters.args }}
+    bash: |
+      set -eu
+      read -ra options <<<"--nologo $MORE_OPTIONS"
+      # A pull request is checked out merged into its target.
+      if [ "$BUILD_REASON" = PullRequest ]; then
+        base=$(git cat-file -p HEAD | awk '$1 == "parent" && !found++ { print $2 }')
+        git cat-file -e "$base^{commit}" 2>/dev/null || echo "##vso[task.logissue type=warning]The base of this pull request is not here: check out with fetchDepth 2."
+        options+=("--baseline=$base")
+      fi
+      reports=$AGENT_TEMPDIRECTORY/spof
+      mkdir -p "$reports"
+      dotnet tool restore
+      code=0
+      dotnet spof scan "$SCANNED" "${options[@]}" -o azure=- -o "$reports/spof.sarif" -o "$reports/spof.html" -o "$reports/spof.md" || code=$?
+      if [ -f "$reports/spof.md" ]; then
+        echo "##vso[task.uploadsummary]$reports/spof.md"
+        echo "##vso[artifact.upload artifactname=CodeAnalysisLogs]$reports/spof.sarif"
+        echo "##vso[artifact.upload artifactname=spof-report]$reports/spof.html"
+      fi
+      exit "$code"

@@ -1,0 +1,43 @@
+#!/usr/bin/env bash
+# The scan of action.yml. It ends well whatever is found, so that the reports are uploaded; the last step of the action ends with the code.
+set -euo pipefail
+
+read -ra tool <<<"${TOOL_COMMAND:-dotnet tool exec --yes SpofAnalyzers.Tool@$TOOL_VERSION --}"
+read -ra options <<<"--sarif-titles finding ${MORE_OPTIONS:-}"
+
+base=$BASELINE
+if [ "$base" = auto ]; then
+  base=${BASE_SHA:-}
+  # A pull request is checked out merged into its target, which may have moved on since the event was written.
+  if [ -n "$base" ] && [[ ${GITHUB_REF:-} == refs/pull/*/merge ]] && [ "$(git rev-parse HEAD)" = "${GITHUB_SHA:-}" ]; then
+    base=$(git cat-file -p HEAD | awk '$1 == "parent" && !found++ { print $2 }')
+  fi
+  if [ -n "$base" ] && ! git cat-file -e "$base^{commit}" 2>/dev/null; then
+    git fetch --quiet --no-tags --depth=1 origin "$base" || true
+  fi
+fi
+case $base in
+  '') ;;
+  none) options+=(--ignore-baseline) ;;
+  *) options+=("--baseline=$base") ;;
+esac
+
+mkdir -p "$REPORTS"
+rm -f "$REPORTS/spof.json"
+code=0
+"${tool[@]}" scan "$SCANNED" "${options[@]}" -o github=- -o "$REPORTS/spof.sarif" -o "$REPORTS/spof.html" -o "$REPORTS/spof.json" \
+  -o "$REPORTS/summary.md" -o "comment=$REPORTS/comment.md" || code=$?
+
+# Where nothing is written there was no scan, whatever the code: one that could not be installed ends in 1, as findings do.
+if [ ! -f "$REPORTS/spof.json" ]; then
+  echo "exit-code=2" >>"$GITHUB_OUTPUT"
+  exit 0
+fi
+
+cat "$REPORTS/summary.md" >>"$GITHUB_STEP_SUMMARY"
+{
+  echo "exit-code=$code"
+  for format in sarif html json; do echo "$format=$REPORTS/spof.$format"; done
+  jq -r '[.findings[] | select(.targetRole == "judged" and (.level == "error" or .level == "warning") and .acceptance.state != "accepted")]
+    | "spof-count=\(length)", "new-count=\(map(select(.isInBaseline | not)) | length)"' "$REPORTS/spof.json"
+} >>"$GITHUB_OUTPUT"

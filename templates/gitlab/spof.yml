@@ -1,0 +1,21 @@
+# A job for GitLab CI. It needs the tool manifest that 'spof init' writes, and the .NET 10 SDK: name an image with it in the variable DOTNET_SDK_IMAGE.
+spof:
+  image: $DOTNET_SDK_IMAGE
+  variables:
+    SCANNED: "."
+    GIT_DEPTH: "0"
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+  script:
+    - dotnet tool restore
+    - >-
+      dotnet spof scan "$SCANNED" ${CI_MERGE_REQUEST_DIFF_BASE_SHA:+"--baseline=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"}
+      -o gitlab=spof-report/code-quality.json -o junit=spof-report/junit.xml -o spof-report/spof.html
+  artifacts:
+    when: always
+    expose_as: Single points of failure
+    paths: [spof-report/spof.html]
+    reports:
+      codequality: spof-report/code-quality.json
+      junit: spof-report/junit.xml

@@ -1,0 +1,149 @@
+using System.Text;
+using System.Text.Json;
+using Deque.AxeCore.Commons;
+using PuppeteerSharp;
+using Spof.Analysis;
+using Spof.Analysis.Tests;
+using Spof.Analysis.Tests.Oracle;
+using Spof.Model;
+using Spof.Tool.Tests.Output;
+using Spof.Tool.Tests.Samples;
+using Shop = Spof.Tool.Tests.Commands.Shop;
+
+namespace Spof.Tool.Tests.Page;
+
+/// <summary>The report in a real browser.</summary>
+public sealed class PageTests(Browser browser) : IClassFixture<Browser>
+{
+    private const string Database = "k8s:shop/StatefulSet/orders-db";
+
+    private static readonly string[] Views =
+        ["view=flow", $"view=flow&part={Database}&gone={Database}", "view=domains&gone=domain:zone/eu-west-1a", "tab=findings", "tab=fixes", "tab=domains", "tab=load", "tab=budget", "tab=coverage", "tab=method"];
+
+    private static Task ShowAsync(IPage page, string state) => page.EvaluateFunctionAsync("state => { history.pushState(null, '', '#' + state); dispatchEvent(new PopStateEvent('popstate')); }", state);
+
+    private static Task<string> TextAsync(IPage page, string selector) => page.EvaluateFunctionAsync<string>("selector => document.querySelector(selector).textContent", selector);
+
+    private static async Task TabToAsync(IPage page, string text)
+    {
+        for (var pressed = 0; !await page.EvaluateFunctionAsync<bool>("text => document.activeElement.matches('button') && document.activeElement.textContent.startsWith(text)", text); pressed++)
+        {
+            Assert.True(pressed < 60, $"The keyboard does not reach '{text}'.");
+            await page.Keyboard.PressAsync("Tab");
+        }
+
+        await page.Keyboard.PressAsync("Enter");
+    }
+
+    private static SystemModel SystemOf(DeploymentTarget target) => new() { Name = "random", Environment = "Production", Targets = [target] };
+
+    [Fact]
+    public async Task It_asks_for_nothing_but_itself_keeps_its_policy_and_shows_a_hostile_name_as_text()
+    {
+        using var shop = new Shop();
+        shop.Write("deploy/app.yaml", FormatTests.Hostile(Shop.Manifest));
+        await using var page = await browser.NewPageAsync();
+        List<string> requests = [], complaints = [];
+        page.Request += (_, e) => requests.Add(e.Request.Url);
+        page.Console += (_, e) => complaints.Add(e.Message.Text);
+        page.PageError += (_, e) => complaints.Add(e.Message);
+
+        await browser.OpenAsync(page, await Scanned.FolderAsync(shop.Folder));
+        foreach (var view in Views)
+        {
+            await ShowAsync(page, view);
+            Assert.Equal(0, await page.EvaluateExpressionAsync<int>("document.querySelectorAll('img, a').length"));
+        }
+
+        await ShowAsync(page, "");
+        Assert.Contains("<img src=x>", await TextAsync(page, "main"), StringComparison.Ordinal);
+        Assert.StartsWith("file:", Assert.Single(requests, url => !url.StartsWith("data:", StringComparison.Ordinal)), StringComparison.Ordinal);
+        Assert.Empty(complaints);
+        Assert.False(await page.EvaluateExpressionAsync<bool>("document.body.append(Object.assign(document.createElement('script'), { text: 'window.ran = true' })), 'ran' in window"));
+    }
+
+    [Fact]
+    public async Task The_keyboard_alone_makes_a_part_disappear_and_tries_its_fix_and_the_address_keeps_that()
+    {
+        var sample = await Scanned.SampleAsync("FragileShop");
+        await using var page = await browser.NewPageAsync();
+        await browser.OpenAsync(page, sample);
+
+        await TabToAsync(page, "orders-db");
+        await TabToAsync(page, "Make it disappear");
+        Assert.Equal("Without orders-db: 3 of 6 entry points stop.", await TextAsync(page, "[role=status]"));
+        await TabToAsync(page, "Add a standby");
+        await browser.OpenAsync(page, sample, new Uri(page.Url).Fragment[1..]);
+
+        Assert.Equal("Without orders-db: 0 of 6 entry points stop.", await TextAsync(page, "[role=status]"));
+    }
+
+    [Theory]
+    [InlineData("light", 1440)]
+    [InlineData("dark", 390)]
+    public async Task Axe_finds_no_violation_and_nothing_overlaps_or_is_cut_in_any_view(string theme, int width)
+    {
+        const string Defects = """
+            () => {
+              const cards = [...document.querySelectorAll('.card')].map(card => card.getBoundingClientRect());
+              return [
+                ...document.documentElement.scrollWidth > innerWidth ? ['the page is too wide'] : [],
+                ...[...document.querySelectorAll('button, td, code, h1, h2')].filter(e => e.scrollWidth > e.clientWidth + 1).map(e => `cut: ${e.textContent}`),
+                ...cards.filter((a, i) => cards.slice(0, i).some(b => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)).map(() => 'two boxes overlap'),
+              ];
+            }
+            """;
+        await using var page = await browser.NewPageAsync(width);
+        await browser.OpenAsync(page, await Scanned.SampleAsync("FragileShop"));
+        await page.EvaluateExpressionAsync(new BundledAxeScriptProvider().GetScript());
+        foreach (var view in Views)
+        {
+            await ShowAsync(page, $"theme={theme}&{view}");
+            var violations = await page.EvaluateExpressionAsync<string[]>("axe.run({ resultTypes: ['violations'] }).then(result => result.violations.map(v => `${v.id}: ${v.nodes[0].html}`))");
+            Assert.Empty(violations.Concat(await page.EvaluateFunctionAsync<string[]>(Defects)).Select(defect => $"{view}: {defect}"));
+        }
+    }
+
+    [Fact]
+    public async Task It_prints_with_its_evidence()
+    {
+        await using var page = await browser.NewPageAsync();
+        await browser.OpenAsync(page, await Scanned.SampleAsync("FragileShop"));
+        var pdf = Encoding.Latin1.GetString(await page.PdfDataAsync());
+        Assert.StartsWith("%PDF", pdf, StringComparison.Ordinal);
+        Assert.InRange(pdf.Split("/Type /Page\n").Length - 1, 3, 12);
+    }
+
+    [Fact]
+    public async Task Where_too_little_is_known_it_gives_no_all_clear()
+    {
+        using var folder = new TemporaryFolder().With("Pulumi.yaml", "name: shop\nruntime: dotnet\n");
+        await using var page = await browser.NewPageAsync();
+        await browser.OpenAsync(page, await Scanned.FolderAsync(folder.Root));
+        Assert.StartsWith("No verdict", await TextAsync(page, "h1"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Its_simulation_equals_the_engine_on_a_thousand_random_systems()
+    {
+        await using var page = await browser.NewPageAsync();
+        await page.AddScriptTagAsync(new AddTagOptions { Path = Path.Join(Repository.Root, "src", "Spof.Reporting", "Html", "Page", "simulation.js") });
+        var cases = Enumerable.Range(0, 1000).Select(seed =>
+        {
+            var (random, target) = (new Random(seed), RandomSystems.Create(seed));
+
+            // In every second one, load moves between alternatives.
+            var system = SystemOf(target = seed % 2 == 0 ? target : target with { Components = [.. target.Components.Select(c => c with { Capacity = SystemBuilder.Declared(random.Next(150), 100) })] });
+            LostNode[] nodes = [.. target.Components.Select(c => new LostNode(c.Id, c.CanFail && random.Next(3) == 0 ? 1 : null)), .. target.Domains.Select(d => new LostNode(d.Id))];
+            var losses = Enumerable.Range(1, 4).Select(count => nodes.OrderBy(_ => random.Next()).Take(count).ToArray()).ToArray();
+            return (Seed: seed, Model: new LossModel(system, target), Losses: losses, Answers: losses.Select(lost => string.Concat(WhatIf.Lose(system, target.Id, lost).Outcomes.Select(o => (int)o.State))).ToArray());
+        }).ToArray();
+
+        var simulated = await page.EvaluateFunctionAsync<string[][]>(
+            "text => JSON.parse(text).map(({ model, losses }) => losses.map(lost => new Simulation(model).lose(new Map(lost.map(one => [one.id, one.instances ?? 0]))).entryPoints.flat().join('')))",
+            JsonSerializer.Serialize(cases.Select(c => new { c.Model, c.Losses }), JsonSerializerOptions.Web));
+
+        Assert.Empty(cases.Where((c, i) => !c.Answers.SequenceEqual(simulated[i])).Select(c => $"{c.Seed}: {string.Join(' ', c.Answers)}, not {string.Join(' ', simulated[c.Seed])}"));
+        Assert.Equal("01234", string.Concat(cases.SelectMany(c => c.Answers).SelectMany(states => states).Distinct().Order()));
+    }
+}

@@ -1,0 +1,132 @@
+using System.Text.Json;
+using Spof.Tool.Tests.Commands;
+
+namespace Spof.Tool.Tests.Risks;
+
+/// <summary>A comment or annotation accepts the findings of one rule about the resource that it stands on, and about no other.</summary>
+public sealed class InlineAcceptanceTests
+{
+    private const string Statement = "SPOF7001 until=2027-03-31 owner=team-orders -- moves in spring";
+    private const string Database = "metadata: { name: orders-db, namespace: shop }\nspec:\n  replicas: 1";
+
+    private const string Compose = """
+        services:
+          web:
+            image: registry.example.com/web
+            ports: ["80:80"]
+            environment: { DB: "postgres://db/orders" }
+          ABOVE
+          db:
+            image: postgres:17
+            INSIDE
+        """;
+
+    private const string Terraform = """
+        provider "aws" { region = "eu-west-1" }
+        resource "aws_db_instance" "other" {
+          engine = "postgres"
+        }
+        ABOVE
+        resource "aws_db_instance" "db" {
+          INSIDE
+          engine = "postgres"
+        }
+        """;
+
+    private const string Bicep = """
+        resource other 'Microsoft.Cache/redis@2024-03-01' = {
+          name: 'other'
+          properties: { sku: { name: 'Basic' } }
+        }
+        ABOVE
+        @description('sessions')
+        resource db 'Microsoft.Cache/redis@2024-03-01' = {
+          name: 'db'
+          properties: { sku: { name: 'Basic' } }
+        }
+        """;
+
+    private const string CloudFormation = """
+        AWSTemplateFormatVersion: "2010-09-09"
+        Resources:
+          db:
+            Type: AWS::RDS::DBInstance
+            Metadata:
+              INSIDE
+            Properties: { Engine: postgres }
+          other:
+            Type: AWS::RDS::DBInstance
+            Properties: { Engine: postgres }
+        """;
+
+    private const string CloudFormationJson = """
+        {
+          "AWSTemplateFormatVersion": "2010-09-09",
+          "Resources": {
+            "other": { "Type": "AWS::RDS::DBInstance", "Properties": { "Engine": "postgres" } },
+            "db": {
+              "Type": "AWS::RDS::DBInstance",
+              "Properties": { "Engine": "postgres" },
+              "Metadata": {
+                INSIDE
+              }
+            }
+          }
+        }
+        """;
+
+    private static async Task<JsonElement> ScanAsync(string file, string text)
+    {
+        using var folder = new TemporaryFolder().With(file, text);
+        return JsonElement.Parse((await Shop.RunAsync("scan", folder.Root, "--now", "2027-01-15", "--format", "json")).Out);
+    }
+
+    private static string[] With(string member, JsonElement result) =>
+        [.. result.GetProperty("findings").EnumerateArray().Where(f => f.TryGetProperty(member, out _)).Select(f => f.GetProperty("nodeName").GetString()!).Distinct()];
+
+    [Theory]
+    [InlineData("apiVersion: apps/v1\nkind: StatefulSet", $"# spof:accept {Statement}\napiVersion: apps/v1\nkind: StatefulSet")]
+    [InlineData(Database, $"{Database} # spof:accept {Statement}")]
+    [InlineData(Database, $"metadata:\n  name: orders-db\n  namespace: shop\n  annotations:\n    spof/accept: \"{Statement}\"\nspec:\n  replicas: 1")]
+    [InlineData("metadata: { labels: { app: orders-db } }", $"metadata:\n      labels: {{ app: orders-db }}\n      annotations:\n        spof/accept: |\n          {Statement}")]
+    public async Task On_an_object_of_Kubernetes_or_its_pod_template(string part, string replaced) =>
+        Assert.Equal(["orders-db"], With("acceptance", await ScanAsync("app.yaml", Shop.Manifest.Replace(part, replaced, StringComparison.Ordinal))));
+
+    [Theory]
+    [InlineData("compose.yaml", Compose, "ABOVE", $"# spof:accept {Statement}")]
+    [InlineData("compose.yaml", Compose, "INSIDE", $"labels:\n      spof/accept: '{Statement}'")]
+    [InlineData("main.tf", Terraform, "ABOVE", "# spof:accept SPOF7001 until=2027-03-31 owner=me -- test data")]
+    [InlineData("main.tf", Terraform, "INSIDE", "// spof:accept SPOF7001 until=2027-03-31 owner=me -- test data")]
+    [InlineData("main.bicep", Bicep, "ABOVE", "// spof:accept SPOF7001 until=2027-03-31 owner=me -- test data")]
+    [InlineData("stack.yaml", CloudFormation, "INSIDE", "spof/accept: SPOF7001 until=2027-03-31 owner=me -- test data")]
+    [InlineData("stack.json", CloudFormationJson, "INSIDE", "\"spof/accept\": \"SPOF7001 until=2027-03-31 owner=me -- test data\"")]
+    public async Task On_or_above_a_resource_of_each_format(string file, string text, string place, string written) =>
+        Assert.Equal(["db"], With("acceptance", await ScanAsync(file, text.Replace(place, written, StringComparison.Ordinal).Replace("ABOVE", "", StringComparison.Ordinal).Replace("INSIDE", "", StringComparison.Ordinal))));
+
+    [Theory]
+    [InlineData("SPOF7001 until=2027-03-31 -- nobody's", "is void: 'Owner' is missing")]
+    [InlineData("SPOF7001 owner=me until=2027-03-31", "is void: 'Reason' is missing")]
+    [InlineData("SPOF7001 owner=me until=2030-01-01 -- for ever", "more than 365 days")]
+    [InlineData("SPOF7004 owner=me until=2027-03-31 -- another rule", "is stale")]
+    public async Task One_that_is_wrong_or_about_nothing_accepts_nothing_and_is_told(string statement, string told)
+    {
+        var result = await ScanAsync("app.yaml", Shop.Manifest.Replace(Database, $"{Database} # spof:accept {statement}", StringComparison.Ordinal));
+        Assert.Empty(With("acceptance", result));
+        Assert.Contains(told, Assert.Single(result.GetProperty("remarks").EnumerateArray()).GetProperty("text").GetString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("ignore-check.kube-linter.io/minimum-three-replicas: one is enough", true)]
+    [InlineData("kube-score/ignore: container-resources, deployment-replicas", true)]
+    [InlineData("ignore-check.kube-linter.io/latest-tag: about something else", false)]
+    public async Task What_another_scanner_passes_over_is_shown_and_not_accepted(string annotation, bool isShown)
+    {
+        var result = await ScanAsync("app.yaml", Shop.Manifest.Replace(Database, $"metadata:\n  name: orders-db\n  namespace: shop\n  annotations:\n    {annotation}\nspec:\n  replicas: 1", StringComparison.Ordinal));
+        Assert.Equal(isShown ? ["orders-db"] : [], With("acceptedElsewhere", result));
+        Assert.Empty(With("acceptance", result));
+    }
+
+    [Fact]
+    public async Task So_is_a_skipped_check_of_Checkov() =>
+        Assert.Equal(["db"], With("acceptedElsewhere", await ScanAsync("main.tf", Terraform.Replace("ABOVE", "", StringComparison.Ordinal).Replace("INSIDE", "#checkov:skip=CKV_AWS_157:test data", StringComparison.Ordinal))));
+}

@@ -1,0 +1,74 @@
+using Spof.Tool.Tests.Commands;
+
+namespace Spof.Tool.Tests.Risks;
+
+public sealed class RiskCommandTests : IDisposable
+{
+    private readonly Shop _shop = new();
+
+    public void Dispose() => _shop.Dispose();
+
+    private Task<(int Code, string Out, string Error)> RiskAsync(params string[] args) => _shop.AskAsync(["risk", .. args, "--now", "2027-01-15"]);
+
+    private Task<(int Code, string Out, string Error)> AcceptAsync(string name, params string[] more) =>
+        RiskAsync(["accept", name, "--owner", "team x", "--reason", "it's: #later", .. more.Contains("--until") ? [] : new[] { "--until", "2027-01-20" }, .. more]);
+
+    [Theory]
+    [InlineData("file", ".spof/risks.yml")]
+    [InlineData("inline", "deploy/app.yaml")]
+    public async Task A_risk_is_accepted_listed_renewed_and_pruned_where_it_is_written(string where, string file)
+    {
+        Assert.Equal(0, (await AcceptAsync("web", "--where", where, "--ticket", "OPS-1")).Code);
+        Assert.Equal(0, (await AcceptAsync("orders-db", "--where", where)).Code);
+        Assert.Equal(0, (await _shop.ScanAsync("--now", "2027-01-20", "--strict")).Code);
+        Assert.Contains($"web,SPOF7001,team x,2027-01-20,ends soon,\"it's: #later OPS-1\",{file}:", (await RiskAsync("list", "--format", "csv")).Out, StringComparison.Ordinal);
+
+        await RiskAsync("renew", "orders-db", "--until", "2027-06-30");
+        Assert.Equal(["what", "web"], (await RiskAsync("list", "--expiring", "30")).Out.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' ')[0]));
+
+        _shop.Write("spof.yml", "nodes: [{ match: web, replicas: 2 }]");
+        await RiskAsync("prune");
+        var left = await File.ReadAllTextAsync(_shop.Path(file));
+        Assert.DoesNotContain("2027-01-20", left, StringComparison.Ordinal);
+        Assert.DoesNotContain("OPS-1", left, StringComparison.Ordinal);
+        Assert.Equal(0, (await _shop.ScanAsync("--now", "2027-06-30", "--strict")).Code);
+    }
+
+    [Theory]
+    [InlineData("more than 365 days", "--until", "2030-01-01")]
+    [InlineData("has passed", "--until", "2027-01-14")]
+    [InlineData("it stops other entry points", "--entry-point", "admin")]
+    public async Task What_a_scan_would_not_take_is_not_written(string said, params string[] options)
+    {
+        var (code, _, error) = await AcceptAsync("web", options);
+        Assert.Equal(2, code);
+        Assert.Contains(said, error, StringComparison.Ordinal);
+        Assert.False(File.Exists(_shop.Path(".spof/risks.yml")));
+    }
+
+    [Fact]
+    public async Task A_dry_run_writes_nothing()
+    {
+        Assert.Contains("rule: SPOF7001", (await AcceptAsync("web", "-n")).Out, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(_shop.Path(".spof")));
+    }
+
+    [Fact]
+    public async Task Nothing_is_pruned_while_a_file_is_broken()
+    {
+        await AcceptAsync("web");
+        _shop.Write("deploy/app.yaml", "apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: [");
+        Assert.Equal(2, (await RiskAsync("prune")).Code);
+        Assert.Contains("team x", await File.ReadAllTextAsync(_shop.Path(".spof/risks.yml")), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Nothing_is_written_through_a_link_that_leaves_the_repository()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Links take a privilege there.");
+        using var outside = new TemporaryFolder();
+        Directory.CreateSymbolicLink(_shop.Path(".spof"), outside.Root);
+        Assert.Equal(2, (await AcceptAsync("web")).Code);
+        Assert.Empty(outside.Snapshot());
+    }
+}
