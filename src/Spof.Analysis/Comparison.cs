@@ -8,6 +8,8 @@ public sealed class Comparison
     private readonly HashSet<string?> _targets;
     private readonly Dictionary<(string? Target, string Id), EntryPoint> _entryPoints;
     private readonly ILookup<(string? Target, string Whole), KnownEntryPoint> _known;
+    private readonly ILookup<string, KnownEntryPoint> _named;
+    private readonly Dictionary<string, KnownFinding> _today;
 
     private Comparison(Assessment now, Baseline before)
     {
@@ -15,6 +17,8 @@ public sealed class Comparison
         _targets = [.. now.System.JudgedTargets.Select(t => t.Id)];
         _entryPoints = now.System.JudgedTargets.SelectMany(t => t.EntryPoints, (t, e) => (Key: ((string?)t.Id, e.Id), e)).DistinctBy(e => e.Key).ToDictionary();
         _known = before.EntryPoints.ToLookup(e => ((string?)e.TargetId, WholeOf(e.Id, e.Routes)));
+        _named = before.EntryPoints.ToLookup(e => e.Name.Split(' ')[0], StringComparer.Ordinal);
+        _today = Baseline.FromAssessment(now).Findings.DistinctBy(f => f.Fingerprint).ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
     }
 
     /// <summary>The assessment with its <see cref="Assessment.Changes"/>, and with a mark on each finding that the baseline has.</summary>
@@ -22,6 +26,15 @@ public sealed class Comparison
 
     /// <summary>The id of all that answers there, of which an entry point may be some routes.</summary>
     private static string WholeOf(string id, ImmutableArray<string> routes) => routes.IsEmpty ? id : id[..Math.Max(0, id.LastIndexOf('#'))];
+
+    /// <summary>The name of some routes is that of the whole with theirs behind it.</summary>
+    private static bool IsCalledAlike(KnownEntryPoint before, EntryPoint now) => (before.Routes.IsEmpty, now.Routes.IsEmpty) switch
+    {
+        (true, true) => before.Name == now.Name,
+        (true, false) => now.Name.StartsWith(before.Name + " ", StringComparison.Ordinal),
+        (false, true) => before.Name.StartsWith(now.Name + " ", StringComparison.Ordinal),
+        _ => true,
+    };
 
     private static IEnumerable<(string Target, Component Part)> PartsOf(Assessment assessment) =>
         assessment.System.JudgedTargets.SelectMany(t => t.Components.Where(c => c.CanFail), (t, c) => (t.Id, c));
@@ -47,30 +60,31 @@ public sealed class Comparison
                 Findings = [.. changes.OrderBy(c => c.Kind)],
                 Downtimes = source is null ? [] : [.. Downtimes(source).OrderByDescending(d => d.IsWorse).ThenByDescending(d => d.Now - d.Before)],
                 Parts = source is null ? [] : [.. Parts(source)],
+                Broken = [.. _now.System.Gaps.Where(g => g.IsError).ExceptBy(_before.Broken, g => g.At.Path)],
                 KnownBefore = _now.System.Coverage.Missing > source?.System.Coverage.Missing && _now.System.Coverage.Share < source.System.Coverage.Share ? source.System.Coverage.Share : null,
             },
         };
     }
 
     /// <summary>
-    /// By the fingerprint of each finding, what it was before. A target is called after its folder, and so is a Compose project without a name: where one is no more, its findings
-    /// are told again by rule and name, if that leaves no choice.
+    /// By the fingerprint of each finding, what it was before. Ids hold folders and namespaces: where these have changed, findings are told again by rule and name, if that leaves no choice.
     /// </summary>
     private Dictionary<string, KnownFinding> Match()
     {
-        var present = _now.JudgedFindings.Select(f => f.Fingerprint).ToHashSet(StringComparer.Ordinal);
-        var earlier = _before.Findings.Where(f => present.Contains(f.Fingerprint)).DistinctBy(f => f.Fingerprint).ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
-        var oldTargets = _before.EntryPoints.Select(e => e.TargetId).ToHashSet(StringComparer.Ordinal);
-        var orphans = _before.Findings.Where(f => f.TargetId is not null && !_targets.Contains(f.TargetId)).ToLookup(f => (f.RuleId, f.NodeName, f.Class));
-        foreach (var same in _now.JudgedFindings.Where(f => f.TargetId is not null && !oldTargets.Contains(f.TargetId)).GroupBy(f => (f.RuleId, f.NodeName, f.Class)))
+        var earlier = _before.Findings.Where(f => _today.ContainsKey(f.Fingerprint)).DistinctBy(f => f.Fingerprint).ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
+        var lasting = _before.EntryPoints.Select(e => (string?)e.TargetId).Where(_targets.Contains).ToHashSet();
+        var orphans = _before.Findings.Where(f => f.TargetId is not null && !_today.ContainsKey(f.Fingerprint)).ToLookup(Likeness);
+        foreach (var same in _today.Values.Where(f => f.TargetId is not null && !earlier.ContainsKey(f.Fingerprint)).ToLookup(Likeness).Where(same => same.Count() == orphans[same.Key].Count()))
         {
-            if (same.Count() == orphans[same.Key].Count())
+            foreach (var (now, before) in same.OrderBy(f => f.Level).Zip(orphans[same.Key].OrderBy(f => f.Level)).Where(pair => (pair.First.TargetId, pair.First.NodeId) != (pair.Second.TargetId, pair.Second.NodeId)))
             {
-                same.OrderBy(f => f.Level).Zip(orphans[same.Key].OrderBy(f => f.Level)).ToList().ForEach(pair => earlier.TryAdd(pair.First.Fingerprint, pair.Second));
+                earlier.Add(now.Fingerprint, before);
             }
         }
 
         return earlier;
+
+        (string, string, FailureClass?, string?) Likeness(KnownFinding finding) => (finding.RuleId, finding.NodeName, finding.Class, lasting.Contains(finding.TargetId) ? finding.TargetId : null);
     }
 
     private FindingChange? ChangeOf(Finding now, KnownFinding? before)
@@ -80,21 +94,22 @@ public sealed class Comparison
         [
             .. from id in now.Stops
                let entryPoint = _entryPoints.GetValueOrDefault((now.TargetId, id))
-               where entryPoint is not null && Earlier(now.TargetId, entryPoint).Any(e => !stopped.Contains(e.Id))
+               where entryPoint is not null && Earlier(before.TargetId, entryPoint).Any(e => !stopped.Contains(e.Id))
                select entryPoint.Name,
         ];
-        ChangeKind? kind = now.IsAccepted ? (before?.IsAccepted == true ? null : ChangeKind.Accepted)
+        ChangeKind? kind = now.IsAccepted ? (before?.IsAccepted == true && alsoStops.IsEmpty ? null : ChangeKind.Accepted)
             : before is null or { IsAccepted: true } ? ChangeKind.New
             : now.Level < before.Level ? ChangeKind.Better
-            : now.Level > before.Level || !alsoStops.IsEmpty ? ChangeKind.Worse
+            : now.Level > before.Level || !alsoStops.IsEmpty || (now.StopsAlone && _today[now.Fingerprint].Instances < before.Instances) ? ChangeKind.Worse
             : now.Place?.At.Path != before.Path ? ChangeKind.Moved
             : null;
         return kind is { } changed ? new(changed, now, before, alsoStops) : null;
     }
 
-    /// <summary>The entry points that took some of the same requests.</summary>
-    private IEnumerable<KnownEntryPoint> Earlier(string? target, EntryPoint entryPoint) =>
-        _known[(target, WholeOf(entryPoint.Id, entryPoint.Routes))].Where(e => e.Routes.IsEmpty || entryPoint.Routes.IsEmpty || e.Routes.Intersect(entryPoint.Routes).Any());
+    /// <summary>The entry points that took some of the same requests: by their ids, and where those have changed, by their names.</summary>
+    private IEnumerable<KnownEntryPoint> Earlier(string? target, EntryPoint now) => _known[(target, WholeOf(now.Id, now.Routes))]
+        .DefaultIfEmpty().SelectMany(known => known is not null ? [known] : _named[now.Name.Split(' ')[0]].Where(e => e.TargetId == target && IsCalledAlike(e, now)))
+        .Where(e => e.Routes.IsEmpty || now.Routes.IsEmpty || e.Routes.Intersect(now.Routes).Any());
 
     private IEnumerable<DowntimeChange> Downtimes(Assessment source)
     {

@@ -27,9 +27,12 @@ public sealed class LossModel
         Layouts = [.. Enumerable.Range(0, Components.Length).SelectMany(c => index.Shares[c].AllLayouts, (c, layout) => new DomainLayout(c, layout.Domains, layout.Instances, layout.IsComplete))];
         EntryPoints = [.. target.EntryPoints.Select(e => index.IndexOf(e.ComponentId))];
         Unreached = [.. target.Unreached];
-        Walks = [.. Modes.All.Select(mode => Array.ConvertAll(Scenario.GraphsOf(index, mode), WalkOf))];
-        Loads = Array.Exists(index.Components, c => c.Capacity is not null) ? [.. new[] { Reading.Favourable, Reading.Unfavourable }.Select(reading => new CascadeWalk(index, reading).Describe(WalkOf))] : [];
+        var reading = WalksOf(Mode.Read);
+        Walks = [reading, index.WritesAsItReads ? reading : WalksOf(Mode.Write), WalksOf(Mode.Start)];
+        Loads = Array.Exists(index.Components, c => c.Capacity is not null) ? [.. new[] { Reading.Favourable, Reading.Unfavourable }.Select(how => new CascadeWalk(index, how).Describe(WalkOf))] : [];
         Open = new OpenWays(index).Describe();
+
+        LossWalk[] WalksOf(Mode mode) => Array.ConvertAll(Scenario.GraphsOf(index, mode), WalkOf);
     }
 
     public string[] Components { get; }

@@ -2,16 +2,18 @@
 # Keeps the one comment of a pull request up to date. None is made while there is nothing to say.
 set -euo pipefail
 
-mark='<!-- spof:system -->'
+mark=$(head -n 1 "$REPORTS/summary.md")
 issues=$GITHUB_API_URL/repos/$GITHUB_REPOSITORY/issues
 api() { curl --silent --show-error --fail --max-time 60 --header "Authorization: Bearer $TOKEN" --header 'Accept: application/vnd.github+json' "$@"; }
 # A fork gets no token that may write.
 give_up() { echo "::notice::spof could not comment; the summary of this job has the same."; exit 0; }
 
+# Anybody can begin a comment with the mark. The token of a workflow is that of a bot, and has no user.
+me=$(api "$GITHUB_API_URL/user" 2>/dev/null | jq -r .login) || me=
 earlier=
 for ((page = 1; page <= 30; page++)); do
   comments=$(api "$issues/$PULL_REQUEST/comments?per_page=100&page=$page") || give_up
-  earlier=$(jq -c --arg mark "$mark" 'first(.[] | select(.body | startswith($mark)))' <<<"$comments")
+  earlier=$(jq -c --arg mark "$mark" --arg me "$me" 'first(.[] | select((.body | startswith($mark)) and (.user.type == "Bot" or .user.login == $me)))' <<<"$comments")
   if [ -n "$earlier" ] || [ "$(jq length <<<"$comments")" -lt 100 ]; then break; fi
 done
 

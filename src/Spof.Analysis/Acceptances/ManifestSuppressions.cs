@@ -32,7 +32,9 @@ internal static class ManifestSuppressions
 
         Finding Marked(Finding finding)
         {
-            Suppression[] near = [.. declared[(finding.TargetId, finding.NodeId)].SelectMany(e => e).Append(finding.Place).OfType<Evidence>().SelectMany(e => inFile[e.At.Path].Where(s => s.Covers(e.At)))];
+            // An outside host is only named in a resource, and is none.
+            Suppression[] near = finding.NodeId.StartsWith("host:", StringComparison.Ordinal) ? []
+                : [.. declared[(finding.TargetId, finding.NodeId)].SelectMany(e => e).Append(finding.Place).OfType<Evidence>().SelectMany(e => inFile[e.At.Path].Where(s => s.Covers(e.At)))];
             var peers = (finding.StopsAlone ? ofRedundancy[(finding.TargetId, finding.NodeId)] : [finding])
                 .SelectMany(f => f.Properties.GetValueOrDefault(ResourceFindings.OtherScanners, "").Split(' ')).Concat(Peers.GetValueOrDefault(finding.RuleId, []));
             return finding with

@@ -26,10 +26,8 @@ internal static class DeployedFindings
             .Concat(decided.OrderByDescending(f => f.IsReplicated).ThenByDescending(f => f.Level).DistinctBy(PlaceOf));
     }
 
-    /// <summary>The template of Aspire maps its health pages for development alone. That does no harm until the app host asks for a probe.</summary>
     private static CodeFinding Unprobed(CodeFinding finding, IEnumerable<RunningProgram> runs) =>
-        finding.RuleId == "SPOF5002" && !finding.Properties.ContainsKey(CodeFinding.LevelStated)
-        && runs.Any() && runs.All(run => run.Graph.Declaration.Kind == TargetKind.Aspire && run.Workload.Containers.All(c => c.Probes.IsEmpty)) ? finding with { Level = FindingLevel.Note } : finding;
+        finding with { IsUnprobedAppHost = runs.Any() && runs.All(run => run.Graph.Declaration.Kind == TargetKind.Aspire && run.Workload.Containers.All(c => c.Probes.IsEmpty)) };
 
     private static (string RuleId, SourcePosition? At, string NodeId) PlaceOf(CodeFinding finding) => (finding.RuleId, finding.Evidence.FirstOrDefault()?.At, finding.NodeId);
 

@@ -18,6 +18,8 @@ internal sealed partial class SuppressionReader
 
     public static Suppression[] Read(string path, string text) => Array.Exists(Marks, mark => text.Contains(mark, StringComparison.Ordinal)) ? [.. new SuppressionReader(path, text).All()] : [];
 
+    private static bool IsSeparator(string line) => line.StartsWith("---", StringComparison.Ordinal);
+
     private static int IndentOf(string line) => line.Length - line.TrimStart().Length;
 
     /// <summary>False for an empty line, a comment, a decorator and an action of a template.</summary>
@@ -58,19 +60,16 @@ internal sealed partial class SuppressionReader
     /// <summary>A document of Kubernetes, a service of Compose, a resource of a cloud; in any other file the statement or block that begins there.</summary>
     private (int First, int Last) ResourceAt(int number)
     {
-        var anchor = Array.FindIndex(_lines, number, IsContent) is >= 0 and var next ? next : number;
-        if (_lines[anchor].StartsWith("---", StringComparison.Ordinal) && Array.FindIndex(_lines, anchor + 1, IsContent) is >= 0 and var below)
-        {
-            anchor = below;
-        }
-
+        var anchor = AnchorOf(number);
         int[] around = [.. Around(anchor)];
         switch (Path.GetExtension(_path).ToLowerInvariant())
         {
             case ".yaml" or ".yml":
-                var first = Array.FindLastIndex(_lines, anchor, l => l.StartsWith("---", StringComparison.Ordinal)) + 1;
-                var end = Array.FindIndex(_lines, anchor + 1, l => l.StartsWith("---", StringComparison.Ordinal)) is >= 0 and var found ? found : _lines.Length;
-                return Array.Exists(_lines[first..end], l => l.StartsWith("kind:", StringComparison.Ordinal)) ? (first, end - 1)
+                var first = Array.FindLastIndex(_lines, anchor, IsSeparator) + 1;
+                var end = Array.FindIndex(_lines, anchor + 1, IsSeparator) is >= 0 and var found ? found : _lines.Length;
+                var kind = Array.Find(_lines[first..end], l => l.StartsWith("kind:", StringComparison.Ordinal));
+                return kind?.TrimEnd().TrimEnd('"', '\'').EndsWith("List", StringComparison.Ordinal) == true ? Block(around.LastOrDefault(n => _lines[n].TrimStart().StartsWith('-'), anchor))
+                    : kind is not null ? (first, end - 1)
                     : around.Length > 1 ? Block(around[^2])
                     : (anchor, anchor);
             case ".tf" or ".tofu" or ".bicep":
@@ -80,6 +79,14 @@ internal sealed partial class SuppressionReader
             default:
                 return Block(anchor);
         }
+    }
+
+    /// <summary>The line that a comment speaks of: its own, else the next one, unless it is the last of a block or a document.</summary>
+    private int AnchorOf(int number)
+    {
+        var before = Array.FindLastIndex(_lines, number, IsContent);
+        var next = Array.FindIndex(_lines, number, l => IsContent(l) && (before >= 0 || !IsSeparator(l)));
+        return next < 0 || IsSeparator(_lines[next]) || IndentOf(_lines[next]) < IndentOf(_lines[number]) ? (before < 0 ? number : before) : next;
     }
 
     /// <summary>A line, and those that open the blocks around it, from the inside.</summary>

@@ -337,6 +337,10 @@ public sealed record CodeFinding(
     [JsonIgnore]
     public bool IsReplicated { get; init; }
 
+    /// <summary>True where only app hosts run the code, and none of them asks for a probe.</summary>
+    [JsonIgnore]
+    public bool IsUnprobedAppHost { get; init; }
+
     /// <summary>What the code itself says about taking the risk; null when it says nothing.</summary>
     public StatedAcceptance? Stated { get; init; }
 }

@@ -46,7 +46,7 @@ public sealed record SystemModel
     {
         get
         {
-            var judged = Targets.Where(t => t.Role == TargetRole.Judged).ToArray();
+            var judged = JudgedTargets.ToArray();
             return (judged.Length > 0 ? judged : Targets.AsEnumerable()).Aggregate(
                 new Coverage(0, 0, 0, 0, Gaps.Where(g => g.Kind != GapKind.Note).Sum(g => g.Files)), (sum, target) => sum + target.Coverage);
         }

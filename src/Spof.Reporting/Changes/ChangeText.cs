@@ -16,7 +16,8 @@ internal static class ChangeText
             not null => "It is no part of the system any more.",
             _ => $"No longer found: {RuleBook.Find(change.RuleId)?.Title ?? change.RuleId}.",
         },
-        { Kind: ChangeKind.Worse, AlsoStops.IsEmpty: false } => $"It now also stops {Words.List(change.AlsoStops, 4)}.",
+        { Kind: ChangeKind.Worse, AlsoStops.IsEmpty: false } or { Before.IsAccepted: true, Kind: ChangeKind.Accepted } => $"It now also stops {Words.List(change.AlsoStops, 4)}.",
+        { Kind: ChangeKind.Worse } when change.Now.Level == change.Before!.Level => $"{change.Now.Message} It ran {change.Before.Instances} instances before.",
         { Kind: ChangeKind.Accepted, Now.Acceptance: { } taken } => $"{change.Now.Message} Accepted {Words.Describe(taken)}",
         { Kind: ChangeKind.Moved } => $"It stood in {change.Before!.Path}.",
         { Kind: ChangeKind.Worse or ChangeKind.Better } => $"{change.Now.Message} Its level was {SarifText.LevelOf(change.Before!.Level)}.",
@@ -34,6 +35,16 @@ internal static class ChangeText
         if (assessment.Basis != AnswerBasis.Deployment)
         {
             yield return assessment.Basis == AnswerBasis.TooLittle ? "No verdict: too little is known of what deploys this system." : "Judged by its code alone: nothing that was read deploys this system.";
+        }
+
+        if (assessment.Changes?.Broken is [var broken, ..])
+        {
+            yield return $"No verdict: {broken.At} can no longer be read. {broken.Reason}";
+        }
+
+        if (assessment.Changes?.SwitchedOff.Select(p => p.Name).ToArray() is [_, ..] off)
+        {
+            yield return $"No instance of {Words.List(off)} runs any more: what needs it is down, and has no findings for that.";
         }
 
         if (assessment.Changes?.KnownBefore is { } before)

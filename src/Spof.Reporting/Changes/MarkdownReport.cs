@@ -26,7 +26,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     private readonly FindingChange[] _rows =
         [.. assessment.Changes?.Notable ?? assessment.OpenFindings.Where(f => f.Level >= FindingLevel.Warning).Select(f => new FindingChange(ChangeKind.New, f, null, []))];
 
-    /// <summary>Its first line tells this comment from all others. Nothing is written where there is nothing to say.</summary>
+    /// <summary>Its first line tells it from all others, also from that about another folder. Nothing is written where there is nothing to say.</summary>
     public void WriteComment(TextWriter output, CommentWhen when)
     {
         var isDue = assessment.Changes is not { } changes || run.ExitCode != 0 || when switch { CommentWhen.Changed => !changes.IsSilent, CommentWhen.Worse => changes.IsWorse, _ => true };
@@ -38,10 +38,10 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     /// <param name="most">Characters; rows and details that do not fit are left out, and the text says so.</param>
     private string Text(int most)
     {
-        var text = new StringBuilder($"<!-- spof:system -->\n### Single points of failure: {Counts()}\n\n");
+        var text = new StringBuilder($"<!-- spof:{(run.PathPrefix.Length == 0 ? "system" : GraphSlice.KeyOf(run.PathPrefix))} -->\n### Single points of failure: {Counts()}\n\n");
         foreach (var warning in ChangeText.Warnings(assessment))
         {
-            text.Append($"> **{warning}**\n\n");
+            text.Append($"> **{Escape(warning)}**\n\n");
         }
 
         var end = string.Concat(ChangeText.Remarks(assessment).Select(remark => Escape(remark) + "\n\n"))

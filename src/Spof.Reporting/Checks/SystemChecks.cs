@@ -13,7 +13,7 @@ public sealed class SystemChecks
         _system = system;
         _commands = commands;
         _load = LoadSummary.FromProjects(system.Projects);
-        _judged = [.. system.Targets.Where(t => t.Role == TargetRole.Judged)];
+        _judged = [.. system.JudgedTargets];
     }
 
     /// <param name="system">The system as it was read and linked.</param>

@@ -33,12 +33,13 @@ internal sealed class PageContent(Assessment assessment, string version)
         var points = findings.Where(f => f.StopsAlone).DistinctBy(f => f.NodeId).ToList();
         var levels = points.ToDictionary(f => f.NodeId, f => Words.Describe<FindingLevel>(f.Level));
         var known = Words.Known(assessment.System.Coverage.Share);
-        var isOpen = assessment.System.Coverage.Share < 1 || findings.Exists(f => f is { Verdict: Verdict.Possible, Stops.IsEmpty: false, Nodes.IsEmpty: true });
+        var possible = findings.Where(f => f is { Verdict: Verdict.Possible, Stops.IsEmpty: false, Nodes.IsEmpty: true }).Select(f => f.NodeId).Except(levels.Keys).Count();
+        var isOpen = assessment.System.Coverage.Share < 1 || possible > 0;
         var (headline, lead) = (assessment.Basis, points) switch
         {
             (AnswerBasis.TooLittle, _) => ("No verdict: too little is known of what deploys this system.", "Coverage says what is missing, and what mends it."),
             (AnswerBasis.CodeAlone, _) => ("Judged by its code alone.", "Nothing that was read deploys this system, so that nobody knows how many instances run."),
-            (_, [var worst, ..]) => ($"{Words.Count(points.Count, "thing", "things")} can stop this system alone.", worst.Message),
+            (_, [var worst, ..]) => ($"{Words.Count(points.Count, "thing", "things")} can stop this system alone{(possible > 0 ? $", and {possible} more may" : "")}.", worst.Message),
             _ when isOpen => ("No single point of failure is proven.", "That is no all-clear: a part of what decides it is not known. See Findings and Coverage."),
             _ => ("No single loss stops what matters in this system.", "Everything was read and linked."),
         };

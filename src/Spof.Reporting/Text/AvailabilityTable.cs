@@ -7,7 +7,7 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
     private const int NameWidth = 24;
     public void Write()
     {
-        var targets = assessment.System.Targets.Where(t => t.Role == TargetRole.Judged)
+        var targets = assessment.System.JudgedTargets
             .Join(assessment.Targets, t => t.Id, a => a.TargetId, (t, a) => (Target: t, Answer: a.Availability))
             .Where(t => t.Answer?.EntryPoints.Any(e => e.Percent is not null || e.HighestPercent is not null) == true)
             .ToArray();

@@ -8,7 +8,7 @@ internal sealed class HigherOrderTable(TextWriter output, Assessment assessment)
 
     public void Write()
     {
-        foreach (var (target, answers) in assessment.System.Targets.Where(t => t.Role == TargetRole.Judged)
+        foreach (var (target, answers) in assessment.System.JudgedTargets
             .Join(assessment.Targets, t => t.Id, a => a.TargetId, (t, a) => (t, a.HigherOrders)))
         {
             if (!answers.IsEmpty)

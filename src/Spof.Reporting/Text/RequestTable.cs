@@ -13,7 +13,7 @@ internal sealed class RequestTable(TextWriter output, Assessment assessment)
     public void Write(bool isFull)
     {
         var isFirst = true;
-        foreach (var target in assessment.System.Targets.Where(t => t.Role == TargetRole.Judged))
+        foreach (var target in assessment.System.JudgedTargets)
         {
             var requests = assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id)?.Requests ?? [];
             var names = target.Components.DistinctBy(c => c.Id).ToDictionary(c => c.Id, c => c.Name, StringComparer.Ordinal);

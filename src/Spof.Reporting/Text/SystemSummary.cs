@@ -13,7 +13,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
 
     private readonly SystemModel _system = assessment.System;
     private readonly TargetNames _targets = new(assessment.System);
-    private readonly DeploymentTarget[] _judged = [.. assessment.System.Targets.Where(t => t.Role == TargetRole.Judged)];
+    private readonly DeploymentTarget[] _judged = [.. assessment.System.JudgedTargets];
 
     public void Write()
     {

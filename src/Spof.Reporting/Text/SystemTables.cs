@@ -7,7 +7,7 @@ internal sealed class SystemTables(TextWriter output, Assessment assessment, Tex
     {
         var isDetailed = detail >= TextDetail.Detailed;
         new AvailabilityTable(output, assessment, detail, commands).Write();
-        foreach (var target in assessment.System.Targets.Where(t => t.Role == TargetRole.Judged))
+        foreach (var target in assessment.System.JudgedTargets)
         {
             if (assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id) is not { } answer)
             {

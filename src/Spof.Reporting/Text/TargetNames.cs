@@ -7,7 +7,7 @@ internal sealed class TargetNames
 
     public TargetNames(SystemModel system)
     {
-        string[] ids = [.. system.Targets.Where(t => t.Role == TargetRole.Judged).Select(t => t.Id).Distinct()];
+        string[] ids = [.. system.JudgedTargets.Select(t => t.Id).Distinct()];
         AreSeveral = ids.Length > 1;
         _names = ids.ToDictionary(id => id, id => ids.Count(other => NodeNames.Tail(other) == NodeNames.Tail(id)) == 1 ? NodeNames.Tail(id) : id, StringComparer.Ordinal);
     }

@@ -152,7 +152,7 @@ public sealed class TextReport(TextWriter output, Assessment assessment, TextDet
 
     private void WriteCoverage()
     {
-        var judged = _system.Targets.Where(t => t.Role == TargetRole.Judged).ToArray();
+        var judged = _system.JudgedTargets.ToArray();
         var coverage = _system.Coverage;
         var share = coverage.Share is { } s ? $"{Math.Floor(s * 100):0} %" : "nothing to know";
         output.WriteLine($"Coverage {share}: {Words.Count(coverage.Endpoints - coverage.EndpointsResolved, "endpoint", "endpoints")} not linked, "

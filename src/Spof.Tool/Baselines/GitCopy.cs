@@ -169,11 +169,14 @@ internal sealed class GitCopy : IDisposable
         }
     }
 
-    /// <summary>What a restore has written, charts that were fetched, local values: without them on both sides, the two answers would differ for no change of anybody's.</summary>
+    /// <summary>
+    /// What a restore has written, charts that were fetched, local variables: without them on both sides, the two answers would differ for no change of anybody's. Nothing else that is
+    /// ignored: manifests that a build has rendered would hide the very change that made them.
+    /// </summary>
     private void CopyIgnored(string root)
     {
         var inside = new ScanRoot(root);
-        var listed = Ask(root, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--", ".", ":(exclude,glob)**/node_modules/**", ":(exclude,glob)**/bin/**") ?? "";
+        var listed = Ask(root, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--", ":(glob)**/obj/**", ":(glob)**/charts/*.tgz", ":(glob)**/*.env", ":(glob)**/*.tfvars") ?? "";
         foreach (var relative in listed.Split('\0', StringSplitOptions.RemoveEmptyEntries).Where(path => !path.Split('/').Any(ToolFolders.IsOne)))
         {
             if (new FileInfo(Path.Join(root, relative)) is { Exists: true, LinkTarget: null, Length: > 0 and <= LargestIgnored } file && inside.Contains(file.FullName)

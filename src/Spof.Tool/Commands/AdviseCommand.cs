@@ -22,7 +22,7 @@ internal static class AdviseCommand
         {
             var list = parsed.GetValue(prices) is { } file ? PriceFile.Read(file, await File.ReadAllTextAsync(file, cancellationToken)) : PriceList.Default;
             var assessment = await source.LoadRunningAsync(parsed, stderr, cancellationToken);
-            foreach (var target in assessment.System.Targets.Where(t => t.Role == TargetRole.Judged))
+            foreach (var target in assessment.System.JudgedTargets)
             {
                 var (advice, plan) = SystemAnalyzer.Advise(assessment, target.Id, list, parsed.GetValue(budget), cancellationToken);
                 new AdviceReport(stdout, target, list.Unit, source.Next(parsed)).Write(advice, parsed.GetValue(top), plan);

@@ -61,7 +61,13 @@ internal sealed class AssessmentSource
     /// <exception cref="UserError">A finding may be missing only because something was not read.</exception>
     public async Task<Assessment> LoadWholeAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken)
     {
-        var assessment = parsed.GetValue(_from) is null ? await LoadAsync(parsed, stderr, cancellationToken) : throw new UserError("this changes files by what a new scan says; leave out --from");
+        string[] harmless = [Scan.Root.Name, Scan.Config.Name, Scan.Now.Name, Scan.Exact.Name, Scan.BinaryLog.Name];
+        if ((parsed.GetValue(_from) is not null ? _from.Name : Next(parsed).Options.Select(o => o.Name).Except(harmless).FirstOrDefault()) is { } option)
+        {
+            throw new UserError($"this removes what the usual scan does not find; leave out {option}, or say it in spof.yml");
+        }
+
+        var assessment = await LoadAsync(parsed, stderr, cancellationToken);
         return assessment.Basis == AnswerBasis.TooLittle || assessment.System.Inputs.IsEmpty || assessment.System.Gaps.Any(g => g.IsError)
             ? throw new UserError($"nothing is removed while inputs are broken or not read: {Next(parsed).Doctor()}") : assessment;
     }

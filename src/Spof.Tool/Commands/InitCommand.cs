@@ -26,7 +26,7 @@ internal static class InitCommand
         var (options, pathArgument) = (new ScanOptions(), ScanOptions.PathArgument());
         var ci = new Option<string?>("--ci") { HelpName = "kind", Description = "github, azure, gitlab or none; default: the one that the repository has." }.AcceptOnlyFromAmong("github", "azure", "gitlab", "none");
         var agents = new Option<bool>("--agents") { Description = "Also tell coding assistants, in AGENTS.md." };
-        var force = new Option<bool>("--force") { Description = "Replace the files that are there." };
+        var force = new Option<bool>("--force") { Description = "Write spof.yml and the pipeline anew, whatever they say." };
         var command = new Command("init", "Write spof.yml, a baseline, the tool manifest and a pipeline") { pathArgument, ci, agents, force };
         options.AddTo(command);
         command.SetAnswer(options.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
@@ -39,12 +39,17 @@ internal static class InitCommand
             progress.Clear();
             var gate = Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: false);
             var hasBaseline = gate.Code == ExitCode.Nothing ? throw new NothingToAnalyse(gate.Reason) : assessment.OpenFindings.Any(f => f.Level >= FindingLevel.Warning);
-            Put(settings, SettingsTemplate.Text(assessment, hasBaseline), "say here what must not stop");
-            if (hasBaseline && !isSetUp)
+            if (!isSetUp)
             {
+                Put(settings, SettingsTemplate.Text(assessment), "say here what must not stop");
+            }
+
+            if (hasBaseline && !(isSetUp && request.Settings.Baseline is not null))
+            {
+                RepositoryFile.Write(request.Root, settings, SettingsTemplate.WithBaseline(RepositoryFile.Read(request.Root, settings)));
                 var file = RepositoryFile.Inside(request.Root, Path.Join(Path.GetDirectoryName(settings), EarlierState.UsualFile));
                 BaselineCommand.Write(file, Baseline.FromAssessment(assessment));
-                Say("wrote", file, "today's findings, which fail no scan");
+                Say("wrote", file, "today's findings, which fail no scan: spof.yml names it");
             }
 
             var manifest = SettingsFile.Find(["dotnet-tools.json", Path.Join(".config", "dotnet-tools.json")], request.Root, request.Root) ?? Path.Join(request.Root, ".config", "dotnet-tools.json");
@@ -60,9 +65,9 @@ internal static class InitCommand
                 Extend(Path.Join(request.Root, "AGENTS.md"), "dotnet spof", text => text + (text.Length > 0 ? "\n" : "") + Templates.Read("agents.md"), "when to ask spof");
             }
 
-            if (gate.Code == ExitCode.Incomplete || (gate.Code == ExitCode.Gate && isSetUp && request.Settings.Baseline is null))
+            if (gate.Code == ExitCode.Incomplete)
             {
-                stdout.WriteLine($"The gate is not green yet: {gate.Reason}. See 'spof {(gate.Code == ExitCode.Gate ? "baseline create" : "doctor")}'.");
+                stdout.WriteLine($"The gate is not green yet: {gate.Reason}. See 'spof doctor'.");
             }
 
             return (int)ExitCode.Passed;
@@ -77,7 +82,7 @@ internal static class InitCommand
                     RepositoryFile.Write(request.Root, file, text);
                 }
 
-                Say(isKept ? "kept " : "wrote", file, isKept ? "--force replaces it" : what);
+                Say(isKept ? "kept " : "wrote", file, what);
             }
 
             // A file that others write too keeps what they wrote.

@@ -43,7 +43,7 @@ internal static class RiskCommand
             if (!parsed.GetValue(dryRun))
             {
                 await TryOutAsync(
-                    request.Root, file, text => isInline ? RiskEdits.Insert(text, finding.Place!.At.Line, added) : RiskEdits.Append(text, added),
+                    request.Root, file, text => isInline ? LineEdits.Insert(text, finding.Place!.At.Line, added) : LineEdits.Append(text, added),
                     async () => (await Scan.RunAsync(source.Request(parsed), null, cancellationToken)).Findings.Any(f => f.Fingerprint == finding.Fingerprint && f.IsAccepted),
                     scope.Length > 0 ? "it stops other entry points than those named" : "a scan would not take that for an acceptance of it");
             }
@@ -107,7 +107,7 @@ internal static class RiskCommand
             foreach (var at in stale.Select(remark => remark.At))
             {
                 var file = Path.GetFullPath(at.Path, request.Folder);
-                var rest = RiskEdits.Remove(RepositoryFile.Read(request.Root, file), at.Line);
+                var rest = RiskEdits.Remove(RepositoryFile.Read(request.Root, file), at.Line, file == RisksFile.Locate(parsed.GetValue(source.Scan.Config), request.Folder, request.Root));
                 if (rest is not null)
                 {
                     RepositoryFile.Write(request.Root, file, rest);

@@ -136,7 +136,7 @@ internal sealed class ScanOptions
         var config = parsed.GetValue(Config) is { } named && copy is not null && InCopy(Path.GetFullPath(named)) is var earlier && File.Exists(earlier) ? earlier : parsed.GetValue(Config);
         var noConfig = parsed.GetValue(NoConfig);
         var today = Today(parsed);
-        var settings = noConfig ? SpofSettings.Default : SettingsFile.Load(config, InCopy(folder), InCopy(root));
+        var settings = noConfig ? SpofSettings.Default : ReadStatements(SettingsFile.Load);
         var deployments = settings.Deployments with
         {
             Values = [.. (parsed.GetValue(Values) ?? []).Select(file => ScannedFile(Values, file, folder))],
@@ -152,7 +152,7 @@ internal sealed class ScanOptions
             ProjectFile = projectFile is not null && File.Exists(InCopy(projectFile)) ? InCopy(projectFile) : null,
             Root = InCopy(root),
             Settings = settings with { Deployments = deployments },
-            Risks = parsed.GetValue(IgnoreAcceptances) ? AcceptedRisks.None with { IsIgnored = true } : noConfig ? AcceptedRisks.None : RisksFile.Load(config, InCopy(folder), InCopy(root), today),
+            Risks = parsed.GetValue(IgnoreAcceptances) ? AcceptedRisks.None with { IsIgnored = true } : noConfig ? AcceptedRisks.None : ReadStatements((file, from, upTo) => RisksFile.Load(file, from, upTo, today)),
             Today = today,
             Environment = parsed.GetValue(Environment),
             Target = parsed.GetValue(Target),
@@ -162,6 +162,19 @@ internal sealed class ScanOptions
             CacheFolder = parsed.GetValue(NoCache) ? null : CacheLocation.Folder(),
             BinaryLog = parsed.GetValue(BinaryLog) is { } log && copy is null ? ExistingFile(log, BinaryLog.Name) : null,
         };
+
+        // Where that of an earlier commit is wrong, today's stands in: else no change could mend it.
+        T ReadStatements<T>(Func<string?, string, string, T> read)
+        {
+            try
+            {
+                return read(config, InCopy(folder), InCopy(root));
+            }
+            catch (SettingsException) when (copy is not null)
+            {
+                return read(parsed.GetValue(Config), folder, root);
+            }
+        }
     }
 
     /// <summary>The scanned folder, the solution or project when one was named, and the root of the repository.</summary>

@@ -36,15 +36,14 @@ internal static class WatchCommand
                 {
                     var now = await ScanAsync();
                     var compared = Comparison.Compare(now, Baseline.FromAssessment(before));
-                    var broken = now.System.Gaps.Where(g => g.IsError).ExceptBy(before.System.Gaps.Select(g => g.At.Path), g => g.At.Path).FirstOrDefault();
-                    if (broken is not null)
+                    if (compared.Changes!.Broken is [var broken, ..])
                     {
                         // A file that is half written hides findings; it does not cure them.
                         throw new UserError($"{broken.At}: {broken.Reason}");
                     }
 
                     before = now;
-                    if (!compared.Changes!.IsSilent)
+                    if (!compared.Changes.IsSilent)
                     {
                         await stdout.WriteLineAsync();
                         ChangeReport.WriteText(stdout, compared, Terminal.Behind(stdout, "auto"), options.Detail(parsed));

@@ -80,8 +80,7 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
             throw new UserError("only one output can go to stdout; give the others a file");
         }
 
-        targets.Add(new OutputTarget(format ?? OutputFormat.Text, onStdout > 0 ? Stderr : Stdout));
-        return targets;
+        return targets.Contains(new(OutputFormat.Text, Stdout)) ? targets : [.. targets, new(format ?? OutputFormat.Text, onStdout > 0 ? Stderr : Stdout)];
     }
 
     private static OutputTarget ByExtension(string text) => System.IO.Path.GetExtension(text).ToLowerInvariant() switch

@@ -13,8 +13,6 @@ internal static partial class RiskEdits
         + $"  owner: {Quoted(taken.Owner!)}\n  reason: {Quoted(taken.Reason!)}\n  until: {taken.Until}\n"
         + (taken.Ticket is null ? "" : $"  ticket: {Quoted(taken.Ticket)}\n");
 
-    public static string Append(string text, string entry) => text + ((text is "" or [.., '\n'] ? "" : "\n") + entry).ReplaceLineEndings(LineEndOf(text));
-
     /// <summary>The comment for the line that a finding points at.</summary>
     /// <exception cref="UserError">That is no line of a manifest that takes comments.</exception>
     public static string Comment(Finding finding, StatedAcceptance taken)
@@ -31,15 +29,6 @@ internal static partial class RiskEdits
         static string Word(string text) => SafeText.MakeSafe(text).Replace('"', '\'') is var safe && safe.Contains(' ') ? $"\"{safe}\"" : safe;
     }
 
-    /// <summary>The text with one more line above the given one, counted from 1, and indented like it.</summary>
-    public static string Insert(string text, int line, string comment)
-    {
-        var mark = text.StartsWith('\uFEFF') ? "\uFEFF" : "";
-        var lines = text[mark.Length..].Split('\n');
-        return mark + string.Concat(lines.Take(line - 1).Select(l => l + "\n")) + string.Concat(lines.ElementAtOrDefault(line - 1)?.TakeWhile(c => c is ' ' or '\t') ?? "")
-            + comment + LineEndOf(text) + string.Join('\n', lines.Skip(line - 1));
-    }
-
     /// <summary>The text with another last day for one acceptance, in whichever form that is written.</summary>
     /// <exception cref="UserError">The day does not stand there.</exception>
     public static string Renew(string text, Acceptance acceptance, DateOnly until)
@@ -49,20 +38,21 @@ internal static partial class RiskEdits
             ? $"{text[..day.Index]}{until:O}{text[(day.Index + day.Length)..]}" : throw new UserError($"the last day does not stand at {acceptance.At}; change it where it does");
     }
 
-    /// <summary>The text without the item or comment that begins at a line, counted from 1; null where that line holds something else too.</summary>
-    public static string? Remove(string text, int line)
+    /// <summary>The text without the acceptance that begins at a line; null where that line holds something else too.</summary>
+    /// <param name="text">Of the file.</param>
+    /// <param name="line">Counted from 1.</param>
+    /// <param name="isList">True for <c>.spof/risks.yml</c>, whose items are acceptances; of any other file only comments are removed.</param>
+    public static string? Remove(string text, int line, bool isList)
     {
         var lines = text.Split('\n').ToList();
         var first = lines[line - 1].TrimStart();
         var indent = lines[line - 1].Length - first.Length;
-        var count = first.StartsWith("- ", StringComparison.Ordinal) ? 1 + lines.Skip(line).TakeWhile(l => l.Length - l.TrimStart().Length > indent || l.Trim().Length == 0).Count()
+        var count = isList && first.StartsWith("- ", StringComparison.Ordinal) ? 1 + lines.Skip(line).TakeWhile(l => l.Length - l.TrimStart().Length > indent || l.Trim().Length == 0).Count()
             : first.StartsWith('#') || first.StartsWith("//", StringComparison.Ordinal) ? 1
             : 0;
         lines.RemoveRange(line - 1, count);
         return count == 0 ? null : string.Join('\n', lines) + (lines.Count > 0 && lines.Count < line ? "\n" : "");
     }
-
-    private static string LineEndOf(string text) => text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
 
     [GeneratedRegex("""\buntil["']?\s*[:=]\s*["']?(?<day>\d{4}-\d\d-\d\d)""", RegexOptions.IgnoreCase)]
     private static partial Regex LastDay();

@@ -16,7 +16,7 @@ internal static class Gate
     /// <param name="asked">The solution or project that the user asked about; null for a folder.</param>
     public static GateResult JudgeAssessment(Assessment assessment, FindingLevel failOn, bool strict, bool budget = false, string? asked = null)
     {
-        var judged = assessment.System.Targets.Where(t => t.Role == TargetRole.Judged).ToArray();
+        var judged = assessment.System.JudgedTargets.ToArray();
         if (NothingToAnalyse.Because(assessment.System, judged, asked) is { } reason)
         {
             // Where all there is deploys the system in a form that is not read, something was found, and no verdict is possible.
@@ -54,6 +54,11 @@ internal static class Gate
             return new GateResult(ExitCode.Incomplete, $"not judged, {Math.Floor((coverage.Share ?? 0) * 100):0} % known (gate.coverage: {assessment.LeastCoverage:0.#} %)");
         }
 
+        if (assessment.Changes?.Broken is [var broken, ..])
+        {
+            return new GateResult(ExitCode.Incomplete, $"not judged: {SafeText.MakeSafe(broken.At.ToString())} can no longer be read");
+        }
+
         var open = assessment.OpenFindings.Where(f => !f.IsInBaseline).ToArray();
         var isNew = assessment.Changes is null ? "" : "new ";
         if (budget && NotEstimated(assessment) is { } unknown)
@@ -86,7 +91,7 @@ internal static class Gate
             .Where(e => e.Percent is not null)
             .Select(e => (e.TargetId, e.EntryPointId, e.Mode))
             .ToHashSet();
-        return assessment.System.Targets.Where(t => t.Role == TargetRole.Judged)
+        return assessment.System.JudgedTargets
             .SelectMany(t => t.EntryPoints, (t, e) => (t.Id, EntryPoint: e))
             .FirstOrDefault(e => new[] { Mode.Read, Mode.Write }.Any(m => e.EntryPoint.TargetOf(m) is not null && !estimated.Contains((e.Id, e.EntryPoint.Id, m))))
             .EntryPoint;

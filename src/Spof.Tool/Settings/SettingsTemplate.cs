@@ -1,4 +1,5 @@
 using Spof.Tool.Baselines;
+using Spof.Tool.Output;
 using static Spof.Tool.Settings.YamlValues;
 
 namespace Spof.Tool.Settings;
@@ -8,7 +9,7 @@ internal static class SettingsTemplate
 {
     private const int MostRows = 12;
 
-    public static string Text(Assessment assessment, bool hasBaseline)
+    public static string Text(Assessment assessment)
     {
         var entryPoints = assessment.System.JudgedTargets.SelectMany(t => t.EntryPoints).DistinctBy(e => e.Id).OrderBy(e => e.Tier).Take(MostRows)
             .Select(e => $"#   - {{ name: {Quoted(e.Name)}, match: {{ node: {Quoted(e.Id)} }}, tier: {e.Tier} }}\n");
@@ -17,7 +18,21 @@ internal static class SettingsTemplate
         return $"# yaml-language-server: $schema={RuleBook.Home}/raw/HEAD/schema/spof.schema.json\nversion: 1\n"
             + Section("What must not stop. Tier 0 is critical, and below tier 1 nothing is an error.", "entryPoints", entryPoints)
             + Section("Addresses that lead to nothing that was read.", "links", unlinked)
-            + $"\ngate:\n  failOn: error\n{(hasBaseline ? $"  baseline: {EarlierState.UsualFile}\n" : "")}";
+            + "\ngate:\n  failOn: error\n";
+    }
+
+    /// <summary>The text of a file that names no baseline, with the usual one.</summary>
+    /// <exception cref="UserError">It is written in a way that no line can be added to.</exception>
+    public static string WithBaseline(string text)
+    {
+        const string Entry = "baseline: " + EarlierState.UsualFile;
+        var settings = ReadOne("spof.yml", text.TrimStart('\uFEFF'));
+        return settings?.Entries.FirstOrDefault(e => e.Key == "gate") switch
+        {
+            { Value.Entries: [var first, ..] } gate when first.KeyAt.Line > gate.KeyAt.Line => LineEdits.Insert(text, first.KeyAt.Line, Entry),
+            { Key: "gate" } => throw new UserError($"add '{Entry}' to the 'gate' of spof.yml, and run 'spof baseline create'"),
+            _ => LineEdits.Append(text, $"gate:\n  {Entry}\n"),
+        };
     }
 
     private static string Section(string about, string key, IEnumerable<string> rows) => string.Concat(rows) is { Length: > 0 } text ? $"\n# {about}\n# {key}:\n{text}" : "";

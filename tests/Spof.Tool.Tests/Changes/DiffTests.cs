@@ -103,6 +103,46 @@ public sealed class DiffTests : IDisposable
         var (_, comment, _) = await _shop.AskAsync("diff", "HEAD", "--format", "md", "--comment-when", "worse");
 
         Assert.Contains("what is gone may only be out of sight", comment, StringComparison.Ordinal);
+        Assert.Equal(4, (await _shop.ScanAsync("--since", "HEAD")).Code);
+        await Programs.CommitAsync(_shop.Folder);
+        Assert.Equal(0, (await _shop.ScanAsync("--since", "HEAD")).Code);
+    }
+
+    [Fact]
+    public async Task Neither_is_what_runs_no_more()
+    {
+        await Programs.CommitAsync(_shop.Folder);
+        _shop.Write(App, Shop.WithWeb(0));
+        Assert.Contains("No instance of web runs any more", (await _shop.AskAsync("diff", "HEAD", "--format", "md", "--comment-when", "worse")).Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Fewer_instances_of_what_cannot_carry_its_load_are_worse()
+    {
+        _shop.Write("spof.yml", "nodes: [{ match: web, capacity: { max: 100, load: 350 } }]");
+        _shop.Write(App, Shop.WithWeb(4));
+        await _shop.AskAsync("baseline", "create");
+        _shop.Write(App, Shop.WithWeb(3));
+        Assert.Contains("worse web", await ChangesAsync(_shop.Path(".spof/baseline.json")));
+    }
+
+    [Fact]
+    public async Task Another_namespace_makes_nothing_new_and_hides_nothing_that_is_worse()
+    {
+        _shop.Write("deploy/blog.yaml", Blog);
+        await Programs.CommitAsync(_shop.Folder);
+        _shop.Write(App, Shop.Manifest.Replace("namespace: shop", "namespace: store", StringComparison.Ordinal));
+        _shop.Write("deploy/blog.yaml", BlogWithDatabase.Replace("namespace: shop", "namespace: store", StringComparison.Ordinal));
+        Assert.Equal(["worse orders-db"], await ChangesAsync("HEAD"));
+    }
+
+    [Fact]
+    public async Task A_change_that_mends_the_settings_can_pass()
+    {
+        _shop.Write("spof.yml", "gaet: {}");
+        await Programs.CommitAsync(_shop.Folder);
+        _shop.Write("spof.yml", "gate: {}");
+        Assert.Equal(0, (await _shop.ScanAsync("--since", "HEAD")).Code);
     }
 
     [Theory]
@@ -131,18 +171,21 @@ public sealed class DiffTests : IDisposable
     }
 
     [Fact]
-    public async Task A_commit_is_read_whole_with_the_ignored_files_of_today_and_nothing_of_the_repository_runs()
+    public async Task A_commit_is_read_whole_with_the_local_variables_of_today_without_what_a_build_has_rendered_and_nothing_of_the_repository_runs()
     {
         _shop.Write(".gitattributes", "deploy export-ignore\n*.yaml filter=trap\n");
-        _shop.Write(".gitignore", "fetched/\n");
-        _shop.Write("deploy/fetched/blog.yaml", Blog.Replace("replicas: 2", "replicas: 1", StringComparison.Ordinal));
+        _shop.Write(".gitignore", "rendered/\n.env\n");
+        _shop.Write("deploy/rendered/blog.yaml", Blog.Replace("replicas: 2", "replicas: 1", StringComparison.Ordinal));
+        _shop.Write("wiki/compose.yaml", "services:\n  wiki: { image: registry.example.com/wiki, ports: ['80'], deploy: { replicas: '${COUNT:-2}' } }\n");
+        _shop.Write("wiki/.env", "COUNT=1\n");
         await Programs.CommitAsync(_shop.Folder);
         foreach (var setting in new[] { "filter.trap.smudge", "core.fsmonitor" })
         {
             await Programs.GitAsync(_shop.Folder, "config", setting, $"touch '{_shop.Path("mark")}'");
         }
 
-        Assert.Empty(await ChangesAsync("HEAD"));
+        Assert.Equal(["new blog"], await ChangesAsync("HEAD"));
+        Assert.Empty(await ChangesAsync("HEAD", "--target", "compose:wiki"));
         Assert.False(File.Exists(_shop.Path("mark")));
     }
 

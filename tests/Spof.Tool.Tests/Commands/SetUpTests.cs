@@ -44,12 +44,12 @@ public sealed class SetUpTests : IDisposable
         await Shop.RunAsync("init", _shop.Folder, "--agents");
         var (_, again, _) = await Shop.RunAsync("init", _shop.Folder, "--agents");
 
-        Assert.Equal("system: mine\n", await File.ReadAllTextAsync(_shop.Path("spof.yml")));
+        Assert.Equal("system: mine\ngate:\n  baseline: .spof/baseline.json\n", await File.ReadAllTextAsync(_shop.Path("spof.yml")));
         Assert.StartsWith("Ours.\n\n## Single points", await File.ReadAllTextAsync(_shop.Path("AGENTS.md")), StringComparison.Ordinal);
         Assert.Equal(["dotnet-ef", "spofanalyzers.tool"], JsonElement.Parse(await File.ReadAllTextAsync(_shop.Path(".config/dotnet-tools.json"))).GetProperty("tools").EnumerateObject().Select(t => t.Name));
         Assert.True(File.Exists(_shop.Path(".gitlab/spof.yml")));
         Assert.DoesNotContain("wrote", again, StringComparison.Ordinal);
-        Assert.Contains("not green yet", again, StringComparison.Ordinal);
+        Assert.Equal(0, (await _shop.ScanAsync()).Code);
     }
 
     [Fact]

@@ -140,7 +140,7 @@ public sealed partial class RulePageTests
     public void Every_command_that_a_page_shows_is_one()
     {
         var root = CommandLine.Create(TextWriter.Null, TextWriter.Null);
-        var shown = Pages.All.SelectMany(File.ReadLines).Select(l => Command().Match(l)).Where(m => m.Success).Select(m => m.Groups["args"].Value.Split('#', '·')[0]).ToArray();
+        var shown = Pages.All.SelectMany(File.ReadLines).Select(l => Command().Match(l)).Where(m => m.Success).Select(m => m.Groups["args"].Value.Split('#', '·', '|')[0]).ToArray();
         Assert.True(shown.Length > 5);
         Assert.All(shown, line => Assert.True(root.Parse(line).Errors.Count == 0, line));
     }
@@ -160,6 +160,6 @@ public sealed partial class RulePageTests
     [GeneratedRegex(@"SPOF\d{4}")]
     private static partial Regex RuleId();
 
-    [GeneratedRegex(@"^( *- run: |\$ )?(spof|dotnet spof|(dnx|dotnet tool exec) (--yes )?SpofAnalyzers\.Tool|dotnet run --project src/Spof\.Tool --) (?<args>(scan|fail|explain|advise|doctor)\b.*)")]
+    [GeneratedRegex(@"^( *- run: |\$ )?(spof|dotnet spof|(dnx|dotnet tool exec) (--yes )?SpofAnalyzers\.Tool|dotnet run --project src/Spof\.Tool --) (?<args>(scan|fail|explain|advise|doctor|graph|report|risk|baseline|init)\b.*)")]
     private static partial Regex Command();
 }

@@ -7,6 +7,9 @@ namespace Spof.Tool.Tests.Pipelines;
 /// <summary>The comments of one pull request, behind the three calls of GitHub's API that the action makes.</summary>
 internal sealed class Forge : IDisposable
 {
+    /// <summary>So many of the first comments are of people: a page of them.</summary>
+    public const int OfPeople = 100;
+
     private readonly HttpListener _listener = new();
 
     public Forge()
@@ -41,7 +44,7 @@ internal sealed class Forge : IDisposable
             switch (request.HttpMethod, request.Url!.AbsolutePath.Split('/')[1..])
             {
                 case ("GET", ["repos", "acme", "shop", "issues", "7", "comments"]):
-                    await JsonSerializer.SerializeAsync(response.OutputStream, Comments.Select((body, id) => new { id, body }).Skip(100 * (int.Parse(request.QueryString["page"]!) - 1)).Take(100));
+                    await JsonSerializer.SerializeAsync(response.OutputStream, Comments.Select((body, id) => new { id, body, user = new { login = "somebody", type = id < OfPeople ? "User" : "Bot" } }).Skip(100 * (int.Parse(request.QueryString["page"]!) - 1)).Take(100));
                     break;
                 case ("POST", ["repos", "acme", "shop", "issues", "7", "comments"]) when !IsReadOnly:
                     Comments.Add(Body());

@@ -77,7 +77,8 @@ public sealed class PipelineTests : IAsyncLifetime
     {
         const string Mark = "<!-- spof:system -->\n";
         using var forge = new Forge();
-        forge.Comments.AddRange(Enumerable.Repeat("Looks good.", 100));
+        forge.Comments.AddRange(Enumerable.Repeat(Mark + "Looks good.", Forge.OfPeople));
+        _runner.With("reports/summary.md", Mark + "Summary");
 
         Assert.Empty(await CommentAsync(""));
         Assert.Equal([Mark + "\"one\" $HOME"], await CommentAsync(Mark + "\"one\" $HOME"));
@@ -90,7 +91,7 @@ public sealed class PipelineTests : IAsyncLifetime
         {
             _runner.With("reports/comment.md", text);
             Assert.Equal(0, (await StepAsync("comment.sh", null, ("GITHUB_API_URL", forge.Address), ("no_proxy", "*"))).Code);
-            return forge.Comments.Skip(100);
+            return forge.Comments.Skip(Forge.OfPeople);
         }
     }
 

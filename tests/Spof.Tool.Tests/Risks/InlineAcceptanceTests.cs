@@ -103,6 +103,22 @@ public sealed class InlineAcceptanceTests
     public async Task On_or_above_a_resource_of_each_format(string file, string text, string place, string written) =>
         Assert.Equal(["db"], With("acceptance", await ScanAsync(file, text.Replace(place, written, StringComparison.Ordinal).Replace("ABOVE", "", StringComparison.Ordinal).Replace("INSIDE", "", StringComparison.Ordinal))));
 
+    [Fact]
+    public async Task The_last_line_of_a_block_or_document_is_not_about_the_next_one()
+    {
+        var compose = Compose.Replace("ABOVE", $"  # spof:accept {Statement}", StringComparison.Ordinal).Replace("INSIDE", "", StringComparison.Ordinal);
+        Assert.Equal(["web"], With("acceptance", await ScanAsync("compose.yaml", compose)));
+        Assert.Empty(With("acceptance", await ScanAsync("app.yaml", Shop.Manifest.Replace("---\napiVersion: apps/v1", $"# spof:accept {Statement}\n---\napiVersion: apps/v1", StringComparison.Ordinal))));
+    }
+
+    [Fact]
+    public async Task One_on_an_item_of_a_list_is_about_that_item_and_not_about_a_host_that_it_names()
+    {
+        var items = Shop.Manifest.Replace("postgres://orders-db/orders\" }", "postgres://orders-db/orders\" }, { name: MAIN, value: \"postgres://db.example.org/main\" }", StringComparison.Ordinal)
+            .Replace("kind: Deployment", $"kind: Deployment # spof:accept {Statement}", StringComparison.Ordinal).Split("\n---\n").Select(item => "- " + item.Replace("\n", "\n  ", StringComparison.Ordinal));
+        Assert.Equal(["web"], With("acceptance", await ScanAsync("app.yaml", "apiVersion: v1\nkind: List\nitems:\n" + string.Join('\n', items))));
+    }
+
     [Theory]
     [InlineData("SPOF7001 until=2027-03-31 -- nobody's", "is void: 'Owner' is missing")]
     [InlineData("SPOF7001 owner=me until=2027-03-31", "is void: 'Reason' is missing")]

@@ -63,6 +63,16 @@ public sealed class RiskCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Nothing_but_a_comment_is_pruned_from_a_manifest_and_nothing_by_a_scan_of_another_deployment()
+    {
+        var manifest = Shop.Manifest.Replace("- name: web", "- name: web # spof:accept SPOF7004 until=2027-03-31 owner=me -- gone", StringComparison.Ordinal);
+        _shop.Write("deploy/app.yaml", manifest);
+        Assert.Contains("remove it by hand", (await RiskAsync("prune")).Out, StringComparison.Ordinal);
+        Assert.Equal(manifest, await File.ReadAllTextAsync(_shop.Path("deploy/app.yaml")));
+        Assert.Contains("leave out --environment", (await RiskAsync("prune", "--environment", "Staging")).Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Nothing_is_written_through_a_link_that_leaves_the_repository()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Links take a privilege there.");

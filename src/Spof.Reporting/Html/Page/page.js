@@ -79,7 +79,7 @@ function mapOf(view, fallen) {
 
 function stateOfEntryPoint([read, write, start]) {
   const worst = Math.max(read, write), [tone, word] = STATES[worst];
-  return worst < NOT_KNOWN && start === STOPPED ? mark('less', 'runs, cannot start') : mark(tone, worst > NOT_KNOWN && read !== write ? `${word} ${read > write ? 'reading' : 'writing'}` : word);
+  return worst < NOT_KNOWN && start >= MAY_STOP ? mark('less', start === STOPPED ? 'runs, cannot start' : 'runs, may not start') : mark(tone, worst > NOT_KNOWN && read !== write ? `${word} ${read > write ? 'reading' : 'writing'}` : word);
 }
 
 function verdict() {
