@@ -36,6 +36,9 @@ internal sealed class CollectionFunctions(Budget budget)
         ("without", [var list, .. var unwanted]) => list with { Data = list.Items.FindAll(item => !unwanted.Any(item.IsSameAs)) },
         ("toYaml" or "toYamlPretty", [var value]) => GoText.ToYaml(value),
         ("fromYaml" or "fromJson", [var text]) => Parse(text, new ValueMap(), Value.MapOf(("Error", "error converting YAML to JSON"))),
+
+        // Helm puts its own in the place of Sprig's fromJson, which takes any kind of value, but leaves this one.
+        ("mustFromJson", [var text]) => budget.Walk(YamlConversion.Parse(text, isHelm: true).FirstOrDefault(Value.Null)),
         ("fromYamlArray" or "fromJsonArray", [var text]) => Parse(text, new(new List<Value>()), Value.ListOf(["error converting YAML to JSON"])),
         _ => null,
     };

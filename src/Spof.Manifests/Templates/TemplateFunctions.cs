@@ -14,7 +14,7 @@ internal sealed class TemplateFunctions(Budget budget)
     /// <exception cref="EvaluationException">There is no such function of so many arguments, or a limit is passed.</exception>
     public Value Call(string name, Value[] arguments)
     {
-        name = name is ['m', 'u', 's', 't', var first, .. var rest] ? char.ToLowerInvariant(first) + rest : name;
+        name = name is ['m', 'u', 's', 't', var first, .. var rest] and not "mustFromJson" ? char.ToLowerInvariant(first) + rest : name;
         if ((Choose(name, arguments) ?? _collections.Rearrange(name, arguments)) is { } taken)
         {
             return taken;

@@ -212,7 +212,10 @@ internal sealed class TemplateParser
             case '-' or '+' or '.' or (>= '0' and <= '9'):
                 var number = Word(also: "+-.");
                 return new Expression.Literal(YamlConversion.ParseInteger(number) is { } whole ? (Value)whole
-                    : double.TryParse(number, CultureInfo.InvariantCulture, out var real) ? real : throw Error("bad number syntax"));
+                    : double.TryParse(number, CultureInfo.InvariantCulture, out var real) ? real
+                    : number.Split('p') is [['0', 'x', ..] digits, var power] && YamlConversion.ParseInteger(digits) is { } factor && int.TryParse(power, CultureInfo.InvariantCulture, out var exponent)
+                        ? Math.ScaleB(factor, exponent)
+                    : throw Error("bad number syntax"));
             default:
                 return Word() switch
                 {

@@ -63,6 +63,7 @@ public sealed class RealRendererTests
         {{ semverCompare ">=1.19-0" "v1.30.2-gke" }} {{ semverCompare "<2" "1.0.0-rc" }} {{ semverCompare "~1.2 || ^3.1" "3.4.0" }} {{ semverCompare ">1.2" "1.2.5" }} {{ (semver "1.2.3").Minor }}
         {{ .Files.Get "conf/a.txt" }} {{ .Files.Lines "conf/a.txt" }} {{ (.Files.Glob "conf/*.{txt,md}").AsConfig }} {{ range $p, $_ := .Files.Glob "**.txt" }}{{ $p }}{{ end }} {{ .Files.Get "../x" }}
         {{ abbrevboth 6 9 "the quick lending desk" }} {{ camelcase "LOAN_DESK" }} {{ (semver "2.0.1").LessThan (semver "2.1.0") }} {{ regexReplaceAll "[[:punct:]]" "a_b" "+" }}
+        {{ mulf 3 0x1p10 }} {{ 0x3p-1 }} {{ 0x1f }} {{ range mustFromJson `[{"a":1}]` }}{{ .a }}{{ end }} {{ mustFromJson `{"a":2}` }} {{ hasKey (fromJson "[1]") "Error" }}
         {{ has "apps/v1" .Capabilities.APIVersions }} {{ has "none/v1" .Capabilities.APIVersions }}
         {{ kindIs "float64" .Values.map.a }} {{ kindIs "int" 1 }} {{ typeOf .Values.list }} {{ coalesce 0 "" 2 }} {{ ternary 1 2 false }} {{ empty dict }} {{ len "abc" }} {{ index .Values "list" 0 }}
         """.Split('\n');
