@@ -61,12 +61,15 @@ public sealed class DeploymentTests
     [InlineData("chart/env/prod/values.yaml", "count: 3", "desk 3")]
     [InlineData("chart/production.yaml", "count: 3", "desk 3")]
     [InlineData("alerts/production.yaml", "{ count: 3, pager: on, level: high }", "desk 1")]
+    [InlineData("deploy/values-prod.yaml", "{ count: 3, wait: 5, a: b, c: d }", "desk 1")]
     [InlineData("chart/values-prod-secrets.yaml", "count: 3", "desk 1")]
     [InlineData("chart/values-prod.yaml", "count: [3", "")]
     [InlineData("chart/ci/production-values.yaml", "count: 3", "desk 1")]
     [InlineData("examples/all.yaml", "{ apiVersion: apps/v1, kind: Deployment, metadata: { name: desk } }", "desk 1")]
     [InlineData("chart/.helmignore", "d*.yaml", "")]
     [InlineData("install.sh", "helm upgrade --install a chart -n prod --set count=2", "a 2")]
+    [InlineData("deploy.sh", "helm upgrade --install a chart --set count=2", "a 2")]
+    [InlineData("try.sh", "helm upgrade --install a chart --set count=2", "desk 1")]
     public void What_changes_production_is_found_wherever_it_lies(string path, string text, string judged) => Assert.Equal(judged, Judged(Read([.. Chart, (path, text)])));
 
     [Theory]
@@ -130,6 +133,30 @@ public sealed class DeploymentTests
         Assert.Equal(judged, Judged(model));
         Assert.Empty(model.Gaps);
     }
+
+    [Theory]
+    [InlineData("helm upgrade --install a chart -f more/four.yaml --set tag=${{ github.sha }}", "a 4")]
+    [InlineData("helm upgrade a chart -f more/four.yaml --set tag=$(Build.BuildId) --set count=2", "a 2")]
+    [InlineData("helm upgrade a chart -f more/four.yaml --set count=${{ inputs.count }}", "a unknown")]
+    [InlineData("helm upgrade a chart\n      -f more/four.yaml\n      --wait", "a 4")]
+    [InlineData("helm --kube-context eu upgrade $RELEASE chart --description 'a b' -f chart/values.yaml,more/four.yaml > log # twice", "desk 4")]
+    [InlineData("helm upgrade a chart -f more/four.yaml -f /run/secrets.yaml", "a 4")]
+    [InlineData("helm upgrade a chart -n prod --set-json 'list=[1,2],count=5'", "a 5")]
+    [InlineData("helm upgrade a chart -n prod --set count=2 --set-json '{\"count\":5}'", "a 2")]
+    [InlineData("helm upgrade a chart -n prod --set-file count=count.txt", "a unknown")]
+    [InlineData("helm upgrade a chart -f more/four.yaml -f more/$STAGE.yaml", "desk 1")]
+    [InlineData("helm upgrade a chart -f more/four.yaml --set ${{ inputs.all }}", "desk 1")]
+    [InlineData("helm upgrade a chart -f more/four.yaml --dry-run=server", "desk 1")]
+    [InlineData("helm template a chart -f more/four.yaml", "desk 1")]
+    public void A_command_is_read_as_pipelines_write_it(string command, string judged) =>
+        Assert.Equal(judged, Judged(Read([.. Chart, (".github/workflows/ship.yml", $"steps:\n  - run: >\n      {command}\n")])));
+
+    [Theory]
+    [InlineData("command: upgrade, valueFile: more/four.yaml, overrideValues: 'tag=$(tag)'", "a 4")]
+    [InlineData("command: install, namespace: prod, arguments: --set count=2", "a 2")]
+    [InlineData("command: package, valueFile: more/four.yaml", "desk 1")]
+    public void The_task_of_Azure_Pipelines_is_a_command(string inputs, string judged) =>
+        Assert.Equal(judged, Judged(Read([.. Chart, ("azure-pipelines.yml", $"steps: [{{ task: HelmDeploy@0, inputs: {{ releaseName: a, chartPath: chart, {inputs} }} }}]")])));
 
     [Fact]
     public void Flux_says_which_overlay_is_production_and_fills_its_variables() => Assert.Equal("desk 5", Judged(Read(
