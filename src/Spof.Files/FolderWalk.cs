@@ -17,6 +17,9 @@ internal sealed class FolderWalk(ScanRoot root, ICollection<Gap> gaps)
     /// <summary>Told of each folder whose files are left out because a tool wrote them.</summary>
     public Action<string, IReadOnlyCollection<FileSystemInfo>> OnFilled { get; init; } = (_, _) => { };
 
+    /// <summary>Told of each link to a folder inside the root, by the full paths of both. That is walked where it really is: following the link would read it twice or for ever.</summary>
+    public Action<string, string> OnLink { get; init; } = (_, _) => { };
+
     /// <param name="folder">Full path of where to start; it is read whatever it holds.</param>
     /// <param name="cancellation">Stops the walk.</param>
     /// <returns>Full paths, sorted folder by folder.</returns>
@@ -46,7 +49,14 @@ internal sealed class FolderWalk(ScanRoot root, ICollection<Gap> gaps)
                 }
                 else if (below is not null && IsWalked(entry))
                 {
-                    folders.Add(entry);
+                    if (entry.LinkTarget is null)
+                    {
+                        folders.Add(entry);
+                    }
+                    else if (ScanRoot.Target(entry) is { } target && root.Contains(target))
+                    {
+                        OnLink(entry.FullName, Path.TrimEndingDirectorySeparator(target));
+                    }
                 }
             }
 
@@ -78,10 +88,8 @@ internal sealed class FolderWalk(ScanRoot root, ICollection<Gap> gaps)
         }
     }
 
-    /// <summary>A linked folder inside the root is walked where it really is: following the link would read it twice or for ever.</summary>
     private bool IsWalked(FileSystemInfo folder) =>
-        (WithHidden || !folder.Name.StartsWith('.')) && !ToolFolders.IsOne(folder.Name) && !Skip(folder.FullName)
-        && IsInside(folder, "folder") && folder.LinkTarget is null;
+        (WithHidden || !folder.Name.StartsWith('.')) && !ToolFolders.IsOne(folder.Name) && !Skip(folder.FullName) && IsInside(folder, "folder");
 
     private bool IsInside(FileSystemInfo entry, string word)
     {

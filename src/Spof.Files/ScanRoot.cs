@@ -89,7 +89,8 @@ internal sealed class ScanRoot
             : fullPath;
     }
 
-    private static string? Target(FileSystemInfo entry)
+    /// <summary>Full path of where a link ends; null for all else.</summary>
+    public static string? Target(FileSystemInfo entry)
     {
         try
         {

@@ -19,9 +19,9 @@ public static class ManifestReader
             throw new DirectoryNotFoundException($"The folder '{options.Root}' does not exist.");
         }
 
-        var (paths, gaps) = ManifestFiles.List(options, cancellation);
+        var (paths, gaps, links) = ManifestFiles.List(options, cancellation);
         var systemName = options.SystemName ?? new DirectoryInfo(options.Root).Name;
-        var reading = new ManifestReading(new FileSet(options.Root, paths, options.MaxFileSize), options.Environment, systemName)
+        var reading = new ManifestReading(new FileSet(options.Root, paths, options.MaxFileSize) { Links = links }, options.Environment, systemName)
         {
             Stated = options.Stated, ChecksWorkloads = options.ChecksWorkloads, Cancellation = cancellation,
         };

@@ -1,4 +1,5 @@
 using Spof.Files;
+using Spof.Manifests.Containers;
 using Spof.Text;
 
 namespace Spof.Manifests.Scanning;
@@ -22,6 +23,9 @@ internal sealed class FileSet
 
     /// <summary>All paths, relative to the root, in ordinal order.</summary>
     public IReadOnlyList<string> Paths { get; }
+
+    /// <summary>The links to folders of the tree, with where each leads. No path goes through one.</summary>
+    public IReadOnlyDictionary<string, string> Links { get; init; } = new Dictionary<string, string>();
 
     /// <summary>What could not be opened so far.</summary>
     public IEnumerable<Gap> Gaps => _gaps;
@@ -50,6 +54,17 @@ internal sealed class FileSet
 
     /// <summary>The paths in a folder and below it.</summary>
     public IEnumerable<string> In(string folder) => Below(folder.Length == 0 ? "" : folder + "/");
+
+    /// <summary>The same as a program sees them that follows the links in the folder; not those behind a link.</summary>
+    public IEnumerable<string> ThroughLinks(string folder) => In(folder).Concat(
+        from link in Links
+        where link.Key.StartsWith(folder.Length == 0 ? "" : folder + "/", StringComparison.Ordinal)
+        from path in In(link.Value)
+        select link.Key + path[link.Value.Length..]);
+
+    /// <summary>Where a file or folder lies whose path may go through a link.</summary>
+    public string Real(string path) =>
+        Links.Count > 0 && RootedPath.FoldersAround(path + "/").FirstOrDefault(Links.ContainsKey) is { } link ? Links[link] + path[link.Length..] : path;
 
     private ManifestFile? Load(string path)
     {

@@ -6,18 +6,20 @@ namespace Spof.Manifests.Scanning;
 /// <summary>Lists the files below a root that may hold manifests.</summary>
 internal static class ManifestFiles
 {
-    /// <returns>Relative paths with forward slashes in ordinal order, and a gap for each folder or link that is not followed.</returns>
-    public static (List<string> Paths, List<Gap> Gaps) List(ManifestReaderOptions options, CancellationToken cancellation)
+    /// <returns>Relative paths with forward slashes in ordinal order, a gap for each folder or link that is not followed, and where the links to folders lead.</returns>
+    public static (List<string> Paths, List<Gap> Gaps, Dictionary<string, string> Links) List(ManifestReaderOptions options, CancellationToken cancellation)
     {
         var root = new ScanRoot(options.Root);
         var include = new PathPatterns(options.Include);
         var isExcluded = new PathPatterns(options.Exclude).In(root);
         var gaps = new List<Gap>();
         var synthesised = new List<string>();
+        var links = new Dictionary<string, string>();
         var walk = new FolderWalk(root, gaps)
         {
             WithHidden = true,
             Skip = isExcluded,
+            OnLink = (link, target) => links[root.Relative(link)] = root.Relative(target),
             OnFilled = (folder, entries) =>
             {
                 synthesised.AddRange(entries.Where(e => Path.GetFileName(folder) == ToolFolders.CdkOutput && e is FileInfo { LinkTarget: null } && e.Name.EndsWith(".template.json", StringComparison.Ordinal)).Select(e => e.FullName));
@@ -30,7 +32,7 @@ internal static class ManifestFiles
         };
         var paths = walk.Files(root.Path, cancellation).ToList().Concat(synthesised).Where(f => !isExcluded(f)).Select(root.Relative).Where(p => include.IsEmpty || include.Match(p)).ToList();
         paths.Sort(StringComparer.Ordinal);
-        return (paths, gaps);
+        return (paths, gaps, links);
     }
 
     /// <summary>True for what is a manifest by its name alone.</summary>

@@ -158,6 +158,18 @@ public sealed class DeploymentTests
     public void The_task_of_Azure_Pipelines_is_a_command(string inputs, string judged) =>
         Assert.Equal(judged, Judged(Read([.. Chart, ("azure-pipelines.yml", $"steps: [{{ task: HelmDeploy@0, inputs: {{ releaseName: a, chartPath: chart, {inputs} }} }}]")])));
 
+    [Theory]
+    [InlineData("all/charts/desk", "chart", "desk: { count: 2 }")]
+    [InlineData("all/templates", "chart/templates", "count: 2")]
+    public void A_link_to_a_folder_of_the_tree_is_a_part_of_its_chart(string link, string target, string values)
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Links take a privilege there.");
+        using var tree = new TempTree([.. Chart, ("all/Chart.yaml", "name: all"), ("all/values.yaml", values), ("all/charts/.keep", "")]);
+        Directory.CreateSymbolicLink(Path.Join(tree.Root, link), Path.Join(tree.Root, target));
+
+        Assert.Equal("2", $"{tree.Read().Targets.SelectMany(t => t.Workloads).Single(w => w.Name == "all").Instances}");
+    }
+
     [Fact]
     public void Flux_says_which_overlay_is_production_and_fills_its_variables() => Assert.Equal("desk 5", Judged(Read(
     [
@@ -183,6 +195,8 @@ public sealed class DeploymentTests
     [Theory]
     [InlineData("patches: [{ path: gone.yaml }]", "desk unknown", "not in the scanned files")]
     [InlineData("replicas: [{ name: dusk, count: 2 }]", "desk 1", "no object matches")]
+    [InlineData("replica: [{ name: desk, count: 2 }]", "desk 1", "field of a kustomization is not known")]
+    [InlineData("openapi: { path: 'https://example.com/schema.json' }", "desk 1", "schema is not in the scanned files")]
     [InlineData("bases: [.]", "desk 1", "cycle")]
     [InlineData("bases: [../../outside]", "desk 1", "lies outside the scanned folder")]
     public void A_step_of_an_overlay_that_fails_is_a_gap_at_its_line(string step, string judged, string reason)

@@ -129,6 +129,32 @@ public sealed class RealRendererTests
         AssertSame(tree, "over");
     }
 
+    /// <summary>With a schema of its own, Kustomize joins the lists that this names, and no others.</summary>
+    [Theory]
+    [InlineData("openapi: { path: schema.yaml }")]
+    [InlineData("")]
+    public void A_schema_says_how_lists_are_patched(string field)
+    {
+        const string Objects = """
+            { apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: { name: a }, spec: { template: { spec: { containers: [CONTAINER] } } } }
+            ---
+            { apiVersion: apps/v1, kind: Deployment, metadata: { name: a }, spec: { template: { spec: { containers: [CONTAINER] } } } }
+            """;
+        using var tree = new TempTree(
+            ("all.yaml", Objects.Replace("CONTAINER", "{ name: c, image: desk, env: [{ name: A }] }", StringComparison.Ordinal)),
+            ("patch.yaml", Objects.Replace("CONTAINER", "{ name: c, env: [{ name: B }] }", StringComparison.Ordinal)),
+            ("kustomization.yaml", "resources: [all.yaml]\npatches: [{ path: patch.yaml }]\n" + field),
+            ("schema.yaml", """
+                definitions:
+                  Pod: { properties: { containers: { type: array, items: { type: object }, x-kubernetes-patch-strategy: merge, x-kubernetes-patch-merge-key: name } } }
+                  Rollout:
+                    x-kubernetes-group-version-kind: [{ group: argoproj.io, version: v1alpha1, kind: Rollout }]
+                    properties: { spec: { properties: { template: { properties: { spec: { $ref: '#/definitions/Pod' } } } } } }
+                """));
+
+        AssertSame(tree, "");
+    }
+
     /// <summary>For trials on the repositories of others.</summary>
     [Fact]
     public void All_in_a_tree_that_somebody_names_gives_the_same_objects()

@@ -22,7 +22,7 @@ internal sealed class Chart
     {
         (Folder, _rendering, _packed) = (folder, rendering, packed);
         var prefix = RootedPath.Join(folder, "");
-        Names = [.. (packed?.Keys.Where(p => p.StartsWith(prefix, StringComparison.Ordinal)) ?? rendering.Files.Below(prefix)).Select(p => p[prefix.Length..]).Order(StringComparer.Ordinal)];
+        Names = [.. (packed?.Keys.Where(p => p.StartsWith(prefix, StringComparison.Ordinal)) ?? rendering.Files.ThroughLinks(folder)).Select(p => p[prefix.Length..]).Order(StringComparer.Ordinal)];
         rendering.Budget.Spend(1000 + Names.Length);
         string[] ignored = [.. (Open(".helmignore")?.Text.Split('\n') ?? []).Select(line => line.Trim().TrimEnd('/')).Where(line => line is [not ('#' or '!'), ..])];
         rendering.Budget.Spend((long)ignored.Length * Names.Length / 10);
@@ -57,7 +57,7 @@ internal sealed class Chart
     public ManifestFile? Open(string name)
     {
         var path = RootedPath.Join(Folder, name);
-        return _packed is null ? _rendering.Open(path)
+        return _packed is null ? _rendering.Open(_rendering.Files.Real(path))
             : _packed.TryGetValue(path, out var bytes) && new StreamReader(new MemoryStream(bytes)).ReadToEnd() is var text ? new(path, text, () => text) : null;
     }
 
@@ -70,7 +70,7 @@ internal sealed class Chart
         var charts = new List<Chart>();
         foreach (var name in Names.Where(n => n.Split('/') is ["charts", [not ('_' or '.'), ..], FileName] or ["charts", [.., '.', 't', 'g', 'z']]))
         {
-            var path = RootedPath.Join(Folder, name);
+            var path = _rendering.Files.Real(RootedPath.Join(Folder, name));
             _rendering.Try(new(path, 1), () => charts.Add(RootedPath.FileName(name) == FileName ? new(RootedPath.Folder(path), _rendering, _packed) : new(path, _rendering, Unpack(path))));
         }
 

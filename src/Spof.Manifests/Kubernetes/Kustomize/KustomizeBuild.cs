@@ -14,9 +14,18 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
     /// <summary>Keys in whose values <c>vars</c> are put without being configured.</summary>
     private static readonly string[] VariablePlaces = ["command", "args", "value", "mountPath", "labels", "annotations", "host", "hosts", "secretName", "server"];
 
+    /// <summary>Kustomize refuses any other, in whatever case it is written.</summary>
+    private static readonly string[] KnownFields =
+    [
+        "apiVersion", "kind", "metadata", "openapi", "resources", "bases", "components", "crds", "configurations", "configMapGenerator", "secretGenerator", "generatorOptions", "helmCharts", "helmGlobals",
+        "generators", "patches", "patchesStrategicMerge", "patchesJson6902", "namespace", "namePrefix", "nameSuffix", "labels", "commonLabels", "commonAnnotations", "replicas", "images", "imageTags",
+        "replacements", "transformers", "vars", "validators", "sortOptions", "buildMetadata",
+    ];
+
     private readonly HashSet<string> _open = [];
     private readonly List<Value> _configurations = [];
     private readonly Dictionary<string, (Resource Source, string Path)> _variables = [];
+    private Func<Value, MergeKeys>? _mergeKeys;
     private bool _lacksBase;
 
     public static bool IsKustomization(string path) => FileNames.Contains(RootedPath.FileName(path));
@@ -49,7 +58,8 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
     private void Accumulate(Value kustomization, string folder, List<Resource> resources)
     {
         var generators = new Generators(kustomization, folder, resources, rendering);
-        var transformers = new Transformers(folder, resources, Configured, rendering);
+        var transformers = new Transformers(folder, resources, Configured, item => (_mergeKeys ?? MergeKeys.Of)(item), rendering);
+        Each("openapi", entry => _mergeKeys ??= entry["path"].IsNull ? null : SchemaAt(entry["path"], folder));
         Each("resources bases", entry => resources.AddRange(Load(entry, folder, [])));
         Each("configurations", entry => _configurations.AddRange(rendering.Documents(rendering.Open(folder, entry))));
         Each("configMapGenerator", entry => generators.Generate("ConfigMap", entry));
@@ -66,7 +76,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         Each("commonAnnotations", transformers.Annotate);
         Each("patchesJson6902", transformers.Patch);
         Each("replicas", transformers.SetReplicas);
-        Each("images", transformers.SetImage);
+        Each("images imageTags", transformers.SetImage);
         Each("replacements", transformers.Replace);
         Each("transformers", RunBuiltIn);
         Each("vars", entry => _variables[entry["name"].Text ?? ""] = (
@@ -95,10 +105,22 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         }
     }
 
+    /// <summary>One that is fetched from elsewhere is there to give custom resources the keys of the built-in ones.</summary>
+    private Func<Value, MergeKeys> SchemaAt(Value path, string folder)
+    {
+        if (rendering.Open(RootedPath.Resolve(folder, path.Text ?? "")) is { } file && rendering.Documents(file) is [var schema])
+        {
+            return item => MergeKeys.Of(item, schema);
+        }
+
+        rendering.Gaps.Add(new Gap(path.At!, "Kustomize: this schema is not in the scanned files; the lists of custom resources are patched as those of built-in kinds."));
+        return _ => MergeKeys.Usual;
+    }
+
     /// <summary>Adds the objects of a file to those given, or lets the kustomization of a folder work on them.</summary>
     private List<Resource> Load(Value entry, string folder, List<Resource> resources)
     {
-        var path = RootedPath.Resolve(folder, entry.Text ?? "");
+        var path = RootedPath.Resolve(folder, entry.Text ?? "") is { } written ? rendering.Files.Real(written) : null;
         if (rendering.Open(path) is { } objects)
         {
             resources.AddRange(rendering.Documents(objects).SelectMany(ObjectValues.ObjectsIn).Select(o => new Resource(o)));
@@ -114,7 +136,15 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         }
         else if (_open.Count < Budget.MaxDepth && _open.Add(file.Path))
         {
-            rendering.Documents(file).ForEach(kustomization => Accumulate(kustomization, file.Folder, resources));
+            foreach (var kustomization in rendering.Documents(file))
+            {
+                rendering.Gaps.AddRange(
+                    from field in kustomization.Entries
+                    where kustomization.Group is "" or "kustomize.config.k8s.io" && !KnownFields.Contains(field.Key, StringComparer.OrdinalIgnoreCase)
+                    select new Gap(field.Value.KeyAt ?? file.Start, "Kustomize: this field of a kustomization is not known.", GapKind.Error));
+                Accumulate(kustomization, file.Folder, resources);
+            }
+
             _open.Remove(file.Path);
         }
         else

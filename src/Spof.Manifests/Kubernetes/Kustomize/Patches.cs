@@ -7,10 +7,6 @@ internal static class Patches
 {
     private const string Directive = "$patch";
 
-    /// <summary>The object with the patch merged in; null where the patch deletes it. Lists of custom resources are replaced.</summary>
-    public static Value? Merge(Value target, Value patch) =>
-        Merge(target, patch, null, isBuiltIn: !target.Group.Contains('.') || (target.Group.EndsWith(".k8s.io", StringComparison.Ordinal) && target.Group != "gateway.networking.k8s.io"));
-
     /// <exception cref="EvaluationException">A path leads nowhere, or a test fails.</exception>
     public static void Apply(Value target, Value operation)
     {
@@ -59,7 +55,8 @@ internal static class Patches
 
     private static int IndexOf(Value list, string key) => key == "-" ? list.Items.Count : int.TryParse(key, out var index) ? index < 0 ? list.Items.Count + index : index : -1;
 
-    private static Value? Merge(Value target, Value patch, string? field, bool isBuiltIn)
+    /// <summary>The object with the patch merged in; null where the patch deletes it.</summary>
+    public static Value? Merge(Value target, Value patch, MergeKeys keys)
     {
         if (patch.IsNull || patch[Directive].Text == "delete")
         {
@@ -68,13 +65,13 @@ internal static class Patches
 
         if (patch.Map is not { } changes)
         {
-            return patch.Text is null ? patch with { Data = MergeItems(target.Items, patch.Items, isBuiltIn ? KeyOf(field, patch.Items) : null) } : patch;
+            return patch.Text is null ? patch with { Data = MergeItems(target.Items, patch.Items, keys) } : patch;
         }
 
         var merged = target.Map is null || patch[Directive].Text == "replace" ? patch with { Data = new ValueMap() } : target;
         foreach (var (key, change) in changes.Where(e => !e.Key.StartsWith('$')))
         {
-            if (Merge(merged[key], change, key, isBuiltIn) is { } value)
+            if (Merge(merged[key], change, keys.Below(key)) is { } value)
             {
                 merged.Entries[key] = value;
             }
@@ -88,8 +85,9 @@ internal static class Patches
     }
 
     /// <summary>The items that the patch names come first, which a later patch by index sees.</summary>
-    private static List<Value> MergeItems(List<Value> items, List<Value> patch, string? key)
+    private static List<Value> MergeItems(List<Value> items, List<Value> patch, MergeKeys keys)
     {
+        var key = keys.KeyOf(patch);
         var stated = patch.FindAll(p => p.Entries.Count != 1 || p[Directive].IsNull);
         if (key is null || patch.Exists(p => p.Entries.Count == 1 && p[Directive].Text is "replace" or "delete"))
         {
@@ -97,18 +95,6 @@ internal static class Patches
         }
 
         var (known, named) = (items.ToLookup(i => i[key].Text), stated.Select(p => p[key].Text).ToHashSet());
-        return [.. stated.Select(p => Merge(known[p[key].Text].FirstOrDefault(Value.Null), p, null, isBuiltIn: true)).OfType<Value>(), .. items.Where(i => !named.Contains(i[key].Text))];
+        return [.. stated.Select(p => Merge(known[p[key].Text].FirstOrDefault(Value.Null), p, keys.OfItems())).OfType<Value>(), .. items.Where(i => !named.Contains(i[key].Text))];
     }
-
-    /// <summary>The patch merge keys of the Kubernetes API.</summary>
-    private static string? KeyOf(string? field, List<Value> items) => field switch
-    {
-        "containers" or "initContainers" or "ephemeralContainers" or "env" or "volumes" or "imagePullSecrets" or "secrets" or "webhooks" => "name",
-        "volumeMounts" => "mountPath",
-        "volumeDevices" => "devicePath",
-        "hostAliases" => "ip",
-        "topologySpreadConstraints" => "topologyKey",
-        "ports" => items.Exists(i => !i["containerPort"].IsNull) ? "containerPort" : "port",
-        _ => null,
-    };
 }

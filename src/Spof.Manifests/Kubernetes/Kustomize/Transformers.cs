@@ -7,8 +7,9 @@ namespace Spof.Manifests.Kubernetes.Kustomize;
 /// <param name="folder">Its folder.</param>
 /// <param name="resources">The objects.</param>
 /// <param name="configured">Further field specs of a transformer, by its name.</param>
+/// <param name="keysOf">How the lists of an object are patched.</param>
 /// <param name="rendering">The build.</param>
-internal sealed class Transformers(string folder, List<Resource> resources, Func<string, IEnumerable<Value>> configured, Rendering rendering)
+internal sealed class Transformers(string folder, List<Resource> resources, Func<string, IEnumerable<Value>> configured, Func<Value, MergeKeys> keysOf, Rendering rendering)
 {
     private static readonly string[] PodOwners = ["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Job"];
 
@@ -174,7 +175,7 @@ internal sealed class Transformers(string folder, List<Resource> resources, Func
         var identity = Value.MapOf(
             ("apiVersion", node["apiVersion"]), ("kind", (options["allowKindChange"].Data is true ? patch : node)["kind"]),
             ("metadata", Value.MapOf(("name", (options["allowNameChange"].Data is true ? patch : node)["metadata"]["name"]), ("namespace", node["metadata"]["namespace"]))));
-        if (Patches.Merge(node, HelmValues.Overlay(patch, identity)) is { } merged)
+        if (Patches.Merge(node, HelmValues.Overlay(patch, identity), keysOf(node)) is { } merged)
         {
             target.Node = merged;
         }
