@@ -30,6 +30,11 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
             ReadVirtualService(service);
         }
 
+        Gaps.AddRange(
+            from rule in objects.OfKind("DestinationRule")
+            let shares = rule.Spec?.Find("trafficPolicy", "loadBalancer", "localityLbSetting", "distribute")
+            where shares is not null
+            select new Gap(shares.At, $"DestinationRule '{rule.Name}' ties calls to localities, which is not read: instances elsewhere may get none."));
         foreach (var split in objects.OfKind("TrafficSplit"))
         {
             // The failover extension of Linkerd moves the weights when a backend has no endpoints.

@@ -10,6 +10,8 @@ public sealed class DeploymentTests
 {
     private const string Argo = "apiVersion: argoproj.io/v1alpha1\n";
 
+    private const string Release = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: { name: a }\n";
+
     private static readonly (string, string)[] Chart =
     [
         ("chart/Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.0.0 }"), ("chart/values.yaml", "password: Zk4pw9Qx\ncount: 1"),
@@ -71,6 +73,12 @@ public sealed class DeploymentTests
     [InlineData("deploy.sh", "helm upgrade --install a chart --set count=2", "a 2")]
     [InlineData("try.sh", "helm upgrade --install a chart --set count=2", "desk 1")]
     public void What_changes_production_is_found_wherever_it_lies(string path, string text, string judged) => Assert.Equal(judged, Judged(Read([.. Chart, (path, text)])));
+
+    [Theory]
+    [InlineData("test", "desk 1")]
+    [InlineData("extra", "desk 1, probe 1")]
+    public void What_tests_a_chart_is_not_deployed_with_it(string folder, string judged) =>
+        Assert.Equal(judged, Judged(Read([.. Chart, ($"chart/{folder}/all.yaml", Deployment("probe", "1"))])));
 
     [Theory]
     [InlineData("-prod")]
@@ -159,6 +167,84 @@ public sealed class DeploymentTests
         Assert.Equal(judged, Judged(Read([.. Chart, ("azure-pipelines.yml", $"steps: [{{ task: HelmDeploy@0, inputs: {{ releaseName: a, chartPath: chart, {inputs} }} }}]")])));
 
     [Theory]
+    [InlineData("generators: [{ clusters: {} }]", "values: 'count: 2'", "a 2", 0)]
+    [InlineData("generators: [{ clusters: {} }]", "valueFiles: ['{{name}}.yaml']", "desk 1", 2)]
+    [InlineData("generators: [{ list: { elements: [{}], template: { spec: { source: { path: '', helm: { values: 'count: 3' } } } } } }]", "values: 'count: 2'", "a 3", 0)]
+    [InlineData("generators: [{ list: { elements: [{}] } }]", "valueFiles: ['../more/*.yaml'], ignoreMissingValueFiles: true", "a 4", 0)]
+    [InlineData("generators: [{ list: { elements: [{}] } }]", "fileParameters: [{ name: count, path: n }]", "a 1", 1)]
+    public void A_set_of_applications_says_its_values_or_is_a_gap(string generators, string helm, string judged, int gaps)
+    {
+        var model = Read(
+            [.. Chart, ("app.yaml", $"{Argo}kind: ApplicationSet\nspec:\n  {generators}\n  template: {{ metadata: {{ name: a }}, spec: {{ source: {{ path: chart, helm: {{ {helm} }} }} }} }}")]);
+
+        Assert.Equal((judged, gaps), (Judged(model), model.Gaps.Length));
+    }
+
+    [Theory]
+    [InlineData(".argocd-source.yaml", "a 5")]
+    [InlineData(".argocd-source-a.yaml", "a 5")]
+    [InlineData(".argocd-source-b.yaml", "a 2")]
+    public void A_file_beside_a_chart_overrides_its_application(string name, string judged) =>
+        Assert.Equal(judged, Judged(Read([.. Chart, Application("a", 2), ("chart/" + name, "helm: { parameters: [{ name: count, value: '5' }] }")])));
+
+    [Theory]
+    [InlineData("chart: { spec: { chart: desk, valuesFiles: [values.yaml, small.yaml] } }", "a 2")]
+    [InlineData("chart: { spec: { chart: desk, valuesFiles: [gone.yaml], ignoreMissingValuesFiles: true } }", "a 1")]
+    [InlineData("chart: { spec: { chart: desk } }, values: { count: 3 }, valuesFrom: [{ kind: ConfigMap, name: c, valuesKey: one, targetPath: count }]", "a 6")]
+    [InlineData("chart: { spec: { chart: desk } }, values: { count: 3 }, valuesFrom: [{ kind: ConfigMap, name: c }]", "a 3")]
+    public void A_release_of_Flux_takes_its_values_in_order(string spec, string judged) => Assert.Equal(judged, Judged(Read(
+    [
+        .. Chart, ("chart/small.yaml", "count: 2"),
+        ("app.yaml", $"{Release}spec: {{ {spec} }}\n---\n{{ apiVersion: v1, kind: ConfigMap, metadata: {{ name: c }}, data: {{ one: '6', values.yaml: 'count: 7' }} }}"),
+    ])));
+
+    [Theory]
+    [InlineData("clusters/production/vars", "COUNT", "desk 2")]
+    [InlineData("settings", "OTHER", "desk 3")]
+    [InlineData("clusters/staging/vars", "COUNT", "desk unknown")]
+    public void A_default_of_Flux_counts_where_no_ConfigMap_can_set_the_variable(string folder, string variable, string judged) => Assert.Equal(judged, Judged(Read(
+    [
+        ("apps/desk.yaml", Deployment("desk", "${COUNT:=3}")), (folder + "/all.yaml", $"{{ apiVersion: v1, kind: ConfigMap, metadata: {{ name: vars }}, data: {{ {variable}: '2' }} }}"),
+        ("clusters/production/apps.yaml", "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nspec: { path: ./apps, postBuild: { substituteFrom: [{ kind: ConfigMap, name: vars }] } }"),
+    ])));
+
+    [Theory]
+    [InlineData("inherit: [{ template: usual }], values: [other: 1]", "a 4")]
+    [InlineData("inherit: [{ template: usual }], values: [count: 2]", "a 2")]
+    [InlineData("inherit: [{ template: usual, except: [values] }]", "a 1")]
+    [InlineData("chart: ./chart, setString: [{ name: count, value: 3 }]", "a 3")]
+    public void A_release_of_a_Helmfile_inherits(string release, string judged) => Assert.Equal(
+        judged, Judged(Read([.. Chart, ("helmfile.yaml", $"templates: {{ usual: {{ chart: ./chart, values: [more/four.yaml] }} }}\nreleases: [{{ name: a, {release} }}]")])));
+
+    [Theory]
+    [InlineData("2", "a 2")]
+    [InlineData("{{.COUNT}}", "a unknown")]
+    public void What_Skaffold_fills_in_is_unknown(string count, string judged) => Assert.Equal(judged, Judged(Read(
+        [.. Chart, ("skaffold.yaml", $"apiVersion: skaffold/v4beta1\nkind: Config\ndeploy: {{ helm: {{ releases: [{{ name: a, chartPath: chart, setValueTemplates: {{ count: '{count}' }} }}] }} }}")])));
+
+    [Theory]
+    [InlineData("desk: { count: 3 }", "desk 3")]
+    [InlineData("{ desk: { count: 3 }, banner: a, b: c, d: e }", "desk 3")]
+    [InlineData("{ desk: { count: 3 }, a: b, c: d }", "desk 1")]
+    public void A_chart_knows_its_sub_charts_and_what_its_templates_ask_for(string values, string judged) => Assert.Equal(judged, Judged(Read(
+    [
+        .. Chart, ("all/Chart.yaml", "name: desk\ndependencies: [{ name: desk, repository: 'file://../chart' }]"), ("all/templates/_a.tpl", "{{ .Values.banner }}"), ("env/production.yaml", values),
+    ])));
+
+    [Theory]
+    [InlineData("staging", "desk 2")]
+    [InlineData("prod-eu", "desk 3")]
+    public void Production_is_judged_where_another_environment_is_built_on_it(string other, string judged) => Assert.Equal(judged, Judged(Read(
+        [.. Base, Overlay("prod", 2), (other + "/kustomization.yaml", "resources: [../prod]\nreplicas: [{ name: desk, count: 3 }]")])));
+
+    [Theory]
+    [InlineData("us", 1, "desk 3; k8s@us desk 1")]
+    [InlineData("us", 3, "desk 3")]
+    [InlineData("dev", 1, "desk 3")]
+    public void Overlays_side_by_side_for_which_no_name_speaks_are_each_judged(string other, int count, string judged) =>
+        Assert.Equal(judged, Judged(Read([.. Base, Overlay("eu", 3), Overlay(other, count)])));
+
+    [Theory]
     [InlineData("all/charts/desk", "chart", "desk: { count: 2 }")]
     [InlineData("all/templates", "chart/templates", "count: 2")]
     public void A_link_to_a_folder_of_the_tree_is_a_part_of_its_chart(string link, string target, string values)
@@ -169,6 +255,12 @@ public sealed class DeploymentTests
 
         Assert.Equal("2", $"{tree.Read().Targets.SelectMany(t => t.Workloads).Single(w => w.Name == "all").Instances}");
     }
+
+    [Theory]
+    [InlineData("distribute: [{ from: '*', to: { 'eu/a/*': 100 } }]", 1)]
+    [InlineData("failover: [{ from: eu, to: us }]", 0)]
+    public void Calls_that_are_tied_to_localities_are_a_gap(string setting, int gaps) => Assert.Equal(gaps, Read(
+        [("rule.yaml", $"apiVersion: networking.istio.io/v1\nkind: DestinationRule\nmetadata: {{ name: a }}\nspec: {{ trafficPolicy: {{ loadBalancer: {{ localityLbSetting: {{ {setting} }} }} }} }}")]).Gaps.Length);
 
     [Fact]
     public void Flux_says_which_overlay_is_production_and_fills_its_variables() => Assert.Equal("desk 5", Judged(Read(

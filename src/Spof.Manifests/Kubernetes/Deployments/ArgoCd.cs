@@ -28,6 +28,11 @@ internal static partial class ArgoCd
     {
         var files = rendering.Files;
         var (folder, ns) = (Deployment.Locate(source["path"].Text, files) ?? Deployment.Published(source["chart"], files), application["spec"]["destination"]["namespace"].Text);
+        source = WithOverrides(source, folder, application.Name, rendering);
+        rendering.Gaps.AddRange(
+            from field in new[] { "plugin", "helm.fileParameters" }
+            where source.Find(field) is { At: not null, IsNull: false }
+            select new Gap(source.Find(field).At!, $"Argo CD: '{field}' of a source is not read."));
         if (Chart.IsAt(folder, files) || !source["chart"].IsNull)
         {
             return Deployment.OfChart(folder, source["chart"], r => new(source["helm"]["releaseName"].Text ?? application.Name, ns, ValuesOf(source["helm"], folder, r)));
@@ -49,6 +54,11 @@ internal static partial class ArgoCd
         return overlay with { Render = r => ObjectValues.InNamespace(overlay.Render(r), ns) };
     }
 
+    /// <summary>Files in the folder of a source stand over what the application says of it.</summary>
+    private static Value WithOverrides(Value source, string? folder, string application, Rendering rendering) => folder is null ? source : HelmValues.Overlay(
+        source, rendering.ValuesIn(folder, new[] { ".argocd-source.yaml", $".argocd-source-{application}.yaml" }.Where(name => rendering.Files.Contains(RootedPath.Join(folder, name))).Select(name => (Value)name)))
+        with { At = source.At };
+
     /// <summary>Plain manifests, relative to their folder. None where they hold no workload, or patterns choose among them: those are read as they lie.</summary>
     private static string[] ManifestsIn(string folder, Value options, FileSet files)
     {
@@ -62,6 +72,7 @@ internal static partial class ArgoCd
     {
         var paths = helm["valueFiles"].Items
             .Select(f => f with { Data = f.Text is ['$' or '/', ..] ? Deployment.Locate(f.Text.Split('/', 2)[^1], rendering.Files) : RootedPath.Resolve(folder ?? "", f.Text ?? "") })
+            .SelectMany(f => f.Text?.Contains('*') == true && GoRegex.Glob(f.Text) is var glob ? rendering.Files.Paths.Where(p => glob.IsMatch(p)).Select(p => f with { Data = p }).DefaultIfEmpty(f) : [f])
             .Where(f => rendering.Files.Contains(f.Text ?? "") || (helm["ignoreMissingValueFiles"].Data is not true && folder is not null));
         var values = HelmValues.Overlay([rendering.ValuesIn("", paths), .. helm["valuesObject"].IsNull ? YamlConversion.Parse(helm["values"], isHelm: true) : [helm["valuesObject"]]]);
         helm["parameters"].Items.ForEach(p => HelmValues.Set(values, p["name"].Text ?? "", p["value"], p["forceString"].Data is true));
@@ -69,13 +80,26 @@ internal static partial class ArgoCd
     }
 
     private static IEnumerable<Value> Generated(Value set, Rendering rendering) =>
-        from parameters in set["generators"].Items.SelectMany(generator => ParametersOf(generator, rendering))
-        let application = rendering.Budget.Walk(set["template"]).Copy(scalar => scalar.Data is not string text ? scalar : scalar with
+        from generator in set["generators"].Items
+        let template = HelmValues.Overlay([set["template"], .. generator.Entries.Values.Select(own => WithoutEmpty(own["template"]))]) with { At = set["template"].At }
+        from parameters in IsSameOnAllClusters(generator, template, set) ? [AnyCluster()] : ParametersOf(generator, rendering)
+        let application = rendering.Budget.Walk(template).Copy(scalar => scalar.Data is not string text ? scalar : scalar with
         {
             Data = set["goTemplate"].Data is true ? new TemplateEngine(rendering.Budget).RenderText(scalar, parameters).Text
                 : Parameter().Replace(text, match => rendering.Budget.Walk(Named(parameters, match.Groups[1].Value.Trim())).Text ?? match.Value),
         })
         select HelmValues.Overlay([application, .. YamlConversion.Parse(new TemplateEngine(rendering.Budget).RenderText(set["templatePatch"], parameters))]) with { At = application.At };
+
+    /// <summary>The schema makes the template of a generator name fields that it does not want to change.</summary>
+    private static Value WithoutEmpty(Value template) =>
+        template.Map is null ? template : template with { Data = Value.MapOf(template.Entries.Where(e => e.Value.Data is not (null or "")).Select(e => (e.Key, WithoutEmpty(e.Value)))).Data };
+
+    /// <summary>Only Argo CD knows its clusters, but where nothing of a cluster goes into the source, one stands for all.</summary>
+    private static bool IsSameOnAllClusters(Value generator, Value template, Value set) =>
+        generator.Entries.ContainsKey("clusters") && set["templatePatch"].IsNull && !GoText.ToJson(template["spec"]["sources"].Or(template["spec"]["source"])).Contains("{{", StringComparison.Ordinal);
+
+    private static Value AnyCluster() => Value.MapOf(
+        ("name", "cluster"), ("nameNormalized", "cluster"), ("server", ""), ("values", new ValueMap()), ("metadata", Value.MapOf(("labels", new ValueMap()), ("annotations", new ValueMap()))));
 
     private static Value Named(Value parameters, string name) =>
         Fields.ByPath(parameters, name.Replace("path[", "path.segments[", StringComparison.Ordinal)) is [{ Value: var value }] ? value["path"].Or(value) : parameters[name];
@@ -89,7 +113,7 @@ internal static partial class ArgoCd
 
         if (generator["list"].IsNull && generator["git"].IsNull)
         {
-            rendering.Gaps.Add(new Gap(generator.At!, "Argo CD: of the generators only 'list', 'git' and 'matrix' are read."));
+            rendering.Gaps.Add(new Gap(generator.At!, "Argo CD: of the generators only 'list', 'git' and 'matrix' are read, and 'clusters' where the source is the same for all."));
         }
 
         var folders = rendering.Files.Paths.SelectMany(p => RootedPath.FoldersAround(p).Skip(1)).Distinct();

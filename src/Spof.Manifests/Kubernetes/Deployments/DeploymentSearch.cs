@@ -16,6 +16,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
     private readonly FileSet _files = reading.Files;
     private readonly List<RenderedDeployment> _all = [];
     private readonly List<(Value Item, RenderedDeployment? Parent)> _followed = [];
+    private readonly List<YamlNode> _settings = [];
 
     /// <summary>The files that went into any of them, and mean nothing by themselves.</summary>
     public HashSet<string> Used { get; } = [];
@@ -23,6 +24,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
     /// <param name="plain">Files with objects.</param>
     public List<RenderedDeployment> Find(IReadOnlyList<ManifestFile> plain)
     {
+        _settings.AddRange(plain.SelectMany(f => f.Yaml.Documents).Where(d => d["kind"]?.Text is "ConfigMap" or "Secret"));
         foreach (var release in reading.Stated.Releases)
         {
             RenderStated(OfRelease(release), release.At, Chart.IsAt(RootedPath.Resolve("", release.Chart), _files) ? null : $"'{release.Chart}' holds no {Chart.FileName}");
@@ -79,9 +81,14 @@ internal sealed class DeploymentSearch(ManifestReading reading)
     {
         var readers = _all.SelectMany(d => d.Rendering.Read, (d, path) => (d, path)).ToLookup(r => r.path, r => r.d);
         return _all.FindAll(d => d.Root is not { Choice: Choice.Convention } root || !readers[root.At.Path].Any(other =>
-            other.Purpose <= root.Purpose && (d == root || other.Root != root)
+            other.Purpose <= root.Purpose && !AreTwoEnvironments(other.Folder, root.Folder) && (d == root || other.Root != root)
             && (other.Choice != Choice.Convention || (other.Folder != root.Folder && !root.Rendering.Read.Contains(other.At.Path)))));
     }
+
+    /// <summary>True for folders that differ in their environment alone. Production is deployed, also where staging is built on it.</summary>
+    private bool AreTwoEnvironments(string one, string other) =>
+        one.Count('/') == other.Count('/') && one.Split('/').Zip(other.Split('/')).Where(steps => steps.First != steps.Second).ToList() is [var (own, others)]
+        && (EnvironmentIn([own]), EnvironmentIn([others])) is ({ } first, { } second) && !EnvironmentNames.AreSame(first, second);
 
     /// <summary>Those that are no component and that no other one takes in; one among tests or examples takes nothing from the product. Of a cycle, any.</summary>
     private IEnumerable<string> TopKustomizations()
@@ -91,7 +98,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         var included = (from one in all
                         from entry in Inclusions.SelectMany(field => one.Content?[field]?.Items ?? [])
                         let path = KustomizeBuild.FileIn(RootedPath.Resolve(RootedPath.Folder(one.Path), entry.Text ?? ""), _files)
-                        where path is not null && SideFolders.PurposeOf(one.Path) <= SideFolders.PurposeOf(path)
+                        where path is not null && SideFolders.PurposeOf(one.Path) <= SideFolders.PurposeOf(path) && !AreTwoEnvironments(RootedPath.Folder(one.Path), RootedPath.Folder(path))
                         select (path, IsOption: IsComponent(one.Content))).ToLookup(i => i.path, i => i.IsOption);
         string[] overlays = [.. all.Where(k => !IsComponent(k.Content)).Select(k => k.Path)];
         return overlays.Where(path => !included.Contains(path)).Concat(overlays.Where(path => !Used.Contains(path) && included[path].Contains(false)));
@@ -159,8 +166,8 @@ internal sealed class DeploymentSearch(ManifestReading reading)
             _followed.Add((item, parent));
             Follow(tool, at, parent, rendering => item.ObjectKind switch
             {
-                "HelmRelease" => [new Flux(item, beside, _files).Release()],
-                "Kustomization" => new Flux(item, beside, _files).Overlay(rendering),
+                "HelmRelease" => [new Flux(item, beside, _settings, _files).Release()],
+                "Kustomization" => new Flux(item, beside, _settings, _files).Overlay(rendering),
                 "Config" => Skaffold.DeploymentsOf(item, _files),
                 _ => ArgoCd.DeploymentsOf(item, rendering),
             });

@@ -11,8 +11,9 @@ namespace Spof.Manifests.Kubernetes.Deployments;
 /// <summary>What a <c>HelmRelease</c> or <c>Kustomization</c> of Flux deploys.</summary>
 /// <param name="item">The object.</param>
 /// <param name="beside">The objects that are deployed with it, among which are those that it takes values from.</param>
+/// <param name="settings">The ConfigMaps and Secrets that stand in the files of the tree.</param>
 /// <param name="files">The tree.</param>
-internal sealed partial class Flux(Value item, IEnumerable<Value> beside, FileSet files)
+internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnumerable<YamlNode> settings, FileSet files)
 {
     private static readonly string[] KustomizeFields = ["namePrefix", "nameSuffix", "images", "patches", "components"];
 
@@ -22,11 +23,15 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, FileSe
     {
         var chart = _spec["chart"]["spec"]["chart"].Or(_spec["chart"]["path"]).Or(_spec["chart"]["name"]).Or(_spec["chartRef"]["name"]);
         var isInGit = _spec["chart"]["spec"]["sourceRef"].ObjectKind == "GitRepository" || !_spec["chart"]["path"].IsNull;
-        var (target, paths) = (_spec["targetNamespace"].Text, _spec["chart"]["spec"]["valuesFiles"].Items.FindAll(_ => isInGit));
-        var release = Deployment.OfChart(isInGit ? Deployment.Locate(chart.Text, files) : Deployment.Published(chart, files), chart, rendering => new(
-            _spec["releaseName"].Text ?? (target is null ? item.Name : $"{target}-{item.Name}"), target ?? item.Namespace,
-            HelmValues.Overlay(
-                [rendering.ValuesIn("", paths.Select(p => p with { Data = Deployment.Locate(p.Text, files) })), .. _spec["valuesFrom"].Items.Select(r => ValuesFrom(r, rendering)), _spec["values"]])));
+        var folder = isInGit ? Deployment.Locate(chart.Text, files) : Deployment.Published(chart, files);
+        var target = _spec["targetNamespace"].Text;
+
+        // Files of values start at the root of the source, which is the chart itself where that is published.
+        var paths = _spec["chart"]["spec"]["valuesFiles"].Items.FindAll(_ => isInGit || folder is not null)
+            .ConvertAll(p => p with { Data = isInGit ? Deployment.Locate(p.Text, files) : RootedPath.Resolve(folder!, p.Text ?? "") })
+            .FindAll(p => files.Contains(p.Text ?? "") || _spec["chart"]["spec"]["ignoreMissingValuesFiles"].Data is not true);
+        var release = Deployment.OfChart(folder, chart, rendering => new(
+            _spec["releaseName"].Text ?? (target is null ? item.Name : $"{target}-{item.Name}"), target ?? item.Namespace, ValuesOver(rendering.ValuesIn("", paths), rendering)));
         return release with
         {
             Hints = [.. paths.Select(p => p.Text).Reverse(), target, item.Namespace],
@@ -53,22 +58,29 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, FileSe
             .FirstOrDefault(inner => KustomizeBuild.FileIn(RootedPath.Resolve(folder, inner), files) is not null, relative);
     }
 
-    private Value ValuesFrom(Value reference, Rendering rendering)
+    /// <summary>The values of the release itself stand over those that it takes from other objects, but not over one with a <c>targetPath</c>.</summary>
+    private Value ValuesOver(Value ofFiles, Rendering rendering)
     {
-        var text = DataOf(reference, rendering)[reference["valuesKey"].Text ?? "values.yaml"];
-        if (reference["targetPath"].Text is not { } path || text.IsNull)
-        {
-            return HelmValues.Overlay(YamlConversion.Parse(text, isHelm: true));
-        }
-
-        Value values = new ValueMap();
-        HelmValues.Set(values, path, text);
+        var taken = _spec["valuesFrom"].Items.Select(r => (Path: r["targetPath"].Text, Text: DataOf(r, rendering)[r["valuesKey"].Text ?? "values.yaml"])).ToList();
+        var values = HelmValues.Overlay([ofFiles, .. taken.Where(t => t.Path is null).SelectMany(t => YamlConversion.Parse(t.Text, isHelm: true)), _spec["values"]]);
+        taken.FindAll(t => t is { Path: not null, Text.IsNull: false }).ForEach(t => HelmValues.Set(values, t.Path!, t.Text));
         return values;
+    }
+
+    /// <summary>Among the objects that are deployed with it; else the nearest in the tree that is of no other environment, where that is one.</summary>
+    private Value SourceOf(Value reference)
+    {
+        var (name, own) = (reference["name"].Text, item.At!.Path);
+        var nearest = settings.Where(node => node["kind"]?.Text == reference.ObjectKind && node.Find("metadata", "name")?.Text == name
+                && (EnvironmentNames.NameIn(node.At.Path, "") is not { } environment || EnvironmentNames.AreSame(environment, EnvironmentNames.NameIn(own, "") ?? "")))
+            .GroupBy(node => node.At.Path.Split('/').AsSpan().CommonPrefixLength(own.Split('/'))).MaxBy(group => group.Key)?.ToList();
+        return beside.Concat(nearest is [var only] ? [YamlConversion.Plain.ToValue(only)] : [])
+            .FirstOrDefault(o => o.ObjectKind == reference.ObjectKind && o.Name == name && o["sops"].IsNull, Value.Null);
     }
 
     private Value DataOf(Value reference, Rendering rendering)
     {
-        var source = beside.FirstOrDefault(o => o.ObjectKind == reference.ObjectKind && o.Name == reference["name"].Text && o["sops"].IsNull, Value.Null);
+        var source = SourceOf(reference);
         if (source.IsNull)
         {
             rendering.Gaps.Add(new Gap(reference.At!, $"Flux: the values in {reference.ObjectKind} '{reference["name"].Text}' are not among the objects that are deployed with it."));
@@ -78,12 +90,13 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, FileSe
             : HelmValues.Overlay(source["data"].Copy(encoded => new TemplateFunctions(rendering.Budget).Call("b64dec", [encoded])), source["stringData"]);
     }
 
-    /// <summary>A variable that nobody sets stays as it is written, unless it has a default.</summary>
+    /// <summary>A variable that nobody sets stays as it is written, unless it has a default. That is not known to count where a ConfigMap is missing.</summary>
     private IEnumerable<Value> Substitute(IEnumerable<Value> objects, Rendering rendering)
     {
         var variables = HelmValues.Overlay([.. _spec["postBuild"]["substituteFrom"].Items.Select(r => DataOf(r, rendering)), _spec["postBuild"]["substitute"]]);
+        var doubt = _spec["postBuild"]["substituteFrom"].Items.Exists(r => r.ObjectKind == "ConfigMap" && SourceOf(r).IsNull) ? new Doubt("a ConfigMap that is not in the scanned files may set it") : null;
         return objects.Select(o => o.Copy(scalar => scalar.Data is string text && Variable().Replace(text, ValueOf) is var made && made != text
-            ? scalar with { Data = YamlConversion.Resolve(made, isHelm: false) } : scalar));
+            ? (scalar with { Data = YamlConversion.Resolve(made, isHelm: false) }).DependingOn(Variable().Matches(text).Any(m => variables[m.Groups[1].Value].IsNull) ? doubt : null) : scalar));
 
         string ValueOf(Match match) => rendering.Budget.Walk(variables[match.Groups[1].Value]).Text ?? match.Groups[match.Groups[2].Success ? 2 : 0].Value;
     }

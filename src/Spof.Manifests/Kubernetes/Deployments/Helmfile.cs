@@ -20,10 +20,31 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering)
         from environment in (States(Default).FirstOrDefault(s => s["environments"].IsTrue()) ?? Value.Null)["environments"].Entries.Keys.DefaultIfEmpty(Default)
         let state = States(environment).LastOrDefault(Value.Null)
         let context = ContextOf(environment, state)
-        from release in state["releases"].Items
+        from stated in state["releases"].Items
+        let release = WithInherited(stated, state["templates"], 0)
         where release["installed"].Data is not false && (release["condition"].Text is not { } condition || context["Values"].Find(condition).IsTrue())
         select Deployment.OfChart(RootedPath.Resolve(file.Folder, release["chart"].Text ?? ""), release["chart"], own => ReleaseOf(release, context, own))
             with { Variant = environment == Default ? null : environment };
+
+    /// <summary>Lists of a template come before those of the release; else the release wins.</summary>
+    private Value WithInherited(Value release, Value templates, int depth)
+    {
+        rendering.Budget.Spend(depth < Budget.MaxDepth ? 100 : throw EvaluationException.TooDeep(release.At));
+        Value[] layers =
+        [
+            .. from entry in release["inherit"].Items
+               let template = WithInherited(templates[entry["template"].Text ?? ""], templates, depth + 1)
+               select Value.MapOf(template.Entries.Where(e => !entry["except"].Items.Exists(field => field.Text == e.Key)).Select(e => (e.Key, e.Value))),
+            release,
+        ];
+        var sum = HelmValues.Overlay(layers);
+        foreach (var field in sum.Entries.Keys.Where(key => sum[key].Items.Count > 0).ToList())
+        {
+            sum.Entries[field] = rendering.Budget.Walk(sum[field] with { Data = layers.SelectMany(layer => layer[field].Items).ToList() });
+        }
+
+        return sum;
+    }
 
     /// <summary>What is stated after each part and each base.</summary>
     private IEnumerable<Value> States(string environment)
@@ -49,8 +70,9 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering)
         var values = Layers(release["values"], HelmValues.Overlay(context, Value.MapOf(("Release", Value.MapOf(("Name", release["name"]), ("Namespace", release["namespace"]))))), own,
             mayLack: release["missingFileHandler"].Text is not (null or "Error"));
         release["set"].Items.ForEach(entry => HelmValues.Set(values, entry["name"].Text ?? "", entry["value"].Or(entry["values"])));
+        release["setString"].Items.ForEach(entry => HelmValues.Set(values, entry["name"].Text ?? "", entry["value"].Or(entry["values"]), asText: true));
         own.Gaps.AddRange(
-            from field in new[] { "secrets", "inherit", "strategicMergePatches", "jsonPatches", "valuesTemplate" }
+            from field in new[] { "secrets", "strategicMergePatches", "jsonPatches", "valuesTemplate", "setTemplate" }
             where release[field].IsTrue()
             select new Gap(release[field].At ?? file.Start, $"Helmfile: '{field}' of a release is not read."));
         return new(release["name"].Text ?? "", release["namespace"].Text, values);

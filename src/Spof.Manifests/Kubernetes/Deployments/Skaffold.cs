@@ -48,11 +48,13 @@ internal static class Skaffold
     private static HelmRelease ReleaseOf(Value release, string folder, Rendering rendering)
     {
         var values = HelmValues.Overlay(rendering.ValuesIn(folder, release["valuesFiles"].Items), release["overrides"]);
-        foreach (var (path, value) in release["setValues"].Entries)
+        foreach (var (path, value) in release["setValues"].Entries.Concat(release["setValueTemplates"].Copy(Filled).Entries))
         {
             HelmValues.Set(values, path, value.Map is null ? value : HelmValues.Overlay(values.Find(path), value));
         }
 
         return new(release["name"].Text ?? "", release["namespace"].Text, values);
+
+        static Value Filled(Value value) => value.Text?.Contains("{{", StringComparison.Ordinal) == true ? new(Doubt.StandIn, value.At) { Unknown = new("Skaffold fills it in") } : value;
     }
 }

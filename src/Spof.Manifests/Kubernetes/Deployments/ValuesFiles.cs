@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Spof.Manifests.Compose;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Kubernetes.Helm;
@@ -6,7 +7,7 @@ using Spof.Manifests.Scanning;
 namespace Spof.Manifests.Kubernetes.Deployments;
 
 /// <summary>Tells by names and keys which files hold further values for which chart, where nothing in the tree says it.</summary>
-internal static class ValuesFiles
+internal static partial class ValuesFiles
 {
     /// <summary>What the name of a file says beside that it holds values.</summary>
     public static string VariantIn(string name) => string.Concat((FileNames.IsYaml(name) ? name[..name.LastIndexOf('.')] : name).Split("values")).Trim('.', '-', '_', '/');
@@ -18,6 +19,7 @@ internal static class ValuesFiles
     public static IEnumerable<(string Chart, string Path, string Variant)> Find(string[] charts, HashSet<string> used, ManifestReading reading)
     {
         var files = reading.Files;
+        var known = charts.ToDictionary(chart => chart, chart => new Lazy<HashSet<string>>(() => KeysOfChart(chart, files)));
         foreach (var path in files.Paths.Where(p => charts.Length > 0 && FileNames.IsYaml(p) && !RootedPath.FileName(p).Contains("secret", StringComparison.Ordinal) && !Chart.IsPart(p, files)))
         {
             var around = RootedPath.FoldersAround(path).LastOrDefault(folder => Chart.IsAt(folder, files));
@@ -29,7 +31,7 @@ internal static class ValuesFiles
             else if (!used.Contains(path) && (around is null || !name.StartsWith("ci/", StringComparison.Ordinal))
                 && EnvironmentNames.NameIn(name, reading.Environment) is { } environment && EnvironmentNames.AreSame(environment, reading.Environment))
             {
-                var fitting = Fitting(path, around is null ? charts : [around], files);
+                var fitting = Fitting(path, around is null ? charts : [around], chart => known.GetValueOrDefault(chart)?.Value ?? [], files);
                 reading.AddGaps(fitting.Length > 1 ? [new Gap(new(path, 1), "Helm: these values fit several charts, and were given to none; 'inputs.manifests.helm' in spof.yml says to which.")] : []);
                 if (fitting is [var chart])
                 {
@@ -40,18 +42,30 @@ internal static class ValuesFiles
     }
 
     /// <summary>The charts that know half of the keys of a file at least; of several, those that its path names, and then the nearest.</summary>
-    private static string[] Fitting(string path, string[] charts, FileSet files)
+    private static string[] Fitting(string path, string[] charts, Func<string, HashSet<string>> keysOf, FileSet files)
     {
-        var keys = KeysOf(path);
+        var keys = KeysIn(path, files);
         if (keys.Length == 0 || keys.Contains("apiVersion") || ComposeFileName.Parse(RootedPath.FileName(path)) is not null || ScriptCommands.IsPipeline(path))
         {
             return [];
         }
 
-        return [.. charts.Where(chart => SideFolders.PurposeOf(path) <= SideFolders.PurposeOf(chart + "/") && KeysOf(RootedPath.Join(chart, "values.yaml")).Intersect(keys).Count() * 2 >= keys.Length)
+        return [.. charts.Where(chart => SideFolders.PurposeOf(path) <= SideFolders.PurposeOf(chart + "/") && keys.Count(keysOf(chart).Contains) * 2 >= keys.Length)
             .GroupBy(chart => (RootedPath.FileName(chart) is var own && path.Contains(own, StringComparison.Ordinal) ? own.Length : 0, chart.Split('/').AsSpan().CommonPrefixLength(path.Split('/'))))
             .MaxBy(group => group.Key)?.AsEnumerable() ?? []];
-
-        string[] KeysOf(string file) => [.. (files.Open(file)?.Yaml.Documents.FirstOrDefault()?.Entries ?? []).Select(e => e.Key)];
     }
+
+    /// <summary>Those that have a default, those that a template asks for, and the names of its sub-charts.</summary>
+    private static HashSet<string> KeysOfChart(string chart, FileSet files) =>
+    [
+        .. KeysIn(RootedPath.Join(chart, "values.yaml"), files),
+        .. files.In(RootedPath.Join(chart, "templates")).SelectMany(path => KeyOfValues().Matches(files.Open(path)?.Text ?? "")).Select(match => match.Groups[1].Value),
+        .. (files.Open(RootedPath.Join(chart, Chart.FileName))?.Yaml.Documents.FirstOrDefault()?["dependencies"]?.Items ?? []).Select(d => (d["alias"] ?? d["name"])?.Text).OfType<string>(),
+        .. files.In(RootedPath.Join(chart, "charts")).Where(path => RootedPath.FileName(path) == Chart.FileName).Select(path => RootedPath.FileName(RootedPath.Folder(path))),
+    ];
+
+    private static string[] KeysIn(string path, FileSet files) => [.. (files.Open(path)?.Yaml.Documents.FirstOrDefault()?.Entries ?? []).Select(e => e.Key)];
+
+    [GeneratedRegex(@"\.Values\.(\w+)")]
+    private static partial Regex KeyOfValues();
 }

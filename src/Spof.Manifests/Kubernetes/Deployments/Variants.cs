@@ -1,3 +1,4 @@
+using Spof.Manifests.Containers;
 using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
@@ -93,8 +94,13 @@ internal sealed class Variants
 
     /// <summary>True where no less speaks for it than for the judged form of the same, from which it differs.</summary>
     private bool IsAsLikely(RenderedDeployment own) => Judged.FindAll(own.Excludes) is [_, ..] rivals && DistanceOf(own) is <= Default and var distance && rivals.TrueForAll(r =>
-        (r.Choice == own.Choice ? DistanceOf(r) == distance && (distance < Default || own.Choice == Choice.Controller) : own.Choice == Choice.Controller && r.Choice != Choice.User)
+        (r.Choice == own.Choice ? DistanceOf(r) == distance && (distance < Default || own.Choice == Choice.Controller || AreSiblings(own, r))
+            : own.Choice == Choice.Controller && r.Choice != Choice.User)
         && !own.HasObjectsOf(r));
+
+    /// <summary>Overlays of one base that lie side by side, such as <c>overlays/eu</c> and <c>overlays/us</c>.</summary>
+    private static bool AreSiblings(RenderedDeployment one, RenderedDeployment other) =>
+        (one.Format, other.Format) is ("Kustomize", "Kustomize") && RootedPath.Folder(one.Folder) == RootedPath.Folder(other.Folder) && one.Workloads.Files.Overlaps(other.Workloads.Files);
 
     private string LabelOf(RenderedDeployment own) =>
         own.Hints.SelectMany(StepsOf).Except(Judged.Where(own.Excludes).SelectMany(r => r.Hints).SelectMany(StepsOf)).FirstOrDefault() ?? own.Variant ?? "other";
