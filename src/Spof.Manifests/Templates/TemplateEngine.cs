@@ -13,11 +13,26 @@ internal sealed class TemplateEngine(Budget budget)
     /// <summary>What Go writes for nothing, and Helm takes out at the very end.</summary>
     private const string NoValue = "<no value>";
 
+    /// <summary>How the messages begin that go on with words of the template, and what is said in their place of a text that is a value.</summary>
+    private static readonly (string Start, string Told)[] Faults =
+    [
+        ("function ", "names a function that is not defined"), ("undefined variable", "names a variable that is not defined"), ("no template", "names a template that is not defined"),
+        ("nil pointer", "asks for a field of nil"), ("can't evaluate", "asks for a field of what is no map"), ("execution error", "calls 'fail'"),
+        ("it ", "passes a limit"), ("parse error", "is no template"), ("", "fails"),
+    ];
+
     private readonly Dictionary<string, List<Statement>> _templates = [];
+
+    /// <summary>The templates that <c>tpl</c> has made of values. A password may hold two braces, so that no message quotes them.</summary>
+    private readonly HashSet<List<Statement>> _ofValues = [];
+
     private readonly TemplateFunctions _functions = new(budget);
-    private SourcePosition _at = new("", 1);
     private Doubt? _doubt;
     private int _depth;
+    private bool _isInValue;
+
+    /// <summary>The statement that is run.</summary>
+    public SourcePosition At { get; private set; } = new("", 1);
 
     /// <summary>The conditions that were not known.</summary>
     public Dictionary<SourcePosition, Doubt> OpenConditions { get; } = [];
@@ -46,25 +61,29 @@ internal sealed class TemplateEngine(Budget budget)
 
     private Value Guarded(Func<Value> render)
     {
-        (_depth, _doubt) = (0, null);
+        (_depth, _doubt, _isInValue) = (0, null, false);
         try
         {
             return WithoutNoValue(render());
         }
+        catch (EvaluationException failure) when (_isInValue)
+        {
+            throw new EvaluationException($"error calling tpl: its text {Faults.First(f => failure.Message.StartsWith(f.Start, StringComparison.Ordinal)).Told}", failure.At ?? At);
+        }
         catch (EvaluationException failure) when (failure.At is null)
         {
-            throw new EvaluationException(failure.Message, _at);
+            throw new EvaluationException(failure.Message, At);
         }
         catch (InsufficientExecutionStackException)
         {
-            throw EvaluationException.TooDeep(_at);
+            throw EvaluationException.TooDeep(At);
         }
     }
 
     private Value Include(string name, Value data) =>
         Run(_templates.GetValueOrDefault(name) ?? throw new EvaluationException("no template of that name is defined"), data);
 
-    private Value Expand(Value text, Value data)
+    private Value Expand(Value text, Value data, bool isValue = false)
     {
         if (text.Text?.Contains("{{", StringComparison.Ordinal) != true)
         {
@@ -72,23 +91,25 @@ internal sealed class TemplateEngine(Budget budget)
         }
 
         budget.Spend(text.Text.Length / 4);
-        var parsed = TemplateParser.Parse("", text.Text, text is { Lines: null, At: { } at } ? at with { Line = at.Line + (text.IsBlock ? 1 : 0) } : _at);
+        var parsed = TemplateParser.Parse("", text.Text, text is { Lines: null, At: { } at } ? at with { Line = at.Line + (text.IsBlock ? 1 : 0) } : At);
         Define(parsed);
+        _ofValues.UnionWith(parsed.Values.Where(_ => isValue));
         var made = WithoutNoValue(Run(parsed[""], data));
         return text.Lines is not { } lines ? made.Unknown is null && text.Unknown is not null ? text with { Data = made.Data } : made
             : made with
             {
                 Unknown = made.Unknown ?? text.Unknown,
-                Lines = [.. made.Lines!.Select(l => lines[Math.Clamp((l.At?.Line ?? 0) - _at.Line, 0, lines.Count - 1)] is var own ? own with { Unknown = own.Unknown ?? l.Unknown } : l)],
+                Lines = [.. made.Lines!.Select(l => lines[Math.Clamp((l.At?.Line ?? 0) - At.Line, 0, lines.Count - 1)] is var own ? own with { Unknown = own.Unknown ?? l.Unknown } : l)],
             };
     }
 
     private Value Run(List<Statement> body, Value data)
     {
-        var (frame, caller) = (new Frame(new(), [("$", data)]), _at);
+        var (frame, caller, wasInValue) = (new Frame(new(), [("$", data)]), At, _isInValue);
+        _isInValue = _ofValues.Contains(body);
         _depth = _depth < Budget.MaxDepth ? _depth + 1 : throw EvaluationException.TooDeep();
         Execute(body, data, frame);
-        (_depth, _at) = (_depth - 1, caller);
+        (_depth, At, _isInValue) = (_depth - 1, caller, wasInValue);
         return frame.Output.ToValue();
     }
 
@@ -97,14 +118,14 @@ internal sealed class TemplateEngine(Budget budget)
     {
         foreach (var statement in statements)
         {
-            _at = statement.At;
+            At = statement.At;
             switch (statement)
             {
                 case Statement.Text text:
-                    frame.Output.Write(Paid(text.Content), line => new(line == 0 ? _at : new(_at.Path, _at.Line + line), null, _doubt));
+                    frame.Output.Write(Paid(text.Content), line => new(line == 0 ? At : new(At.Path, At.Line + line), null, _doubt));
                     break;
                 case Statement.Action action when Evaluate(action.Pipeline, dot, frame) is var value && action.Pipeline.Variables.Length == 0:
-                    frame.Output.Write(Paid(value.IsNull ? NoValue : GoText.Print(budget.Walk(value))), value, _at, _doubt);
+                    frame.Output.Write(Paid(value.IsNull ? NoValue : GoText.Print(budget.Walk(value))), value, At, _doubt);
                     break;
                 case Statement.Jump jump:
                     return jump;
@@ -267,17 +288,12 @@ internal sealed class TemplateEngine(Budget budget)
                 (not null, _, _) => throw new EvaluationException($"can't evaluate field {call.Name} in type {target.Kind()}"),
                 (_, "include", [var name, _]) when !_templates.ContainsKey(name.Text ?? "") => throw new EvaluationException($"no template \"{Shown(call.Arguments[0])}\" is defined"),
                 (_, "include", [var name, var data]) => Include(name.Text ?? "", data),
-                (_, "tpl", [var text, var data]) => Expand(text, data),
+                (_, "tpl", [var text, var data]) => Expand(text, data, isValue: true),
                 (_, "required", [_, { Data: not (null or "") } or { Unknown: not null }]) => arguments[1],
                 (_, "required", [_, _]) => Miss(call.Arguments[0]),
                 (_, "fail", [_, ..]) => throw new EvaluationException("execution error: " + Shown(call.Arguments[0])),
                 _ => _functions.Call(call.Name, arguments),
             };
-        }
-        catch (EvaluationException failure) when (call.Name == "tpl" && failure.Message.Split('"')[0] is "function " or "undefined variable ")
-        {
-            // A password may hold two braces.
-            throw new EvaluationException("error calling tpl: its text names a function or variable that is not defined", failure.At);
         }
         catch (Exception wrong) when (wrong is ArgumentException or FormatException or ArithmeticException)
         {
@@ -289,7 +305,7 @@ internal sealed class TemplateEngine(Budget budget)
 
     private Value Miss(Expression message)
     {
-        Missing[_at] = "execution error: " + Shown(message);
+        Missing[At] = _isInValue ? "error calling tpl: its text requires a value that is not given" : "execution error: " + Shown(message);
         return new((object)Doubt.StandIn) { Unknown = new("a value that the chart requires is not given") };
     }
 
