@@ -39,6 +39,7 @@ internal sealed class CollectionFunctions(Budget budget)
 
         // Helm puts its own in the place of Sprig's fromJson, which takes any kind of value, but leaves this one.
         ("mustFromJson", [var text]) => budget.Walk(YamlConversion.Parse(text, isHelm: true).FirstOrDefault(Value.Null)),
+        ("fromToml", [var text]) => budget.Walk(TomlReader.Read(text) ?? Value.MapOf(("Error", "toml: the text is not valid"))),
         ("fromYamlArray" or "fromJsonArray", [var text]) => Parse(text, new(new List<Value>()), Value.ListOf(["error converting YAML to JSON"])),
         _ => null,
     };

@@ -14,7 +14,7 @@ internal sealed class TemplateFunctions(Budget budget)
     /// <exception cref="EvaluationException">There is no such function of so many arguments, or a limit is passed.</exception>
     public Value Call(string name, Value[] arguments)
     {
-        name = name is ['m', 'u', 's', 't', var first, .. var rest] and not "mustFromJson" ? char.ToLowerInvariant(first) + rest : name;
+        name = name == "must_date_modify" ? "dateModify" : name is ['m', 'u', 's', 't', var first, .. var rest] and not "mustFromJson" ? char.ToLowerInvariant(first) + rest : name;
         if ((Choose(name, arguments) ?? _collections.Rearrange(name, arguments)) is { } taken)
         {
             return taken;
@@ -26,7 +26,7 @@ internal sealed class TemplateFunctions(Budget budget)
         }
 
         Array.ForEach(arguments, argument => budget.Walk(argument));
-        return _collections.Restructure(name, arguments) ?? _texts.Reshape(name, arguments) ?? NotKnown(name) ?? Derived(
+        return _collections.Restructure(name, arguments) ?? _texts.Reshape(name, arguments) ?? (DoubtIn(arguments) is null ? Dates.Compute(name, arguments) : null) ?? NotKnown(name) ?? Derived(
             _texts.Compute(name, arguments) ?? Calculate(name, arguments) ?? Versions.Compute(name, arguments)
             ?? throw new EvaluationException($"function \"{name}\" is not defined for {arguments.Length} arguments"), arguments);
     }

@@ -64,6 +64,11 @@ public sealed class RealRendererTests
         {{ .Files.Get "conf/a.txt" }} {{ .Files.Lines "conf/a.txt" }} {{ (.Files.Glob "conf/*.{txt,md}").AsConfig }} {{ range $p, $_ := .Files.Glob "**.txt" }}{{ $p }}{{ end }} {{ .Files.Get "../x" }}
         {{ abbrevboth 6 9 "the quick lending desk" }} {{ camelcase "LOAN_DESK" }} {{ (semver "2.0.1").LessThan (semver "2.1.0") }} {{ regexReplaceAll "[[:punct:]]" "a_b" "+" }}
         {{ mulf 3 0x1p10 }} {{ 0x3p-1 }} {{ 0x1f }} {{ range mustFromJson `[{"a":1}]` }}{{ .a }}{{ end }} {{ mustFromJson `{"a":2}` }} {{ hasKey (fromJson "[1]") "Error" }}
+        {{ fromToml "a = 1_000 # c\nb.\"c d\" = ['x\\y', 1.5, { e = true },\n]\n[t.u]\ns = \"\\u0041\\t\"\nm = \"\"\"\nx\\\n  y\"\"\"\n[[l]]\nn = 0x10\n[[l]]\n[l.k]\nn = ''" | toJson }}
+        {{ hasKey (fromToml "a = b") "Error" }} {{ hasKey (fromToml "a = [1 2]") "Error" }} {{ (toToml .Values.map | fromToml).a }} {{ fromToml "" }}
+        {{ $t := toDate "2006-01-02T15:04:05Z07:00" "2024-02-09T23:04:05+01:00" }}{{ unixEpoch $t }} {{ dateModify "-1h30m" $t | unixEpoch }} {{ $t.Unix }} {{ htmlDateInZone $t "UTC" }} {{ $t.UTC }}
+        {{ dateInZone "Mon Jan _2 3:04:05.000 PM MST -0700 06 January 002 Z07:00" 1707516245 "UTC" }} {{ toDate "2 Jan 2006" "3 Mar 2021" | date "20060102" }}
+        {{ durationRound "2h10m5s" }} {{ durationRound "2400h5s" }} {{ durationRound "1h" }} {{ durationRound "x" }}
         {{ has "apps/v1" .Capabilities.APIVersions }} {{ has "none/v1" .Capabilities.APIVersions }}
         {{ kindIs "float64" .Values.map.a }} {{ kindIs "int" 1 }} {{ typeOf .Values.list }} {{ coalesce 0 "" 2 }} {{ ternary 1 2 false }} {{ empty dict }} {{ len "abc" }} {{ index .Values "list" 0 }}
         """.Split('\n');
