@@ -25,6 +25,7 @@ internal static class KindCatalog
         ["VirtualService"] = ["networking.istio.io"],
         ["DestinationRule"] = ["networking.istio.io"],
         ["TrafficSplit"] = ["split.smi-spec.io"],
+        ["ServiceProfile"] = ["linkerd.io"],
         ["GRPCRoute"] = ["gateway.networking.k8s.io"],
         ["TCPRoute"] = ["gateway.networking.k8s.io"],
         ["HorizontalPodAutoscaler"] = ["autoscaling"],
@@ -68,6 +69,9 @@ internal static class KindCatalog
     public static bool IsRead(string group, string kind) =>
         (Read.TryGetValue(kind, out var groups) && groups.Contains(group, StringComparer.Ordinal))
         || group == Dapr.DaprResources.Group || OperatorCatalog.Find(group, kind) is not null;
+
+    /// <summary>True where some kind of the group is read.</summary>
+    public static bool ReadsGroup(string group) => Read.Values.Any(groups => groups.Contains(group)) || group == Dapr.DaprResources.Group || OperatorCatalog.All.Any(r => r.Group == group);
 
     public static bool HasNoBearing(string group, string kind) =>
         WithoutBearing.Contains(kind) || ToolGroups.Contains(group, StringComparer.Ordinal);

@@ -1,10 +1,11 @@
+using System.Globalization;
 using Spof.Manifests.Proxies;
 using Spof.Text;
 
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
-/// Reads what a service mesh makes of a call: the virtual services and subsets of Istio, traffic splits, and the annotations of Linkerd. By their documentation, not run.
+/// Reads what a service mesh makes of a call: the virtual services and subsets of Istio, traffic splits, and the annotations and service profiles of Linkerd. By their documentation, not run.
 /// Outlier detection and locality failover choose among the endpoints of one backend, of which any one counts as enough anyway; neither leaves a subset or a share of a split.
 /// </summary>
 internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
@@ -47,9 +48,15 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
             });
         }
 
+        // Linkerd passes over the annotations of a Service that has a profile.
+        var profiles = objects.OfKind("ServiceProfile").ToLookup(profile => ServiceOf(profile.Name, profile.Namespace)?.Id);
         foreach (var service in objects.OfKind("Service"))
         {
-            if (LinkerdClient(service) is { } client)
+            if (profiles[service.Id].FirstOrDefault() is { } profile)
+            {
+                ReadProfile(profile, service);
+            }
+            else if (LinkerdClient(service) is { } client)
             {
                 Routes.Add(new RouteDeclaration
                 {
@@ -67,6 +74,29 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
         return !retries && total is null ? null : Forwarding.ResilienceOfProxy(
             DurationText.Seconds(owner.Annotation("retry.linkerd.io/timeout") ?? total), !retries ? 1 : int.TryParse(owner.Annotation("retry.linkerd.io/limit"), out var limit) ? limit + 1 : 2,
             null, [owner.ToEvidence()], DurationText.Seconds(total));
+    }
+
+    /// <summary>Linkerd limits retries by a budget and not by a number: they multiply the load by no more than one and its ratio, 0.2 by default.</summary>
+    private void ReadProfile(KubernetesObject profile, KubernetesObject service)
+    {
+        var retries = double.TryParse(profile.Spec?.Find("retryBudget", "retryRatio")?.Text, CultureInfo.InvariantCulture, out var ratio) ? (int)Math.Clamp(Math.Round(ratio), 0, 1000) : 0;
+        ImmutableArray<BackendDeclaration> backends =
+        [
+            .. (profile.Spec?["dstOverrides"]?.Items ?? []).Where(d => d["weight"]?.Text is not ("0" or "0m"))
+                .Select(d => IngressReader.BackendOf(objects, d["authority"]?.Text?.Split(':')[0].TrimEnd('.') ?? "", service.Namespace, null, d.At))
+                .DefaultIfEmpty(IngressReader.BackendOf(objects, service.Name, service.Namespace, null, profile.At)),
+        ];
+        foreach (var route in (profile.Spec?["routes"]?.Items ?? []).Append<YamlNode?>(null))
+        {
+            var path = Redaction.Path(string.Concat((route?.Find("condition", "pathRegex")?.Text ?? "/").TrimStart('^').TakeWhile(c => !@".*+?[({|\$".Contains(c))));
+            var (isRetried, seconds) = (route?["isRetryable"]?.Text == "true", DurationText.Seconds(route?["timeout"]?.Text));
+            Routes.Add(new RouteDeclaration
+            {
+                Id = IngressReader.UniqueId(_ids, $"{profile.Id}#{path}"), Path = path, At = profile.ToEvidence(), Intercepts = service.Id, Backends = backends, IsSplit = backends.Length > 1,
+                Client = !isRetried && seconds is null ? null
+                    : Forwarding.ResilienceOfProxy(seconds, isRetried ? retries + 1 : 1, null, [Forwarding.At(route!.At, "retries and timeout of the route")], seconds),
+            });
+        }
     }
 
     private void ReadVirtualService(KubernetesObject service)

@@ -56,5 +56,23 @@ public sealed class MeshTests
         Assert.Equal(isStorm, await _system.FindingAsync("SPOF7020") is not null);
     }
 
+    [Theory]
+    [InlineData(10, "new")]
+    [InlineData(0, "")]
+    public async Task A_profile_of_Linkerd_splits_calls(int weight, string points) => Assert.Equal(points, await PointsAsync(_system.Object(
+        "linkerd.io/v1alpha2", "ServiceProfile", "loans.default.svc.cluster.local",
+        $$"""spec: { dstOverrides: [{ authority: 'old.default.svc.cluster.local.:80', weight: 90 }, { authority: new.default.svc.cluster.local, weight: {{weight}} }] }""")));
+
+    [Theory]
+    [InlineData("5", true)]
+    [InlineData("0.2", false)]
+    public async Task Retries_of_a_profile_multiply_as_far_as_their_budget_lets_them(string ratio, bool isStorm)
+    {
+        _system.Object(Istio, "VirtualService", "door", "spec: { hosts: ['*'], gateways: [door], http: [{ retries: { attempts: 3 }, route: [{ destination: { host: desk } }] }] }").Object(
+            "linkerd.io/v1alpha2", "ServiceProfile", "loans.default.svc.cluster.local",
+            $$"""spec: { retryBudget: { retryRatio: {{ratio}} }, routes: [{ condition: { pathRegex: '/due.*' }, isRetryable: true }] }""");
+        Assert.Equal(isStorm, await _system.FindingAsync("SPOF7020") is not null);
+    }
+
     private static async Task<string> PointsAsync(SmallSystem system) => string.Join(' ', (await system.SinglePointsAsync()).Select(f => f.NodeName));
 }
