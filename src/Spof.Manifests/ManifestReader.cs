@@ -31,6 +31,9 @@ public static class ManifestReader
 
         // On one thread: the parsers of YamlDotNet 18.1.0 share one pool of buffers, so that two of them take twice the CPU time and end no sooner.
         var owners = paths.ConvertAll(path => Classify(path, reading.Files, Chart.IsPart(path, reading.Files) ? [] : formats, cancellation));
+        var ofTests = owners.Where(o => o.Format is not null && Chart.IsTest(o.Path, reading.Files)).ToHashSet();
+        reading.AddGaps(ofTests.Select(o => new Gap(new(o.Path, 1), "Helm: not deployed, because it lies among the tests of a chart", GapKind.Note)));
+        owners.RemoveAll(ofTests.Contains);
         foreach (var format in formats)
         {
             cancellation.ThrowIfCancellationRequested();

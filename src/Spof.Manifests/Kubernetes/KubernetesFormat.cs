@@ -24,10 +24,10 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
     {
         var search = new DeploymentSearch(reading);
         var rendered = search.Find(claimed).ToLookup(d => d.Choice == Choice.User ? "" : SideOf(d.Root.At.Path, reading));
-        var plain = claimed.Where(f => !search.Used.Contains(f.Path)).ToLookup(f => WhyNotDeployed(f, reading.Files));
-        reading.AddGaps(plain.Where(why => why.Key is not null).SelectMany(why => why.Select(f => new Gap(f.Start, why.Key!, GapKind.Note))));
-        var environments = new EnvironmentFolders([.. plain[null]], reading.Environment);
-        var byEnvironment = plain[null].ToLookup(f => environments.OtherThanAsked(f.Path), StringComparer.Ordinal);
+        var plain = claimed.Where(f => !search.Used.Contains(f.Path)).ToLookup(f => IsLeftOver(f, reading.Files));
+        reading.AddGaps(plain[true].Select(f => new Gap(f.Start, "Kustomize: not deployed, because no overlay takes it in", GapKind.Note)));
+        var environments = new EnvironmentFolders([.. plain[false]], reading.Environment);
+        var byEnvironment = plain[false].ToLookup(f => environments.OtherThanAsked(f.Path), StringComparer.Ordinal);
         var files = byEnvironment[null].ToLookup(f => SideOf(f.Path, reading), StringComparer.Ordinal);
         string[] sides = [.. files.Select(f => f.Key).Union(rendered.Select(r => r.Key))];
         foreach (var side in sides)
@@ -40,7 +40,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
                 var variants = new Variants(name, ownFiles[system], [.. ownRendered[system]], reading.Environment);
                 foreach (var content in variants.Others.Prepend(new(name, variants.Files, variants.Judged)))
                 {
-                    ReadTarget(side.Length > 0 && Repeats(content, rendered[""]) ? content with { IsVariant = true } : content, reading);
+                    ReadTarget(side.Length > 0 && Repeats(content, side, rendered[""]) ? content with { IsVariant = true } : content, reading);
                 }
             }
         }
@@ -53,18 +53,9 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         }
     }
 
-    /// <summary>An example or test that runs what a chart or overlay of the product runs is one more variant of it.</summary>
-    private static bool Repeats(ClusterContent content, IEnumerable<RenderedDeployment> product) =>
-        new WorkloadSet(content.Objects) is var own && product.Any(d => d.Workloads.Resemble(own));
-
-    private static string? WhyNotDeployed(ManifestFile file, FileSet tree) =>
-        IsLeftOver(file, tree) ? "Kustomize: not deployed, because no overlay takes it in"
-        : TestsAChart(file, tree) ? "Helm: not deployed, because it lies among the tests of a chart"
-        : null;
-
-    /// <summary>Further down in a tree <c>test</c> is taken for an environment, but not at the top of a chart.</summary>
-    private static bool TestsAChart(ManifestFile file, FileSet tree) => SideFolders.PurposeOf(file.Path) == Purpose.Product
-        && RootedPath.FoldersAround(file.Path).Any(folder => RootedPath.FileName(folder) == "test" && Helm.Chart.IsAt(RootedPath.Folder(folder), tree));
+    /// <summary>An example or test that lies in a chart of the product, or runs what a chart or overlay of the product runs, is one more variant of it.</summary>
+    private static bool Repeats(ClusterContent content, string side, IEnumerable<RenderedDeployment> product) =>
+        new WorkloadSet(content.Objects) is var own && product.Any(d => d.Workloads.Resemble(own) || (d is { Format: "Helm", Workloads.Count: > 0, Folder: not "" } && d.Folder == RootedPath.Folder(side)));
 
     /// <summary>True for a file beside or below a kustomization; one at the root does not speak for the whole tree.</summary>
     private static bool IsLeftOver(ManifestFile file, FileSet tree) =>

@@ -65,12 +65,12 @@ internal sealed class Rendering(ManifestReading reading, string format)
     public Value WithStated(Value values, string chart)
     {
         var all = Helm.HelmValues.Overlay(values, ValuesIn("", Helm.Chart.FilesFor(chart, reading.Stated.Values, Files).Select(path => (Value)path)));
-        foreach (var (assignments, asText) in reading.Stated.Set.Select(s => (s, false)).Concat(reading.Stated.SetString.Select(s => (s, true))))
-        {
-            Helm.HelmValues.SetAll(all, assignments, asText);
-        }
+        var stated = reading.Stated;
+        return Helm.HelmValues.Options.Zip([stated.SetJson, stated.Set, stated.SetString, stated.SetFile, stated.SetLiteral])
+            .SelectMany(given => given.Second, (given, word) => (Option: given.First, Word: word))
+            .Aggregate(all, (sum, next) => Helm.HelmValues.Assign(sum, next.Option, next.Word, path => ContentOf(Open("", path))));
 
-        return all;
+        static Value ContentOf(ManifestFile file) => new(file.Text, file.Start);
     }
 
     /// <summary>What names a file may be a URL with a token in it.</summary>

@@ -17,6 +17,15 @@ public sealed record StatedDeployments
     /// <summary>Arguments of <c>--set-string</c>, for all charts.</summary>
     public ImmutableArray<string> SetString { get; init; } = [];
 
+    /// <summary>Arguments of <c>--set-json</c>, for all charts.</summary>
+    public ImmutableArray<string> SetJson { get; init; } = [];
+
+    /// <summary>Assignments <c>key=path</c> of <c>--set-file</c>, for all charts.</summary>
+    public ImmutableArray<string> SetFile { get; init; } = [];
+
+    /// <summary>Arguments of <c>--set-literal</c>, for all charts.</summary>
+    public ImmutableArray<string> SetLiteral { get; init; } = [];
+
     /// <summary>Root modules of Terraform.</summary>
     public ImmutableArray<StatedModule> Modules { get; init; } = [];
 

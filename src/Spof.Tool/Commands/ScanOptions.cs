@@ -31,6 +31,12 @@ internal sealed class ScanOptions
 
     public Option<string[]> SetString { get; } = new("--set-string") { HelpName = "key=value", Description = "The same, always as a text." };
 
+    public Option<string[]> SetJson { get; } = new("--set-json") { HelpName = "key=json", Description = "The same, as JSON." };
+
+    public Option<string[]> SetFile { get; } = new("--set-file") { HelpName = "key=file", Description = "The same, as the text of a file in the scanned folder." };
+
+    public Option<string[]> SetLiteral { get; } = new("--set-literal") { HelpName = "key=value", Description = "The same, as one text with its commas and backslashes." };
+
     public Option<string[]> VariableFiles { get; } = new("--var-file") { HelpName = "file", Description = "Variables for the Terraform module that the file lies in, else for all; repeatable." };
 
     public Option<string[]> Variables { get; } = new("--var") { HelpName = "name=value", Description = "A variable for all root modules of Terraform; repeatable." };
@@ -80,7 +86,7 @@ internal sealed class ScanOptions
 
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { Root, Config, NoConfig, Environment, Target, Values, Set, SetString, VariableFiles, Variables, Parameters, Exact, Restore, BinaryLog, NoCache, IgnoreAcceptances, Now, Load, TimeLimit, Verbosity, Quiet, NoLogo })
+        foreach (var option in new Option[] { Root, Config, NoConfig, Environment, Target, Values, Set, SetString, SetJson, SetFile, SetLiteral, VariableFiles, Variables, Parameters, Exact, Restore, BinaryLog, NoCache, IgnoreAcceptances, Now, Load, TimeLimit, Verbosity, Quiet, NoLogo })
         {
             command.Options.Add(option);
         }
@@ -112,8 +118,8 @@ internal sealed class ScanOptions
         var options = new[] { Root, Config, Environment, Target, BinaryLog, Now }
             .Where(o => parsed.GetValue(o) is not null)
             .Select(o => (o.Name, parsed.GetValue(o)))
-            .Concat(new[] { Values, Set, SetString, VariableFiles, Variables, Parameters }
-                .SelectMany(o => parsed.GetValue(o) ?? [], (o, given) => (o.Name, (string?)(given.Contains('=') ? WithoutSecrets(given) : given))))
+            .Concat(new[] { Values, Set, SetString, SetJson, SetFile, SetLiteral, VariableFiles, Variables, Parameters }
+                .SelectMany(o => parsed.GetValue(o) ?? [], (o, given) => (o.Name, (string?)(given.StartsWith('{') ? "…" : given.Contains('=') ? WithoutSecrets(given) : given))))
             .Concat(new[] { NoConfig, Exact, IgnoreAcceptances }.Where(o => parsed.GetValue(o)).Select(o => (o.Name, (string?)null)))
             .Concat(parsed.GetValue(Load) is var load and not 1m ? [(Load.Name, load.ToString(CultureInfo.InvariantCulture))] : []);
         return new NextCommands(path == "." ? null : path, resultFile, [.. options]);
@@ -131,6 +137,10 @@ internal sealed class ScanOptions
             Values = [.. (parsed.GetValue(Values) ?? []).Select(file => ScannedFile(Values, file, folder))],
             Set = [.. parsed.GetValue(Set) ?? []],
             SetString = [.. parsed.GetValue(SetString) ?? []],
+            SetJson = [.. parsed.GetValue(SetJson) ?? []],
+            SetFile = [.. (parsed.GetValue(SetFile) ?? []).SelectMany(list => list.Split(','))
+                .Select(given => given.Split('=', 2) is [var key, var file] ? $"{key}={ScannedFile(SetFile, file, folder)}" : throw new UserError($"{SetFile.Name} takes key=file"))],
+            SetLiteral = [.. parsed.GetValue(SetLiteral) ?? []],
             VariableFiles = [.. (parsed.GetValue(VariableFiles) ?? []).Select(file => ScannedFile(VariableFiles, file, folder))],
             Variables = [.. (parsed.GetValue(Variables) ?? []).Select(given => given.Contains('=') ? given : throw new UserError($"{Variables.Name} takes name=value"))],
             Parameters = [.. settings.Deployments.Parameters, .. (parsed.GetValue(Parameters) ?? []).Select(given => given.Contains('=') ? given : ScannedFile(Parameters, given, folder))],

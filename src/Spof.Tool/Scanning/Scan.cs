@@ -26,6 +26,7 @@ internal static class Scan
             throw new UserError($"no template or app host in the scanned files takes '{unused}'");
         }
 
+        RefuseUnknownEnvironment(request, code, declared);
         CollectWhatWasRead();
         var system = Linker.Link(code, declared, new LinkOptions
         {
@@ -37,6 +38,18 @@ internal static class Scan
         return request.Target is { } target && system.Targets.All(t => t.Role != TargetRole.Judged)
             ? throw new UserError($"there is no target '{target}'; found: {string.Join(", ", system.Targets.Select(t => t.Id).Concat(system.Variants.Select(v => v.Id)))}")
             : system;
+    }
+
+    /// <summary>Where there is a choice, the default would be judged in place of an environment that is misspelt.</summary>
+    private static void RefuseUnknownEnvironment(ScanRequest request, CodeModel code, ManifestModel declared)
+    {
+        string[] found = [.. declared.Targets.Select(t => t.Variant ?? t.OtherEnvironment).OfType<string>().Distinct().Order(StringComparer.Ordinal)];
+        var names = declared.Inputs.Select(input => input.Path).Concat(found).Concat(code.Projects.SelectMany(p => p.Configuration).Select(file => file.Environment ?? ""));
+        if ((request.Environment ?? request.Settings.Environment) is { } asked && EnvironmentNames.RankOf(asked) < 0 && found.Length > 0
+            && request.Settings.Deployments is { Releases: [], Overlays: [], Values: [], Modules: [], VariableFiles: [] } && !names.Any(name => EnvironmentNames.StandsIn(name, asked)))
+        {
+            throw new UserError($"nothing in the scanned files is named after the environment '{asked}'; found: {string.Join(", ", found)}");
+        }
     }
 
     /// <summary>

@@ -35,6 +35,8 @@ public sealed class DeploymentTests
     private static string Judged(ManifestModel model) => string.Join("; ", model.Targets.Where(t => !t.IsVariant)
         .Select(t => (t.Id == "k8s" ? "" : t.Id + " ") + string.Join(", ", t.Workloads.Select(w => $"{w.Name} {w.Instances}"))));
 
+    private static string Verdict(ManifestModel model) => Judged(model) + (model.Gaps.Any(g => g is { IsError: true, Subject: GapSubject.Rendering }) ? ", not judged" : "");
+
     private static (string, string) Application(string name, int count, string? release = null) => ($"apps/{name}.yaml", Argo + $$"""
         kind: Application
         metadata: { name: {{name}} }
@@ -61,6 +63,9 @@ public sealed class DeploymentTests
     [Theory]
     [InlineData("values-prod.yaml", "count: 3", "desk 3")]
     [InlineData("chart/env/prod/values.yaml", "count: 3", "desk 3")]
+    [InlineData("chart/values-prod.json", "{\n\t\"count\": 3\n}", "desk 3")]
+    [InlineData("deploy/values.production.json", "{ \"count\": 3 }", "desk 3")]
+    [InlineData("src/settings.Production.json", "{ \"count\": 3 }", "desk 1")]
     [InlineData("chart/production.yaml", "count: 3", "desk 3")]
     [InlineData("alerts/production.yaml", "{ count: 3, pager: on, level: high }", "desk 1")]
     [InlineData("deploy/values-prod.yaml", "{ count: 3, wait: 5, a: b, c: d }", "desk 1")]
@@ -76,6 +81,7 @@ public sealed class DeploymentTests
 
     [Theory]
     [InlineData("test", "desk 1")]
+    [InlineData("examples", "desk 1")]
     [InlineData("extra", "desk 1, probe 1")]
     public void What_tests_a_chart_is_not_deployed_with_it(string folder, string judged) =>
         Assert.Equal(judged, Judged(Read([.. Chart, ($"chart/{folder}/all.yaml", Deployment("probe", "1"))])));
@@ -152,12 +158,107 @@ public sealed class DeploymentTests
     [InlineData("helm upgrade a chart -n prod --set-json 'list=[1,2],count=5'", "a 5")]
     [InlineData("helm upgrade a chart -n prod --set count=2 --set-json '{\"count\":5}'", "a 2")]
     [InlineData("helm upgrade a chart -n prod --set-file count=count.txt", "a unknown")]
-    [InlineData("helm upgrade a chart -f more/four.yaml -f more/$STAGE.yaml", "desk 1")]
-    [InlineData("helm upgrade a chart -f more/four.yaml --set ${{ inputs.all }}", "desk 1")]
+    [InlineData("helm upgrade a chart -f more/four.yaml -f more/$STAGE.yaml", "a 4")]
+    [InlineData("helm upgrade a chart -f more/four.yaml --set ${{ inputs.all }}", "a 4")]
     [InlineData("helm upgrade a chart -f more/four.yaml --dry-run=server", "desk 1")]
     [InlineData("helm template a chart -f more/four.yaml", "desk 1")]
     public void A_command_is_read_as_pipelines_write_it(string command, string judged) =>
         Assert.Equal(judged, Judged(Read([.. Chart, (".github/workflows/ship.yml", $"steps:\n  - run: >\n      {command}\n")])));
+
+    [Theory]
+    [InlineData("VALUES=more/four.yaml\nhelm upgrade a chart -f $VALUES", "a 4")]
+    [InlineData("DIR=./chart\nFILE=\"${DIR}/../more/four.yaml\"\nhelm upgrade a \"$DIR\" -f \"$FILE\"", "a 4")]
+    [InlineData("helm upgrade a $CHART -f more/four.yaml", "a 4")]
+    [InlineData("helm upgrade a $ROOT/chart -f $ROOT/more/four.yaml $WAIT", "a 4")]
+    [InlineData("helm upgrade a $(dirname $0)/../chart -f more/four.yaml", "a 4")]
+    [InlineData("helm upgrade a chart -f sites/$SITE.yaml", "a 2; k8s@us a 3")]
+    [InlineData("helm upgrade a chart -f $VALUES --set count=2", "a 2, not judged")]
+    [InlineData("helm upgrade a chart -f $TEMP/values.yaml", "a 1, not judged")]
+    [InlineData("helm upgrade a chart -f made.yaml", "a 1, not judged")]
+    [InlineData("helm upgrade a chart -n prod --set $ALL", "a 1, not judged")]
+    [InlineData("helm upgrade a $CHART -n prod --set count=2", "a 2, not judged")]
+    [InlineData("CHART=others/mailer\nhelm upgrade a $CHART -n prod --set count=2", "desk 1")]
+    [InlineData("helm upgrade a others/$NAME -f $VALUES", "desk 1")]
+    [InlineData("helm upgrade a chart -f $VALUES", "desk 1", "smoke.sh")]
+    [InlineData("env:\n  FILE: more/four.yaml\nsteps:\n- run: helm upgrade a chart -f ${{ env.FILE }}", "a 4", ".github/workflows/ship.yml")]
+    [InlineData("variables:\n- name: file\n  value: more/four.yaml\nsteps:\n- script: helm upgrade a chart -f $(file)", "a 4", "azure-pipelines.yml")]
+    public void A_variable_in_a_path_is_followed_or_nothing_passes(string text, string verdict, string path = "ship.sh") =>
+        Assert.Equal(verdict, Verdict(Read([.. Chart, ("sites/eu.yaml", "count: 2"), ("sites/us.yaml", "count: 3"), (path, text)])));
+
+    [Theory]
+    [InlineData("kubectl apply -k small", "desk 1")]
+    [InlineData("kubectl -n shop apply --kustomize=$ROOT/small", "desk 1")]
+    [InlineData("kustomize build small | kubectl apply -f -", "desk 1")]
+    [InlineData("kubectl apply -k small --dry-run=server", "desk 3; k8s@small desk 1")]
+    [InlineData("kubectl kustomize small > all.txt", "desk 3; k8s@small desk 1")]
+    public void A_command_chooses_an_overlay(string command, string judged) =>
+        Assert.Equal(judged, Judged(Read([.. Base, Overlay("large", 3), Overlay("small", 1), ("ship.sh", command)])));
+
+    [Theory]
+    [InlineData("prod-us", "desk 1")]
+    [InlineData("prod-eu", "desk 3")]
+    public void An_environment_may_have_a_name_of_several_words(string environment, string judged) =>
+        Assert.Equal(judged, Judged(Read([.. Base, Overlay("prod-eu", 3), Overlay("prod-us", 1)], environment)));
+
+    [Theory]
+    [InlineData("keda.sh/v1alpha1", "desk 1, more 1", GapKind.Unread)]
+    [InlineData("acme.example/v1/Pool", "desk 1", GapKind.Unread)]
+    [InlineData("monitoring.coreos.com/v1", "desk 1", GapKind.Note)]
+    [InlineData("networking.k8s.io/v1beta1", "desk 1", null)]
+    public void What_is_assumed_of_the_API_of_an_operator_is_told(string api, string judged, GapKind? kind)
+    {
+        var model = Read([.. Chart, ("chart/templates/more.yaml", $"{{{{ if .Capabilities.APIVersions.Has `{api}` }}}}\n{Deployment("more", "1")}{{{{ end }}}}")]);
+
+        Assert.Equal((judged, kind), (Judged(model), model.Gaps.SingleOrDefault()?.Kind));
+    }
+
+    [Theory]
+    [InlineData("app.yaml", Release + "spec: { chart: { spec: { chart: desk } }, valuesFrom: [{ kind: ConfigMap, name: c }] }", "a 1, not judged")]
+    [InlineData("app.yaml", Release + "spec: { chart: { spec: { chart: desk } }, valuesFrom: [{ kind: Secret, name: c }] }", "a 1, not judged")]
+    [InlineData("app.yaml", Release + "spec: { chart: { spec: { chart: desk } }, valuesFrom: [{ kind: Secret, name: c }], values: { count: 2 } }", "a 2")]
+    [InlineData("app.yaml", Release + "spec: { chart: { spec: { chart: desk } }, valuesFrom: [{ kind: Secret, name: c, targetPath: count }] }", "a unknown")]
+    [InlineData("app.yaml", Release + "spec: { chart: { spec: { chart: mailer } }, valuesFrom: [{ kind: ConfigMap, name: c }] }", "desk 1")]
+    [InlineData("app.yaml", Argo + "kind: Application\nmetadata: { name: a }\nspec: { source: { path: chart, plugin: {} } }", "a 1, not judged")]
+    [InlineData("app.yaml", Argo + "kind: Application\nmetadata: { name: a }\nspec: { source: { path: more, plugin: {} } }", "desk 1, not judged")]
+    [InlineData("app.yaml", Argo + "kind: ApplicationSet\nspec: { generators: [{ merge: {} }], template: { spec: { source: { path: chart } } } }", "desk 1, not judged")]
+    [InlineData("app.yaml", Argo + "kind: ApplicationSet\nspec: { generators: [{ pullRequest: {} }], template: { spec: { source: { path: chart } } } }", "desk 1")]
+    [InlineData("kustomization.yaml", "components: ['https://example.com/small']", "desk 1, not judged")]
+    [InlineData("kustomization.yaml", "resources: ['https://example.com/more.yaml']", "desk 1")]
+    [InlineData("helmfile.yaml", "helmfiles: ['git::https://example.com/all.git@part.yaml']", "desk 1, not judged")]
+    [InlineData("helmfile.yaml", "releases: [{ name: a, chart: chart, jsonPatches: [{}] }]", "a 1, not judged")]
+    public void What_is_not_read_and_may_change_a_count_lets_nothing_pass(string path, string text, string verdict) => Assert.Equal(verdict, Verdict(Read([.. Chart, (path, text)])));
+
+    [Fact]
+    public void A_plug_in_of_another_environment_does_not_count() => Assert.Equal("desk 3", Verdict(Read(
+        [.. Chart, Application("desk-prod", 3, "desk"), ("app.yaml", Argo + "kind: Application\nmetadata: { name: desk-dev }\nspec: { source: { path: chart, plugin: {} } }")])));
+
+    [Theory]
+    [InlineData("parts/desk.yaml", "parts/*.yaml", "a 2")]
+    [InlineData("parts/helmfile.yaml", "{ path: parts/helmfile.yaml, values: [count: 3] }", "a 3")]
+    [InlineData("parts/desk.yaml", "helmfile.yaml", "desk 1, not judged")]
+    public void A_Helmfile_nests_others(string path, string entry, string verdict) => Assert.Equal(verdict, Verdict(Read(
+        [.. Chart, ("helmfile.yaml", $"helmfiles: [{entry}]"), (path, "values: [count: 2]\n---\nreleases: [{ name: a, chart: ../chart, values: [count: {{ .Values.count }}] }]")])));
+
+    [Theory]
+    [InlineData("{{ .Zk4pw9Qx.Zk4pw9Qx }}")]
+    [InlineData("{{ .Release.Name.Zk4pw9Qx }}")]
+    [InlineData("{{ fail `Zk4pw9Qx` }}")]
+    [InlineData("{{ required `Zk4pw9Qx` nil }}")]
+    [InlineData("{{ include `Zk4pw9Qx` . }}")]
+    [InlineData("{{ define `later` }}{{ Zk4pw9Qx }}{{ end }}")]
+    public void No_message_quotes_a_value_that_is_a_template(string password)
+    {
+        var model = Read([.. Chart, ("chart/values.yaml", $"password: '{password}'"), ("chart/templates/key.yaml", "{{ define `later` }}{{ end }}# {{ tpl .Values.password . }}{{ include `later` . }}")]);
+
+        Assert.StartsWith("Helm: error calling tpl: its text", Assert.Single(model.Gaps).Reason, StringComparison.Ordinal);
+        Assert.DoesNotContain("Zk4", model.Gaps[0].Reason, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("test", false)]
+    [InlineData("cloud", true)]
+    public void The_cluster_on_which_a_chart_is_tested_is_none_of_the_system(string folder, bool isRead) => Assert.Equal(isRead, Read(
+        [.. Chart, ($"chart/{folder}/cluster/main.tf", "provider \"google\" {}\nresource \"google_container_cluster\" \"a\" {\n  location = \"us-east1-b\"\n}\n")]).Targets.Any(t => t.IsCloud));
 
     [Theory]
     [InlineData("command: upgrade, valueFile: more/four.yaml, overrideValues: 'tag=$(tag)'", "a 4")]
@@ -234,6 +335,9 @@ public sealed class DeploymentTests
     [Theory]
     [InlineData("staging", "desk 2")]
     [InlineData("prod-eu", "desk 3")]
+    [InlineData("dr", "desk 2; k8s@dr desk 3")]
+    [InlineData("eu", "desk 2; k8s@eu desk 3")]
+    [InlineData("prod-dr", "desk 3; k8s@prod desk 2")]
     public void Production_is_judged_where_another_environment_is_built_on_it(string other, string judged) => Assert.Equal(judged, Judged(Read(
         [.. Base, Overlay("prod", 2), (other + "/kustomization.yaml", "resources: [../prod]\nreplicas: [{ name: desk, count: 3 }]")])));
 
@@ -314,6 +418,10 @@ public sealed class DeploymentTests
     [InlineData("{{ if $live }}2{{ end }}", "unknown")]
     [InlineData("{{ $n := 3 }}{{ if $live }}{{ $n = 1 }}{{ end }}{{ $n }}", "unknown")]
     [InlineData("{{ if and (not $live) false }}2{{ else }}3{{ end }}", "3")]
+    [InlineData("{{ now | dateModify `1h` | date `2` }}", "unknown")]
+    [InlineData("{{ dateInZone `2` 86400 `Asia/Tokyo` }}", "unknown")]
+    [InlineData("{{ date `2` 86400 }}", "2")]
+    [InlineData("{{ (fromToml `a.b = 3`).a.b }}", "3")]
     [InlineData("{{ ternary 2 2 (empty $live) }}", "2")]
     [InlineData("{{ (dict \"a\" 2 \"b\" (randAlpha 4) | toYaml | fromYaml).a }}", "2")]
     public void What_the_cluster_decides_is_unknown_and_nothing_else(string replicas, string count) => Assert.Equal("desk " + count, Judged(Read(
@@ -326,6 +434,7 @@ public sealed class DeploymentTests
     [InlineData("{{ include \"gone\" . }}", "no template \"gone\"")]
     [InlineData("{{ shout 1 }}", "function \"shout\" is not defined")]
     [InlineData("{{ tpl `{{ hush }}` . }}", "its text names a function")]
+    [InlineData("{{ define `own` }}{{ fail `Say it` }}{{ end }}{{ tpl `{{ include \"own\" . }}` . }}", "execution error: Say it")]
     [InlineData("{{ .Files.Glob `[` }}", "pattern is not understood")]
     [InlineData("{{ if true }}", "unexpected EOF")]
     [InlineData("a: b: c", "YAML")]

@@ -61,6 +61,10 @@ public sealed class ChartTests : IDisposable
     [InlineData("--values chart/values-staging.yaml", "", true)]
     [InlineData("--values chart/values-staging.yaml --set catalogueDb.replicas=3", "", false)]
     [InlineData("--set queue.replicas=5,catalogueDb.replicas=1", "", true)]
+    [InlineData("--set-json catalogueDb={\"replicas\":1}", "", true)]
+    [InlineData("--set catalogueDb.replicas=3 --set-json catalogueDb.replicas=1", "", false)]
+    [InlineData("--set-literal catalogueDb.replicas=1", "", true)]
+    [InlineData("--set-literal note=a,catalogueDb.replicas=1", "", false)]
     [InlineData("", "{ chart: chart, values: [values-staging.yaml] }", true)]
     [InlineData("", "{ chart: chart, set: [catalogueDb.replicas=1] }", true)]
     public async Task The_user_says_which_values_count(string options, string release, bool isSingle)
@@ -69,6 +73,19 @@ public sealed class ChartTests : IDisposable
         var text = await ScanAsync([.. options.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(word => word.Contains('/') ? Path.Join(_folder.Root, word) : word)]);
 
         Assert.Equal(isSingle, text.Split('\n').Any(line => line.Contains("stops without", StringComparison.Ordinal) && line.Contains("catalogue-db", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task A_file_gives_a_value() => Assert.Matches(
+        "stops without.*catalogue-db", await ScanAsync("--set-file", "catalogueDb.replicas=" + _folder.With("count.txt", "1")["count.txt"]));
+
+    [Fact]
+    public async Task An_environment_that_nothing_is_named_after_is_refused()
+    {
+        var (code, _, error) = await Commands.Shop.RunAsync("scan", _folder.Root, "--environment", "stagin");
+
+        Assert.Equal(2, code);
+        Assert.Contains("'stagin'; found: staging", error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -111,7 +128,7 @@ public sealed class ChartTests : IDisposable
     [InlineData("sarif")]
     public async Task No_password_of_the_values_or_of_the_command_line_is_shown(string format)
     {
-        var text = await ScanAsync("--format", format, "-v", "detailed", "--set", "ordersDb.password=not-a-real-one");
+        var text = await ScanAsync("--format", format, "-v", "detailed", "--set", "ordersDb.password=not-a-real-one", "--set-json", """{"key":"not-a-real="}""");
 
         Assert.Contains("orders-db", text, StringComparison.Ordinal);
         Assert.DoesNotContain("not-a-real", text, StringComparison.Ordinal);

@@ -24,15 +24,31 @@ internal static partial class ArgoCd
             Hints = [.. source["helm"]["valueFiles"].Items.Select(f => f.Text).Reverse(), application.Name, destination["namespace"].Text, destination["name"].Text, deployment.Folder],
         };
 
+    /// <summary>What is not read of a source in the tree may change all that it makes. That is a gap of its deployment, so that one of another environment does not count.</summary>
     private static Deployment? OfSource(Value application, Value source, Rendering rendering)
     {
-        var files = rendering.Files;
-        var (folder, ns) = (Deployment.Locate(source["path"].Text, files) ?? Deployment.Published(source["chart"], files), application["spec"]["destination"]["namespace"].Text);
+        var folder = Deployment.Locate(source["path"].Text, rendering.Files) ?? Deployment.Published(source["chart"], rendering.Files);
         source = WithOverrides(source, folder, application.Name, rendering);
-        rendering.Gaps.AddRange(
-            from field in new[] { "plugin", "helm.fileParameters" }
-            where source.Find(field) is { At: not null, IsNull: false }
-            select new Gap(source.Find(field).At!, $"Argo CD: '{field}' of a source is not read."));
+        Gap[] unread =
+        [
+            .. from field in new[] { "plugin", "helm.fileParameters" }
+               where source.Find(field) is { At: not null, IsNull: false }
+               select new Gap(source.Find(field).At!, $"Argo CD: '{field}' of a source is not read.", folder is null ? GapKind.Unread : GapKind.Error) { Deploys = "Argo CD" },
+        ];
+        var known = OfFolder(application, source, folder, rendering) ?? (unread.Length == 0 ? null : new("Argo CD", folder ?? "", _ => []));
+        return known is null ? null : known with
+        {
+            Render = own =>
+            {
+                own.Gaps.AddRange(unread);
+                return known.Render(own);
+            },
+        };
+    }
+
+    private static Deployment? OfFolder(Value application, Value source, string? folder, Rendering rendering)
+    {
+        var (files, ns) = (rendering.Files, application["spec"]["destination"]["namespace"].Text);
         if (Chart.IsAt(folder, files) || !source["chart"].IsNull)
         {
             return Deployment.OfChart(folder, source["chart"], r => new(source["helm"]["releaseName"].Text ?? application.Name, ns, ValuesOf(source["helm"], folder, r)));
@@ -82,7 +98,7 @@ internal static partial class ArgoCd
     private static IEnumerable<Value> Generated(Value set, Rendering rendering) =>
         from generator in set["generators"].Items
         let template = HelmValues.Overlay([set["template"], .. generator.Entries.Values.Select(own => WithoutEmpty(own["template"]))]) with { At = set["template"].At }
-        from parameters in IsSameOnAllClusters(generator, template, set) ? [AnyCluster()] : ParametersOf(generator, rendering)
+        from parameters in IsSameOnAllClusters(generator, template, set) ? [AnyCluster()] : ParametersOf(generator, MayChooseFromTree(template, rendering.Files), rendering)
         let application = rendering.Budget.Walk(template).Copy(scalar => scalar.Data is not string text ? scalar : scalar with
         {
             Data = set["goTemplate"].Data is true ? new TemplateEngine(rendering.Budget).RenderText(scalar, parameters).Text
@@ -98,22 +114,27 @@ internal static partial class ArgoCd
     private static bool IsSameOnAllClusters(Value generator, Value template, Value set) =>
         generator.Entries.ContainsKey("clusters") && set["templatePatch"].IsNull && !GoText.ToJson(template["spec"]["sources"].Or(template["spec"]["source"])).Contains("{{", StringComparison.Ordinal);
 
+    /// <summary>True where the path of a source, as far as it is fixed, leads into the tree.</summary>
+    private static bool MayChooseFromTree(Value template, FileSet files) => template["spec"]["sources"].Items.DefaultIfEmpty(template["spec"]["source"]).Any(source =>
+        source["path"].Text?.Split("{{") is [var start, .. var rest] && (start.Length == 0 || Deployment.Locate(rest.Length == 0 ? start : RootedPath.Folder(start), files) is not null));
+
     private static Value AnyCluster() => Value.MapOf(
         ("name", "cluster"), ("nameNormalized", "cluster"), ("server", ""), ("values", new ValueMap()), ("metadata", Value.MapOf(("labels", new ValueMap()), ("annotations", new ValueMap()))));
 
     private static Value Named(Value parameters, string name) =>
         Fields.ByPath(parameters, name.Replace("path[", "path.segments[", StringComparison.Ordinal)) is [{ Value: var value }] ? value["path"].Or(value) : parameters[name];
 
-    private static IEnumerable<Value> ParametersOf(Value generator, Rendering rendering)
+    private static IEnumerable<Value> ParametersOf(Value generator, bool choosesFromTree, Rendering rendering)
     {
         if (generator["matrix"]["generators"].Items is [var one, var other])
         {
-            return ParametersOf(one, rendering).SelectMany(_ => ParametersOf(other, rendering), (a, b) => rendering.Budget.Walk(HelmValues.Overlay(b, a)));
+            return ParametersOf(one, choosesFromTree, rendering).SelectMany(_ => ParametersOf(other, choosesFromTree, rendering), (a, b) => rendering.Budget.Walk(HelmValues.Overlay(b, a)));
         }
 
         if (generator["list"].IsNull && generator["git"].IsNull)
         {
-            rendering.Gaps.Add(new Gap(generator.At!, "Argo CD: of the generators only 'list', 'git' and 'matrix' are read, and 'clusters' where the source is the same for all."));
+            rendering.Gaps.Add(new Gap(generator.At!, "Argo CD: of the generators only 'list', 'git' and 'matrix' are read, and 'clusters' where the source is the same for all.",
+                choosesFromTree && !generator.Entries.ContainsKey("pullRequest") ? GapKind.Error : GapKind.Unread));
         }
 
         var folders = rendering.Files.Paths.SelectMany(p => RootedPath.FoldersAround(p).Skip(1)).Distinct();

@@ -13,6 +13,9 @@ internal sealed class DeploymentSearch(ManifestReading reading)
 
     private static readonly string[] Inclusions = ["resources", "bases", "components", "transformers", "generators"];
 
+    /// <summary>Words for what runs beside an environment, and not in its place.</summary>
+    private static readonly string[] Offshoots = ["dr", "standby", "failover", "canary", "preview"];
+
     private readonly FileSet _files = reading.Files;
     private readonly List<RenderedDeployment> _all = [];
     private readonly List<(Value Item, RenderedDeployment? Parent)> _followed = [];
@@ -43,17 +46,18 @@ internal sealed class DeploymentSearch(ManifestReading reading)
 
         reading.Installed.ForEach(installed => Render(installed.Deployment, installed.At, Choice.Controller, null));
         FollowPlain([.. plain.Where(f => !Used.Contains(f.Path))]);
-        foreach (var path in _files.Paths.Where(Helmfile.IsAt))
+        var nested = new HashSet<string>();
+        foreach (var path in _files.Paths.Where(Helmfile.IsAt).OrderBy(p => p.Count('/')).ThenBy(p => p.Length).Where(p => !nested.Contains(p)))
         {
-            Follow("Helmfile", new(path, 1), null, rendering => new Helmfile(rendering.Open("", path), rendering).Deployments());
+            nested.UnionWith(Follow("Helmfile", new(path, 1), null, rendering => new Helmfile(rendering.Open("", path), rendering).Deployments()));
         }
 
-        foreach (var (deployment, at) in HelmCommands.DeploymentsOf(_files).Take(MaxDeployments))
+        foreach (var (deployment, at) in HelmCommands.DeploymentsOf(_files).Concat(KustomizeCommands.DeploymentsOf(_files)).Take(MaxDeployments))
         {
             Render(deployment, at, Choice.Tool, null);
         }
 
-        RenderCharts([.. _files.Paths.Where(p => RootedPath.FileName(p) == Chart.FileName && !Chart.IsPart(p, _files)).Select(RootedPath.Folder)]);
+        RenderCharts(Chart.AllIn(_files));
         var whole = WithoutParts();
         TellServicesFromEnvironments(whole);
         return whole;
@@ -81,14 +85,15 @@ internal sealed class DeploymentSearch(ManifestReading reading)
     {
         var readers = _all.SelectMany(d => d.Rendering.Read, (d, path) => (d, path)).ToLookup(r => r.path, r => r.d);
         return _all.FindAll(d => d.Root is not { Choice: Choice.Convention } root || !readers[root.At.Path].Any(other =>
-            other.Purpose <= root.Purpose && !AreTwoEnvironments(other.Folder, root.Folder) && (d == root || other.Root != root)
+            other.Purpose <= root.Purpose && !LeavesDeployed(other.Folder, root.Folder) && (d == root || other.Root != root)
             && (other.Choice != Choice.Convention || (other.Folder != root.Folder && !root.Rendering.Read.Contains(other.At.Path)))));
     }
 
-    /// <summary>True for folders that differ in their environment alone. Production is deployed, also where staging is built on it.</summary>
-    private bool AreTwoEnvironments(string one, string other) =>
-        one.Count('/') == other.Count('/') && one.Split('/').Zip(other.Split('/')).Where(steps => steps.First != steps.Second).ToList() is [var (own, others)]
-        && (EnvironmentIn([own]), EnvironmentIn([others])) is ({ } first, { } second) && !EnvironmentNames.AreSame(first, second);
+    /// <summary>True where the overlay of an environment is deployed although another one is built on it: a standby, or one beside it that is not of that environment.</summary>
+    private bool LeavesDeployed(string upper, string lower) =>
+        (EnvironmentIn([RootedPath.FileName(lower)]) is not null && upper.Split('/', '-', '_').Except(lower.Split('/', '-', '_')).Any(Offshoots.Contains))
+        || (upper.Count('/') == lower.Count('/') && upper.Split('/').Zip(lower.Split('/')).Where(steps => steps.First != steps.Second).ToList() is [var (above, below)]
+            && EnvironmentIn([below]) is { } environment && (EnvironmentIn([above]) is { } other ? !EnvironmentNames.AreSame(environment, other) : below == environment));
 
     /// <summary>Those that are no component and that no other one takes in; one among tests or examples takes nothing from the product. Of a cycle, any.</summary>
     private IEnumerable<string> TopKustomizations()
@@ -98,7 +103,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         var included = (from one in all
                         from entry in Inclusions.SelectMany(field => one.Content?[field]?.Items ?? [])
                         let path = KustomizeBuild.FileIn(RootedPath.Resolve(RootedPath.Folder(one.Path), entry.Text ?? ""), _files)
-                        where path is not null && SideFolders.PurposeOf(one.Path) <= SideFolders.PurposeOf(path) && !AreTwoEnvironments(RootedPath.Folder(one.Path), RootedPath.Folder(path))
+                        where path is not null && SideFolders.PurposeOf(one.Path) <= SideFolders.PurposeOf(path) && !LeavesDeployed(RootedPath.Folder(one.Path), RootedPath.Folder(path))
                         select (path, IsOption: IsComponent(one.Content))).ToLookup(i => i.path, i => i.IsOption);
         string[] overlays = [.. all.Where(k => !IsComponent(k.Content)).Select(k => k.Path)];
         return overlays.Where(path => !included.Contains(path)).Concat(overlays.Where(path => !Used.Contains(path) && included[path].Contains(false)));
@@ -174,7 +179,8 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         }
     }
 
-    private void Follow(string tool, SourcePosition at, RenderedDeployment? parent, Func<Rendering, IEnumerable<Deployment>> chosen)
+    /// <summary>Returns the files that were read for the choice.</summary>
+    private HashSet<string> Follow(string tool, SourcePosition at, RenderedDeployment? parent, Func<Rendering, IEnumerable<Deployment>> chosen)
     {
         var (rendering, choice) = (new Rendering(reading, tool), tool is "Argo CD" or "Flux" ? Choice.Controller : Choice.Tool);
         rendering.Try(at, () =>
@@ -185,6 +191,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
             }
         });
         reading.AddGaps(rendering.Gaps.Select(gap => gap with { Deploys = tool, Subject = GapSubject.Rendering }));
+        return rendering.Read;
     }
 
     private void Render(Deployment deployment, SourcePosition at, Choice choice, RenderedDeployment? parent)

@@ -31,7 +31,7 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
             .ConvertAll(p => p with { Data = isInGit ? Deployment.Locate(p.Text, files) : RootedPath.Resolve(folder!, p.Text ?? "") })
             .FindAll(p => files.Contains(p.Text ?? "") || _spec["chart"]["spec"]["ignoreMissingValuesFiles"].Data is not true);
         var release = Deployment.OfChart(folder, chart, rendering => new(
-            _spec["releaseName"].Text ?? (target is null ? item.Name : $"{target}-{item.Name}"), target ?? item.Namespace, ValuesOver(rendering.ValuesIn("", paths), rendering)));
+            _spec["releaseName"].Text ?? (target is null ? item.Name : $"{target}-{item.Name}"), target ?? item.Namespace, ValuesOver(rendering.ValuesIn("", paths), Chart.IsAt(folder, files), rendering)));
         return release with
         {
             Hints = [.. paths.Select(p => p.Text).Reverse(), target, item.Namespace],
@@ -59,12 +59,19 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
     }
 
     /// <summary>The values of the release itself stand over those that it takes from other objects, but not over one with a <c>targetPath</c>.</summary>
-    private Value ValuesOver(Value ofFiles, Rendering rendering)
+    private Value ValuesOver(Value ofFiles, bool isRendered, Rendering rendering)
     {
-        var taken = _spec["valuesFrom"].Items.Select(r => (Path: r["targetPath"].Text, Text: DataOf(r, rendering)[r["valuesKey"].Text ?? "values.yaml"])).ToList();
+        var taken = _spec["valuesFrom"].Items.Select(r => (Path: r["targetPath"].Text, Text: TextOf(r))).ToList();
         var values = HelmValues.Overlay([ofFiles, .. taken.Where(t => t.Path is null).SelectMany(t => YamlConversion.Parse(t.Text, isHelm: true)), _spec["values"]]);
         taken.FindAll(t => t is { Path: not null, Text.IsNull: false }).ForEach(t => HelmValues.Set(values, t.Path!, t.Text));
         return values;
+
+        Value TextOf(Value reference) => DataOf(reference, rendering, isRendered && MayHoldCounts(reference) ? GapKind.Error : GapKind.Unread)[reference["valuesKey"].Text ?? "values.yaml"]
+            .Or(reference["targetPath"].IsNull ? Value.Null : new(Doubt.StandIn, reference.At) { Unknown = new("Flux takes it from an object that is not in the scanned files") });
+
+        // Beside other values, a Secret is there for the passwords.
+        bool MayHoldCounts(Value reference) => reference["targetPath"].IsNull
+            && (reference.ObjectKind != "Secret" || !(ofFiles.IsTrue() || _spec["values"].IsTrue() || _spec["valuesFrom"].Items.Exists(r => r.ObjectKind != "Secret")));
     }
 
     /// <summary>Among the objects that are deployed with it; else the nearest in the tree that is of no other environment, where that is one.</summary>
@@ -78,12 +85,12 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
             .FirstOrDefault(o => o.ObjectKind == reference.ObjectKind && o.Name == name && o["sops"].IsNull, Value.Null);
     }
 
-    private Value DataOf(Value reference, Rendering rendering)
+    private Value DataOf(Value reference, Rendering rendering, GapKind ifAbsent = GapKind.Unread)
     {
         var source = SourceOf(reference);
         if (source.IsNull)
         {
-            rendering.Gaps.Add(new Gap(reference.At!, $"Flux: the values in {reference.ObjectKind} '{reference["name"].Text}' are not among the objects that are deployed with it."));
+            rendering.Gaps.Add(new Gap(reference.At!, $"Flux: the values in {reference.ObjectKind} '{reference["name"].Text}' are not among the objects that are deployed with it.", ifAbsent));
         }
 
         return source.ObjectKind != "Secret" ? source["data"]

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Kubernetes.Helm;
 using Spof.Manifests.Kubernetes.Kustomize;
@@ -7,35 +6,25 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>Commands of scripts and pipelines that install a chart of the tree with files of the tree, all named without variables; or without files, into an environment or in a script that is called after deploying.</summary>
-internal static partial class HelmCommands
+/// <summary>Commands of scripts and pipelines that install a chart of the tree with files of values; or without files, into an environment or in a script that is called after deploying.</summary>
+internal static class HelmCommands
 {
-    /// <summary>In the order in which Helm applies them, whatever that of the command.</summary>
-    private static readonly string[] Assignments = ["--set-json", "--set", "--set-string", "--set-file", "--set-literal"];
+    private const int MaxFiles = 20;
+
+    /// <summary>Words in the names of scripts that install a chart to try it.</summary>
+    private static readonly string[] Trials = ["e2e", "lint", "smoke", "kind", "minikube"];
 
     private static readonly string[] WithValue =
     [
-        .. Assignments, "-f", "--values", "-n", "--namespace", "--version", "--timeout", "--history-max", "--description", "-l", "--labels", "-o", "--output", "--repo", "--username", "--password",
+        .. HelmValues.Options, "-f", "--values", "-n", "--namespace", "--version", "--timeout", "--history-max", "--description", "-l", "--labels", "-o", "--output", "--repo", "--username", "--password",
         "--ca-file", "--cert-file", "--key-file", "--keyring", "--kubeconfig", "--kube-context", "--kube-apiserver", "--kube-token", "--kube-ca-file", "--kube-as-user", "--kube-as-group",
     ];
 
     public static IEnumerable<(Deployment Deployment, SourcePosition At)> DeploymentsOf(FileSet files) =>
-        from path in files.Paths
-        let file = ScriptCommands.IsScript(RootedPath.FileName(path)) || ScriptCommands.IsPipeline(path) ? files.Open(path) : null
-        where file?.Text.Contains("helm", StringComparison.OrdinalIgnoreCase) == true
-        from command in CommandsIn(file).Concat(TasksIn(file))
-        let deployment = OfArguments(command.Words, command.At, files)
-        where deployment is not null
+        from script in Script.With(files, "helm")
+        from command in script.Commands.Where(c => c.Words is ["helm", ..]).Select(c => (Words: c.Words.Skip(1), c.At)).Concat(TasksIn(script.File))
+        from deployment in OfArguments(command.Words, command.At, script, files)
         select (deployment, command.At);
-
-    /// <summary>A line that begins with an option goes on with the one before it, as in the folded texts of a pipeline.</summary>
-    private static IEnumerable<(IEnumerable<string> Words, SourcePosition At)> CommandsIn(ManifestFile file)
-    {
-        var text = BreakBeforeOption().Replace(WithPlainVariables(file.Text), " \\\n");
-        return from command in ScriptCommands.CommandsInFile(new(file.Path, text, () => text))
-               where command.Text.StartsWith("helm ", StringComparison.Ordinal)
-               select (CommandWords.Split(command.Text).Skip(1).TakeWhile(word => word is not (['#' or '>' or '&', ..] or ['2', '>', ..])), command.At);
-    }
 
     /// <summary>The task <c>HelmDeploy</c> of Azure Pipelines, as the command that it runs.</summary>
     private static List<(IEnumerable<string> Words, SourcePosition At)> TasksIn(ManifestFile file)
@@ -47,7 +36,7 @@ internal static partial class HelmCommands
             {
                 if (step["task"].Text?.StartsWith("HelmDeploy@", StringComparison.Ordinal) == true && step["enabled"].Data is not false)
                 {
-                    tasks.Add((ArgumentsOf(step["inputs"].Copy(input => WithPlainVariables(input.Text ?? ""))), step.At!));
+                    tasks.Add((ArgumentsOf(step["inputs"].Copy(input => Script.WithPlainVariables(input.Text ?? ""))), step.At!));
                 }
             });
         }
@@ -67,80 +56,86 @@ internal static partial class HelmCommands
             (inputs[input].Text ?? "").Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).SelectMany(line => new[] { option, line });
     }
 
-    /// <summary>What a pipeline or a shell fills in holds spaces and brackets, which would end the word or the command.</summary>
-    private static string WithPlainVariables(string text) => Expression().Replace(text, "$$VARIABLE");
-
-    private static Deployment? OfArguments(IEnumerable<string> arguments, SourcePosition at, FileSet files)
+    private static IEnumerable<Deployment> OfArguments(IEnumerable<string> arguments, SourcePosition at, Script script, FileSet files)
     {
         string[] words = [.. arguments.SelectMany(word => word.Split('=', 2) is [var option, _] pair && WithValue.Contains(option) ? pair : [word])];
         var given = words.Prepend("").Zip(words, (before, word) => (Option: WithValue.Contains(before) ? before : "", Word: word)).Where(w => !w.Word.StartsWith('-')).ToList();
-        var named = Given("-f", "--values").SelectMany(list => list.Split(',')).Select(word => (Word: word, Path: Meant(word, files.Contains))).ToList();
-
-        // A pipeline often writes the file of its secrets itself.
-        var lacksSecrets = named.RemoveAll(file => file.Path is null && file.Word.Contains("secret", StringComparison.OrdinalIgnoreCase)) > 0;
-        var values = named.ConvertAll(file => file.Path);
-        if (Given("") is not ["install" or "upgrade", var name, var chart] || Meant(chart, path => Chart.IsAt(path, files)) is not { } folder
-            || (values.Count == 0 && !IsForAnEnvironment(name)) || values.Contains(null)
-            || words.Any(w => w.Split('=')[0] is "--dry-run" or "--reuse-values") || Given(Assignments).Exists(word => word.StartsWith('$')))
+        var named = Given("-f", "--values").SelectMany(list => list.Split(',')).ToList();
+        if (Given("") is not ["install" or "upgrade", var name, var chart, .. var more] || !more.TrueForAll(word => word.StartsWith('$'))
+            || (named.Count == 0 && !IsForAnEnvironment(name)) || words.Any(w => w.Split('=')[0] is "--dry-run" or "--reuse-values"))
         {
-            return null;
+            return [];
         }
 
-        var ns = Given("-n", "--namespace").FindLast(word => !word.Contains('$'));
-        return Deployment.OfChart(folder, new(chart, at), rendering =>
+        var isTrial = RootedPath.FileName(at.Path).Split('.', '-', '_').Any(Trials.Contains);
+        return from reading in ReadingsOf(chart, named, script, files)
+               let gaps = GapsOf(reading).ToList()
+               where !isTrial || !gaps.Exists(gap => gap.IsError)
+               select OfReading(reading, gaps);
+
+        Deployment OfReading(PathReading reading, List<Gap> gaps)
         {
-            rendering.Gaps.AddRange(lacksSecrets ? [new Gap(at, "Helm: the file of secrets that is named here is not in the scanned files.")] : []);
-            return new(name.Contains('$') ? new Chart(folder, rendering).Name.ToLowerInvariant() : name, ns, WithAssigned(rendering.ValuesIn("", values.Select(v => (Value)v))));
-        }) with { Hints = [.. Enumerable.Reverse(values), name, ns] };
+            var (folder, release) = (reading.Places[chart], Script.Fill(name, reading));
+            var values = named.Select(word => reading.Places.GetValueOrDefault(word)).OfType<string>().ToList();
+            var ns = Given("-n", "--namespace").Select(word => Script.Fill(word, reading)).LastOrDefault(word => !word.Contains('$'));
+            return Deployment.OfChart(folder, new(chart, at), rendering =>
+            {
+                rendering.Gaps.AddRange(gaps);
+                return new(release.Contains('$') ? new Chart(folder, rendering).Name.ToLowerInvariant() : release, ns, WithAssigned(rendering.ValuesIn("", values.Select(v => (Value)v))));
+            }) with { Hints = [.. Enumerable.Reverse(values), Script.WithNamelessVariables(release), ns] };
+        }
+
+        IEnumerable<Gap> GapsOf(PathReading reading)
+        {
+            // A pipeline often writes the file of its secrets itself.
+            var lacking = named.Where(word => !reading.Places.ContainsKey(word)).ToLookup(word => word.Contains("secret", StringComparison.OrdinalIgnoreCase));
+            var open = lacking.Contains(false) ? "a file of values that is named here is not found in the scanned files"
+                : Given(HelmValues.Options).Exists(word => word.StartsWith('$')) ? "a variable says which values are set here"
+                : named.Count == 0 && script.IsOpen(chart, PathReading.None) ? "a variable names the chart that is installed here"
+                : null;
+            return new[]
+            {
+                open is null ? null : new Gap(at, $"Helm: {open}; 'inputs.manifests.helm' in spof.yml says what is deployed.", GapKind.Error),
+                lacking.Contains(true) ? new Gap(at, "Helm: the file of secrets that is named here is not in the scanned files.") : null,
+                more.Count > 0 ? new Gap(at, "Helm: the options that a variable adds here are not read.") : null,
+            }.OfType<Gap>();
+        }
 
         List<string> Given(params string[] options) => [.. given.Where(g => options.Contains(g.Option)).Select(g => g.Word)];
 
-        bool IsForAnEnvironment(string release) => EnvironmentNames.NameIn(string.Join('/', [at.Path, release, .. Given("-n", "--namespace")]), "Production") is not null
-            || (Given(Assignments).Count > 0 && RootedPath.FileName(at.Path).Contains("deploy", StringComparison.OrdinalIgnoreCase));
-
-        string? Meant(string path, Func<string, bool> exists) =>
-            new[] { RootedPath.Folder(at.Path), "" }.Select(start => RootedPath.Resolve(start, path.Replace('\\', '/'))).OfType<string>().FirstOrDefault(exists);
+        bool IsForAnEnvironment(string release) =>
+            EnvironmentNames.NameIn(Script.WithNamelessVariables(string.Join('/', [at.Path, release, .. Given("-n", "--namespace")])), "Production") is not null
+            || (Given(HelmValues.Options).Count > 0 && RootedPath.FileName(at.Path).Contains("deploy", StringComparison.OrdinalIgnoreCase));
 
         // What has no position yet comes from the command.
-        Value WithAssigned(Value all)
-        {
-            all = Assignments.SelectMany(option => Given(option), (option, word) => (option, word)).Aggregate(all, (sum, next) => Assign(sum, next.option, next.word));
-            return all.Copy(value => value.At is not null ? value
+        Value WithAssigned(Value all) => HelmValues.Options
+            .SelectMany(option => Given(option).Where(word => !word.StartsWith('$')), (option, word) => (option, word))
+            .Aggregate(all, (sum, next) => HelmValues.Assign(sum, next.option, Script.WithNamelessVariables(next.word).Replace("\\\"", "\"", StringComparison.Ordinal), _ => Doubt.StandIn))
+            .Copy(value => value.At is not null ? value
                 : value.Text?.Contains('$') == true ? new(Doubt.StandIn, at) { Unknown = new("a script fills it in") } : value with { At = at });
-        }
     }
 
-    private static Value Assign(Value values, string option, string word)
+    /// <summary>Each has a place for the chart, and for the files that are found. A chart of which nothing is known is one that the values fit.</summary>
+    private static List<PathReading> ReadingsOf(string chart, List<string> values, Script script, FileSet files)
     {
-        switch (option, word.Split('=', 2))
+        var charts = Chart.AllIn(files);
+        var readings = script.Read(chart, PathReading.None, folder => Chart.IsAt(folder, files), charts);
+        if (readings.Count == 0 && script.IsOpen(chart, PathReading.None))
         {
-            case ("--set-json", _) when word.StartsWith('{'):
-                return HelmValues.Overlay(values, Json(word));
-            case ("--set-json", _):
-                Array.ForEach(BetweenAssignments().Split(word), one => HelmValues.Set(values, one.Split('=')[0], Json(one.Split('=', 2)[^1])));
-                break;
-            case ("--set-file", _):
-                Array.ForEach(word.Split(','), one => HelmValues.Set(values, one.Split('=')[0], Doubt.StandIn));
-                break;
-            case ("--set-literal", [var path, var text]):
-                HelmValues.Set(values, path, text, asText: true);
-                break;
-            default:
-                HelmValues.SetAll(values, word, asText: option != "--set");
-                break;
+            readings = [.. WithValues([PathReading.None]).SelectMany(reading => script.Read(chart, reading, charts.Contains, []) is [_, ..] tied ? tied
+                : (values.Select(word => reading.Places.GetValueOrDefault(word)).FirstOrDefault(path => path is not null) is { } file ? ValuesFiles.ChartsFor(file, charts, files) : charts)
+                    .Select(folder => reading with { Places = reading.Places.SetItem(chart, folder) })).Take(Script.MaxReadings)];
         }
 
-        return values;
+        return WithValues(readings);
 
-        static Value Json(string text) => YamlConversion.Parse(text.Replace("\\\"", "\"", StringComparison.Ordinal), isHelm: true).FirstOrDefault(Value.Null);
+        List<PathReading> WithValues(List<PathReading> start) => values.Take(MaxFiles).Aggregate(start, (all, word) =>
+            [.. all.SelectMany(known => known.Places.ContainsKey(word) ? [known] : script.Read(word, known, files.Contains, Candidates(known)).DefaultIfEmpty(known)).Take(Script.MaxReadings)]);
+
+        // "$TEMP/values.yaml" does not mean the defaults.
+        IEnumerable<string> Candidates(PathReading known) =>
+            files.Paths.Where(path => (FileNames.IsYaml(path) || FileNames.IsJson(path)) && !Chart.IsPart(path, files)
+                && !(RootedPath.FileName(path) is "values.yaml" or "values.schema.json" or Chart.FileName && Chart.IsAt(RootedPath.Folder(path), files))) is var all
+            && known.Places.TryGetValue(chart, out var folder) ? Chart.FilesFor(folder, all, files) : all;
     }
-
-    [GeneratedRegex(@"\$\{\{[^{}\n]*\}\}|\$\((?!helm )[^()\n]*\)")]
-    private static partial Regex Expression();
-
-    [GeneratedRegex(@"(?<=[^\\`^\s])[ \t\r]*\n(?=[ \t]+(--\w|-[fn] ))")]
-    private static partial Regex BreakBeforeOption();
-
-    [GeneratedRegex(@",(?=[\w.\[\]-]+=)")]
-    private static partial Regex BetweenAssignments();
 }

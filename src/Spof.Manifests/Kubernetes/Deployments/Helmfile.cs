@@ -7,24 +7,56 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Kubernetes.Deployments;
 
 /// <summary>The releases of a Helmfile in each of its environments. Its parts are templates, each of which sees the values of those before it.</summary>
-internal sealed class Helmfile(ManifestFile file, Rendering rendering)
+/// <param name="file">The Helmfile.</param>
+/// <param name="rendering">Reads it.</param>
+/// <param name="given">What the Helmfile that nests it lays over its values.</param>
+/// <param name="nesting">How many others are around it.</param>
+internal sealed class Helmfile(ManifestFile file, Rendering rendering, Value? given = null, int nesting = 0)
 {
     private const string Default = "default";
+    private const int MaxNesting = 20;
 
     public static bool IsAt(string path) =>
         path.Replace(".gotmpl", "", StringComparison.Ordinal) is var plain && FileNames.IsYaml(plain)
         && (RootedPath.FileName(plain).StartsWith("helmfile", StringComparison.Ordinal) || RootedPath.FileName(RootedPath.Folder(plain)) == "helmfile.d");
 
     /// <exception cref="EvaluationException">A part fails.</exception>
-    public IEnumerable<Deployment> Deployments() =>
-        from environment in (States(Default).FirstOrDefault(s => s["environments"].IsTrue()) ?? Value.Null)["environments"].Entries.Keys.DefaultIfEmpty(Default)
-        let state = States(environment).LastOrDefault(Value.Null)
-        let context = ContextOf(environment, state)
-        from stated in state["releases"].Items
-        let release = WithInherited(stated, state["templates"], 0)
-        where release["installed"].Data is not false && (release["condition"].Text is not { } condition || context["Values"].Find(condition).IsTrue())
-        select Deployment.OfChart(RootedPath.Resolve(file.Folder, release["chart"].Text ?? ""), release["chart"], own => ReleaseOf(release, context, own))
-            with { Variant = environment == Default ? null : environment };
+    public IEnumerable<Deployment> Deployments() => Environments().DefaultIfEmpty(Default).SelectMany(Deployments);
+
+    /// <summary>Its own; where it names none, those of the files that it nests.</summary>
+    private IEnumerable<string> Environments() => States(Default).FirstOrDefault(s => s["environments"].IsTrue())?["environments"].Entries.Keys
+        ?? Nested(Default, States(Default).LastOrDefault(Value.Null)).SelectMany(inner => inner.Environments()).Distinct();
+
+    private IEnumerable<Deployment> Deployments(string environment)
+    {
+        var state = States(environment).LastOrDefault(Value.Null);
+        var context = ContextOf(environment, state);
+        return Nested(environment, state).SelectMany(inner => inner.Deployments(environment)).Concat(
+            from stated in state["releases"].Items
+            let release = WithInherited(stated, state["templates"], 0)
+            where release["installed"].Data is not false && (release["condition"].Text is not { } condition || context["Values"].Find(condition).IsTrue())
+            select Deployment.OfChart(RootedPath.Resolve(file.Folder, release["chart"].Text ?? ""), release["chart"], own => ReleaseOf(release, context, own))
+                with { Variant = environment == Default ? null : environment });
+    }
+
+    /// <summary>One that is not in the tree is a gap, and the others go on.</summary>
+    private List<Helmfile> Nested(string environment, Value state)
+    {
+        var nested = new List<Helmfile>();
+        foreach (var entry in state["helmfiles"].Items)
+        {
+            rendering.Budget.Spend(nesting < MaxNesting ? 10_000 : throw new EvaluationException($"Helmfiles nest deeper than {MaxNesting} levels", entry.At));
+            rendering.Try(entry.At ?? file.Start, () =>
+            {
+                var (path, values) = (entry["path"].Or(entry), Layers(entry["values"], ContextOf(environment, state), rendering));
+                var glob = GoRegex.Glob(RootedPath.Resolve(file.Folder, path.Text ?? "") ?? "");
+                nested.AddRange(rendering.Files.Paths.Where(p => p != file.Path && glob.IsMatch(p)).Select(p => rendering.Open("", p)).DefaultIfEmpty()
+                    .Select(inner => new Helmfile(inner ?? rendering.Open(file.Folder, path), rendering, values, nesting + 1)));
+            });
+        }
+
+        return nested;
+    }
 
     /// <summary>Lists of a template come before those of the release; else the release wins.</summary>
     private Value WithInherited(Value release, Value templates, int depth)
@@ -61,7 +93,7 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering)
     private Value ContextOf(string environment, Value state)
     {
         var bare = Value.MapOf(("Environment", Value.MapOf(("Name", environment))));
-        var values = HelmValues.Overlay(Layers(state["values"], bare, rendering), Layers(state["environments"][environment]["values"], bare, rendering));
+        var values = HelmValues.Overlay(Layers(state["values"], bare, rendering), Layers(state["environments"][environment]["values"], bare, rendering), given ?? Value.Null);
         return Value.MapOf(("Environment", Value.MapOf(("Name", environment), ("Values", values))), ("Values", values), ("StateValues", values));
     }
 
@@ -74,7 +106,8 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering)
         own.Gaps.AddRange(
             from field in new[] { "secrets", "strategicMergePatches", "jsonPatches", "valuesTemplate", "setTemplate" }
             where release[field].IsTrue()
-            select new Gap(release[field].At ?? file.Start, $"Helmfile: '{field}' of a release is not read."));
+            select new Gap(release[field].At ?? file.Start, $"Helmfile: '{field}' of a release is not read.",
+                field != "secrets" && Chart.IsAt(RootedPath.Resolve(file.Folder, release["chart"].Text ?? ""), own.Files) ? GapKind.Error : GapKind.Unread));
         return new(release["name"].Text ?? "", release["namespace"].Text, values);
     }
 

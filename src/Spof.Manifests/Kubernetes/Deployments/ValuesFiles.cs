@@ -10,7 +10,7 @@ namespace Spof.Manifests.Kubernetes.Deployments;
 internal static partial class ValuesFiles
 {
     /// <summary>What the name of a file says beside that it holds values.</summary>
-    public static string VariantIn(string name) => string.Concat((FileNames.IsYaml(name) ? name[..name.LastIndexOf('.')] : name).Split("values")).Trim('.', '-', '_', '/');
+    public static string VariantIn(string name) => string.Concat((FileNames.IsYaml(name) || FileNames.IsJson(name) ? name[..name.LastIndexOf('.')] : name).Split("values")).Trim('.', '-', '_', '/');
 
     /// <summary>Files in a chart that are called values, and anywhere those of the environment that is asked about. Files of secrets are no variants, nor those in <c>ci</c> that test a chart.</summary>
     /// <param name="charts">Folders of the charts.</param>
@@ -20,7 +20,7 @@ internal static partial class ValuesFiles
     {
         var files = reading.Files;
         var known = charts.ToDictionary(chart => chart, chart => new Lazy<HashSet<string>>(() => KeysOfChart(chart, files)));
-        foreach (var path in files.Paths.Where(p => charts.Length > 0 && FileNames.IsYaml(p) && !RootedPath.FileName(p).Contains("secret", StringComparison.Ordinal) && !Chart.IsPart(p, files)))
+        foreach (var path in files.Paths.Where(p => charts.Length > 0 && MayHoldValues(p) && !RootedPath.FileName(p).Contains("secret", StringComparison.Ordinal) && !Chart.IsPart(p, files)))
         {
             var around = RootedPath.FoldersAround(path).LastOrDefault(folder => Chart.IsAt(folder, files));
             var name = path[RootedPath.Join(around ?? "", "").Length..path.LastIndexOf('.')];
@@ -40,6 +40,14 @@ internal static partial class ValuesFiles
             }
         }
     }
+
+    /// <summary>The chart that a file of values lies in, else those that it fits.</summary>
+    public static string[] ChartsFor(string path, string[] charts, FileSet files) =>
+        RootedPath.FoldersAround(path).LastOrDefault(charts.Contains) is { Length: > 0 } around ? [around] : Fitting(path, charts, chart => KeysOfChart(chart, files), files);
+
+    /// <summary>Most JSON that is named after an environment holds the settings of a program.</summary>
+    private static bool MayHoldValues(string path) =>
+        FileNames.IsYaml(path) || (FileNames.IsJson(path) && path.Contains("values", StringComparison.Ordinal) && !path.EndsWith(".schema.json", StringComparison.Ordinal));
 
     /// <summary>The charts that know half of the keys of a file at least; of several, those that its path names, and then the nearest.</summary>
     private static string[] Fitting(string path, string[] charts, Func<string, HashSet<string>> keysOf, FileSet files)

@@ -94,9 +94,12 @@ internal sealed class Variants
 
     /// <summary>True where no less speaks for it than for the judged form of the same, from which it differs.</summary>
     private bool IsAsLikely(RenderedDeployment own) => Judged.FindAll(own.Excludes) is [_, ..] rivals && DistanceOf(own) is <= Default and var distance && rivals.TrueForAll(r =>
-        (r.Choice == own.Choice ? DistanceOf(r) == distance && (distance < Default || own.Choice == Choice.Controller || AreSiblings(own, r))
+        (r.Choice == own.Choice ? IsBuiltOn(own, r) || (DistanceOf(r) == distance && (distance < Default || own.Choice == Choice.Controller || own.At == r.At || AreSiblings(own, r)))
             : own.Choice == Choice.Controller && r.Choice != Choice.User)
         && !own.HasObjectsOf(r));
+
+    /// <summary>An overlay that takes in that of production, and names no other environment, is a part of production.</summary>
+    private static bool IsBuiltOn(RenderedDeployment upper, RenderedDeployment lower) => lower.Choice == Choice.Convention && lower.Format == "Kustomize" && upper.Rendering.Read.Contains(lower.At.Path);
 
     /// <summary>Overlays of one base that lie side by side, such as <c>overlays/eu</c> and <c>overlays/us</c>.</summary>
     private static bool AreSiblings(RenderedDeployment one, RenderedDeployment other) =>

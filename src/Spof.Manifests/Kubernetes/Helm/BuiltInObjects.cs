@@ -19,7 +19,11 @@ internal static class BuiltInObjects
             .Split(' ').Select(group => group + ".k8s.io/v1"),
     ];
 
-    public static Value Capabilities() => Value.MapOf(
+    /// <summary>Endings of groups whose objects watch, sign or resize, or that are of another platform.</summary>
+    private static readonly string[] GroupsWithoutBearing = ["monitoring.coreos.com", "cert-manager.io", "autoscaling.k8s.io", "metrics.k8s.io", "openshift.io"];
+
+    /// <param name="tell">Takes what is assumed of an extension that a template asks for.</param>
+    public static Value Capabilities(Action<string, GapKind> tell) => Value.MapOf(
         ("KubeVersion", new ValueMap
         {
             ["Version"] = KubernetesVersion, ["GitVersion"] = KubernetesVersion, ["Major"] = "1", ["Minor"] = KubernetesVersion.Split('.')[1],
@@ -29,8 +33,24 @@ internal static class BuiltInObjects
         ("APIVersions", new ValueMap
         {
             ["v1"] = "v1",
-            Methods = (name, arguments) => (name, arguments) is ("Has", [{ Text: { } asked }]) ? ApiVersions.Contains(asked) || ApiVersions.Contains(RootedPath.Folder(asked)) : default(Value),
+            Methods = (name, arguments) => (name, arguments) is ("Has", [{ Text: { } asked }]) ? Serves(asked, tell) : default(Value),
         }));
+
+    /// <summary>An operator whose objects are read is taken to be there: a chart has them to be used.</summary>
+    private static bool Serves(string api, Action<string, GapKind> tell)
+    {
+        var group = api.Split('/')[0];
+        if (!group.Contains('.') || ApiVersions.Contains(group + "/v1"))
+        {
+            return ApiVersions.Contains(api) || ApiVersions.Contains(RootedPath.Folder(api));
+        }
+
+        var hasBearing = !GroupsWithoutBearing.Any(ending => group.EndsWith(ending, StringComparison.Ordinal));
+        var isThere = hasBearing && KindCatalog.ReadsGroup(group);
+        tell(isThere ? $"the cluster is taken to serve the API '{group}', which is asked for here" : "what is made only where the cluster serves the API that is asked for here is left out",
+            hasBearing ? GapKind.Unread : GapKind.Note);
+        return isThere;
+    }
 
     public static Value Release(HelmRelease release) =>
         Value.MapOf(("Name", release.Name), ("Namespace", release.Namespace ?? "default"), ("Service", "Helm"), ("Revision", 1L), ("IsInstall", true), ("IsUpgrade", false));

@@ -45,6 +45,13 @@ internal sealed class Chart
 
     public static bool IsAt(string? folder, FileSet files) => folder is not null && files.Contains(RootedPath.Join(folder, FileName));
 
+    /// <summary>The folders of the charts that are no part of another one.</summary>
+    public static string[] AllIn(FileSet files) => [.. files.Paths.Where(p => RootedPath.FileName(p) == FileName && !IsPart(p, files)).Select(RootedPath.Folder)];
+
+    /// <summary>Further down in a tree <c>test</c> is taken for an environment, but not at the top of a chart.</summary>
+    public static bool IsTest(string path, FileSet files) => SideFolders.PurposeOf(path) == Purpose.Product
+        && RootedPath.FoldersAround(path).Any(folder => RootedPath.FileName(folder) == "test" && IsAt(RootedPath.Folder(folder), files));
+
     /// <summary>Those of some files that lie in this chart or in none.</summary>
     public static IEnumerable<string> FilesFor(string chart, IEnumerable<string> paths, FileSet files) =>
         paths.Where(path => (RootedPath.FoldersAround(path).LastOrDefault(folder => IsAt(folder, files)) ?? chart) == chart);

@@ -16,6 +16,7 @@ internal sealed class HelmRenderer(HelmRelease release, Rendering rendering)
     private readonly TemplateEngine _engine = new(rendering.Budget);
     private readonly List<Template> _templates = [];
     private readonly List<Value> _objects = [];
+    private readonly HashSet<Gap> _assumed = [];
 
     /// <summary>A template that fails is a gap, and the others go on.</summary>
     public List<Value> Render(string folder)
@@ -40,6 +41,7 @@ internal sealed class HelmRenderer(HelmRelease release, Rendering rendering)
         parsed.FindAll(t => !IsPartial(t.Name)).ForEach(t => rendering.Try(t.Start, () => Render(t)));
         rendering.Gaps.AddRange(_engine.Missing.Select(m => new Gap(m.Key, $"Helm: {m.Value.TrimEnd('.')}.") { Deploys = _objects.Count == 0 ? "Helm" : null }));
         rendering.Gaps.AddRange(_engine.OpenConditions.Select(c => new Gap(c.Key, $"Helm: a condition is read as at a first installation without any further input; {c.Value.Reason}.", GapKind.Note)));
+        rendering.Gaps.AddRange(_assumed);
         return ObjectValues.InNamespace(_objects, release.Namespace);
     }
 
@@ -58,7 +60,8 @@ internal sealed class HelmRenderer(HelmRelease release, Rendering rendering)
 
         var dot = Value.MapOf(
             ("Values", scope.Values), ("Chart", BuiltInObjects.Metadata(scope, isRoot: path == scope.Name)), ("Release", BuiltInObjects.Release(release)),
-            ("Capabilities", BuiltInObjects.Capabilities()), ("Files", BuiltInObjects.Files(chart, rendering.Budget)),
+            ("Capabilities", BuiltInObjects.Capabilities((assumed, kind) => _assumed.Add(new(_engine.At, $"Helm: {assumed}.", kind)))),
+            ("Files", BuiltInObjects.Files(chart, rendering.Budget)),
             ("Subcharts", Value.MapOf(scope.Children.Select(child => (child.Name, Collect(child, $"{path}/charts/{child.Name}"))))));
         _templates.AddRange(
             from name in chart.Names

@@ -9,6 +9,9 @@ internal static partial class HelmValues
 {
     private const int MaxIndex = 65536;
 
+    /// <summary>The forms of <c>--set</c>, in the order in which Helm applies them, whatever that of the command.</summary>
+    public static string[] Options { get; } = ["--set-json", "--set", "--set-string", "--set-file", "--set-literal"];
+
     /// <summary>A new map in which later layers win. Maps are merged; lists are replaced.</summary>
     public static Value Overlay(params IEnumerable<Value> layers)
     {
@@ -21,6 +24,33 @@ internal static partial class HelmValues
         return sum;
     }
 
+    /// <summary>The values with the argument of one of <see cref="Options"/> applied; they may be changed in place.</summary>
+    /// <exception cref="EvaluationException">The argument has not the form of its option.</exception>
+    public static Value Assign(Value values, string option, string word, Func<string, Value> contentOf)
+    {
+        switch (option, word.Split('=', 2))
+        {
+            case ("--set-json", _) when word.StartsWith('{'):
+                return Overlay(values, Json(word));
+            case ("--set-json", [_, _]):
+                Array.ForEach(BetweenAssignments().Split(word), one => Put(values, one.Split('=')[0], Json(one.Split('=', 2)[^1])));
+                break;
+            case ("--set-file", [_, _]):
+                Array.ForEach(word.Split(','), one => Put(values, one.Split('=')[0], contentOf(one.Split('=', 2)[^1])));
+                break;
+            case ("--set-literal", [var path, var text]):
+                Put(values, path, text);
+                break;
+            default:
+                SetAll(values, word, asText: option != "--set");
+                break;
+        }
+
+        return values;
+
+        static Value Json(string text) => YamlConversion.Parse(text, isHelm: true).FirstOrDefault(Value.Null);
+    }
+
     /// <summary>Applies <c>a.b[0]=x,c={y,z}</c>.</summary>
     /// <exception cref="EvaluationException">A key has no value.</exception>
     public static void SetAll(Value values, string assignments, bool asText = false)
@@ -31,28 +61,31 @@ internal static partial class HelmValues
         }
     }
 
+    public static void Set(Value values, string path, Value value, bool asText = false) =>
+        Put(values, path, value.Text is { } text ? new(Typed(text, asText), value.At) { Unknown = value.Unknown } : value);
+
     /// <summary>An index that the list does not have yet fills it up with nulls.</summary>
-    public static void Set(Value values, string path, Value value, bool asText = false)
+    private static void Put(Value values, string path, Value value)
     {
         var steps = Step().Matches(path);
-        Put(values, steps.Count > Budget.MaxDepth ? throw EvaluationException.TooDeep(value.At) : 0);
+        Into(values, steps.Count > Budget.MaxDepth ? throw EvaluationException.TooDeep(value.At) : 0);
 
-        Value Put(Value into, int depth)
+        Value Into(Value into, int depth)
         {
             if (depth == steps.Count)
             {
-                return value.Text is { } text ? new(Typed(text, asText), value.At) { Unknown = value.Unknown } : value;
+                return value;
             }
 
             if (int.TryParse(steps[depth].Groups[1].Value, CultureInfo.InvariantCulture, out var index) && index <= MaxIndex)
             {
                 List<Value> items = [.. into.Items, .. Enumerable.Repeat(Value.Null, Math.Max(0, index + 1 - into.Items.Count))];
-                items[index] = Put(items[index], depth + 1);
+                items[index] = Into(items[index], depth + 1);
                 return new(items);
             }
 
             var (map, key) = (into.Entries, Unescape(steps[depth].Value));
-            map[key] = Put(into[key], depth + 1);
+            map[key] = Into(into[key], depth + 1);
             return map;
         }
     }
@@ -74,6 +107,9 @@ internal static partial class HelmValues
 
     [GeneratedRegex(@"\[([0-9]+)\]|(?:\\.|[^.\[\\])+")]
     private static partial Regex Step();
+
+    [GeneratedRegex(@",(?=[\w.\[\]-]+=)")]
+    private static partial Regex BetweenAssignments();
 
     [GeneratedRegex(@"\\(.)")]
     private static partial Regex Escape();

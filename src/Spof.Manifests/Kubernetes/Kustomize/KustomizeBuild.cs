@@ -66,7 +66,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         Each("secretGenerator", entry => generators.Generate("Secret", entry));
         Each("helmCharts", generators.Inflate);
         Each("generators", RunBuiltIn);
-        Each("components", entry => Load(entry, folder, resources));
+        Each("components", entry => Load(entry, folder, resources, ifAbsent: GapKind.Error));
         Each("patchesStrategicMerge patches", transformers.Patch);
         Each("namespace", transformers.SetNamespace);
         Each("namePrefix", prefix => transformers.Affix(prefix.Text, null));
@@ -85,7 +85,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
 
         void RunBuiltIn(Value entry)
         {
-            foreach (var plugIn in entry.Text?.Contains('\n') == true ? YamlConversion.Parse(entry) : Load(entry, folder, []).ConvertAll(r => r.Node))
+            foreach (var plugIn in entry.Text?.Contains('\n') == true ? YamlConversion.Parse(entry) : Load(entry, folder, [], ifAbsent: GapKind.Error).ConvertAll(r => r.Node))
             {
                 Accumulate(AsKustomization(plugIn) with { At = plugIn.At ?? kustomization.At }, folder, resources);
             }
@@ -117,8 +117,8 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         return _ => MergeKeys.Usual;
     }
 
-    /// <summary>Adds the objects of a file to those given, or lets the kustomization of a folder work on them.</summary>
-    private List<Resource> Load(Value entry, string folder, List<Resource> resources)
+    /// <summary>Adds the objects of a file to those given, or lets the kustomization of a folder work on them. A resource that is absent would only add objects; a component or plug-in may change all.</summary>
+    private List<Resource> Load(Value entry, string folder, List<Resource> resources, GapKind ifAbsent = GapKind.Unread)
     {
         var path = RootedPath.Resolve(folder, entry.Text ?? "") is { } written ? rendering.Files.Real(written) : null;
         if (rendering.Open(path) is { } objects)
@@ -132,7 +132,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         }
         else if (rendering.Open(FileIn(path, rendering.Files)) is not { } file)
         {
-            rendering.Gaps.Add(new Gap(entry.At!, "Kustomize: what is taken in here is not in the scanned files.") { Deploys = "Kustomize" });
+            rendering.Gaps.Add(new Gap(entry.At!, "Kustomize: what is taken in here is not in the scanned files.", ifAbsent) { Deploys = "Kustomize" });
         }
         else if (_open.Count < Budget.MaxDepth && _open.Add(file.Path))
         {
