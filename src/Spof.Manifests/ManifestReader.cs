@@ -19,9 +19,9 @@ public static class ManifestReader
             throw new DirectoryNotFoundException($"The folder '{options.Root}' does not exist.");
         }
 
-        var (paths, gaps) = ManifestFiles.List(options, cancellation);
+        var (paths, gaps, links) = ManifestFiles.List(options, cancellation);
         var systemName = options.SystemName ?? new DirectoryInfo(options.Root).Name;
-        var reading = new ManifestReading(new FileSet(options.Root, paths, options.MaxFileSize), options.Environment, systemName)
+        var reading = new ManifestReading(new FileSet(options.Root, paths, options.MaxFileSize) { Links = links }, options.Environment, systemName)
         {
             Stated = options.Stated, ChecksWorkloads = options.ChecksWorkloads, Cancellation = cancellation,
         };
@@ -31,6 +31,9 @@ public static class ManifestReader
 
         // On one thread: the parsers of YamlDotNet 18.1.0 share one pool of buffers, so that two of them take twice the CPU time and end no sooner.
         var owners = paths.ConvertAll(path => Classify(path, reading.Files, Chart.IsPart(path, reading.Files) ? [] : formats, cancellation));
+        var ofTests = owners.Where(o => o.Format is not null && Chart.IsTest(o.Path, reading.Files)).ToHashSet();
+        reading.AddGaps(ofTests.Select(o => new Gap(new(o.Path, 1), "Helm: not deployed, because it lies among the tests of a chart", GapKind.Note)));
+        owners.RemoveAll(ofTests.Contains);
         foreach (var format in formats)
         {
             cancellation.ThrowIfCancellationRequested();

@@ -40,7 +40,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
                 var variants = new Variants(name, ownFiles[system], [.. ownRendered[system]], reading.Environment);
                 foreach (var content in variants.Others.Prepend(new(name, variants.Files, variants.Judged)))
                 {
-                    ReadTarget(side.Length > 0 && Repeats(content, rendered[""]) ? content with { IsVariant = true } : content, reading);
+                    ReadTarget(side.Length > 0 && Repeats(content, side, rendered[""]) ? content with { IsVariant = true } : content, reading);
                 }
             }
         }
@@ -53,9 +53,9 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         }
     }
 
-    /// <summary>An example or test that runs what a chart or overlay of the product runs is one more variant of it.</summary>
-    private static bool Repeats(ClusterContent content, IEnumerable<RenderedDeployment> product) =>
-        new WorkloadSet(content.Objects) is var own && product.Any(d => d.Workloads.Resemble(own));
+    /// <summary>An example or test that lies in a chart of the product, or runs what a chart or overlay of the product runs, is one more variant of it.</summary>
+    private static bool Repeats(ClusterContent content, string side, IEnumerable<RenderedDeployment> product) =>
+        new WorkloadSet(content.Objects) is var own && product.Any(d => d.Workloads.Resemble(own) || (d is { Format: "Helm", Workloads.Count: > 0, Folder: not "" } && d.Folder == RootedPath.Folder(side)));
 
     /// <summary>True for a file beside or below a kustomization; one at the root does not speak for the whole tree.</summary>
     private static bool IsLeftOver(ManifestFile file, FileSet tree) =>

@@ -63,6 +63,12 @@ public sealed class RealRendererTests
         {{ semverCompare ">=1.19-0" "v1.30.2-gke" }} {{ semverCompare "<2" "1.0.0-rc" }} {{ semverCompare "~1.2 || ^3.1" "3.4.0" }} {{ semverCompare ">1.2" "1.2.5" }} {{ (semver "1.2.3").Minor }}
         {{ .Files.Get "conf/a.txt" }} {{ .Files.Lines "conf/a.txt" }} {{ (.Files.Glob "conf/*.{txt,md}").AsConfig }} {{ range $p, $_ := .Files.Glob "**.txt" }}{{ $p }}{{ end }} {{ .Files.Get "../x" }}
         {{ abbrevboth 6 9 "the quick lending desk" }} {{ camelcase "LOAN_DESK" }} {{ (semver "2.0.1").LessThan (semver "2.1.0") }} {{ regexReplaceAll "[[:punct:]]" "a_b" "+" }}
+        {{ mulf 3 0x1p10 }} {{ 0x3p-1 }} {{ 0x1f }} {{ range mustFromJson `[{"a":1}]` }}{{ .a }}{{ end }} {{ mustFromJson `{"a":2}` }} {{ hasKey (fromJson "[1]") "Error" }}
+        {{ fromToml "a = 1_000 # c\nb.\"c d\" = ['x\\y', 1.5, { e = true },\n]\n[t.u]\ns = \"\\u0041\\t\"\nm = \"\"\"\nx\\\n  y\"\"\"\n[[l]]\nn = 0x10\n[[l]]\n[l.k]\nn = ''" | toJson }}
+        {{ hasKey (fromToml "a = b") "Error" }} {{ hasKey (fromToml "a = [1 2]") "Error" }} {{ (toToml .Values.map | fromToml).a }} {{ fromToml "" }}
+        {{ $t := toDate "2006-01-02T15:04:05Z07:00" "2024-02-09T23:04:05+01:00" }}{{ unixEpoch $t }} {{ dateModify "-1h30m" $t | unixEpoch }} {{ $t.Unix }} {{ htmlDateInZone $t "UTC" }} {{ $t.UTC }}
+        {{ dateInZone "Mon Jan _2 3:04:05.000 PM MST -0700 06 January 002 Z07:00" 1707516245 "UTC" }} {{ toDate "2 Jan 2006" "3 Mar 2021" | date "20060102" }}
+        {{ durationRound "2h10m5s" }} {{ durationRound "2400h5s" }} {{ durationRound "1h" }} {{ durationRound "x" }}
         {{ has "apps/v1" .Capabilities.APIVersions }} {{ has "none/v1" .Capabilities.APIVersions }}
         {{ kindIs "float64" .Values.map.a }} {{ kindIs "int" 1 }} {{ typeOf .Values.list }} {{ coalesce 0 "" 2 }} {{ ternary 1 2 false }} {{ empty dict }} {{ len "abc" }} {{ index .Values "list" 0 }}
         """.Split('\n');
@@ -126,6 +132,32 @@ public sealed class RealRendererTests
             ("over/kustomization.yaml", $"resources: [../base]\n{change}\n"), ("over/vars.env", "# none\nC=\"3\"\n"));
 
         AssertSame(tree, "over");
+    }
+
+    /// <summary>With a schema of its own, Kustomize joins the lists that this names, and no others.</summary>
+    [Theory]
+    [InlineData("openapi: { path: schema.yaml }")]
+    [InlineData("")]
+    public void A_schema_says_how_lists_are_patched(string field)
+    {
+        const string Objects = """
+            { apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: { name: a }, spec: { template: { spec: { containers: [CONTAINER] } } } }
+            ---
+            { apiVersion: apps/v1, kind: Deployment, metadata: { name: a }, spec: { template: { spec: { containers: [CONTAINER] } } } }
+            """;
+        using var tree = new TempTree(
+            ("all.yaml", Objects.Replace("CONTAINER", "{ name: c, image: desk, env: [{ name: A }] }", StringComparison.Ordinal)),
+            ("patch.yaml", Objects.Replace("CONTAINER", "{ name: c, env: [{ name: B }] }", StringComparison.Ordinal)),
+            ("kustomization.yaml", "resources: [all.yaml]\npatches: [{ path: patch.yaml }]\n" + field),
+            ("schema.yaml", """
+                definitions:
+                  Pod: { properties: { containers: { type: array, items: { type: object }, x-kubernetes-patch-strategy: merge, x-kubernetes-patch-merge-key: name } } }
+                  Rollout:
+                    x-kubernetes-group-version-kind: [{ group: argoproj.io, version: v1alpha1, kind: Rollout }]
+                    properties: { spec: { properties: { template: { properties: { spec: { $ref: '#/definitions/Pod' } } } } } }
+                """));
+
+        AssertSame(tree, "");
     }
 
     /// <summary>For trials on the repositories of others.</summary>
