@@ -99,7 +99,7 @@ public sealed class Comparison
         ];
         ChangeKind? kind = now.IsAccepted ? (before?.IsAccepted == true && alsoStops.IsEmpty ? null : ChangeKind.Accepted)
             : before is null or { IsAccepted: true } ? ChangeKind.New
-            : now.Level < before.Level ? ChangeKind.Better
+            : now.Level < before.Level ? (now.Verdict == Verdict.Possible ? ChangeKind.Uncertain : ChangeKind.Better)
             : now.Level > before.Level || !alsoStops.IsEmpty || (now.StopsAlone && _today[now.Fingerprint].Instances < before.Instances) ? ChangeKind.Worse
             : now.Place?.At.Path != before.Path ? ChangeKind.Moved
             : null;

@@ -17,14 +17,11 @@ public sealed record SystemChanges
     /// <summary>What is wrong with the inputs that could be read before, and cannot now. They hide findings, so that there is no verdict.</summary>
     public ImmutableArray<Gap> Broken { get; init; } = [];
 
-    /// <summary>The parts that ran, and are now declared with no instance. They have no findings, for there is nothing left to lose.</summary>
-    public IEnumerable<PartChange> SwitchedOff => Parts.Where(p => p is { Before.Max: not 0, Now.Max: 0 });
-
     /// <summary>Those of errors and warnings.</summary>
     public IEnumerable<FindingChange> Notable => Findings.Where(c => c.Level >= FindingLevel.Warning);
 
     /// <summary>True where a reviewer should stop and look.</summary>
-    public bool IsWorse => KnownBefore is not null || !Broken.IsEmpty || SwitchedOff.Any() || Downtimes.Any(d => d.IsWorse) || Notable.Any(c => c.Kind <= ChangeKind.Accepted);
+    public bool IsWorse => KnownBefore is not null || !Broken.IsEmpty || Downtimes.Any(d => d.IsWorse) || Notable.Any(c => c.Kind <= ChangeKind.Accepted);
 
     /// <summary>True where there is nothing to tell a reviewer: notes, moved files and counts that decide nothing are none.</summary>
     public bool IsSilent => !IsWorse && Downtimes.IsEmpty && Notable.All(c => c.Kind == ChangeKind.Moved) && !Parts.Any(p => p is { Before: null, IsThirdParty: true });
@@ -40,6 +37,9 @@ public enum ChangeKind
 
     /// <summary>Its risk is accepted now and was not before, or is accepted and has grown.</summary>
     Accepted,
+
+    /// <summary>It has a lower level only because something that decides it is no longer known.</summary>
+    Uncertain,
 
     /// <summary>It has a lower level.</summary>
     Better,

@@ -20,7 +20,7 @@ internal static class ChangeText
         { Kind: ChangeKind.Worse } when change.Now.Level == change.Before!.Level => $"{change.Now.Message} It ran {change.Before.Instances} instances before.",
         { Kind: ChangeKind.Accepted, Now.Acceptance: { } taken } => $"{change.Now.Message} Accepted {Words.Describe(taken)}",
         { Kind: ChangeKind.Moved } => $"It stood in {change.Before!.Path}.",
-        { Kind: ChangeKind.Worse or ChangeKind.Better } => $"{change.Now.Message} Its level was {SarifText.LevelOf(change.Before!.Level)}.",
+        { Kind: ChangeKind.Worse or ChangeKind.Uncertain or ChangeKind.Better } => $"{change.Now.Message} Its level was {SarifText.LevelOf(change.Before!.Level)}.",
         _ => change.Now.Message,
     };
 
@@ -40,11 +40,6 @@ internal static class ChangeText
         if (assessment.Changes?.Broken is [var broken, ..])
         {
             yield return $"No verdict: {broken.At} can no longer be read. {broken.Reason}";
-        }
-
-        if (assessment.Changes?.SwitchedOff.Select(p => p.Name).ToArray() is [_, ..] off)
-        {
-            yield return $"No instance of {Words.List(off)} runs any more: what needs it is down, and has no findings for that.";
         }
 
         if (assessment.Changes?.KnownBefore is { } before)

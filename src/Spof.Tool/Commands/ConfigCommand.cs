@@ -26,15 +26,13 @@ internal static class ConfigCommand
             var given = from option in show.Options
                         let result = parsed.GetResult(option)
                         where option != origin && result is { Implicit: false }
-                        let value = result.Tokens.Count == 0 ? "true" : string.Join(", ", result.Tokens.Select(token => token.Value))
+                        let value = result.Tokens.Count == 0 ? "true" : string.Join(", ", result.Tokens.Select(token => ScanOptions.WithoutSecrets(token.Value)))
                         let variable = EnvironmentOptions.VariableOf(option)
-                        select (Key: KeyOf(option), Value: value, Origin: Environment.GetEnvironmentVariable(variable) is { } set && (set == value || option is Option<bool>) ? variable : "command line");
+                        select (Key: KeyOf(option), Value: value, Origin: Environment.GetEnvironmentVariable(variable) is { } set && (ScanOptions.WithoutSecrets(set) == value || option is Option<bool>) ? variable : "command line");
             var stated = Leaves(file is null ? null : YamlValues.ReadOne(RepositoryFile.Shown(file), SettingsFile.Read(file, request.Root)), "");
             foreach (var (key, value, from) in given.Concat(stated).Concat(Defaults.Select(d => (d.Key, d.Value, Origin: "default"))).DistinctBy(row => row.Key))
             {
-                // What is handed to a chart or a template may be a secret.
-                var shown = key is "--set" or "--set-string" or "--var" or "--parameters" || key.Contains(".set", StringComparison.Ordinal) ? ScanOptions.WithoutSecrets(value) : value;
-                var line = SafeText.MakeSafe($"{key}: {shown}");
+                var line = SafeText.MakeSafe($"{key}: {value}");
                 stdout.WriteLine(parsed.GetValue(origin) ? $"{line,-60}  {from}" : line);
             }
         });
@@ -58,7 +56,7 @@ internal static class ConfigCommand
     {
         YamlMapping => node.Entries.SelectMany(entry => Leaves(entry.Value, key.Length == 0 ? entry.Key : $"{key}.{entry.Key}")),
         YamlSequence => node.Items.SelectMany((item, i) => Leaves(item, $"{key}[{i}]")),
-        { IsNull: false, Text: { } text } => [(key, text, $"{node.At}")],
+        { IsNull: false, Text: { } text } => [(key, ScanOptions.WithoutSecrets(text), $"{node.At}")],
         _ => [],
     };
 }

@@ -122,7 +122,7 @@ internal sealed class ScanOptions
             .Where(o => parsed.GetValue(o) is not null)
             .Select(o => (o.Name, parsed.GetValue(o)))
             .Concat(new[] { Values, Set, SetString, SetJson, SetFile, SetLiteral, VariableFiles, Variables, Parameters }
-                .SelectMany(o => parsed.GetValue(o) ?? [], (o, given) => (o.Name, (string?)(given.StartsWith('{') ? "…" : given.Contains('=') ? WithoutSecrets(given) : given))))
+                .SelectMany(o => parsed.GetValue(o) ?? [], (o, given) => (o.Name, (string?)WithoutSecrets(given))))
             .Concat(new[] { NoConfig, Exact, IgnoreAcceptances }.Where(o => parsed.GetValue(o)).Select(o => (o.Name, (string?)null)))
             .Concat(parsed.GetValue(Load) is var load and not 1m ? [(Load.Name, load.ToString(CultureInfo.InvariantCulture))] : []);
         return new NextCommands(path == "." ? null : path, resultFile, [.. options]);
@@ -214,9 +214,9 @@ internal sealed class ScanOptions
         return (folder, isFile ? full : null, root);
     }
 
-    /// <summary>Only counts and switches are shown again.</summary>
-    public static string WithoutSecrets(string assignments) =>
-        assignments.Split(',').All(a => a.Split('=') is [_, var value] && (bool.TryParse(value, out _) || byte.TryParse(value, out _))) ? assignments : assignments.Split('=')[0] + "=…";
+    /// <summary>Of what is handed to a chart or a template, only files, counts and switches are shown again.</summary>
+    public static string WithoutSecrets(string assignments) => assignments.StartsWith('{') ? "…" : !assignments.Contains('=') ? assignments
+        : assignments.Split(',').All(a => a.Split('=') is [_, var value] && (bool.TryParse(value, out _) || byte.TryParse(value, out _))) ? assignments : assignments.Split('=')[0] + "=…";
 
     private static string ScannedFile(Option option, string path, string folder) => ExistingFile(path, option.Name) is var full && ScanRoot.IsBelow(folder, full)
         ? Path.GetRelativePath(folder, full).Replace('\\', '/') : throw new UserError($"{option.Name}: '{path}' is not in the scanned folder");

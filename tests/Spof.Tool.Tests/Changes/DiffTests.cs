@@ -109,11 +109,14 @@ public sealed class DiffTests : IDisposable
     }
 
     [Fact]
-    public async Task Neither_is_what_runs_no_more()
+    public async Task Neither_is_what_is_no_longer_known()
     {
+        const string Stack = "services:\n  web: { image: registry.example.com/web, ports: ['80'], deploy: { replicas: COUNT } }\n";
+        File.Delete(_shop.Path(App));
+        _shop.Write("compose.yaml", Stack.Replace("COUNT", "1", StringComparison.Ordinal));
         await Programs.CommitAsync(_shop.Folder);
-        _shop.Write(App, Shop.WithWeb(0));
-        Assert.Contains("No instance of web runs any more", (await _shop.AskAsync("diff", "HEAD", "--format", "md", "--comment-when", "worse")).Out, StringComparison.Ordinal);
+        _shop.Write("compose.yaml", Stack.Replace("COUNT", "'${COUNT}'", StringComparison.Ordinal));
+        Assert.Contains("| uncertain note | **web** |", (await _shop.AskAsync("diff", "HEAD", "--format", "md")).Out, StringComparison.Ordinal);
     }
 
     [Fact]
