@@ -113,7 +113,7 @@ internal static class Integrations
         ("GitHubModel", new(ResourceKind.Value, Connection: "https://models.github.ai")),
         ("Sqlite DuckDB", new(ResourceKind.Value, Connection: "Data Source=./*.db")),
         ("Parameter ParameterFromConfiguration Orleans Dapr AzureProvisioning AWSProvisioning AWSSDKConfig AWSCDKStack ContainerRegistry AzureContainerRegistry AzureEnvironment "
-            + "AzureApplicationInsights AzureLogAnalyticsWorkspace AzureUserAssignedIdentity AzureVirtualNetwork NatGateway PublicIPAddress NetworkSecurityGroup NetworkSecurityPerimeter "
+            + "AzureFrontDoor AzureApplicationInsights AzureLogAnalyticsWorkspace AzureUserAssignedIdentity AzureVirtualNetwork NatGateway PublicIPAddress NetworkSecurityGroup NetworkSecurityPerimeter "
             + "BlazorWasmProject BlazorWasmApp MauiProject CertificateAuthorityCollection SqlProject SqlPackage NxApp TurborepoApp PowerShell EventingSubscriber HealthCheck EFMigrations",
             new(ResourceKind.Value, Connection: "")),
 

@@ -175,6 +175,14 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 publisher == Publisher.Kubernetes ? "Set 'DefaultStorageType' to \"pvc\" in 'WithProperties' of the environment." : "Keep the data in a storage account or a database.");
         }
 
+        // A callback, or a container of the model, may add one.
+        if (publisher.DropsSidecars && !resource.Sidecar.IsNull && deployed.Dapr is null && Written.IsBlank
+            && !model.Resources.Exists(other => other.Image.Text?.Contains("daprd", StringComparison.Ordinal) == true))
+        {
+            yield return Difference(LossRule, "sidecar", resource.Sidecar.At, $"has a sidecar of Dapr in the app model, and {maker} deploys none: each call through it fails",
+                publisher == Publisher.Kubernetes ? "Give its pod the annotations of Dapr in 'PublishAsKubernetesService', and deploy the components." : "Add 'daprd' as a container in publish mode, or use Container Apps.");
+        }
+
         if (resource.Waits.FindAll(wait => publisher.Waits is null || wait.Until == StartCondition.Healthy) is [var first, ..] lost && !deployed.DependsOn.Any(order => order.Condition == StartCondition.Healthy))
         {
             yield return Difference(StartRule, "start order", first.At,

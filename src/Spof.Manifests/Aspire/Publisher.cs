@@ -20,12 +20,12 @@ internal sealed record Publisher(string Name, TargetKind? Platform, Remedy Secon
     public static Publisher Compose { get; } = new("the Docker Compose publisher", TargetKind.Compose,
         new("Set 'service.Deploy = new() { Replicas = 2 }' in 'PublishAsDockerComposeService'.", "Both still run on one machine, and a published port needs a proxy before them."))
     {
-        Callback = "PublishAsDockerComposeService", ReplicasAt = "Deploy.Replicas", Waits = StartCondition.Started, Volumes = VolumeKind.Host, Repair = SelfRepair.None,
+        Callback = "PublishAsDockerComposeService", ReplicasAt = "Deploy.Replicas", Waits = StartCondition.Started, Volumes = VolumeKind.Host, Repair = SelfRepair.None, DropsSidecars = true,
     };
 
     public static Publisher Kubernetes { get; } = new("the Kubernetes publisher", TargetKind.Kubernetes, new("Set 'Spec.Replicas' of its workload to 2 in 'PublishAsKubernetesService'."))
     {
-        Callback = "PublishAsKubernetesService", ReplicasAt = "Workload.Spec.Replicas", KeepsReplicas = true, KeepsProbes = true, Volumes = VolumeKind.Ephemeral,
+        Callback = "PublishAsKubernetesService", ReplicasAt = "Workload.Spec.Replicas", KeepsReplicas = true, KeepsProbes = true, Volumes = VolumeKind.Ephemeral, DropsSidecars = true,
     };
 
     public static Publisher ContainerApps { get; } = new("the Container Apps publisher", TargetKind.Arm, new("Set 'app.Template.Scale.MinReplicas' to 2 in 'PublishAsAzureContainerApp'."))
@@ -36,7 +36,8 @@ internal sealed record Publisher(string Name, TargetKind? Platform, Remedy Secon
     public static Publisher AppService { get; } = new("the App Service publisher", TargetKind.Arm,
         new("Set 'Sku.Capacity' of the 'AppServicePlan' to 2 in 'ConfigureInfrastructure' of the environment.", "Each is paid for, and all apps of the plan run on each."))
     {
-        Callback = "PublishAsAzureAppServiceWebsite", CloudType = "Microsoft.Web/sites", Volumes = VolumeKind.Ephemeral, Deploys = resource => resource.HasImage && resource.Image.IsNull,
+        Callback = "PublishAsAzureAppServiceWebsite", CloudType = "Microsoft.Web/sites", Volumes = VolumeKind.Ephemeral, DropsSidecars = true,
+        Deploys = resource => resource.HasImage && resource.Image.IsNull,
     };
 
     /// <summary>Of an app host without a compute environment it sees the manifest alone.</summary>
@@ -56,6 +57,9 @@ internal sealed record Publisher(string Name, TargetKind? Platform, Remedy Secon
     public string? CloudType { get; private init; }
 
     public bool KeepsReplicas { get; private init; }
+
+    /// <summary>True where it writes nothing for <c>WithDaprSidecar</c>.</summary>
+    public bool DropsSidecars { get; private init; }
 
     public bool KeepsProbes { get; private init; }
 

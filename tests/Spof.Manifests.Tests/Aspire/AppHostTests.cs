@@ -60,6 +60,7 @@ public sealed class AppHostTests
     [InlineData("""desk.WithReference(b.AddNovelty("new"));""", "new unknown", "ConnectionStrings__new=http://new")]
     [InlineData("""var pdf = b.AddContainer("pdf", "acme/pdf"); desk.WithEnvironment(c => c.EnvironmentVariables["Pdf"] = ReferenceExpression.Create($"{pdf.GetEndpoint("http")}/v2"));""", "pdf 1", "Pdf=http://pdf/v2")]
     [InlineData("""b.AddContainer("mail", "mailpit").ExcludeFromManifest(); if (b.ExecutionContext.IsRunMode) b.AddSeq("logs"); b.AddConnectionString("unused");""", "", "")]
+    [InlineData("""b.AddAzureFrontDoor("door").WithOrigin(desk);""", "", "")]
     public void A_reference_leads_to_what_can_be_lost(string code, string others, string settings)
     {
         var model = Read(code);
@@ -80,6 +81,11 @@ public sealed class AppHostTests
     [InlineData(Apps + "desk.PublishAsAzureContainerApp((_, app) => app.Template.Scale = new() { MaxReplicas = 9 });", 1, "replicas start-order health-check")]
     [InlineData(Apps + "desk.PublishAsAzureContainerApp((_, app) => app.Template.Scale.MaxReplicas = 9);", 3, "start-order health-check")]
     [InlineData(Apps + "desk.PublishAsAzureContainerApp((_, app) => Company.Harden(app));", null, "start-order health-check")]
+    [InlineData(Apps + "desk.WithDaprSidecar();", 3, "start-order health-check")]
+    [InlineData(Cluster + "desk.WithDaprSidecar();", 3, "sidecar start-order health-check volume")]
+    [InlineData(Cluster + """desk.WithDaprSidecar().PublishAsKubernetesService(r => r.Workload.PodTemplate.Metadata.Annotations["dapr.io/enabled"] = "true");""", 3, "start-order health-check volume")]
+    [InlineData(Compose + "desk.WithDaprSidecar();", 1, "replicas sidecar start-order")]
+    [InlineData(Compose + """desk.WithDaprSidecar(); b.AddContainer("side", "daprio/daprd");""", 1, "replicas start-order")]
     [InlineData(Plan, 1, "replicas start-order resource")]
     [InlineData(Plan + "env.ConfigureInfrastructure(i => i.GetProvisionableResources().OfType<AppServicePlan>().Single().Sku.Capacity = 3);", 3, "start-order resource")]
     [InlineData("""b.AddNovelEnvironment("new");""", null, "")]
