@@ -204,10 +204,10 @@ internal sealed class FixCatalogue
         var inside = _index.ComponentsIn(_index.Domains.IndexOf(domainId)).Select(c => _index.Components[c]).Where(c => c.CanFail).ToArray();
         string[] stateful = [.. inside.Where(c => _state.StateNames(c) is not null).Select(c => $"'{c.Name}'")];
         yield return new(FixKind.Spread, domainId, domain.Name,
-            inside.Where(c => c.Placements.Any(p => p.Shares is [var only] && only.DomainId == domainId)).Select(c => domain.Kind == DomainKind.Zone ? c.Cloud?.ZoneFix ?? c.InstanceFix : c.InstanceFix)
-                .Distinct().ToList() is [_, ..] remedies && !remedies.Contains(null) ? string.Join(' ', remedies.Select(r => r!.Change))
-                : _target.RunsAs == TargetKind.Compose
+            _target.RunsAs == TargetKind.Compose
                 ? "Run the system where several hosts share it (Kubernetes, Docker Swarm), two instances of each service and a standby of each store."
+                : inside.Where(c => c.Placements.Any(p => p.Shares is [var only] && only.DomainId == domainId)).Select(c => domain.Kind == DomainKind.Zone ? c.Cloud?.ZoneFix ?? c.InstanceFix : c.InstanceFix)
+                .Distinct().ToList() is [_, ..] remedies && !remedies.Contains(null) ? string.Join(' ', remedies.Select(r => r!.Change))
                 : $"Run what lies in {word} '{domain.Name}' in a second {word} too: two instances of each service, kept apart by required anti-affinity, a standby of each store, three members of a quorum.",
             (stateful.Length == 0 ? "" : $"First move to a shared store what {Messages.Names(stateful)} {(stateful.Length == 1 ? "keeps" : "keep")} in the process. ")
                 + "Volumes and load balancers must be able to follow; traffic between zones costs money and adds latency.",
