@@ -17,6 +17,9 @@ internal sealed partial class AddressWalk
             IInterpolatedStringOperation interpolation => Parts(interpolation) is var (text, hole) && hole is null ? text : null,
             IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } sum =>
                 FullText(sum.LeftOperand) is { } left && FullText(sum.RightOperand) is { } right ? left + right : null,
+
+            // Either scheme leads to the same host.
+            IConditionalOperation choice when (choice.WhenTrue.ConstantValue.Value, choice.WhenFalse?.ConstantValue.Value) is ("https", "http") or ("http", "https") => "http",
             ILocalReferenceOperation local when LocalWrites.Single(local) is { } written && Enter() => Leave(FullText(written)),
             IFieldReferenceOperation field when Written(field.Field) is { } written && Enter() => Leave(FullText(written)),
             IPropertyReferenceOperation { Arguments.IsEmpty: true } property when (Returned(property.Property) ?? Written(property.Property)) is { } value && Enter() =>
