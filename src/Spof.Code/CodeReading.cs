@@ -228,7 +228,7 @@ internal sealed class CodeReading
         Kind = reading.File.Kind,
         References = [.. reading.File.ProjectReferences.Select(_root.Relative).Order(StringComparer.Ordinal)],
         Solutions = [.. discovery.SolutionsOf(reading.File.Path).Select(_root.Relative)],
-        Dependencies = reading.Dependencies.AddRange(reading.DaprDependencies),
+        Dependencies = reading.Dependencies.RemoveAll(d => reading.SidecarClients.Contains(d.Id)).AddRange(reading.DaprDependencies),
         State = reading.State,
         Entries = reading.Entries,
         Messages = reading.Messages,

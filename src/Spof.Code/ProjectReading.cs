@@ -33,6 +33,9 @@ internal sealed class ProjectReading(ProjectFile file)
     /// <summary>Of a program: what it asks through its sidecar, with all its libraries.</summary>
     public ImmutableArray<CodeDependency> DaprDependencies { get; set; } = [];
 
+    /// <summary>Ids of its clients of HTTP for which those stand.</summary>
+    public IReadOnlySet<string> SidecarClients { get; set; } = ImmutableHashSet<string>.Empty;
+
     public ImmutableArray<StateHolder> State { get; private set; } = [];
 
     /// <summary>What starts work in it, and what each needs; none for a library.</summary>

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Code.Mapping;
 using Spof.Text;
@@ -8,8 +9,10 @@ using SpofAnalyzers.Entries;
 namespace Spof.Code.Entries;
 
 /// <summary>What a program asks through its sidecar of Dapr. One client serves all, so that each call names what it means. By the SDK 1.18.</summary>
-internal sealed class DaprCalls
+internal sealed partial class DaprCalls
 {
+    private const string AppHeader = "dapr-app-id";
+
     /// <summary>The methods of the clients whose first argument names a component or app, without "Async".</summary>
     private static readonly (string Technology, string Methods)[] OfClients =
     [
@@ -22,6 +25,7 @@ internal sealed class DaprCalls
         (Technology.Dapr + "lock", "Lock Unlock TryLock"),
         (Technology.DaprApp, "InvokeMethod InvokeMethodWithResponse InvokeMethodGrpc"),
         (Technology.DaprWorkflow, "ScheduleNewWorkflow StartWorkflow GetWorkflowState WaitForWorkflowStart WaitForWorkflowCompletion RaiseEvent TerminateWorkflow"),
+        (Technology.DaprScheduler, "ScheduleJob ScheduleJobWithPayload GetJob DeleteJob"),
     ];
 
     private static readonly string[] HttpVerbs = ["Get", "Post", "Put", "Patch", "Delete", "Send"];
@@ -35,7 +39,7 @@ internal sealed class DaprCalls
     public DaprCalls(ProgramCode code, string assembly)
     {
         (_code, _work, _settings, _assembly) = (code, new(code), new(code), assembly);
-        _uses = [.. OfClient(), .. OfInvokers(), .. OfActors(), .. OfRoutes()];
+        _uses = [.. OfClient(), .. OfInvokers(), .. OfPaths(), .. OfHeaders(), .. OfActors(), .. OfRoutes()];
     }
 
     public IEnumerable<CodeDependency> Dependencies => _uses.GroupBy(IdOf, (id, uses) => uses.First() switch
@@ -61,16 +65,19 @@ internal sealed class DaprCalls
     });
 
     public IEnumerable<MessageUse> Messages =>
-        _uses.Where(use => use.Technology == Technology.DaprPubSub).Select(use => new MessageUse(use.At is InvocationExpressionSyntax call && TreeNames.NameOf(call)!.Contains("Publish", StringComparison.Ordinal),
+        _uses.Where(use => use.Technology == Technology.DaprPubSub).Select(use => new MessageUse(!use.IsOfRoute && TreeNames.NameOf((InvocationExpressionSyntax)use.At) is not ("Subscribe" or "SubscribeAsync"),
             use.Topic is null ? [] : [use.Topic], EvidenceMap.ToEvidence(use.Place)!));
 
     /// <summary>True where a project refers to the SDK.</summary>
     public static bool MayBeIn(ProjectReading project) => project.File.Packages.Any(package => package.Id.Contains("Dapr", StringComparison.OrdinalIgnoreCase))
         || project.Sources.All.Any(tree => tree.GetRoot() is CompilationUnitSyntax unit && unit.Usings.Any(directive => directive.NamespaceOrType.GetFirstToken().Text == "Dapr"));
 
-    /// <summary>True for a client of HTTP that talks to the sidecar, whose address the code does not show.</summary>
-    public bool StandsFor(CalledDependency client) => client is { Addresses.Count: 0, Calls.Count: > 0 }
-        && client.Calls.All(call => _uses.Exists(use => use.At.SyntaxTree == call.SourceTree && use.At.Span.Contains(call.SourceSpan)));
+    /// <summary>True where a file that sets up or calls a client of HTTP writes a path or the header of the sidecar.</summary>
+    public static bool MayAskSidecar(IEnumerable<CalledDependency> clients) => clients.Where(IsHttp).SelectMany(client => client.Calls.Append(client.MadeAt)).Select(place => place.SourceTree).Distinct()
+        .Any(tree => tree?.ToString() is { } text && (text.Contains(AppHeader, StringComparison.Ordinal) || SidecarPath().IsMatch(text)));
+
+    /// <summary>True for a client of HTTP that talks to nobody but the sidecar.</summary>
+    public bool StandsFor(CalledDependency client) => client.Calls.Count > 0 && CallsBy(client).All(call => _uses.Exists(use => use.At == call));
 
     /// <summary>A route with what the sidecar does before it; one that takes a topic is a consumer.</summary>
     public EntryFact Complete(EntryFact fact)
@@ -84,6 +91,21 @@ internal sealed class DaprCalls
             Needs = [.. own.DistinctBy(IdOf).Select(use => new EntryNeedFact(IdOf(use), Need.Hard, null, [use.Place])), .. fact.Needs.Where(need => !ids.Contains(need.Dependency))],
         };
     }
+
+    [GeneratedRegex(@"\bv1\.0(?:-\w+)?/(?<block>state|publish|bindings|secrets|configuration|invoke)/(?<name>[^/?]+)(?:/(?<topic>[\w.-]+))?")]
+    private static partial Regex SidecarPath();
+
+    private static string? AsName(string? text) => text is { Length: > 0 } && !text.Contains('{') && Redaction.Text(text) == text ? text : null;
+
+    private static bool IsHttp(CalledDependency client) => client.Server == Libraries.Server.Http.Name;
+
+    private static IEnumerable<InvocationExpressionSyntax?> CallsBy(CalledDependency client) =>
+        client.Calls.Select(call => call.SourceTree?.GetRoot().FindNode(call.SourceSpan, getInnermostNodeForTie: true).FirstAncestorOrSelf<InvocationExpressionSyntax>());
+
+    /// <summary>True for two names of one variable, parameter or field.</summary>
+    private static bool AreSame(ExpressionSyntax one, ExpressionSyntax? other) => other is not null && LastName(one) is { } name && name == LastName(other)
+        && Declarations.Find(name, one) == Declarations.Find(name, other) && one.SyntaxTree == other.SyntaxTree
+        && one.FirstAncestorOrSelf<TypeDeclarationSyntax>() == other.FirstAncestorOrSelf<TypeDeclarationSyntax>();
 
     private static bool TakesItsFailure(CatchClauseSyntax handler) => LastName(handler.Declaration?.Type) is null or nameof(Exception) or nameof(AggregateException) or "DaprException" or "InvocationException";
 
@@ -117,7 +139,7 @@ internal sealed class DaprCalls
 
     private string? TextOf(ExpressionSyntax? text) => text is null ? null : RouteText.TextOf(text, _work.FrameOf(text), _code);
 
-    private string? NameIn(ExpressionSyntax? text) => TextOf(text) is { Length: > 0 } name && !name.Contains('{') && Redaction.Text(name) == name ? name : null;
+    private string? NameIn(ExpressionSyntax? text) => AsName(TextOf(text));
 
     /// <summary>The name may stand in a setting, with a default behind <c>??</c>.</summary>
     private Use Naming(string technology, SyntaxNode at, ExpressionSyntax? name) => NameIn(name) is { } text ? new(technology, at, text)
@@ -138,7 +160,7 @@ internal sealed class DaprCalls
         let all = ArgumentsOf(call)
         let verb = all is [var first, ..] && Written(first) is MemberAccessExpressionSyntax method && LastName(method.Expression) == nameof(HttpMethod) ? LastName(method) : null
         let arguments = all.Skip(verb is null ? 0 : 1)
-        select Naming(row.Technology, call, row.Technology == Technology.DaprWorkflow ? null : arguments.FirstOrDefault()) with
+        select Naming(row.Technology, call, row.Technology is Technology.DaprWorkflow or Technology.DaprScheduler ? null : arguments.FirstOrDefault()) with
         {
             Topic = NameIn(arguments.ElementAtOrDefault(1)),
             Route = row.Technology == Technology.DaprApp ? CalledRoutes.Route(verb ?? "POST", TextOf(arguments.ElementAtOrDefault(1))) : null,
@@ -153,6 +175,29 @@ internal sealed class DaprCalls
         where app is not null
         from call in CallsOn(made).Concat(HttpCallsOfWhoIsHanded(made)).DefaultIfEmpty(made)
         select Naming(Technology.DaprApp, call, app);
+
+    /// <summary>Requests to the API of the sidecar, by clients of which no other host is known.</summary>
+    private IEnumerable<Use> OfPaths() =>
+        from client in _code.Clients.All
+        where IsHttp(client) && client.Addresses.All(address => SingleHost.IsLocal(address) || address.Contains("dapr", StringComparison.OrdinalIgnoreCase))
+        from call in CallsBy(client).OfType<InvocationExpressionSyntax>()
+        let first = call.ArgumentList.Arguments.Select(a => Written(a.Expression)).FirstOrDefault()
+        let path = SidecarPath().Match(TextOf(first is BaseObjectCreationExpressionSyntax { ArgumentList.Arguments: [_, var uri] } ? uri.Expression : first) ?? "")
+        where path.Success
+        let block = path.Groups["block"].Value switch { "publish" => "pubsub", "secrets" => "secretstores", var same => same }
+        select new Use(Technology.Dapr + block, call, AsName(path.Groups["name"].Value)) { Topic = AsName(path.Groups["topic"].Value) };
+
+    /// <summary>Requests that name their app in a header: of the request, of the client that sends it, or of the registration of that client.</summary>
+    private IEnumerable<Use> OfHeaders() =>
+        from added in CallsOf("Add TryAddWithoutValidation")
+        let headers = ReceiverOf(added) as MemberAccessExpressionSyntax
+        where LastName(headers) is "DefaultRequestHeaders" or "Headers" && added.ArgumentList.Arguments is [var header, _] && TextOf(header.Expression) == AppHeader
+        let registration = added.FirstAncestorOrSelf<AnonymousFunctionExpressionSyntax>()?.Parent?.Parent?.Parent as InvocationExpressionSyntax
+        from client in _code.Clients.All.Where(IsHttp)
+        let isRegistered = !client.IsMadeThere && client.MadeAt.SourceTree == added.SyntaxTree && registration?.Expression.Span.IntersectsWith(client.MadeAt.SourceSpan) == true
+        from call in CallsBy(client).OfType<InvocationExpressionSyntax>()
+        where isRegistered || AreSame(headers.Expression, ReceiverOf(call)) || AreSame(headers.Expression, call.ArgumentList.Arguments.FirstOrDefault()?.Expression)
+        select Naming(Technology.DaprApp, call, added.ArgumentList.Arguments[1].Expression);
 
     /// <summary>The calls on what an expression gives, at once or through the variable or field that keeps it.</summary>
     private static IEnumerable<InvocationExpressionSyntax> CallsOn(ExpressionSyntax made)
@@ -186,7 +231,8 @@ internal sealed class DaprCalls
          from call in CallsOn(made).DefaultIfEmpty(made)
          select new Use(Technology.DaprActor, call, type) { Route = type is null ? null : WorkerEntries.ActorRoute + type })
         .Concat(_code.Declared.CallNames.Where(name => name.EndsWith("StateAsync", StringComparison.Ordinal)).SelectMany(_code.Declared.CallsNamed)
-            .Where(call => LastName(ReceiverOf(call)) == "StateManager").Select(call => new Use(Technology.DaprActorState, call, null)));
+            .Where(call => LastName(ReceiverOf(call)) == "StateManager").Select(call => new Use(Technology.DaprActorState, call, null)))
+        .Concat(CallsOf("RegisterReminder").Select(call => new Use(Technology.DaprScheduler, call, null)));
 
     /// <summary><c>[Topic]</c>, <c>WithTopic</c> and <c>[FromState]</c>.</summary>
     private IEnumerable<Use> OfRoutes() =>

@@ -24,11 +24,12 @@ internal static class ProgramEntries
         var trees = parts.SelectMany(p => p.Sources.All).Distinct().ToArray();
         var dependencies = parts.SelectMany(CalledDependencies.In).ToArray();
         var code = new ProgramCode(trees, dependencies, cancellationToken);
-        var dapr = parts.Any(DaprCalls.MayBeIn) ? new DaprCalls(code, program.File.LogicalName) : null;
+        var dapr = parts.Any(DaprCalls.MayBeIn) || DaprCalls.MayAskSidecar(dependencies) ? new DaprCalls(code, program.File.LogicalName) : null;
         if (dapr is not null)
         {
             program.DaprDependencies = [.. dapr.Dependencies];
-            code = new ProgramCode(trees, [.. dependencies.Where(d => !dapr.StandsFor(d)), .. dapr.Called], cancellationToken);
+            program.SidecarClients = dependencies.Where(dapr.StandsFor).Select(d => d.Id).ToHashSet();
+            code = new ProgramCode(trees, [.. dependencies.Where(d => !program.SidecarClients.Contains(d.Id)), .. dapr.Called], cancellationToken);
         }
 
         // A worker that starts no server answers none of the routes that its libraries declare.
@@ -51,7 +52,8 @@ internal static class ProgramEntries
     }
 
     private static ProgramEntry Map(EntryFact fact) => new(
-        Enum.Parse<EntryKind>(fact.Entry.Form.ToString()), fact.Entry.Name, [.. fact.Needs.Select(Map)], EvidenceMap.ToEvidence(fact.Entry.At.GetLocation()),
+        Enum.Parse<EntryKind>(fact.Entry.Form.ToString()), fact.Entry.Name,
+        [.. fact.Needs.Select(need => Map(need) with { IsOfIntegration = fact.Entry.AsksByIntegration.Contains(need.Dependency) })], EvidenceMap.ToEvidence(fact.Entry.At.GetLocation()),
         [
             .. fact.IsCutOff ? [new Unknown("needs", "the program has more code than is followed from its entries")] : Array.Empty<Unknown>(),
             .. fact.Entry.Unread is { } reason ? [new Unknown("needs", reason, EvidenceMap.ToEvidence(fact.Entry.At.GetLocation(), Certainty.Declared)?.At)] : Array.Empty<Unknown>(),

@@ -28,6 +28,7 @@ internal static class ConnectionMap
             Strength = StrengthOf(connection),
             Phase = PhaseMap.ToPhase(connection.Phase, kind),
             IsOfOwnEndpoints = connection.IsOfOwnEndpoints,
+            Sections = connection.Sections.Count == 0 ? null : [.. connection.Sections],
             IsDirect = connection.Options.Concat(EndpointParser.Parse(connection.Address.Text ?? "", connection.Server.Text).Options).Contains(ConnectionOptions.Direct),
             Evidence = EvidenceMap.ToEvidence(connection.IsMatchedByName, [connection.Location, connection.Registration]),
             Unknowns = DoubtOf(connection) is { } doubt ? [new Unknown(Unknown.Strength, doubt, EvidenceMap.ToEvidence(connection.Location)?.At)] : [],

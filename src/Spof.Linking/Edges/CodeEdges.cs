@@ -9,13 +9,14 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
     public IReadOnlySet<string> AddCodeEdges(Component component, string scope, DeployedProject deployed, IEnumerable<CodeProject> closure, EffectiveConfiguration configuration)
     {
         var read = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
-        var program = ConfiguredPrograms.Decide(deployed.Project, configuration);
+        var integrations = new IntegrationSettings(configuration);
+        var program = integrations.WithoutDisabledChecks(ConfiguredPrograms.Decide(deployed.Project, configuration), closure.SelectMany(p => p.Dependencies));
         graph.SetProgram(component.Id, program);
         var needs = new EntryNeeds(program);
         foreach (var project in closure)
         {
             var linked = new List<LinkedDependency>();
-            foreach (var needed in project.Dependencies.Select(needs.Apply))
+            foreach (var needed in project.Dependencies.Select(needs.Apply).Select(integrations.Apply))
             {
                 var dependency = needed with { Address = configuration.Choose(needed.Address) };
                 var setting = configuration.SettingOf(dependency.Address);

@@ -61,6 +61,9 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
                 AddComponent(call, Components.FirstOrDefault(c => c.KeepsActorState), "keeps the state of actors");
                 AddControlPlane(call, call.Technology == Technology.DaprWorkflow ? [DaprSidecar.Placement, DaprSidecar.Scheduler] : [DaprSidecar.Placement]);
                 break;
+            case Technology.DaprScheduler:
+                AddControlPlane(call, DaprSidecar.Scheduler);
+                break;
             case var block when name is null:
                 var only = Components.Where(c => (Technology.Dapr + c.Type).StartsWith(block, StringComparison.Ordinal)).ToList() is [var one] ? one : null;
                 AddComponent(call with { Evidence = [call.Evidence[0] with { How = Certainty.Inferred }] }, only, null);

@@ -136,6 +136,7 @@ public static class Technology
     public const string DaprActor = Dapr + "actor";
     public const string DaprActorState = Dapr + "actorState";
     public const string DaprWorkflow = Dapr + "workflow";
+    public const string DaprScheduler = Dapr + "scheduler";
     public const string DaprPubSub = Dapr + "pubsub";
 }
 
@@ -175,6 +176,9 @@ public sealed record CodeDependency
     /// <summary>True where the code tells the client to stay with the member of a cluster that it names.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsDirect { get; init; }
+
+    /// <summary>The configuration sections from which an integration of Aspire takes its settings, the one that wins first; null for any other client.</summary>
+    public ImmutableArray<string>? Sections { get; init; }
 
     /// <summary>
     /// The place in the code that shows it, the registration or construction first, then call sites; where only calls name the host,

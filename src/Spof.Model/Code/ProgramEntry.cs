@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Spof.Model;
 
 /// <summary>What starts work in a program.</summary>
@@ -68,6 +70,10 @@ public sealed record EntryNeed(string Dependency, NeedLevel Level, Access Access
 
     /// <summary>The route of another program that it asks, <c>GET /orders/{id}</c> or <c>grpc Place</c>, as far as the code shows it; an address may add to the start of the path.</summary>
     public string? Route { get; init; }
+
+    /// <summary>True where only the health check of an integration of Aspire asks, which a setting can switch off.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOfIntegration { get; init; }
 }
 
 /// <summary>What a setting has to be.</summary>

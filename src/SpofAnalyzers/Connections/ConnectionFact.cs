@@ -43,6 +43,9 @@ internal sealed record ConnectionFact
     /// <summary>Failover features set in code next to the address (host lists, retry on failure, abortConnect).</summary>
     public IReadOnlyCollection<string> Options { get; init; } = [];
 
+    /// <summary>The configuration sections from which an integration of Aspire takes its settings, the one that wins first.</summary>
+    public IReadOnlyList<string> Sections { get; init; } = [];
+
     public ConnectionLimits Limits { get; init; } = ConnectionLimits.None;
 
     public bool IsDevelopmentOnly { get; init; }

@@ -174,8 +174,9 @@ internal static class ConnectionFacts
     private static ConnectionFact Fact(MadeConnection made, SetupPath? path, ConnectionUses? uses, FactContext context, CancellationToken cancellationToken)
     {
         var (api, address, found, operation) = made;
-        string[] options = [.. ConnectionSettings.BroughtBy(api, operation.Syntax), .. found, .. ConnectionSettings.Around(operation, context)];
         var contextType = ConnectionNames.ContextType(operation, context) ?? (path is null ? null : ConnectionNames.ContextType(path.Call, context));
+        var setup = new ClientSetup(api, operation.Syntax, contextType?.Name, cancellationToken);
+        string[] options = [.. setup.Options, .. found, .. ConnectionSettings.Around(operation, context)];
         var phase = uses is not null ? ConnectionPhase.PhaseOfConnection(operation, contextType, options, context, cancellationToken) : UsePhase.Request;
         phase |= api.Library.IsNeededAtStart ? UsePhase.Startup : 0;
         var fact = new ConnectionFact
@@ -190,6 +191,7 @@ internal static class ConnectionFacts
             FailsStart = phase.HasFlag(UsePhase.Startup) && !(ConnectionPhase.Opening(operation) is { } opening && Substitutes.Cover(opening, context, cancellationToken)),
             FailsCaller = uses is not null ? ConnectionFailure.FailsCaller(operation, api, contextType, context, cancellationToken) : null,
             Options = options,
+            Sections = setup.SectionsFor(address),
             Limits = uses is not null ? ConnectionLimits.LimitsOfConnection(operation, api, options, context, cancellationToken) : ConnectionLimits.None,
             IsDevelopmentOnly = path?.IsDevelopmentOnly == true || DevelopmentOnly.Covers(operation),
             IsDefault = UnsetOnly.Covers(operation),

@@ -129,7 +129,4 @@ internal static class ConnectionSettings
 
     private static bool IsBuiltForSeveralHosts(IOperation operation) =>
         operation is IObjectCreationOperation && ObjectSettings.SettingsOfObject(operation).Calls.Any(c => c.TargetMethod.Name == "BuildMultiHost");
-
-    /// <summary>What a member brings by itself, unless the settings of an integration of Aspire switch it off.</summary>
-    public static IEnumerable<string> BroughtBy(ClientApi api, SyntaxNode call) => api.Options.Where(o => o != ClientApis.RetryOnFailure || !NamedSettings.IsSwitchedOn(call, "DisableRetry"));
 }

@@ -19,6 +19,7 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
         }
 
         var contextType = ContextOf(operation, node);
+        var setup = new ClientSetup(api, node, contextType, cancellationToken);
         var fact = new ConnectionFact
         {
             Server = api.Server,
@@ -26,7 +27,8 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
             Name = contextType ?? ConnectionNames.NameOfConnection(operation, api.Server, address),
             Address = address,
             Location = operation.NameLocation(),
-            Options = [.. ConnectionSettings.BroughtBy(api, node), .. ConnectionSettings.Written(node)],
+            Options = [.. setup.Options, .. ConnectionSettings.Written(node)],
+            Sections = setup.SectionsFor(address),
             FailsCaller = api.Library.IsSpared ? false : api.Library.Calls is { } calls && api.IsCarried ? ConnectionFailure.ToleratesLoss(calls, context, cancellationToken) : null,
             IsDevelopmentOnly = DevelopmentOnly.Covers(operation),
             IsMatchedByName = true,

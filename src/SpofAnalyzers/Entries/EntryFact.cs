@@ -24,6 +24,9 @@ internal sealed record Entry(EntryForm Form, string Name, SyntaxNode At, IReadOn
     /// <summary>Dependencies that it asks by itself, such as the broker of a consumer.</summary>
     public IReadOnlyList<string> Asks { get; init; } = [];
 
+    /// <summary>Of those, the ones that only the health check of an integration asks, where its call leaves that to the configuration.</summary>
+    public IReadOnlyList<string> AsksByIntegration { get; init; } = [];
+
     /// <summary>Why it is open whether all of that runs for it; null where it does.</summary>
     public string? Doubt { get; init; }
 

@@ -5,6 +5,8 @@ namespace SpofAnalyzers.Entries;
 /// <summary>Pages that tell whether the program is well, with the checks that their filter lets through.</summary>
 internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySource
 {
+    private const string Switch = "DisableHealthChecks";
+
     public IEnumerable<Entry> Find()
     {
         foreach (var call in HealthMappings.Names.SelectMany(code.Declared.CallsNamed).Where(c => c.ArgumentList.Arguments.Count > 0))
@@ -19,6 +21,7 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
                 yield return new Entry(EntryForm.Health, "GET " + RouteText.Join(prefix, path), call, [.. checks.SelectMany(WorkOf)])
                 {
                     Asks = [.. isSure[true].SelectMany(AskedBy).Distinct()],
+                    AsksByIntegration = [.. checks.Where(IsLeftToSettings).SelectMany(AskedBy).Except(checks.Where(c => !IsLeftToSettings(c)).SelectMany(AskedBy))],
                     MayAsk = [.. isSure[false].SelectMany(AskedBy)],
                     Doubt = isSure[false].SelectMany(WorkOf).Any() ? "nothing that was read tells which checks it runs" : null,
                 };
@@ -29,9 +32,12 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
     /// <summary>The calls that add a check: those behind <c>AddHealthChecks()</c>, and of buses and integrations that add one by themselves.</summary>
     private IEnumerable<InvocationExpressionSyntax> Checks() =>
         from call in code.Declared.CallsNamed("AddHealthChecks").SelectMany(After).Concat(HealthCheckCalls.OwnChecks.SelectMany(code.Declared.CallsNamed))
-            .Concat(HealthCheckCalls.OfIntegrations.SelectMany(code.Declared.CallsNamed).Where(added => !NamedSettings.IsSwitchedOn(added.ArgumentList, "DisableHealthChecks")))
+            .Concat(HealthCheckCalls.OfIntegrations.SelectMany(code.Declared.CallsNamed).Where(added => !NamedSettings.IsSwitchedOn(added.ArgumentList, Switch)))
         where new Reachability(code, work.FrameOf(call)).MayRun(call)
         select call;
+
+    private static bool IsLeftToSettings(InvocationExpressionSyntax check) =>
+        HealthCheckCalls.OfIntegrations.Contains(TreeNames.NameOf(check)) && NamedSettings.Assigned(check.ArgumentList, Switch) is null;
 
     /// <summary>What is called on the result of a call, in one chain or on the variable that keeps it.</summary>
     private static IEnumerable<InvocationExpressionSyntax> After(InvocationExpressionSyntax start)
@@ -49,9 +55,9 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
         var name = TreeNames.NameOf(check)!;
         return HealthCheckCalls.Asked.TryGetValue(name, out var server) ? code.Clients.Addressed(server.Name, check.ArgumentList)
             : HealthCheckCalls.OwnChecks.Contains(name) ? code.Clients.Brokers
+            : name == "AddDbContextCheck" || ClientApis.Enriching.ContainsKey(name) ? TypeOf(check)?.Client?.Split('|') ?? []
             : HealthCheckCalls.OfIntegrations.Contains(name)
                 ? code.Clients.All.Where(d => d.IsOfIntegration && d.MadeAt.SourceTree == check.SyntaxTree && check.Expression.Span.Contains(d.MadeAt.SourceSpan)).Select(d => d.Id)
-            : name == "AddDbContextCheck" && TypeOf(check) is { Client: { } context } ? context.Split('|')
             : [];
     }
 

@@ -25,7 +25,8 @@ internal enum ApiForm
 /// what carries the address, best first, also in an object that is passed: a parameter, a property (<c>=Name</c>) or an entry of a dictionary (<c>[name]</c>).
 /// <c>connectionName</c> is the name of a connection string. <c>&lt;T&gt;</c> first is the type argument that selects the line;
 /// </item>
-/// <item>options that the member itself brings, each after a <c>+</c>; <c>+told</c> is for a type whose later calls say where it connects.</item>
+/// <item>options that the member itself brings, each after a <c>+</c>; <c>+told</c> is for a type whose later calls say where it connects;</item>
+/// <item>of an integration of Aspire, after an <c>@</c>, the section below <c>Aspire</c> that holds its settings.</item>
 /// </list>
 /// </summary>
 internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners, string Name)
@@ -40,6 +41,9 @@ internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners,
 
     /// <summary>What the member itself brings.</summary>
     public string[] Options { get; private init; } = [];
+
+    /// <summary>Of an integration of Aspire, the configuration section with its settings; null for one without a health check.</summary>
+    public string? Section { get; private init; }
 
     /// <summary>False for a member that is told the address of a client which is found elsewhere.</summary>
     public bool IsConnection { get; private init; }
@@ -118,7 +122,8 @@ internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners,
                 {
                     Carriers = selects ? [.. carriers.Skip(1)] : carriers,
                     TypeArgument = selects ? carriers[0].Trim('<', '>') : null,
-                    Options = [.. carriers is [ConnectionName] ? [ClientApis.Aspire] : Array.Empty<string>(), .. cells.Skip(4).Select(o => o.TrimStart('+'))],
+                    Options = [.. carriers is [ConnectionName] ? [ClientApis.Aspire] : Array.Empty<string>(), .. cells.Skip(4).Where(o => o[0] == '+').Select(o => o.Substring(1))],
+                    Section = cells.Skip(4).FirstOrDefault(o => o[0] == '@')?.Replace("@", "Aspire:"),
                     IsConnection = isConnection,
                 };
             }

@@ -38,6 +38,10 @@ internal static class ClientApis
     /// <summary>Names of the methods that make a connection.</summary>
     public static HashSet<string> ConnectingMethods { get; } = Connecting(Methods);
 
+    /// <summary>The methods of Aspire that give a context, which the program has registered itself, all that an integration brings; each with that integration.</summary>
+    public static Dictionary<string, ClientApi> Enriching { get; } = Methods.Values.SelectMany(a => a)
+        .Where(a => a.IsNamed && a.Name.EndsWith("DbContext", StringComparison.Ordinal)).ToDictionary(a => "Enrich" + a.Name.Substring("Add".Length), StringComparer.Ordinal);
+
     /// <summary>Simple names of the types whose creation is a connection.</summary>
     public static HashSet<string> ConnectingTypes { get; } = Connecting(Constructors);
 

@@ -23,7 +23,10 @@ internal static class HealthCheckCalls
 
     /// <summary>The client integrations of Aspire that add a check of their server, without tags (source of 13.6). Those of Cosmos DB and Service Bus do not always.</summary>
     public static string[] OfIntegrations { get; } =
-        [.. ClientApis.ConnectingMethods.Where(name => ClientApis.MethodsNamed(name).Any(api => api.IsNamed && api.Server != Server.Cosmos && api.Server != Server.ServiceBus))];
+    [
+        .. ClientApis.ConnectingMethods.Where(name => ClientApis.MethodsNamed(name).Any(api => api.Section is not null)),
+        .. ClientApis.Enriching.Where(method => method.Value.Section is not null).Select(method => method.Key),
+    ];
 
     /// <summary>Buses that add a check of their own broker by themselves.</summary>
     public static string[] OwnChecks { get; } = ["AddMassTransit"];

@@ -37,8 +37,8 @@ internal static class LibraryTable
                 on   DbContextOptionsBuilder        UseAzureSql                             connectionString +retryOnFailure +managed
                 on   IServiceCollection             AddSqlServer                            connectionString
                 on   IServiceCollection             AddAzureSql                             connectionString +retryOnFailure +managed
-                on   IHostApplicationBuilder        AddSqlServerClient,AddKeyedSqlServerClient connectionName
-                on   IHostApplicationBuilder        AddSqlServerDbContext                   connectionName +retryOnFailure
+                on   IHostApplicationBuilder        AddSqlServerClient,AddKeyedSqlServerClient connectionName @Microsoft:Data:SqlClient
+                on   IHostApplicationBuilder        AddSqlServerDbContext                   connectionName +retryOnFailure @Microsoft:EntityFrameworkCore:SqlServer
                 """,
             Told = """
                 set  Microsoft.Data.SqlClient.SqlConnection ConnectionString
@@ -54,8 +54,8 @@ internal static class LibraryTable
                 on   DbContextOptionsBuilder        UseNpgsql                               connectionString
                 on   IServiceCollection             AddNpgsql,AddNpgsqlDataSource,AddNpgsqlSlimDataSource connectionString
                 on   IServiceCollection             AddMultiHostNpgsqlDataSource,AddMultiHostNpgsqlSlimDataSource connectionString +multiHost
-                on   IHostApplicationBuilder        AddNpgsqlDataSource,AddKeyedNpgsqlDataSource,AddAzureNpgsqlDataSource,AddKeyedAzureNpgsqlDataSource connectionName
-                on   IHostApplicationBuilder        AddNpgsqlDbContext,AddAzureNpgsqlDbContext connectionName +retryOnFailure
+                on   IHostApplicationBuilder        AddNpgsqlDataSource,AddKeyedNpgsqlDataSource,AddAzureNpgsqlDataSource,AddKeyedAzureNpgsqlDataSource connectionName @Npgsql
+                on   IHostApplicationBuilder        AddNpgsqlDbContext,AddAzureNpgsqlDbContext connectionName +retryOnFailure @Npgsql:EntityFrameworkCore:PostgreSQL
                 """,
             Told = "set Npgsql.NpgsqlConnectionStringBuilder Host",
             Services = ["NpgsqlDataSource", "NpgsqlConnection", "DbDataSource", "DbConnection", "IDbConnection"],
@@ -67,8 +67,8 @@ internal static class LibraryTable
                 new  MySqlConnector,MySql.Data.MySqlClient MySqlConnection,MySqlDataSourceBuilder,MySqlDataSource connectionString,=ConnectionString
                 on   DbContextOptionsBuilder        UseMySql,UseMySQL                       connectionString
                 on   IServiceCollection             AddMySqlDataSource                      connectionString
-                on   IHostApplicationBuilder        AddMySqlDataSource,AddKeyedMySqlDataSource connectionName
-                on   IHostApplicationBuilder        AddMySqlDbContext                       connectionName +retryOnFailure
+                on   IHostApplicationBuilder        AddMySqlDataSource,AddKeyedMySqlDataSource connectionName @MySqlConnector
+                on   IHostApplicationBuilder        AddMySqlDbContext                       connectionName +retryOnFailure @Pomelo:EntityFrameworkCore:MySql
                 """,
             Told = "set MySqlConnector.MySqlConnectionStringBuilder Server",
             Services = ["MySqlDataSource", "MySqlConnection", "DbDataSource", "DbConnection", "IDbConnection"],
@@ -80,7 +80,8 @@ internal static class LibraryTable
                 new  MongoDB.Driver                 MongoClient                             =Server,=Servers,connectionString,url,settings,host
                 on   DbContextOptionsBuilder        UseMongoDB                              connectionString
                 on   IServiceCollection             AddMongoDB                              connectionString
-                on   IHostApplicationBuilder        AddMongoDBClient,AddKeyedMongoDBClient,AddMongoDbContext connectionName
+                on   IHostApplicationBuilder        AddMongoDBClient,AddKeyedMongoDBClient  connectionName @MongoDB:Driver
+                on   IHostApplicationBuilder        AddMongoDbContext                       connectionName @MongoDB:EntityFrameworkCore
                 """,
             Calls = new("IMongoCollection IMongoDatabase IMongoClient MongoClient", Queries + """
                 First Single Any ForEachAsync ToCursorAsync FindAsync FindSync InsertOne InsertOneAsync InsertMany InsertManyAsync ReplaceOne ReplaceOneAsync
@@ -99,7 +100,7 @@ internal static class LibraryTable
                 on   DbContextOptionsBuilder        UseCosmos                               connectionString,accountEndpoint
                 on   IServiceCollection             AddCosmos                               connectionString
                 on   IHostApplicationBuilder        AddAzureCosmosClient,AddKeyedAzureCosmosClient,AddCosmosDbContext connectionName
-                on   IHostApplicationBuilder        AddAzureCosmosDatabase,AddAzureCosmosContainer,AddKeyedAzureCosmosContainer connectionName
+                on   IHostApplicationBuilder        AddAzureCosmosDatabase,AddKeyedAzureCosmosDatabase,AddAzureCosmosContainer,AddKeyedAzureCosmosContainer connectionName
                 """,
             Calls = new("Container CosmosClient Database FeedIterator", """
                 CreateItemAsync ReadItemAsync UpsertItemAsync ReplaceItemAsync DeleteItemAsync PatchItemAsync ReadManyItemsAsync ReadNextAsync
@@ -137,7 +138,7 @@ internal static class LibraryTable
             Clients = """
                 new  Oracle.ManagedDataAccess.Client OracleConnection                       connectionString,=ConnectionString
                 on   DbContextOptionsBuilder        UseOracle                               connectionString
-                on   IHostApplicationBuilder        AddOracleDatabaseDbContext              connectionName +retryOnFailure
+                on   IHostApplicationBuilder        AddOracleDatabaseDbContext              connectionName +retryOnFailure @Oracle:EntityFrameworkCore
                 """,
         },
         new(Server.Firebird, ["Firebird"], ["FirebirdSql"])
@@ -154,7 +155,7 @@ internal static class LibraryTable
         {
             Clients = """
                 new  Qdrant.Client                  QdrantClient                            host,address
-                on   IHostApplicationBuilder        AddQdrantClient,AddKeyedQdrantClient    connectionName
+                on   IHostApplicationBuilder        AddQdrantClient,AddKeyedQdrantClient    connectionName @Qdrant:Client
                 """,
             Services = ["QdrantClient"],
         },
@@ -220,7 +221,7 @@ internal static class LibraryTable
                 new  Elastic.Clients.Elasticsearch  ElasticsearchClient                     uri,cloudId
                 new  Nest                           ConnectionSettings                      uri,connectionPool,uris,node,nodes,cloudId
                 new  Nest                           ElasticClient                           uri,cloudId
-                on   IHostApplicationBuilder        AddElasticsearchClient,AddKeyedElasticsearchClient connectionName
+                on   IHostApplicationBuilder        AddElasticsearchClient,AddKeyedElasticsearchClient connectionName @Elastic:Clients:Elasticsearch
                 """,
             Calls = new("ElasticsearchClient IElasticClient ElasticClient", Search),
             Services = ["ElasticsearchClient"],
@@ -237,7 +238,7 @@ internal static class LibraryTable
         {
             Clients = """
                 static StackExchange.Redis.ConnectionMultiplexer Connect,ConnectAsync,SentinelConnect,SentinelConnectAsync,ConnectGroupAsync configuration
-                on   IHostApplicationBuilder        AddRedisClient,AddKeyedRedisClient,AddRedisClientBuilder connectionName +abortConnect=false
+                on   IHostApplicationBuilder        AddRedisClient,AddKeyedRedisClient,AddRedisClientBuilder,AddKeyedRedisClientBuilder connectionName +abortConnect=false @StackExchange:Redis
                 """,
             Calls = new("IDatabase IDatabaseAsync", """
                 StringGet StringGetAsync StringSet StringSetAsync HashGet HashGetAsync HashSet HashSetAsync HashGetAllAsync KeyDeleteAsync
@@ -250,7 +251,7 @@ internal static class LibraryTable
         {
             Clients = """
                 on   IServiceCollection             AddStackExchangeRedisCache              =Configuration,=ConfigurationOptions
-                on   IHostApplicationBuilder        AddRedisDistributedCache,AddKeyedRedisDistributedCache connectionName +abortConnect=false
+                on   IHostApplicationBuilder        AddRedisDistributedCache,AddKeyedRedisDistributedCache connectionName +abortConnect=false @StackExchange:Redis
                 """,
             Told = "set Microsoft.Extensions.Caching.StackExchangeRedis.RedisCacheOptions Configuration",
             Calls = new("IDistributedCache HybridCache ISession", """
@@ -269,7 +270,7 @@ internal static class LibraryTable
         {
             Clients = """
                 on   IServiceCollection             AddStackExchangeRedisOutputCache        =Configuration,=ConfigurationOptions
-                on   IHostApplicationBuilder        AddRedisOutputCache,AddKeyedRedisOutputCache connectionName +abortConnect=false
+                on   IHostApplicationBuilder        AddRedisOutputCache,AddKeyedRedisOutputCache connectionName +abortConnect=false @StackExchange:Redis
                 """,
             IsSpared = true, // Run without Redis, with ASP.NET Core 10: the page is made anew, some seconds later.
         },
@@ -290,7 +291,7 @@ internal static class LibraryTable
             Clients = """
                 new  RabbitMQ.Client                ConnectionFactory                       =Uri,=HostName,=Endpoint
                 on   IRabbitMqBusFactoryConfigurator Host                                   host,hostAddress
-                on   IHostApplicationBuilder        AddRabbitMQClient,AddKeyedRabbitMQClient connectionName
+                on   IHostApplicationBuilder        AddRabbitMQClient,AddKeyedRabbitMQClient connectionName @RabbitMQ:Client
                 """,
             Told = """
                 set  RabbitMQ.Client.ConnectionFactory HostName,Uri
@@ -306,7 +307,8 @@ internal static class LibraryTable
             Clients = """
                 new  Confluent.Kafka                ProducerConfig,ConsumerConfig,AdminClientConfig,ClientConfig =BootstrapServers
                 new  Confluent.Kafka                ProducerBuilder,ConsumerBuilder,AdminClientBuilder [bootstrap.servers],=BootstrapServers,config
-                on   IHostApplicationBuilder        AddKafkaProducer,AddKeyedKafkaProducer,AddKafkaConsumer,AddKeyedKafkaConsumer connectionName
+                on   IHostApplicationBuilder        AddKafkaProducer,AddKeyedKafkaProducer  connectionName @Confluent:Kafka:Producer
+                on   IHostApplicationBuilder        AddKafkaConsumer,AddKeyedKafkaConsumer  connectionName @Confluent:Kafka:Consumer
                 """,
             Calls = new("IProducer IConsumer", "Produce ProduceAsync Flush InitTransactions CommitTransaction", "Consume"),
             Services = ["IProducer", "IConsumer"],
@@ -319,7 +321,7 @@ internal static class LibraryTable
                 new  NATS.Client.Core               NatsConnection                          =Url,opts
                 new  NATS.Net                       NatsClient                              url,=Url,opts
                 on   IServiceCollection             AddNats                                 =Url,configureOpts
-                on   IHostApplicationBuilder        AddNatsClient,AddKeyedNatsClient        connectionName
+                on   IHostApplicationBuilder        AddNatsClient,AddKeyedNatsClient        connectionName @NATS:Net
                 """,
             Calls = new("INatsConnection NatsConnection INatsClient NatsClient INatsJSContext NatsJSContext", "PublishAsync RequestAsync", "SubscribeAsync ConsumeAsync"),
             Services = ["INatsConnection", "NatsConnection", "INatsClient", "NatsClient", "INatsJSContext"],
@@ -354,8 +356,8 @@ internal static class LibraryTable
             Clients = """
                 new  Azure.Storage.Blobs            BlobServiceClient,BlobContainerClient,BlobClient connectionString,serviceUri,blobContainerUri,blobUri
                 on   AzureClientFactoryBuilder      AddBlobServiceClient                    connectionString,serviceUri,configuration
-                on   IHostApplicationBuilder        AddAzureBlobClient,AddKeyedAzureBlobClient,AddAzureBlobServiceClient,AddKeyedAzureBlobServiceClient connectionName
-                on   IHostApplicationBuilder        AddAzureBlobContainerClient,AddKeyedAzureBlobContainerClient connectionName
+                on   IHostApplicationBuilder        AddAzureBlobClient,AddKeyedAzureBlobClient,AddAzureBlobServiceClient,AddKeyedAzureBlobServiceClient connectionName @Azure:Storage:Blobs
+                on   IHostApplicationBuilder        AddAzureBlobContainerClient,AddKeyedAzureBlobContainerClient connectionName @Azure:Storage:Blobs
                 """,
             Calls = new("BlobServiceClient BlobContainerClient BlobClient BlockBlobClient", """
                 Upload UploadAsync UploadBlobAsync Download DownloadAsync DownloadToAsync DownloadContentAsync DownloadStreamingAsync OpenReadAsync OpenWriteAsync
@@ -368,7 +370,7 @@ internal static class LibraryTable
             Clients = """
                 new  Azure.Storage.Queues           QueueServiceClient,QueueClient          connectionString,serviceUri,queueUri
                 on   AzureClientFactoryBuilder      AddQueueServiceClient                   connectionString,serviceUri,configuration
-                on   IHostApplicationBuilder        AddAzureQueue,AddAzureQueueClient,AddKeyedAzureQueueClient,AddAzureQueueServiceClient,AddKeyedAzureQueueServiceClient connectionName
+                on   IHostApplicationBuilder        AddAzureQueue,AddKeyedAzureQueue,AddAzureQueueClient,AddKeyedAzureQueueClient,AddAzureQueueServiceClient,AddKeyedAzureQueueServiceClient connectionName @Azure:Storage:Queues
                 """,
             Calls = new(
                 "QueueClient QueueServiceClient", "SendMessage SendMessageAsync PeekMessageAsync CreateIfNotExists CreateIfNotExistsAsync GetPropertiesAsync",
@@ -381,7 +383,7 @@ internal static class LibraryTable
             Clients = """
                 new  Azure.Data.Tables              TableServiceClient,TableClient          connectionString,endpoint
                 on   AzureClientFactoryBuilder      AddTableServiceClient                   connectionString,serviceUri,configuration
-                on   IHostApplicationBuilder        AddAzureTableClient,AddKeyedAzureTableClient,AddAzureTableServiceClient,AddKeyedAzureTableServiceClient connectionName
+                on   IHostApplicationBuilder        AddAzureTableClient,AddKeyedAzureTableClient,AddAzureTableServiceClient,AddKeyedAzureTableServiceClient connectionName @Azure:Data:Tables
                 """,
             Calls = new("TableClient TableServiceClient", """
                 AddEntityAsync UpsertEntityAsync UpdateEntityAsync DeleteEntityAsync GetEntityAsync GetEntityIfExistsAsync QueryAsync SubmitTransactionAsync

@@ -6,6 +6,8 @@ namespace Spof.Tool.Tests.Joins;
 public sealed class AspireSystemTests
 {
     private const string Hot = """desk.WithReference(b.AddRedis("hot"));""";
+    private const string Integrated = """builder.AddNpgsqlDbContext<Loans>("loans");""";
+    private const string Enriched = """builder.Services.AddDbContext<Loans>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("loans"))); builder.EnrichNpgsqlDbContext<Loans>();""";
 
     [Theory]
     [InlineData("""builder.AddRedisClient("hot");""", "(StackExchange.Redis.IConnectionMultiplexer r) => r.GetDatabase().StringGet(\"k\")", "", "hot")]
@@ -35,6 +37,40 @@ public sealed class AspireSystemTests
 
         Assert.Equal(retries, scan.System.Targets[0].Dependencies.Single(d => d.Targets is ["aspire:pg"]).Client!.HasRetry == true);
     }
+
+    [Theory]
+    [InlineData(Enriched, "", "pg 6 30, probe")]
+    [InlineData(Enriched, "'DisableHealthChecks': true, 'Loans': { 'CommandTimeout': 4 }, 'CommandTimeout': 9", "pg 6 4")]
+    [InlineData(Integrated, "'loans': { 'DisableHealthChecks': true, 'DisableRetry': true }", "pg  30")]
+    [InlineData(Integrated, "'other': { 'DisableHealthChecks': true, 'DisableRetry': true }", "pg 6 30, probe")]
+    [InlineData(Integrated + "builder.Services.AddHealthChecks().AddDbContextCheck<Loans>();", "'DisableHealthChecks': true", "pg 6 30, probe")]
+    public async Task A_context_has_the_retries_limit_and_check_that_its_settings_leave_it(string setup, string settings, string needs)
+    {
+        var scan = await Host("""desk.WithReference(b.AddPostgres("pg").AddDatabase("loans")).WithHttpProbe(ProbeType.Liveness, "/health");""").Imports("desk", "Microsoft.EntityFrameworkCore")
+            .File("desk/appsettings.json", $$"""{ 'Aspire': { 'Npgsql': { 'EntityFrameworkCore': { 'PostgreSQL': { {{settings}} } } } } }""".Replace('\'', '"'))
+            .Program("desk", setup, """app.MapGet("/", (Loans db) => db.SaveChanges()); app.MapHealthChecks("/health");""", "class Loans : DbContext;", "Aspire.Npgsql.EntityFrameworkCore.PostgreSQL").ScanAsync();
+
+        Assert.Equal(needs, string.Join(", ", scan.System.Targets[0].Dependencies.Where(d => d.Targets is ["aspire:pg"]).Select(d => d.Weakness is null ? $"pg {d.Client!.Retries} {d.Client.TimeoutSeconds}" : "probe")));
+    }
+
+    [Theory]
+    [InlineData("""builder.Configuration["services:stock:https:0"]""", true)]
+    [InlineData("""Environment.GetEnvironmentVariable("services__stock__admin__0")""", true)]
+    [InlineData("""builder.Configuration["services:other:https:0"]""", false)]
+    [InlineData("""$"{(args.Length > 0 ? "https" : "http")}://stock" """, true)]
+    [InlineData("""$"http://{(args.Length > 0 ? "stock" : "other")}" """, false)]
+    public async Task Each_endpoint_of_a_service_leads_to_it(string address, bool isLinked)
+    {
+        var scan = await Host("""desk.WithReference(b.AddContainer("stock", "acme/stock").GetEndpoint("admin"));""").Program(
+            "desk", $"""builder.Services.AddHttpClient("stock", c => c.BaseAddress = new({address}));""", """app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("stock").GetStringAsync("/"));""").ScanAsync();
+
+        Assert.Equal(isLinked, scan.System.Targets[0].Unlinked.IsEmpty);
+    }
+
+    [Fact]
+    public async Task More_replicas_do_not_cure_the_one_machine_of_Compose() => Assert.StartsWith("Run the system where several hosts", (await Host("""
+        b.AddDockerComposeEnvironment("box"); desk.PublishAsDockerComposeService((_, s) => s.Deploy = new() { Replicas = 2 });
+        """).Program("desk", "", "").FindingAsync("SPOF7003"))!.Fix, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("https+http://stock")]

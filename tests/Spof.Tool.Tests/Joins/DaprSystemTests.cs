@@ -17,6 +17,9 @@ public sealed class DaprSystemTests
     [InlineData("""dapr.InvokeMethodAsync<int>(HttpMethod.Get, "stock", "hours")""", "stock")]
     [InlineData("""{ var http = DaprClient.CreateInvokeHttpClient("stock"); return http.GetStringAsync("/hours"); }""", "stock")]
     [InlineData("""new HttpClient().GetStringAsync("http://localhost:3500/v1.0/invoke/stock/method/count")""", "hot stock")]
+    [InlineData("""new HttpClient().GetStringAsync($"http://localhost:{Environment.GetEnvironmentVariable("DAPR_HTTP_PORT")}/v1.0/state/loans/k")""", "hot")]
+    [InlineData("""new HttpClient().GetStringAsync("https://api.acme.io/v1.0/state/loans/k")""", "api.acme.io")]
+    [InlineData("""{ var http = new HttpClient(); http.DefaultRequestHeaders.Add("dapr-app-id", "stock"); return http.GetStringAsync("http://localhost:3500/hours"); }""", "stock")]
     [InlineData("""ActorProxy.Create<IShelf>(new("1"), "Shelf").Count()""", "dapr-placement hot stock")]
     public async Task A_call_needs_what_it_names(string call, string points)
     {
@@ -26,6 +29,24 @@ public sealed class DaprSystemTests
 
         Assert.Equal(points, await ServingAsync(system));
     }
+
+    [Theory]
+    [InlineData("stock", "stock")]
+    [InlineData("other", "")]
+    public async Task A_client_that_is_registered_with_the_header_calls_that_app_without_the_SDK(string client, string points) => Assert.Equal(points, await ServingAsync(
+        new SmallSystem().Dapr("desk", 2).Dapr("stock", 1).Program(
+            "desk", """
+            builder.Services.AddHttpClient("stock", c => { c.BaseAddress = new("http://localhost:3500"); c.DefaultRequestHeaders.Add("dapr-app-id", "stock"); });
+            builder.Services.AddHttpClient("other", c => c.BaseAddress = new("http://localhost:3500"));
+            """, $"""app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("{client}").GetStringAsync("/hours"));""")));
+
+    [Fact]
+    public async Task The_address_of_the_sidecar_is_not_missed() =>
+        Assert.Empty((await Cluster("""new HttpClient().GetStringAsync("http://localhost:3500/v1.0/state/loans/k")""").ScanAsync()).System.Targets[0].Unlinked);
+
+    [Fact]
+    public async Task A_job_needs_the_scheduler_and_not_placement() => Assert.Equal("dapr-scheduler", await ServingAsync(
+        Cluster("""dapr.ScheduleJobAsync("remind", null)""").Deploy("dapr-scheduler", 1, image: "daprio/scheduler:1.18").Deploy("dapr-placement", 1, image: "daprio/placement:1.18")));
 
     [Theory]
     [InlineData(Store, true)]

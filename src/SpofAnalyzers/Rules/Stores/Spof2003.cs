@@ -23,11 +23,7 @@ internal sealed class Spof2003() : OperationRule(Rule)
 
     private static readonly string[] OwnTransactions = ["BeginTransaction", "BeginTransactionAsync", "UseTransaction", "UseTransactionAsync", "TransactionScope"];
 
-    private static readonly string[] RetriesSetElsewhere =
-    [
-        "EnableRetryOnFailureByDefault", "IExecutionStrategyFactory", "EnrichSqlServerDbContext", "EnrichNpgsqlDbContext", "EnrichAzureNpgsqlDbContext",
-        "EnrichMySqlDbContext",
-    ];
+    private static readonly string[] RetriesSetElsewhere = ["EnableRetryOnFailureByDefault", "IExecutionStrategyFactory", .. ClientApis.Enriching.Keys];
 
     /// <summary>What shows that the program runs on Windows, where a lost connection has a number that EF Core knows.</summary>
     private static readonly string[] WindowsHosting = ["UseWindowsService", "AddWindowsService", "UseIIS", "UseIISIntegration"];
