@@ -3,6 +3,9 @@ namespace Spof.Linking;
 /// <summary>Finds what must not stop: what callers outside can reach, then consumers and jobs, else the roots of the graph.</summary>
 internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<string, CodeProject> projects, OwnEndpoints own)
 {
+    /// <summary>Of consumers and jobs.</summary>
+    public const int TierOfWork = 2;
+
     private readonly ILookup<string, NameDeclaration> _names = graph.Declaration.Names.ToLookup(n => n.Id, StringComparer.Ordinal);
     private readonly ProxyChains _chains = new(graph, own);
 
@@ -102,7 +105,7 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
         Name = component.Name,
         Kind = kind,
         ComponentId = component.Id,
-        Tier = IsForOperators(component) ? 3 : kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob ? 2 : 1,
+        Tier = IsForOperators(component) ? 3 : kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob ? TierOfWork : 1,
         Evidence = [at],
     };
 

@@ -3,7 +3,7 @@ namespace Spof.Linking;
 /// <summary>
 /// Takes a program apart where its routes need different things, so that a loss stops those routes and no other. Routes that need the same make one
 /// group: a component that cannot be lost by itself, and needs the program beside what its code asks for. Who calls another program's route needs the
-/// group of that route alone.
+/// group of that route alone. Its consumers and jobs make groups in the same way, each an entry point.
 /// </summary>
 /// <param name="graph">The target.</param>
 /// <param name="stated">What the user says of single routes, by the id of the entry point that leads to them.</param>
@@ -19,21 +19,29 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 
     private readonly List<(string Program, EntryPointSetting Setting)> _stated = [];
 
+    /// <summary>By the id of a program whose consumers and jobs no entry point stands for.</summary>
+    private readonly Dictionary<string, ProgramEntry[]> _work = new(StringComparer.Ordinal);
+
+    private readonly List<EntryPoint> _ofWork = [];
+
     /// <summary>The entry points, with one for each group in place of that of its program.</summary>
     public ImmutableArray<EntryPoint> Divide(ImmutableArray<EntryPoint> entryPoints)
     {
         var answering = entryPoints.Select(e => ProgramOf(graph, e)).ToArray();
         _stated.AddRange(entryPoints.SelectMany((e, i) => answering[i] is { } program ? stated[e.Id].Select(s => (program.Id, s)) : []));
 
-        foreach (var program in answering.OfType<Component>())
+        var working = WorkBesideRequests.Find(graph, entryPoints).ToList();
+        working.ForEach(w => _work.Add(w.Program.Id, w.Entries));
+        foreach (var program in answering.OfType<Component>().Concat(working.Select(w => w.Program)))
         {
             Divide(program);
         }
 
         return
         [
-            .. entryPoints.SelectMany((e, i) => answering[i] is { } program && _groups[program.Id] is { Count: > 0 } own ? Behind(e, own).Select(g => EntryOf(e, program, g)) : [e])
-                .OrderBy(e => e.Tier),
+            .. entryPoints.SelectMany((e, i) => answering[i] is { } program && _groups[program.Id] is { Count: > 0 } own ? Behind(e, own).Select(g => EntryOf(e, program, g))
+                    : [e with { ComponentId = graph.Find(e.ComponentId + AnyRoute)?.Id ?? e.ComponentId }])
+                .Concat(_ofWork.OrderBy(e => e.Id, StringComparer.Ordinal)).OrderBy(e => e.Tier),
         ];
     }
 
@@ -58,12 +66,42 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             }
         }
 
-        var groups = GroupsOf(program, project);
-        if (groups.Count > 1 || groups is [{ Stated: not null }])
+        // What no entry names is asked by libraries for all of them, and stays with the program.
+        var routes = project.Entries.Where(AnswersRequests).ToArray();
+        var asked = NamedNeeds(program, routes, Phase.Request);
+        var groups = GroupsOf(program, routes, asked) is { Length: <= MaxGroups } few && routes.Any(r => r.Kind != EntryKind.Other) ? few : [];
+        var work = _work.GetValueOrDefault(program.Id, []);
+        var workGroups = GroupsOf(program, work, NamedNeeds(program, work, Phase.Request | Phase.Background));
+        if (groups.Length > 1 || groups is [{ Stated: not null }])
         {
             _groups[program.Id] = groups;
-            TakeApart(program, groups);
+            TakeApart(program, asked, groups, []);
         }
+        else if (work.Length > 0 && asked.Length > 0)
+        {
+            // Its routes stay one entry point, and its work does not stop with what they alone need.
+            TakeApart(program, asked, [], groups is [var only] ? only.Needs : asked.Select(d => d with { Phase = Phase.Request }));
+        }
+
+        foreach (var group in workGroups.Length <= MaxGroups ? workGroups : [new(work[0].Name, [.. work.Select(e => e.Name)], [.. workGroups.SelectMany(g => g.Needs).DistinctBy(KeyOf)], null)])
+        {
+            AddWork(program, group, Array.FindAll(work, e => group.Routes.Contains(e.Name)));
+        }
+    }
+
+    private void AddWork(Component program, RouteGroup group, ProgramEntry[] entries)
+    {
+        var part = AddPart(program, IdOf(program.Id, group), $"{program.Name} {group.Label}", group.Needs.Select(n => n with { Phase = Phase.Background }));
+        _ofWork.Add(AsStated(group, isAlone: _ofWork.TrueForAll(e => e.Name != group.Stated?.Name), new()
+        {
+            Id = part.Id,
+            Name = part.Name,
+            Kind = Array.TrueForAll(entries, e => e.Kind == EntryKind.Job) ? EntryPointKind.ScheduledJob : EntryPointKind.Consumer,
+            ComponentId = part.Id,
+            Routes = group.Routes,
+            Tier = EntryPointFinder.TierOfWork,
+            Evidence = [entries[0].At ?? program.Evidence[^1]],
+        }));
     }
 
     /// <summary>The workload that answers, directly or behind a route that leads to nothing else.</summary>
@@ -74,19 +112,16 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         var component => component,
     };
 
-    private IReadOnlyList<RouteGroup> GroupsOf(Component program, CodeProject project)
+    private RouteGroup[] GroupsOf(Component program, ProgramEntry[] routes, Dependency[] edges)
     {
-        // What no entry names is asked by libraries for all of them, and stays with the program.
-        var edges = NamedNeeds(program, project).Where(d => (d.Phase & Phase.Request) != 0).ToArray();
-        var routes = project.Entries.Where(AnswersRequests).ToArray();
         var groups = routes.Select(r => (Route: r, Needs: edges.SelectMany(e => NeedsOf(r, e)).ToArray()))
             .GroupBy(r => (
                 Stated: _stated.Find(s => s.Program == program.Id && IsMeant(s.Setting, r.Route.Name)).Setting,
-                Needs: string.Join(',', r.Needs.Where(n => n.Strength != Strength.Soft).Select(n => (int)n.Strength + Text(n)))))
+                Needs: string.Join(',', r.Needs.Where(n => n.Strength != Strength.Soft).Select(KeyOf))))
             .Select(g => new RouteGroup(g.First().Route.Name, [.. g.Select(r => r.Route.Name)], [.. g.SelectMany(r => r.Needs).DistinctBy(Text)], g.Key.Stated))
             .ToArray();
         // Two routes may be shown alike, where a part of their path is hidden.
-        return groups.Length > MaxGroups || routes.All(r => r.Kind == EntryKind.Other) ? [] : [.. groups.Select((g, i) => groups.Take(i).Any(before => before.Key == g.Key) ? g with { Key = $"{g.Key} ({i + 1})" } : g)];
+        return [.. groups.Select((g, i) => groups.Take(i).Any(before => before.Key == g.Key) ? g with { Key = $"{g.Key} ({i + 1})" } : g)];
     }
 
     public static bool AnswersRequests(ProgramEntry entry) => entry.Kind is EntryKind.Route or EntryKind.GrpcMethod or EntryKind.HubMethod or EntryKind.Other;
@@ -105,11 +140,13 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         return below.Length > 0 ? below : groups;
     }
 
-    private IEnumerable<Dependency> NamedNeeds(Component program, CodeProject project)
+    private Dependency[] NamedNeeds(Component program, ProgramEntry[] entries, Phase phase)
     {
-        var named = project.Entries.Where(AnswersRequests).SelectMany(e => e.Needs).Where(n => n.Level > NeedLevel.Start).Select(n => n.Dependency).ToHashSet(StringComparer.Ordinal);
-        return graph.DependenciesOf(program.Id).Where(d => d.Code.Any(named.Contains));
+        var named = entries.SelectMany(e => e.Needs).Where(n => n.Level > NeedLevel.Start).Select(n => n.Dependency).ToHashSet(StringComparer.Ordinal);
+        return [.. graph.DependenciesOf(program.Id).Where(d => (d.Phase & phase) != 0 && d.Code.Any(named.Contains))];
     }
+
+    private static string KeyOf(Dependency need) => (int)need.Strength + Text(need);
 
     private static string Text(Dependency need) => string.Join('|', need.Code) + ">" + string.Join('|', need.Targets);
 
@@ -150,28 +187,34 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         };
     }
 
-    private void TakeApart(Component program, IReadOnlyList<RouteGroup> groups)
+    private void TakeApart(Component program, Dependency[] asked, RouteGroup[] groups, IEnumerable<Dependency> ofAll)
     {
         // Who calls the program by its name may mean any of its routes.
         var any = program.Id + AnyRoute;
-        var moved = NamedNeeds(program, graph.ProgramOf(program)!).Where(d => (d.Phase & Phase.Request) != 0).ToHashSet(ReferenceEqualityComparer.Instance);
+        var moved = asked.ToHashSet(ReferenceEqualityComparer.Instance);
         graph.ReplaceDependencies(d =>
             moved.Contains(d) ? d.Phase == Phase.Request ? null : d with { Phase = d.Phase & ~Phase.Request }
             : d.Targets.Contains(program.Id) ? d with { Targets = d.Targets.Replace(program.Id, any) }
             : d);
-        graph.AddComponent(ComponentFactory.Virtual(any, $"{program.Name}, any route", ComponentKind.Route, null, [program.Evidence[^1]]) with { PartOf = program.Id });
-        graph.AddDependency(new Dependency { From = any, Targets = [program.Id], Strength = Strength.Hard, Evidence = [program.Evidence[^1]] });
+        AddPart(program, any, $"{program.Name}, any route", ofAll);
         foreach (var group in groups)
         {
-            var id = IdOf(program.Id, group);
-            graph.AddComponent(ComponentFactory.Virtual(id, $"{program.Name} {group.Label}", ComponentKind.Route, null, [program.Evidence[^1]]) with { PartOf = program.Id });
-            graph.AddDependency(new Dependency { From = id, Targets = [program.Id], Strength = Strength.Hard, Evidence = [program.Evidence[^1]] });
-            graph.AddDependency(new Dependency { From = any, Targets = [id], Strength = Strength.Hard, Evidence = [program.Evidence[^1]] });
-            foreach (var need in group.Needs)
-            {
-                graph.AddDependency(need with { From = id });
-            }
+            var part = AddPart(program, IdOf(program.Id, group), $"{program.Name} {group.Label}", group.Needs);
+            graph.AddDependency(new Dependency { From = any, Targets = [part.Id], Strength = Strength.Hard, Evidence = [program.Evidence[^1]] });
         }
+    }
+
+    private Component AddPart(Component program, string id, string name, IEnumerable<Dependency> needs)
+    {
+        var part = ComponentFactory.Virtual(id, name, ComponentKind.Route, null, [program.Evidence[^1]]) with { PartOf = program.Id };
+        graph.AddComponent(part);
+        graph.AddDependency(new Dependency { From = id, Targets = [program.Id], Strength = Strength.Hard, Evidence = [program.Evidence[^1]] });
+        foreach (var need in needs)
+        {
+            graph.AddDependency(need with { From = id });
+        }
+
+        return part;
     }
 
     private EntryPoint EntryOf(EntryPoint whole, Component program, RouteGroup group)
@@ -183,16 +226,18 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         }
 
         var part = whole with { Id = $"{whole.Id}#{group.Key}", Name = $"{whole.Name} {group.Label}", ComponentId = id, Routes = group.Routes };
-        return group.Stated is not { } said ? part : part with
-        {
-            Name = _groups[program.Id].Count(g => g.Stated == said) == 1 ? said.Name : $"{said.Name} {group.Label}",
-            Tier = said.Tier ?? whole.Tier,
-            Owner = said.Owner ?? whole.Owner,
-            Target = said.Target ?? whole.Target,
-            ReadTarget = said.ReadTarget ?? whole.ReadTarget,
-            WriteTarget = said.WriteTarget ?? whole.WriteTarget,
-        };
+        return AsStated(group, isAlone: _groups[program.Id].Count(g => g.Stated == group.Stated) == 1, part);
     }
+
+    private static EntryPoint AsStated(RouteGroup group, bool isAlone, EntryPoint found) => group.Stated is not { } said ? found : found with
+    {
+        Name = isAlone ? said.Name : $"{said.Name} {group.Label}",
+        Tier = said.Tier ?? found.Tier,
+        Owner = said.Owner ?? found.Owner,
+        Target = said.Target ?? found.Target,
+        ReadTarget = said.ReadTarget ?? found.ReadTarget,
+        WriteTarget = said.WriteTarget ?? found.WriteTarget,
+    };
 
     /// <summary>The way through a proxy or an ingress, to this group alone.</summary>
     private string BehindRoute(Component route, Component program, RouteGroup group, string target)

@@ -146,7 +146,7 @@ public sealed record Component
     [JsonIgnore]
     public ImmutableArray<ConceptCheck> Checks { get; init; } = [];
 
-    /// <summary>Id of the program of which this is some routes; null for everything else.</summary>
+    /// <summary>Id of the program of which this is some routes, consumers or jobs; null for everything else.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? PartOf { get; init; }
 

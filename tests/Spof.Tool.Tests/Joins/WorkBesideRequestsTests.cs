@@ -1,0 +1,32 @@
+using Spof.Model;
+
+namespace Spof.Tool.Tests.Joins;
+
+/// <summary>Consumers and jobs of a program that answers callers, too.</summary>
+public sealed class WorkBesideRequestsTests
+{
+    private const string Ask = """Npgsql.NpgsqlDataSource.Create("Host=pg").OpenConnection()""";
+    private const string Bus = """builder.Services.AddMassTransit(b => { b.AddConsumer<Due>(); b.UsingRabbitMq((_, r) => r.Host("queue")); });""";
+    private const string Consumer = "class Due : IConsumer<string> { public Task Consume(ConsumeContext<string> c) => Task.CompletedTask; }";
+    private const string Hosted = "builder.Services.AddHostedService<Due>();";
+    private const string Loop = "class Due : BackgroundService { protected override async Task ExecuteAsync(CancellationToken t) { ";
+    private const string Channel = """var channel = await (await new ConnectionFactory { HostName = "queue" }.CreateConnectionAsync()).CreateChannelAsync(); """;
+
+    [Theory]
+    [InlineData(Bus, Ask, Consumer, "pg: desk 1; queue: desk consume Due 2")]
+    [InlineData("", "1", "class Due : Quartz.IJob { public async Task Execute(Quartz.IJobExecutionContext c) => " + Ask + "; }", "pg: desk job Due 2")]
+    [InlineData(Hosted, "1", Loop + Channel + """await channel.BasicConsumeAsync("due", true, null); } }""", "queue: desk background Due 2")]
+    [InlineData(Hosted, "1", Loop + Channel + """await channel.QueueDeclareAsync("due"); } }""", "")]
+    public async Task Work_stops_with_what_it_needs_and_routes_with_what_they_need(string setup, string answer, string types, string stops)
+    {
+        var scan = await new SmallSystem().Deploy("desk", 2).Deploy("pg", 1, image: "postgres:17").Deploy("queue", 1, image: "rabbitmq:4").Imports("desk", "MassTransit", "RabbitMQ.Client")
+            .Program("desk", setup, $"""app.MapGet("/", () => {answer});""", types, "MassTransit.RabbitMQ", "RabbitMQ.Client", "Npgsql", "Quartz").ScanAsync();
+
+        Assert.Equal(stops, string.Join("; ", from finding in scan.Findings
+                                              where finding is { RuleId: "SPOF7001", Verdict: Verdict.Certain } && finding.Modes.Contains(Mode.Write)
+                                              from entry in scan.System.Targets[0].EntryPoints
+                                              where finding.Stops.Contains(entry.Id)
+                                              orderby finding.NodeName
+                                              select $"{finding.NodeName}: {entry.Name} {entry.Tier}"));
+    }
+}
