@@ -9,6 +9,11 @@ internal sealed class IntegrationSettings(EffectiveConfiguration configuration)
     public CodeDependency Apply(CodeDependency dependency)
     {
         var client = IsOn(dependency, "DisableRetry") ? dependency.Resilience with { HasRetry = null, Retries = null } : dependency.Resilience;
+        if (client.HasRetry == true && (Find(dependency, "ClientOptions:Retry:MaxRetries") ?? Find(dependency, "ClientOptions:RetryOptions:MaximumRetries")) is { } retries)
+        {
+            client = client with { Retries = ushort.TryParse(retries.Plain, CultureInfo.InvariantCulture, out var count) ? count : null };
+        }
+
         return dependency with
         {
             Resilience = client.HasTimeout is null && Find(dependency, "CommandTimeout") is { } limit && uint.TryParse(limit.Plain, CultureInfo.InvariantCulture, out var seconds)

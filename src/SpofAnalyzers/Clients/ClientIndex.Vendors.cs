@@ -16,7 +16,7 @@ internal sealed partial class ClientIndex
             }
 
             var calls = TreesOf(library).SelectMany(t => TreeNames.NamesInFile(t, _cancellationToken).AllCalls).Select(c => Call(library, vendor, c)).OfType<IOperation>().ToArray();
-            if (calls.Length == 0)
+            if (calls.Length == 0 || IsLeftToIntegration(library))
             {
                 continue;
             }
@@ -36,6 +36,21 @@ internal sealed partial class ClientIndex
                 AddCall(draft, new(method, Vendor.IsUnsafe(method), CallOutcome.Propagates, IsPiped: false, null, call.Syntax.GetLocation()), call);
             }
         }
+    }
+
+    /// <summary>True where an integration of Aspire makes all its clients: that connection says where they call.</summary>
+    private bool IsLeftToIntegration(Library library)
+    {
+        var integrations = LibraryTable.Rows.Where(row => row.Namespaces.Contains(library.Namespaces[0])).SelectMany(ClientApi.Read).Where(api => api.IsNamed).ToArray();
+        return integrations.Length > 0
+            && Files(integrations.Select(api => api.Name)).Any(file => file.Names.Calls(file.Name).Any())
+            && !Files(integrations[0].Library.Services).Any(file => file.Names.Creations(file.Name).Count > 0);
+
+        IEnumerable<(TreeNames Names, string Name)> Files(IEnumerable<string> names) =>
+            from tree in _context.Compilation.SyntaxTrees.Concat(_context.Sources.Others.SelectMany(o => o.SyntaxTrees))
+            from name in names
+            where TreeSummary.SummaryOfFile(tree, _cancellationToken).MayMention(name)
+            select (TreeNames.NamesInFile(tree, _cancellationToken), name);
     }
 
     private IEnumerable<SyntaxTree> TreesOf(Library library) =>

@@ -152,7 +152,7 @@ internal static class ConnectionFacts
     /// <summary>Aspire: <c>builder.AddNpgsqlDbContext&lt;T&gt;("db")</c> reads <c>ConnectionStrings:db</c>.</summary>
     private static MadeConnection? OfName(IInvocationOperation call, ClientApi api, FactContext context, CancellationToken cancellationToken)
     {
-        var argument = call.Arguments.FirstOrDefault(a => a.Parameter?.Name is "connectionName" or "name");
+        var argument = call.Arguments.FirstOrDefault(a => a.Parameter?.Name == "name" || a.Parameter?.Name == api.Carriers[0]);
         if (argument is null)
         {
             return null;
@@ -160,11 +160,13 @@ internal static class ConnectionFacts
 
         var name = new AddressWalk(context, cancellationToken).FullText(argument.Value);
         var location = argument.Value.Syntax.GetLocation();
-        var address = name is null
-            ? AddressFact.Unknown("the connection name is computed", location)
-            : new AddressFact { Source = AddressSource.ConfigurationKey, Key = ConfigurationKey.ConnectionStrings + name, Location = location };
-        return new(api, address, [], call);
+        return new(api, name is null ? AddressFact.Unknown("the connection name is computed", location) : AddressOfName(api, name, location), [], call);
     }
+
+    /// <summary>Where an integration connects that is given this name.</summary>
+    public static AddressFact AddressOfName(ClientApi api, string name, Location location) => api.IsDiscovered
+        ? new() { Source = AddressSource.ServiceDiscovery, Text = "https+http://" + name, Location = location }
+        : new() { Source = AddressSource.ConfigurationKey, Key = ConfigurationKey.ConnectionStrings + name, Location = location };
 
     /// <param name="made">The connection.</param>
     /// <param name="path">The way that leads to it from another project.</param>

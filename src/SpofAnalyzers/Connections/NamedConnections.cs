@@ -27,6 +27,9 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
             Name = contextType ?? ConnectionNames.NameOfConnection(operation, api.Server, address),
             Address = address,
             Location = operation.NameLocation(),
+            Phase = api.Library.IsNeededAtStart ? UsePhase.Request | UsePhase.Startup : UsePhase.Request,
+            FailsStart = api.Library.IsNeededAtStart,
+            Limits = api is { IsNamed: true, Library.Defaults: { } defaults } && defaults.HoldIn(context, cancellationToken) ? ConnectionLimits.None with { Defaults = defaults } : ConnectionLimits.None,
             Options = [.. setup.Options, .. ConnectionSettings.Written(node)],
             Sections = setup.SectionsFor(address),
             FailsCaller = api.Library.IsSpared ? false : api.Library.Calls is { } calls && api.IsCarried ? ConnectionFailure.ToleratesLoss(calls, context, cancellationToken) : null,
@@ -126,7 +129,7 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
             return _clients.Called(call, api);
         }
 
-        var first = NameMatch.Argument(call.ArgumentList, api.IsNamed ? "connectionName" : "connectionString");
+        var first = NameMatch.Argument(call.ArgumentList, api.IsNamed ? api.Carriers[0] : "connectionString");
         if (first is null || !match.MayBeText(first))
         {
             return api.Server == Server.Redis && NamedSettings.Assigned(call.ArgumentList, "Configuration") is { } configuration
@@ -136,7 +139,10 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
 
         if (api.IsNamed)
         {
-            return ConnectionName(first);
+            // Some take the key of the service before the name.
+            var second = api.Name.StartsWith("AddKeyed", StringComparison.Ordinal) && call.ArgumentList.Arguments is [_, { NameColon: null } given, ..] && match.MayBeText(given.Expression)
+                ? ConnectionName(given.Expression, api) : null;
+            return second ?? ConnectionName(first, api);
         }
 
         var address = first is InvocationExpressionSyntax { ArgumentList.Arguments: [var parsed, ..] } parse && TreeNames.NameOf(parse) == "Parse"
@@ -150,10 +156,10 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
         !api.Server.IsRelational
         || address is not { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text } || text.IndexOf('=') >= 0 || text.Contains("://");
 
-    private AddressFact? ConnectionName(ExpressionSyntax name) =>
+    private AddressFact? ConnectionName(ExpressionSyntax name, ClientApi api) =>
         match.Operation(name) is { } operation && new AddressWalk(context, cancellationToken).FullText(operation) is { Length: > 0 } text
         && text.IndexOfAny(['=', ':', ' ']) < 0
-            ? new() { Source = AddressSource.ConfigurationKey, Key = ConfigurationKey.ConnectionStrings + text, Location = name.GetLocation() }
+            ? ConnectionFacts.AddressOfName(api, text, name.GetLocation())
             : null;
 
     private AddressFact Resolve(ExpressionSyntax value) => NamedAddress.AddressFromName(value, match, context, cancellationToken);

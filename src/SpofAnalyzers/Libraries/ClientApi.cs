@@ -23,7 +23,7 @@ internal enum ApiForm
 /// <item>the names of the members;</item>
 /// <item>
 /// what carries the address, best first, also in an object that is passed: a parameter, a property (<c>=Name</c>) or an entry of a dictionary (<c>[name]</c>).
-/// <c>connectionName</c> is the name of a connection string. <c>&lt;T&gt;</c> first is the type argument that selects the line;
+/// <c>connectionName</c> is the name of a connection string, <c>serviceName</c> one of service discovery. <c>&lt;T&gt;</c> first is the type argument that selects the line;
 /// </item>
 /// <item>options that the member itself brings, each after a <c>+</c>; <c>+told</c> is for a type whose later calls say where it connects;</item>
 /// <item>of an integration of Aspire, after an <c>@</c>, the section below <c>Aspire</c> that holds its settings.</item>
@@ -32,6 +32,8 @@ internal enum ApiForm
 internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners, string Name)
 {
     private const string ConnectionName = "connectionName";
+
+    private const string ServiceName = "serviceName";
 
     /// <summary>Parameters, properties (<c>=Name</c>) and keys (<c>[name]</c>) that hold the address, best first.</summary>
     public string[] Carriers { get; private init; } = [];
@@ -51,7 +53,10 @@ internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners,
     public Server Server => Library.Server;
 
     /// <summary>True when an app host decides where the connection points.</summary>
-    public bool IsNamed => Carriers is [ConnectionName];
+    public bool IsNamed => Carriers is [ConnectionName or ServiceName];
+
+    /// <summary>True where that name is one of service discovery, and not of a connection string.</summary>
+    public bool IsDiscovered => Carriers is [ServiceName];
 
     /// <summary>False where a reader of its own knows how the address is told: databases, Redis, and the factory of RabbitMQ.</summary>
     public bool IsCarried => !IsNamed && !Server.IsRelational && Server != Server.Redis && (Server != Server.RabbitMq || Form != ApiForm.New);

@@ -29,7 +29,7 @@ internal static class HealthCheckCalls
     ];
 
     /// <summary>Buses that add a check of their own broker by themselves.</summary>
-    public static string[] OwnChecks { get; } = ["AddMassTransit"];
+    public static string[] OwnChecks { get; } = ["AddMassTransit", "AddMassTransitRabbitMq"];
 
     /// <summary>The tags that such a check has (documentation of MassTransit 8).</summary>
     public static string[] OwnTags { get; } = ["ready", "masstransit"];

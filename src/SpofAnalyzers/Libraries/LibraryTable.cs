@@ -20,6 +20,19 @@ internal static class LibraryTable
 
     private const string QuartzAddress = "connectionString,=ConnectionString";
 
+    private const string WithoutKeys = "tokens are checked by keys of the login server: an instance that has them goes on, one that starts without them refuses every token";
+
+    private const string WithoutLogin = "nobody can sign in without the login server; who has signed in goes on";
+
+    /// <summary>What stands before any client of a language model.</summary>
+    private static readonly string[] Models = ["IChatClient", "IEmbeddingGenerator", "IChatCompletionService", "ITextEmbeddingGenerationService", "Kernel", "AIAgent", "ChatClientAgent"];
+
+    private static readonly SdkDefaults OfOpenAI = new("OpenAI 2.15", 3, "RetryPolicy", "Transport");
+
+    private static readonly SdkDefaults OfAzure = new("Azure.Core, by its documentation", 3, "MaxRetries", "RetryPolicy", "ConfigureDefaults");
+
+    private static readonly SdkDefaults OfEventHubs = new("Azure.Messaging.EventHubs, by its documentation", 3, "MaximumRetries", "CustomRetryPolicy");
+
     private static readonly ServerCalls HangfireCalls = new(
         "IBackgroundJobClient IRecurringJobManager BackgroundJob RecurringJob", "Enqueue Schedule ContinueJobWith AddOrUpdate Trigger TriggerJob");
 
@@ -475,7 +488,7 @@ internal static class LibraryTable
         new(Server.Http, ["Twilio"], ["Twilio"]) { Vendor = new("Twilio", "api.twilio.com", "Resource") },
         new(Server.Http, ["OpenAI"], ["OpenAI"])
         {
-            Defaults = new("OpenAI 2.15", 3, "RetryPolicy", "Transport"),
+            Defaults = OfOpenAI,
             Vendor = new("OpenAI", "api.openai.com", "Client") { ElsewhereType = "AzureOpenAIClient" },
             Told = """
                 set  OpenAI.OpenAIClientOptions     Endpoint
@@ -522,12 +535,12 @@ internal static class LibraryTable
         new(Server.OpenId, ["Authentication.JwtBearer"], ["Microsoft.AspNetCore.Authentication.JwtBearer"])
         {
             Clients = "on AuthenticationBuilder AddJwtBearer =MetadataAddress,=Authority +told",
-            Doubt = "tokens are checked by keys of the login server: an instance that has them goes on, one that starts without them refuses every token",
+            Doubt = WithoutKeys,
         },
         new(Server.OpenId, ["Authentication.OpenIdConnect"], ["Microsoft.AspNetCore.Authentication.OpenIdConnect"])
         {
             Clients = "on AuthenticationBuilder AddOpenIdConnect =MetadataAddress,=Authority +told",
-            Doubt = "nobody can sign in without the login server; who has signed in goes on",
+            Doubt = WithoutLogin,
         },
         new(Server.Smtp, [], [])
         {
@@ -581,6 +594,117 @@ internal static class LibraryTable
                 """,
         },
         new(Server.Ftp, ["FluentFTP"], ["FluentFTP"]) { Clients = "new FluentFTP FtpClient,AsyncFtpClient host,=Host" },
+
+        // Known by their integrations of Aspire alone: by the source of 13.6 and of the Community Toolkit, August 2026.
+        new(Server.EventHubs, ["EventHubs"], ["Azure.Messaging.EventHubs"])
+        {
+            Clients = """
+                on   IHostApplicationBuilder        AddAzureEventHubProducerClient,AddKeyedAzureEventHubProducerClient connectionName @Azure:Messaging:EventHubs:EventHubProducerClient
+                on   IHostApplicationBuilder        AddAzureEventHubBufferedProducerClient,AddKeyedAzureEventHubBufferedProducerClient connectionName @Azure:Messaging:EventHubs:EventHubBufferedProducerClient
+                """,
+            Defaults = OfEventHubs,
+            Services = ["EventHubProducerClient", "EventHubBufferedProducerClient"],
+        },
+        new(Server.EventHubs, ["EventHubs"], ["Azure.Messaging.EventHubs"])
+        {
+            Clients = """
+                on   IHostApplicationBuilder        AddAzureEventHubConsumerClient,AddKeyedAzureEventHubConsumerClient connectionName @Azure:Messaging:EventHubs:EventHubConsumerClient
+                on   IHostApplicationBuilder        AddAzureEventProcessorClient,AddKeyedAzureEventProcessorClient connectionName @Azure:Messaging:EventHubs:EventProcessorClient
+                on   IHostApplicationBuilder        AddAzurePartitionReceiverClient,AddKeyedAzurePartitionReceiverClient connectionName @Azure:Messaging:EventHubs:PartitionReceiver
+                """,
+            Defaults = OfEventHubs,
+            Calls = new("EventHubConsumerClient EventProcessorClient PartitionReceiver", "GetPartitionIdsAsync", "ReadEventsAsync ReadEventsFromPartitionAsync StartProcessingAsync ReceiveBatchAsync"),
+            Services = ["EventHubConsumerClient", "EventProcessorClient", "PartitionReceiver"],
+            Messages = [new("ReadEvents", false), new("ReadEventsFromPartition", false), new("ReceiveBatch", false)],
+        },
+        new(Server.AzureSearch, ["Azure.Search"], ["Azure.Search.Documents"])
+        {
+            Clients = "on IHostApplicationBuilder AddAzureSearchClient,AddKeyedAzureSearchClient connectionName @Azure:Search:Documents",
+            Defaults = OfAzure,
+            Services = ["SearchIndexClient", "SearchClient"],
+        },
+        new(Server.KeyVault, ["KeyVault"], ["Azure.Security.KeyVault"])
+        {
+            Clients = "on IHostApplicationBuilder AddAzureKeyVaultClient,AddKeyedAzureKeyVaultClient connectionName @Azure:Security:KeyVault",
+            Defaults = OfAzure,
+            Services = ["SecretClient"],
+        },
+        new(Server.KeyVault, ["KeyVault"], ["Azure.Security.KeyVault"])
+        {
+            Clients = "on IHostApplicationBuilder AddAzureKeyVaultKeyClient,AddKeyedAzureKeyVaultKeyClient,AddAzureKeyVaultCertificateClient,AddKeyedAzureKeyVaultCertificateClient connectionName",
+            Defaults = OfAzure,
+            Services = ["KeyClient", "CryptographyClient", "CertificateClient"],
+        },
+        new(Server.KeyVault, ["KeyVault"], ["Azure.Security.KeyVault"])
+        {
+            Clients = "on IConfigurationManager AddAzureKeyVaultSecrets connectionName",
+            IsNeededAtStart = true,
+            IsSpared = true,
+        },
+        new(Server.LanguageModel, ["OpenAI"], ["OpenAI", "Azure.AI.OpenAI"])
+        {
+            Clients = "on IHostApplicationBuilder AddOpenAIClient,AddKeyedOpenAIClient,AddAzureOpenAIClient,AddKeyedAzureOpenAIClient,AddOpenAIClientFromConfiguration,AddKeyedOpenAIClientFromConfiguration connectionName",
+            Defaults = OfOpenAI,
+            Services = ["OpenAIClient", "AzureOpenAIClient", "ChatClient", "EmbeddingClient", "ImageClient", "AudioClient", .. Models],
+        },
+        new(Server.LanguageModel, ["Azure.AI.Inference"], ["Azure.AI.Inference"])
+        {
+            Clients = "on IHostApplicationBuilder AddAzureChatCompletionsClient,AddKeyedAzureChatCompletionsClient,AddAzureEmbeddingsClient,AddKeyedAzureEmbeddingsClient connectionName",
+            Defaults = OfAzure,
+            Services = ["ChatCompletionsClient", "EmbeddingsClient", .. Models],
+        },
+        new(Server.LanguageModel, ["Ollama"], ["OllamaSharp"])
+        {
+            Clients = "on IHostApplicationBuilder AddOllamaApiClient,AddKeyedOllamaApiClient,AddOllamaSharpChatClient,AddKeyedOllamaSharpChatClient,AddOllamaSharpEmbeddingGenerator,AddKeyedOllamaSharpEmbeddingGenerator connectionName",
+            Services = ["IOllamaApiClient", .. Models],
+        },
+        new(Server.Milvus, ["Milvus"], ["Milvus.Client"])
+        {
+            Clients = "on IHostApplicationBuilder AddMilvusClient,AddKeyedMilvusClient connectionName @Milvus:Client",
+            Services = ["MilvusClient", "MilvusCollection"],
+        },
+        new(Server.Meilisearch, ["Meilisearch"], ["Meilisearch"])
+        {
+            Clients = "on IHostApplicationBuilder AddMeilisearchClient,AddKeyedMeilisearchClient connectionName @Meilisearch:Client",
+            Calls = new("Index", "SearchAsync AddDocumentsAsync UpdateDocumentsAsync GetDocumentAsync GetDocumentsAsync DeleteOneDocumentAsync DeleteDocumentsAsync"),
+            Services = ["MeilisearchClient"],
+        },
+        new(Server.RavenDb, ["RavenDB"], ["Raven.Client"])
+        {
+            Clients = "on IHostApplicationBuilder AddRavenDBClient,AddKeyedRavenDBClient connectionName @RavenDB:Client",
+            Services = ["IDocumentStore", "IDocumentSession", "IAsyncDocumentSession"],
+        },
+        new(Server.SurrealDb, ["Surreal"], ["SurrealDb.Net"])
+        {
+            Clients = "on IHostApplicationBuilder AddSurrealClient,AddKeyedSurrealClient connectionName @Surreal:Client",
+            Services = ["ISurrealDbClient", "SurrealDbClient", "ISurrealDbSession", "SurrealDbSession"],
+        },
+        new(Server.EventStore, ["KurrentDB"], ["KurrentDB.Client"])
+        {
+            Clients = "on IHostApplicationBuilder AddKurrentDBClient,AddKeyedKurrentDBClient connectionName @KurrentDB:Client",
+            Services = ["KurrentDBClient"],
+        },
+        new(Server.Minio, ["Minio"], ["Minio"])
+        {
+            Clients = "on IHostApplicationBuilder AddMinioClient connectionName",
+            Services = ["IMinioClient", "IMinioClientFactory"],
+        },
+        new(Server.RabbitMq, ["MassTransit.RabbitMQ"], ["MassTransit"])
+        {
+            Clients = "on IHostApplicationBuilder AddMassTransitRabbitMq connectionName",
+            Services = ["IBus", "IPublishEndpoint", "ISendEndpointProvider", "IRequestClient"],
+            Askers = ["IConsumer"],
+        },
+        new(Server.OpenId, ["Keycloak"], [])
+        {
+            Clients = "on AuthenticationBuilder AddKeycloakJwtBearer serviceName",
+            Doubt = WithoutKeys,
+        },
+        new(Server.OpenId, ["Keycloak"], [])
+        {
+            Clients = "on AuthenticationBuilder AddKeycloakOpenIdConnect serviceName",
+            Doubt = WithoutLogin,
+        },
     ];
 
     private static SdkDefaults OfAmazon(int retries, double seconds) =>

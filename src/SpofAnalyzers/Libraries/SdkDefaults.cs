@@ -1,6 +1,6 @@
 namespace Spof.Libraries;
 
-/// <summary>What a library does by itself about a server that refuses, answers 503 or is silent. Run, not read: another version may do otherwise.</summary>
+/// <summary>What a library does by itself about a server that refuses, answers 503 or is silent. Run, not read, unless it says so: another version may do otherwise.</summary>
 /// <param name="Seen">The library and the version that was run, on Linux with .NET 10.</param>
 /// <param name="Retries">How often it repeats a request.</param>
 /// <param name="ChangedBy">Names by which code sets something else.</param>

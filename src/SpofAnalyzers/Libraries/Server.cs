@@ -72,6 +72,14 @@ internal sealed record Server(string Name, string? Product, ServerKind Kind, Con
     public static readonly Server Neo4J = Row(new("Neo4j", "Neo4j", ServerKind.Database));
     public static readonly Server Qdrant = Row(new("Qdrant", "Qdrant", ServerKind.Database));
     public static readonly Server EventStore = Row(new("EventStore", "EventStoreDB", ServerKind.Database));
+    public static readonly Server Milvus = Row(new("Milvus", "Milvus", ServerKind.Database));
+    public static readonly Server RavenDb = Row(new("RavenDb", "RavenDB", ServerKind.Database));
+    public static readonly Server SurrealDb = Row(new("SurrealDb", "SurrealDB", ServerKind.Database));
+    public static readonly Server Meilisearch = Row(new("Meilisearch", "Meilisearch", ServerKind.SearchEngine));
+    public static readonly Server AzureSearch = Row(new("AzureSearch", "AI Search", ServerKind.SearchEngine));
+    public static readonly Server EventHubs = Row(new("EventHubs", "Azure Event Hubs", ServerKind.Broker, ConnectionProvider.ServiceBus));
+    public static readonly Server KeyVault = Row(new("KeyVault", "Key Vault", ServerKind.Service));
+    public static readonly Server LanguageModel = Row(new("LanguageModel", null, ServerKind.Service));
     public static readonly Server Database = Row(new("Database", "database", ServerKind.Database));
     public static readonly Server Minio = Row(new("Minio", "MinIO", ServerKind.ObjectStore));
     public static readonly Server Mqtt = Row(new("Mqtt", "MQTT", ServerKind.Broker));

@@ -189,6 +189,38 @@ public sealed class LibraryTableTests
         { "Ftp files", "new FluentFTP.AsyncFtpClient(\"files\")", "FluentFTP", "namespace FluentFTP; public class AsyncFtpClient(string host) { public string Text => host; }" },
     };
 
+    /// <summary>Of the rows that only an integration of Aspire makes: what is connected to, the method, and its assembly.</summary>
+    public static TheoryData<string, string, string> Integrations => new()
+    {
+        { "EventHubs", "AddAzureEventHubProducerClient", "Aspire.Azure.Messaging.EventHubs" },
+        { "EventHubs", "AddAzureEventProcessorClient", "Aspire.Azure.Messaging.EventHubs" },
+        { "AzureSearch", "AddAzureSearchClient", "Aspire.Azure.Search.Documents" },
+        { "KeyVault", "AddAzureKeyVaultClient", "Aspire.Azure.Security.KeyVault" },
+        { "KeyVault", "AddAzureKeyVaultKeyClient", "Aspire.Azure.Security.KeyVault" },
+        { "KeyVault", "AddAzureKeyVaultSecrets", "Aspire.Azure.Security.KeyVault" },
+        { "LanguageModel", "AddAzureOpenAIClient", "Aspire.Azure.AI.OpenAI" },
+        { "LanguageModel", "AddAzureChatCompletionsClient", "Aspire.Azure.AI.Inference" },
+        { "LanguageModel", "AddOllamaApiClient", "CommunityToolkit.Aspire.OllamaSharp" },
+        { "Milvus", "AddMilvusClient", "Aspire.Milvus.Client" },
+        { "Meilisearch", "AddMeilisearchClient", "CommunityToolkit.Aspire.Meilisearch" },
+        { "RavenDb", "AddRavenDBClient", "CommunityToolkit.Aspire.RavenDB.Client" },
+        { "SurrealDb", "AddSurrealClient", "CommunityToolkit.Aspire.SurrealDb" },
+        { "EventStore", "AddKurrentDBClient", "CommunityToolkit.Aspire.KurrentDB" },
+        { "Minio", "AddMinioClient", "CommunityToolkit.Aspire.Minio.Client" },
+        { "RabbitMq", "AddMassTransitRabbitMq", "CommunityToolkit.Aspire.MassTransit.RabbitMQ" },
+        { "OpenId", "AddKeycloakJwtBearer", "Aspire.Keycloak.Authentication" },
+        { "OpenId", "AddKeycloakOpenIdConnect", "Aspire.Keycloak.Authentication" },
+    };
+
+    private static FactProbe ProbeOfIntegration(string method, string assembly)
+    {
+        var (receiver, type, name) = method == "AddAzureKeyVaultSecrets" ? (".Configuration", "Configuration.IConfigurationManager", "connectionName")
+            : method.Contains("Keycloak", StringComparison.Ordinal) ? (".Services.AddAuthentication()", "AspNetCore.Authentication.AuthenticationBuilder", "serviceName")
+            : ("", "IHostApplicationBuilder", "connectionName");
+        return Probe($"WebApplication.CreateBuilder(){receiver}.{method}(\"one\")", assembly,
+            $"namespace Microsoft.Extensions.Hosting; public static class Setup {{ public static void {method}(this {type} builder, string {name}) {{ }} }}");
+    }
+
     private static string Hangfire(string storage) => "new HangfireConfiguration()." + storage;
 
     private static string HangfireStorage(string method, string parameter) => $$"""
@@ -210,10 +242,19 @@ public sealed class LibraryTableTests
         Assert.Equal(expected, $"{fact.Server} {fact.Address.Text ?? "?"}");
     }
 
+    [Theory]
+    [MemberData(nameof(Integrations))]
+    public void An_integration_is_found_with_its_name(string server, string method, string assembly)
+    {
+        var fact = Assert.Single(ProbeOfIntegration(method, assembly).Connections);
+        Assert.Equal((server, server == "OpenId" ? "https+http://one" : "ConnectionStrings:one"), (fact.Server.Name, fact.Address.Key ?? fact.Address.Text));
+    }
+
     [Fact]
     public void Every_row_that_makes_a_connection_has_a_sample()
     {
-        var sampled = Samples.Select(s => s.Data).SelectMany(s => Probe(s.Item2, s.Item3, s.Item4).Libraries).ToHashSet();
+        var sampled = Samples.Select(s => s.Data).SelectMany(s => Probe(s.Item2, s.Item3, s.Item4).Libraries)
+            .Concat(Integrations.Select(s => s.Data).SelectMany(s => ProbeOfIntegration(s.Item2, s.Item3).Libraries)).ToHashSet();
         Assert.Equal([], LibraryTable.Rows.Where(l => l.Clients.Length > 0 && !sampled.Contains(l)).Select(l => $"{l.Server} through {string.Join(' ', l.Packages)}"));
     }
 }
