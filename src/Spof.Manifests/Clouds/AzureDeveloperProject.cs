@@ -7,7 +7,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds;
 
-/// <summary>An <c>azure.yaml</c> of the Azure Developer CLI. It deploys nothing by itself: it says which project goes into which resource.</summary>
+/// <summary>An <c>azure.yaml</c> of the Azure Developer CLI. It says which project goes into which resource, and may declare these.</summary>
 internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestReading reading)
 {
     private readonly YamlNode? _root = file.Yaml.Documents.FirstOrDefault();
@@ -36,7 +36,8 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
     {
         reading.AddInput(file.Path, "azure developer cli");
         reading.AddGaps(file.Yaml.Errors.Select(error => error.ToGap()));
-        foreach (var service in Services.Where(s => !reading.Targets.Exists(t => t.Kind == TargetKind.Aspire && (ProjectOf(s) == t.RenderedFrom[0] || ProjectOf(s) == RootedPath.Folder(t.RenderedFrom[0])))))
+        DeclareResources();
+        foreach (var service in Services.Where(s => !IsAppHost(s)))
         {
             var (project, isFound) = (ProjectOf(service), false);
             var build = project is null ? null : new BuildDeclaration(RootedPath.Folder(project), "", null, [project], new(EvidenceLayer.Manifest, service.Value["project"]!.At, $"the code of '{service.Key}'"), null);
@@ -59,6 +60,28 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
 
     [GeneratedRegex(@"^ *minReplicas: *(\S*)", RegexOptions.Multiline)]
     private static partial Regex MinReplicas();
+
+    private bool IsAppHost(YamlEntry service) =>
+        reading.Targets.Exists(t => t.Kind == TargetKind.Aspire && (ProjectOf(service) == t.RenderedFrom[0] || ProjectOf(service) == RootedPath.Folder(t.RenderedFrom[0])));
+
+    /// <summary>Templates in the folder for them, and an app host, are deployed in place of <c>resources:</c>.</summary>
+    private void DeclareResources()
+    {
+        var module = RootedPath.Join(Infrastructure ?? "", _root?.Find("infra", "module")?.Text ?? "main") + ".";
+        if (_root?["resources"] is not { } written || Infrastructure is null || Services.Any(IsAppHost) || reading.Files.In(Infrastructure).Any(path => path.StartsWith(module, StringComparison.Ordinal)))
+        {
+            return;
+        }
+
+        var evaluation = new Evaluation(reading, new(), "Azure Developer CLI", file.Start);
+        var target = new TargetDeclaration { Id = $"azd:{file.Folder}".TrimEnd(':'), Kind = TargetKind.Arm, Name = file.Path, RenderedFrom = [file.Path] };
+        evaluation.Try(null, () => target = new CloudTarget(new AzureDeveloperResources(evaluation.Budget.Walk(YamlConversion.Plain.ToValue(written)).Entries, evaluation).Declare(), evaluation).Declare(target));
+        reading.AddGaps(evaluation.Gaps);
+        if (!target.Workloads.IsEmpty)
+        {
+            reading.AddTarget(target);
+        }
+    }
 
     /// <summary>Its project file; of a service in another language its folder.</summary>
     private string? ProjectOf(YamlEntry service) => RootedPath.Resolve(file.Folder, service.Value["project"]?.Text ?? "/") is var path ? AppHost.ProjectAt(path, reading.Files) ?? path : null;

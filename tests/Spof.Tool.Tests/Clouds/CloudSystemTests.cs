@@ -194,6 +194,23 @@ public sealed class CloudSystemTests
         Assert.Equal(verdict, Verdict(scan));
     }
 
+    [Theory]
+    [InlineData("host.containerapp", "other.txt", "desk loans")]
+    [InlineData("host.appservice", "other.txt", "desk loans")]
+    [InlineData("host.containerapp", "infra/main.bicep", "")]
+    public async Task The_resources_of_azure_yaml_are_deployed_unless_there_are_templates(string host, string file, string points)
+    {
+        var system = new SmallSystem().File(file, "").File("azure.yaml", $$"""
+            services: { desk: { project: ./desk } }
+            resources:
+              desk: { type: {{host}}, port: 80, uses: [loans] }
+              loans: { type: db.postgres }
+              hot: { type: db.redis }
+            """).Program("desk", "", """app.MapGet("/", () => Npgsql.NpgsqlDataSource.Create(builder.Configuration["POSTGRES_URL"]!).OpenConnection());""", "", "Npgsql@10.0.3");
+
+        Assert.Equal(points, string.Join(' ', (await system.SinglePointsAsync()).Select(f => f.NodeName)));
+    }
+
     private static SmallSystem Desk(bool hasStandby, params (string Path, string Text)[] files) => files.Aggregate(
         new SmallSystem().File("azure.yaml", files[0].Path.EndsWith(".bicep", StringComparison.Ordinal) ? "services: { web: { project: ./desk } }" : "")
             .Program("desk", "", """app.MapGet("/", () => Npgsql.NpgsqlDataSource.Create(builder.Configuration.GetConnectionString("Loans")!).OpenConnection());""", "", "Npgsql@10.0.3"),
