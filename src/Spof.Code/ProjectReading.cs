@@ -41,6 +41,8 @@ internal sealed class ProjectReading(ProjectFile file)
     /// <summary>What starts work in it, and what each needs; none for a library.</summary>
     public ImmutableArray<ProgramEntry> Entries { get; set; } = [];
 
+    public ImmutableArray<Gap> EntryGaps { get; set; } = [];
+
     public ImmutableArray<MessageUse> Messages { get; set; } = [];
 
     public bool AsksForQuorumQueues { get; set; }
@@ -63,7 +65,7 @@ internal sealed class ProjectReading(ProjectFile file)
 
     /// <summary>An app host is evaluated without its packages.</summary>
     public IEnumerable<Gap> Gaps =>
-        [.. File.Gaps, .. References.Gaps.Where(_ => File.Kind != ProjectKind.AppHost), .. Sources.Gaps, .. Configuration.Gaps, .. AnalyzerConfig?.Gaps ?? [], .. Catalogues.Gaps];
+        [.. File.Gaps, .. References.Gaps.Where(_ => File.Kind != ProjectKind.AppHost), .. Sources.Gaps, .. Configuration.Gaps, .. AnalyzerConfig?.Gaps ?? [], .. Catalogues.Gaps, .. EntryGaps];
 
     public void Compile(IEnumerable<CSharpCompilation> referenced) =>
         Compilation = CSharpCompilation.Create(

@@ -83,7 +83,7 @@ internal sealed partial class DaprCalls
     public EntryFact Complete(EntryFact fact)
     {
         var entry = fact.Entry;
-        var own = _uses.FindAll(use => use.IsOfRoute && entry.Form == EntryForm.Route && (use.At.Contains(entry.At) || entry.At.Contains(use.At)));
+        var own = _uses.FindAll(use => use.IsOfRoute && entry.Form == EntryForm.Route && (use.Taker is { } taker ? taker == entry : use.At.Contains(entry.At) || entry.At.Contains(use.At)));
         var ids = own.Select(IdOf).ToHashSet();
         return fact with
         {
@@ -91,6 +91,31 @@ internal sealed partial class DaprCalls
             Needs = [.. own.DistinctBy(IdOf).Select(use => new EntryNeedFact(IdOf(use), Need.Hard, null, [use.Place])), .. fact.Needs.Where(need => !ids.Contains(need.Dependency))],
         };
     }
+
+    /// <summary>True for the route at which the sidecar asks for the subscriptions of the program.</summary>
+    public static bool ListsSubscriptions(Entry entry) => entry.Name.Split(' ', 2) is ["GET" or "ANY", var path] && path.Equals("/dapr/subscribe", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Takes up the subscriptions that such a route writes out. It stands itself for those that cannot be read, and then the answer is false.</summary>
+    public bool AddSubscriptions(Entry page, IReadOnlyList<Entry> entries)
+    {
+        var listed = (from made in page.At.DescendantNodes()
+                      where made is AnonymousObjectCreationExpressionSyntax or InitializerExpressionSyntax && MemberOf(made, "pubsubname") is not null
+                      let paths = made.DescendantNodesAndSelf().SelectMany(part => new[] { MemberOf(part, "route"), MemberOf(part, "default"), MemberOf(part, "path") }).OfType<ExpressionSyntax>()
+                      from path in paths.Select(TextOf).DefaultIfEmpty()
+                      let taker = entries.FirstOrDefault(e => e.Name.Split(' ', 2) is ["POST" or "ANY", var own] && own.Equals("/" + path?.Trim('/'), StringComparison.OrdinalIgnoreCase))
+                      select Naming(Technology.DaprPubSub, made, MemberOf(made, "pubsubname")) with { IsOfRoute = true, Topic = NameIn(MemberOf(made, "topic")), Taker = path is null ? page : taker ?? page })
+            .DefaultIfEmpty(new(Technology.DaprPubSub, page.At, null) { IsOfRoute = true, Taker = page }).ToList();
+        _uses.AddRange(listed);
+        return listed.TrueForAll(use => use.Taker != page);
+    }
+
+    /// <summary>The value of a member of an object, whatever the case of its name.</summary>
+    private static ExpressionSyntax? MemberOf(SyntaxNode made, string name) => made.ChildNodes().Select(member => member switch
+    {
+        AnonymousObjectMemberDeclaratorSyntax own => (Name: LastName(own.NameEquals?.Name ?? own.Expression), Value: own.Expression),
+        AssignmentExpressionSyntax set => (Name: LastName(set.Left), Value: set.Right),
+        _ => default,
+    }).FirstOrDefault(member => name.Equals(member.Name, StringComparison.OrdinalIgnoreCase)).Value;
 
     [GeneratedRegex(@"\bv1\.0(?:-\w+)?/(?<block>state|publish|bindings|secrets|configuration|invoke)/(?<name>[^/?]+)(?:/(?<topic>[\w.-]+))?")]
     private static partial Regex SidecarPath();
@@ -263,6 +288,9 @@ internal sealed partial class DaprCalls
 
         /// <summary>True where the sidecar asks it and then calls the program.</summary>
         public bool IsOfRoute { get; init; }
+
+        /// <summary>The route that takes its messages, where it does not stand at that route.</summary>
+        public Entry? Taker { get; init; }
 
         public Location Place => (At is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access } ? access.Name : At).GetLocation();
     }

@@ -27,7 +27,6 @@ internal static class ProgramEntries
         var dapr = parts.Any(DaprCalls.MayBeIn) || DaprCalls.MayAskSidecar(dependencies) ? new DaprCalls(code, program.File.LogicalName) : null;
         if (dapr is not null)
         {
-            program.DaprDependencies = [.. dapr.Dependencies];
             program.SidecarClients = dependencies.Where(dapr.StandsFor).Select(d => d.Id).ToHashSet();
             code = new ProgramCode(trees, [.. dependencies.Where(d => !program.SidecarClients.Contains(d.Id)), .. dapr.Called], cancellationToken);
         }
@@ -35,7 +34,15 @@ internal static class ProgramEntries
         // A worker that starts no server answers none of the routes that its libraries declare.
         var serves = program.File.Kind != ProjectKind.Worker
             || Servers.Any(name => trees.Any(t => NameMentions.MentionsOfName(name, t, cancellationToken).Any(n => n.Parent is ExpressionSyntax or AttributeSyntax)));
-        var entries = EntryFacts.Extract(code, program.Sources.All).Select(e => dapr?.Complete(e) ?? e).Where(e => serves || e.Entry.Form != EntryForm.Route);
+        var facts = EntryFacts.Extract(code, program.Sources.All);
+        if (serves && facts.Select(f => f.Entry).FirstOrDefault(DaprCalls.ListsSubscriptions) is { } page
+            && !(dapr ??= new(code, program.File.LogicalName)).AddSubscriptions(page, [.. facts.Select(f => f.Entry)]))
+        {
+            program.EntryGaps = [new(EvidenceMap.ToEvidence(page.At.GetLocation())!.At, "Not all subscriptions at '/dapr/subscribe' could be read: which routes take messages is not known.")];
+        }
+
+        program.DaprDependencies = [.. dapr?.Dependencies ?? []];
+        var entries = facts.Select(e => dapr?.Complete(e) ?? e).Where(e => serves || e.Entry.Form != EntryForm.Route);
         program.Entries = [.. entries.Select(Map).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)];
         var messages = new MessageFacts(code);
         program.AsksForQuorumQueues = messages.AsksForQuorumQueues();

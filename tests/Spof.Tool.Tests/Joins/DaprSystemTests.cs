@@ -84,6 +84,20 @@ public sealed class DaprSystemTests
     }
 
     [Theory]
+    [InlineData("""new[] { new { pubsubname = "events", topic = "due", route = "due" } }""", "/due", false)]
+    [InlineData("""new[] { new { PubsubName = "events", Topic = "due", Routes = new { Default = "/due" } } }""", "/due", false)]
+    [InlineData("""File.ReadAllText("topics.json")""", "/dapr/subscribe", true)]
+    public async Task Subscriptions_that_a_program_lists_by_hand_are_read_or_a_gap(string list, string consumer, bool isGap)
+    {
+        var scan = await new SmallSystem().Dapr("desk", 2).Deploy("queue", 1, image: "rabbitmq:4")
+            .Program("desk", "", $"""app.MapGet("/", () => 1); app.MapPost("/due", () => 1); app.MapGet("/dapr/subscribe", () => {list});""")
+            .Object("dapr.io/v1alpha1", "Component", "events", "spec: { type: pubsub.rabbitmq, metadata: [{ name: connectionString, value: 'amqp://queue:5672' }] }").ScanAsync();
+
+        Assert.Contains(scan.Findings, f => f.NodeName == "queue" && f.Stops.Contains("code:desk#consume " + consumer));
+        Assert.Equal(isGap, scan.System.Gaps.Any(g => g.Reason.Contains("/dapr/subscribe", StringComparison.Ordinal)));
+    }
+
+    [Theory]
     [InlineData("loans", 4)]
     [InlineData("other", 1)]
     public async Task A_named_policy_stands_before_the_default(string target, int retries)
