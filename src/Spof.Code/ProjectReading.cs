@@ -57,8 +57,8 @@ internal sealed class ProjectReading(ProjectFile file)
     /// <summary>True when a web or worker project is this project or references it.</summary>
     public bool RunsInServer { get; set; }
 
-    /// <summary>Tests depend on nothing that a system in production would miss.</summary>
-    public bool HasFacts => File.Kind != ProjectKind.Test;
+    /// <summary>Tests depend on nothing that a system in production would miss, and the rules about an app host need its library.</summary>
+    public bool HasFacts => File.Kind != ProjectKind.Test && (File.Kind != ProjectKind.AppHost || References.References.Any(r => Path.GetFileName(r.Display) == "Aspire.Hosting.dll"));
 
     /// <summary>Calls that may name an endpoint and could neither be bound to a symbol nor told by their name.</summary>
     public int UnknownCalls => Facts.Candidates - Facts.Bound - Facts.MatchedByName;

@@ -73,13 +73,16 @@ internal sealed class ProjectOrder
         }
     }
 
+    /// <summary>An app host refers to the programs that it starts; their code is no part of it.</summary>
+    private static bool Starts(ProjectFile project, ProjectFile other) => project.Kind == ProjectKind.AppHost && other.Kind != ProjectKind.Library;
+
     private void Finish(ProjectFile project)
     {
         var closure = new List<ProjectFile>();
         var seen = new HashSet<string>(ScanRoot.PathComparer);
         foreach (var path in project.ProjectReferences)
         {
-            if (_closures.TryGetValue(path, out var indirect))
+            if (_closures.TryGetValue(path, out var indirect) && !Starts(project, _projects[path]))
             {
                 foreach (var one in indirect.Append(_projects[path]))
                 {
