@@ -27,6 +27,46 @@ public sealed class AspireSystemTests
     }
 
     [Theory]
+    [InlineData("AzureEventHubs", "AddAzureEventHubProducerClient", "EventHubProducerClient", "Aspire.Azure.Messaging.EventHubs", "/use 3, probe")]
+    [InlineData("AzureSearch", "AddAzureSearchClient", "SearchIndexClient", "Aspire.Azure.Search.Documents", "/use 1, probe")]
+    [InlineData("AzureKeyVault", "AddAzureKeyVaultClient", "SecretClient", "Aspire.Azure.Security.KeyVault", "/use 3, probe")]
+    [InlineData("AzureOpenAI", "AddAzureOpenAIClient", "ChatClient", "Aspire.Azure.AI.OpenAI", "/use 3")]
+    [InlineData("Ollama", "AddOllamaApiClient", "IChatClient", "CommunityToolkit.Aspire.OllamaSharp", "/use ")]
+    [InlineData("Milvus", "AddMilvusClient", "MilvusClient", "Aspire.Milvus.Client", "/use , probe")]
+    public async Task Only_the_route_that_uses_the_client_of_an_integration_needs_its_resource(string resource, string method, string client, string package, string needs)
+    {
+        var scan = await Host($"""desk.WithReference(b.Add{resource}("one")).WithHttpProbe(ProbeType.Liveness, "/health");""").Imports("desk", client == "ChatClient" ? ["OpenAI.Chat"] : [])
+            .File("desk/appsettings.json", """{ "Aspire": { "Azure": { "Search": { "Documents": { "ClientOptions": { "Retry": { "MaxRetries": 1 } } } } } } }""")
+            .Program("desk", $"""builder.{method}("one");""", $"""app.MapGet("/use", ({client} c) => c.SendAsync()); app.MapGet("/idle", () => 1); app.MapHealthChecks("/health");""", "", package).ScanAsync();
+
+        var target = scan.System.Targets[0];
+        Assert.Equal(needs, string.Join(", ", target.Dependencies.Where(d => d is { Targets: ["aspire:one"], Strength: Strength.Hard })
+            .Select(d => d.Weakness is null ? $"{d.From.Split(' ')[^1]} {d.Client!.Retries}" : "probe").Order(StringComparer.Ordinal)));
+        Assert.DoesNotContain(target.Components, c => c.Kind == ComponentKind.ThirdParty);
+    }
+
+    [Theory]
+    [InlineData("AzureKeyVault", """builder.Configuration.AddAzureKeyVaultSecrets("one");""", "Aspire.Azure.Security.KeyVault", "Startup Hard")]
+    [InlineData("Keycloak", """builder.Services.AddAuthentication().AddKeycloakJwtBearer("one", "staff");""", "Aspire.Keycloak.Authentication", "Request Unknown")]
+    public async Task Secrets_are_needed_to_start_and_a_login_server_perhaps(string resource, string setup, string package, string needs)
+    {
+        var scan = await Host($"""desk.WithReference(b.Add{resource}("one"));""").Program("desk", setup, """app.MapGet("/", () => 1);""", "", package).ScanAsync();
+
+        Assert.Equal(needs, string.Join(", ", scan.System.Targets[0].Dependencies.Where(d => d is { Targets: ["aspire:one"], Code.IsEmpty: false, Strength: not Strength.Soft }).Select(d => $"{d.Phase} {d.Strength}")));
+    }
+
+    [Fact]
+    public async Task The_programs_that_an_app_host_starts_do_not_run_in_one_process()
+    {
+        var scan = await new SmallSystem().File("host/host.csproj", """
+            <Project Sdk="Aspire.AppHost.Sdk/13.6.5"><ItemGroup><ProjectReference Include="../desk/desk.csproj" /><ProjectReference Include="../blog/blog.csproj" /></ItemGroup></Project>
+            """).File("host/AppHost.cs", """var b = DistributedApplication.CreateBuilder(args); b.AddProject<Projects.desk>("desk");""")
+            .Program("desk", """builder.AddMilvusClient("one");""", "", "", "Aspire.Milvus.Client").Program("blog", "", """app.MapGet("/", (MilvusClient c) => 1);""").ScanAsync();
+
+        Assert.NotEmpty(scan.System.Projects.Single(p => p.AssemblyName == "desk").Dependencies.Single().Unknowns);
+    }
+
+    [Theory]
     [InlineData("", true)]
     [InlineData(", s => s.DisableRetry = true", false)]
     public async Task A_context_retries_unless_that_is_switched_off(string settings, bool retries)
