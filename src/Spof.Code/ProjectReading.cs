@@ -33,10 +33,15 @@ internal sealed class ProjectReading(ProjectFile file)
     /// <summary>Of a program: what it asks through its sidecar, with all its libraries.</summary>
     public ImmutableArray<CodeDependency> DaprDependencies { get; set; } = [];
 
+    /// <summary>Ids of its clients of HTTP for which those stand.</summary>
+    public IReadOnlySet<string> SidecarClients { get; set; } = ImmutableHashSet<string>.Empty;
+
     public ImmutableArray<StateHolder> State { get; private set; } = [];
 
     /// <summary>What starts work in it, and what each needs; none for a library.</summary>
     public ImmutableArray<ProgramEntry> Entries { get; set; } = [];
+
+    public ImmutableArray<Gap> EntryGaps { get; set; } = [];
 
     public ImmutableArray<MessageUse> Messages { get; set; } = [];
 
@@ -52,15 +57,15 @@ internal sealed class ProjectReading(ProjectFile file)
     /// <summary>True when a web or worker project is this project or references it.</summary>
     public bool RunsInServer { get; set; }
 
-    /// <summary>Tests depend on nothing that a system in production would miss.</summary>
-    public bool HasFacts => File.Kind != ProjectKind.Test;
+    /// <summary>Tests depend on nothing that a system in production would miss, and the rules about an app host need its library.</summary>
+    public bool HasFacts => File.Kind != ProjectKind.Test && (File.Kind != ProjectKind.AppHost || References.References.Any(r => Path.GetFileName(r.Display) == "Aspire.Hosting.dll"));
 
     /// <summary>Calls that may name an endpoint and could neither be bound to a symbol nor told by their name.</summary>
     public int UnknownCalls => Facts.Candidates - Facts.Bound - Facts.MatchedByName;
 
     /// <summary>An app host is evaluated without its packages.</summary>
     public IEnumerable<Gap> Gaps =>
-        [.. File.Gaps, .. References.Gaps.Where(_ => File.Kind != ProjectKind.AppHost), .. Sources.Gaps, .. Configuration.Gaps, .. AnalyzerConfig?.Gaps ?? [], .. Catalogues.Gaps];
+        [.. File.Gaps, .. References.Gaps.Where(_ => File.Kind != ProjectKind.AppHost), .. Sources.Gaps, .. Configuration.Gaps, .. AnalyzerConfig?.Gaps ?? [], .. Catalogues.Gaps, .. EntryGaps];
 
     public void Compile(IEnumerable<CSharpCompilation> referenced) =>
         Compilation = CSharpCompilation.Create(

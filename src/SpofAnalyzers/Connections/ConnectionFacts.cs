@@ -152,7 +152,7 @@ internal static class ConnectionFacts
     /// <summary>Aspire: <c>builder.AddNpgsqlDbContext&lt;T&gt;("db")</c> reads <c>ConnectionStrings:db</c>.</summary>
     private static MadeConnection? OfName(IInvocationOperation call, ClientApi api, FactContext context, CancellationToken cancellationToken)
     {
-        var argument = call.Arguments.FirstOrDefault(a => a.Parameter?.Name is "connectionName" or "name");
+        var argument = call.Arguments.FirstOrDefault(a => a.Parameter?.Name == "name" || a.Parameter?.Name == api.Carriers[0]);
         if (argument is null)
         {
             return null;
@@ -160,11 +160,13 @@ internal static class ConnectionFacts
 
         var name = new AddressWalk(context, cancellationToken).FullText(argument.Value);
         var location = argument.Value.Syntax.GetLocation();
-        var address = name is null
-            ? AddressFact.Unknown("the connection name is computed", location)
-            : new AddressFact { Source = AddressSource.ConfigurationKey, Key = ConfigurationKey.ConnectionStrings + name, Location = location };
-        return new(api, address, [], call);
+        return new(api, name is null ? AddressFact.Unknown("the connection name is computed", location) : AddressOfName(api, name, location), [], call);
     }
+
+    /// <summary>Where an integration connects that is given this name.</summary>
+    public static AddressFact AddressOfName(ClientApi api, string name, Location location) => api.IsDiscovered
+        ? new() { Source = AddressSource.ServiceDiscovery, Text = "https+http://" + name, Location = location }
+        : new() { Source = AddressSource.ConfigurationKey, Key = ConfigurationKey.ConnectionStrings + name, Location = location };
 
     /// <param name="made">The connection.</param>
     /// <param name="path">The way that leads to it from another project.</param>
@@ -174,8 +176,9 @@ internal static class ConnectionFacts
     private static ConnectionFact Fact(MadeConnection made, SetupPath? path, ConnectionUses? uses, FactContext context, CancellationToken cancellationToken)
     {
         var (api, address, found, operation) = made;
-        string[] options = [.. ConnectionSettings.BroughtBy(api, operation.Syntax), .. found, .. ConnectionSettings.Around(operation, context)];
         var contextType = ConnectionNames.ContextType(operation, context) ?? (path is null ? null : ConnectionNames.ContextType(path.Call, context));
+        var setup = new ClientSetup(api, operation.Syntax, contextType?.Name, cancellationToken);
+        string[] options = [.. setup.Options, .. found, .. ConnectionSettings.Around(operation, context)];
         var phase = uses is not null ? ConnectionPhase.PhaseOfConnection(operation, contextType, options, context, cancellationToken) : UsePhase.Request;
         phase |= api.Library.IsNeededAtStart ? UsePhase.Startup : 0;
         var fact = new ConnectionFact
@@ -190,6 +193,7 @@ internal static class ConnectionFacts
             FailsStart = phase.HasFlag(UsePhase.Startup) && !(ConnectionPhase.Opening(operation) is { } opening && Substitutes.Cover(opening, context, cancellationToken)),
             FailsCaller = uses is not null ? ConnectionFailure.FailsCaller(operation, api, contextType, context, cancellationToken) : null,
             Options = options,
+            Sections = setup.SectionsFor(address),
             Limits = uses is not null ? ConnectionLimits.LimitsOfConnection(operation, api, options, context, cancellationToken) : ConnectionLimits.None,
             IsDevelopmentOnly = path?.IsDevelopmentOnly == true || DevelopmentOnly.Covers(operation),
             IsDefault = UnsetOnly.Covers(operation),

@@ -20,6 +20,19 @@ internal static class LibraryTable
 
     private const string QuartzAddress = "connectionString,=ConnectionString";
 
+    private const string WithoutKeys = "tokens are checked by keys of the login server: an instance that has them goes on, one that starts without them refuses every token";
+
+    private const string WithoutLogin = "nobody can sign in without the login server; who has signed in goes on";
+
+    /// <summary>What stands before any client of a language model.</summary>
+    private static readonly string[] Models = ["IChatClient", "IEmbeddingGenerator", "IChatCompletionService", "ITextEmbeddingGenerationService", "Kernel", "AIAgent", "ChatClientAgent"];
+
+    private static readonly SdkDefaults OfOpenAI = new("OpenAI 2.15", 3, "RetryPolicy", "Transport");
+
+    private static readonly SdkDefaults OfAzure = new("Azure.Core, by its documentation", 3, "MaxRetries", "RetryPolicy", "ConfigureDefaults");
+
+    private static readonly SdkDefaults OfEventHubs = new("Azure.Messaging.EventHubs, by its documentation", 3, "MaximumRetries", "CustomRetryPolicy");
+
     private static readonly ServerCalls HangfireCalls = new(
         "IBackgroundJobClient IRecurringJobManager BackgroundJob RecurringJob", "Enqueue Schedule ContinueJobWith AddOrUpdate Trigger TriggerJob");
 
@@ -37,8 +50,8 @@ internal static class LibraryTable
                 on   DbContextOptionsBuilder        UseAzureSql                             connectionString +retryOnFailure +managed
                 on   IServiceCollection             AddSqlServer                            connectionString
                 on   IServiceCollection             AddAzureSql                             connectionString +retryOnFailure +managed
-                on   IHostApplicationBuilder        AddSqlServerClient,AddKeyedSqlServerClient connectionName
-                on   IHostApplicationBuilder        AddSqlServerDbContext                   connectionName +retryOnFailure
+                on   IHostApplicationBuilder        AddSqlServerClient,AddKeyedSqlServerClient connectionName @Microsoft:Data:SqlClient
+                on   IHostApplicationBuilder        AddSqlServerDbContext                   connectionName +retryOnFailure @Microsoft:EntityFrameworkCore:SqlServer
                 """,
             Told = """
                 set  Microsoft.Data.SqlClient.SqlConnection ConnectionString
@@ -54,8 +67,8 @@ internal static class LibraryTable
                 on   DbContextOptionsBuilder        UseNpgsql                               connectionString
                 on   IServiceCollection             AddNpgsql,AddNpgsqlDataSource,AddNpgsqlSlimDataSource connectionString
                 on   IServiceCollection             AddMultiHostNpgsqlDataSource,AddMultiHostNpgsqlSlimDataSource connectionString +multiHost
-                on   IHostApplicationBuilder        AddNpgsqlDataSource,AddKeyedNpgsqlDataSource,AddAzureNpgsqlDataSource,AddKeyedAzureNpgsqlDataSource connectionName
-                on   IHostApplicationBuilder        AddNpgsqlDbContext,AddAzureNpgsqlDbContext connectionName +retryOnFailure
+                on   IHostApplicationBuilder        AddNpgsqlDataSource,AddKeyedNpgsqlDataSource,AddAzureNpgsqlDataSource,AddKeyedAzureNpgsqlDataSource connectionName @Npgsql
+                on   IHostApplicationBuilder        AddNpgsqlDbContext,AddAzureNpgsqlDbContext connectionName +retryOnFailure @Npgsql:EntityFrameworkCore:PostgreSQL
                 """,
             Told = "set Npgsql.NpgsqlConnectionStringBuilder Host",
             Services = ["NpgsqlDataSource", "NpgsqlConnection", "DbDataSource", "DbConnection", "IDbConnection"],
@@ -67,8 +80,8 @@ internal static class LibraryTable
                 new  MySqlConnector,MySql.Data.MySqlClient MySqlConnection,MySqlDataSourceBuilder,MySqlDataSource connectionString,=ConnectionString
                 on   DbContextOptionsBuilder        UseMySql,UseMySQL                       connectionString
                 on   IServiceCollection             AddMySqlDataSource                      connectionString
-                on   IHostApplicationBuilder        AddMySqlDataSource,AddKeyedMySqlDataSource connectionName
-                on   IHostApplicationBuilder        AddMySqlDbContext                       connectionName +retryOnFailure
+                on   IHostApplicationBuilder        AddMySqlDataSource,AddKeyedMySqlDataSource connectionName @MySqlConnector
+                on   IHostApplicationBuilder        AddMySqlDbContext                       connectionName +retryOnFailure @Pomelo:EntityFrameworkCore:MySql
                 """,
             Told = "set MySqlConnector.MySqlConnectionStringBuilder Server",
             Services = ["MySqlDataSource", "MySqlConnection", "DbDataSource", "DbConnection", "IDbConnection"],
@@ -80,7 +93,8 @@ internal static class LibraryTable
                 new  MongoDB.Driver                 MongoClient                             =Server,=Servers,connectionString,url,settings,host
                 on   DbContextOptionsBuilder        UseMongoDB                              connectionString
                 on   IServiceCollection             AddMongoDB                              connectionString
-                on   IHostApplicationBuilder        AddMongoDBClient,AddKeyedMongoDBClient,AddMongoDbContext connectionName
+                on   IHostApplicationBuilder        AddMongoDBClient,AddKeyedMongoDBClient  connectionName @MongoDB:Driver
+                on   IHostApplicationBuilder        AddMongoDbContext                       connectionName @MongoDB:EntityFrameworkCore
                 """,
             Calls = new("IMongoCollection IMongoDatabase IMongoClient MongoClient", Queries + """
                 First Single Any ForEachAsync ToCursorAsync FindAsync FindSync InsertOne InsertOneAsync InsertMany InsertManyAsync ReplaceOne ReplaceOneAsync
@@ -99,7 +113,7 @@ internal static class LibraryTable
                 on   DbContextOptionsBuilder        UseCosmos                               connectionString,accountEndpoint
                 on   IServiceCollection             AddCosmos                               connectionString
                 on   IHostApplicationBuilder        AddAzureCosmosClient,AddKeyedAzureCosmosClient,AddCosmosDbContext connectionName
-                on   IHostApplicationBuilder        AddAzureCosmosDatabase,AddAzureCosmosContainer,AddKeyedAzureCosmosContainer connectionName
+                on   IHostApplicationBuilder        AddAzureCosmosDatabase,AddKeyedAzureCosmosDatabase,AddAzureCosmosContainer,AddKeyedAzureCosmosContainer connectionName
                 """,
             Calls = new("Container CosmosClient Database FeedIterator", """
                 CreateItemAsync ReadItemAsync UpsertItemAsync ReplaceItemAsync DeleteItemAsync PatchItemAsync ReadManyItemsAsync ReadNextAsync
@@ -137,7 +151,7 @@ internal static class LibraryTable
             Clients = """
                 new  Oracle.ManagedDataAccess.Client OracleConnection                       connectionString,=ConnectionString
                 on   DbContextOptionsBuilder        UseOracle                               connectionString
-                on   IHostApplicationBuilder        AddOracleDatabaseDbContext              connectionName +retryOnFailure
+                on   IHostApplicationBuilder        AddOracleDatabaseDbContext              connectionName +retryOnFailure @Oracle:EntityFrameworkCore
                 """,
         },
         new(Server.Firebird, ["Firebird"], ["FirebirdSql"])
@@ -154,7 +168,7 @@ internal static class LibraryTable
         {
             Clients = """
                 new  Qdrant.Client                  QdrantClient                            host,address
-                on   IHostApplicationBuilder        AddQdrantClient,AddKeyedQdrantClient    connectionName
+                on   IHostApplicationBuilder        AddQdrantClient,AddKeyedQdrantClient    connectionName @Qdrant:Client
                 """,
             Services = ["QdrantClient"],
         },
@@ -220,7 +234,7 @@ internal static class LibraryTable
                 new  Elastic.Clients.Elasticsearch  ElasticsearchClient                     uri,cloudId
                 new  Nest                           ConnectionSettings                      uri,connectionPool,uris,node,nodes,cloudId
                 new  Nest                           ElasticClient                           uri,cloudId
-                on   IHostApplicationBuilder        AddElasticsearchClient,AddKeyedElasticsearchClient connectionName
+                on   IHostApplicationBuilder        AddElasticsearchClient,AddKeyedElasticsearchClient connectionName @Elastic:Clients:Elasticsearch
                 """,
             Calls = new("ElasticsearchClient IElasticClient ElasticClient", Search),
             Services = ["ElasticsearchClient"],
@@ -237,7 +251,7 @@ internal static class LibraryTable
         {
             Clients = """
                 static StackExchange.Redis.ConnectionMultiplexer Connect,ConnectAsync,SentinelConnect,SentinelConnectAsync,ConnectGroupAsync configuration
-                on   IHostApplicationBuilder        AddRedisClient,AddKeyedRedisClient,AddRedisClientBuilder connectionName +abortConnect=false
+                on   IHostApplicationBuilder        AddRedisClient,AddKeyedRedisClient,AddRedisClientBuilder,AddKeyedRedisClientBuilder connectionName +abortConnect=false @StackExchange:Redis
                 """,
             Calls = new("IDatabase IDatabaseAsync", """
                 StringGet StringGetAsync StringSet StringSetAsync HashGet HashGetAsync HashSet HashSetAsync HashGetAllAsync KeyDeleteAsync
@@ -250,7 +264,7 @@ internal static class LibraryTable
         {
             Clients = """
                 on   IServiceCollection             AddStackExchangeRedisCache              =Configuration,=ConfigurationOptions
-                on   IHostApplicationBuilder        AddRedisDistributedCache,AddKeyedRedisDistributedCache connectionName +abortConnect=false
+                on   IHostApplicationBuilder        AddRedisDistributedCache,AddKeyedRedisDistributedCache connectionName +abortConnect=false @StackExchange:Redis
                 """,
             Told = "set Microsoft.Extensions.Caching.StackExchangeRedis.RedisCacheOptions Configuration",
             Calls = new("IDistributedCache HybridCache ISession", """
@@ -269,7 +283,7 @@ internal static class LibraryTable
         {
             Clients = """
                 on   IServiceCollection             AddStackExchangeRedisOutputCache        =Configuration,=ConfigurationOptions
-                on   IHostApplicationBuilder        AddRedisOutputCache,AddKeyedRedisOutputCache connectionName +abortConnect=false
+                on   IHostApplicationBuilder        AddRedisOutputCache,AddKeyedRedisOutputCache connectionName +abortConnect=false @StackExchange:Redis
                 """,
             IsSpared = true, // Run without Redis, with ASP.NET Core 10: the page is made anew, some seconds later.
         },
@@ -290,7 +304,7 @@ internal static class LibraryTable
             Clients = """
                 new  RabbitMQ.Client                ConnectionFactory                       =Uri,=HostName,=Endpoint
                 on   IRabbitMqBusFactoryConfigurator Host                                   host,hostAddress
-                on   IHostApplicationBuilder        AddRabbitMQClient,AddKeyedRabbitMQClient connectionName
+                on   IHostApplicationBuilder        AddRabbitMQClient,AddKeyedRabbitMQClient connectionName @RabbitMQ:Client
                 """,
             Told = """
                 set  RabbitMQ.Client.ConnectionFactory HostName,Uri
@@ -306,7 +320,8 @@ internal static class LibraryTable
             Clients = """
                 new  Confluent.Kafka                ProducerConfig,ConsumerConfig,AdminClientConfig,ClientConfig =BootstrapServers
                 new  Confluent.Kafka                ProducerBuilder,ConsumerBuilder,AdminClientBuilder [bootstrap.servers],=BootstrapServers,config
-                on   IHostApplicationBuilder        AddKafkaProducer,AddKeyedKafkaProducer,AddKafkaConsumer,AddKeyedKafkaConsumer connectionName
+                on   IHostApplicationBuilder        AddKafkaProducer,AddKeyedKafkaProducer  connectionName @Confluent:Kafka:Producer
+                on   IHostApplicationBuilder        AddKafkaConsumer,AddKeyedKafkaConsumer  connectionName @Confluent:Kafka:Consumer
                 """,
             Calls = new("IProducer IConsumer", "Produce ProduceAsync Flush InitTransactions CommitTransaction", "Consume"),
             Services = ["IProducer", "IConsumer"],
@@ -319,7 +334,7 @@ internal static class LibraryTable
                 new  NATS.Client.Core               NatsConnection                          =Url,opts
                 new  NATS.Net                       NatsClient                              url,=Url,opts
                 on   IServiceCollection             AddNats                                 =Url,configureOpts
-                on   IHostApplicationBuilder        AddNatsClient,AddKeyedNatsClient        connectionName
+                on   IHostApplicationBuilder        AddNatsClient,AddKeyedNatsClient        connectionName @NATS:Net
                 """,
             Calls = new("INatsConnection NatsConnection INatsClient NatsClient INatsJSContext NatsJSContext", "PublishAsync RequestAsync", "SubscribeAsync ConsumeAsync"),
             Services = ["INatsConnection", "NatsConnection", "INatsClient", "NatsClient", "INatsJSContext"],
@@ -354,8 +369,8 @@ internal static class LibraryTable
             Clients = """
                 new  Azure.Storage.Blobs            BlobServiceClient,BlobContainerClient,BlobClient connectionString,serviceUri,blobContainerUri,blobUri
                 on   AzureClientFactoryBuilder      AddBlobServiceClient                    connectionString,serviceUri,configuration
-                on   IHostApplicationBuilder        AddAzureBlobClient,AddKeyedAzureBlobClient,AddAzureBlobServiceClient,AddKeyedAzureBlobServiceClient connectionName
-                on   IHostApplicationBuilder        AddAzureBlobContainerClient,AddKeyedAzureBlobContainerClient connectionName
+                on   IHostApplicationBuilder        AddAzureBlobClient,AddKeyedAzureBlobClient,AddAzureBlobServiceClient,AddKeyedAzureBlobServiceClient connectionName @Azure:Storage:Blobs
+                on   IHostApplicationBuilder        AddAzureBlobContainerClient,AddKeyedAzureBlobContainerClient connectionName @Azure:Storage:Blobs
                 """,
             Calls = new("BlobServiceClient BlobContainerClient BlobClient BlockBlobClient", """
                 Upload UploadAsync UploadBlobAsync Download DownloadAsync DownloadToAsync DownloadContentAsync DownloadStreamingAsync OpenReadAsync OpenWriteAsync
@@ -368,7 +383,7 @@ internal static class LibraryTable
             Clients = """
                 new  Azure.Storage.Queues           QueueServiceClient,QueueClient          connectionString,serviceUri,queueUri
                 on   AzureClientFactoryBuilder      AddQueueServiceClient                   connectionString,serviceUri,configuration
-                on   IHostApplicationBuilder        AddAzureQueue,AddAzureQueueClient,AddKeyedAzureQueueClient,AddAzureQueueServiceClient,AddKeyedAzureQueueServiceClient connectionName
+                on   IHostApplicationBuilder        AddAzureQueue,AddKeyedAzureQueue,AddAzureQueueClient,AddKeyedAzureQueueClient,AddAzureQueueServiceClient,AddKeyedAzureQueueServiceClient connectionName @Azure:Storage:Queues
                 """,
             Calls = new(
                 "QueueClient QueueServiceClient", "SendMessage SendMessageAsync PeekMessageAsync CreateIfNotExists CreateIfNotExistsAsync GetPropertiesAsync",
@@ -381,7 +396,7 @@ internal static class LibraryTable
             Clients = """
                 new  Azure.Data.Tables              TableServiceClient,TableClient          connectionString,endpoint
                 on   AzureClientFactoryBuilder      AddTableServiceClient                   connectionString,serviceUri,configuration
-                on   IHostApplicationBuilder        AddAzureTableClient,AddKeyedAzureTableClient,AddAzureTableServiceClient,AddKeyedAzureTableServiceClient connectionName
+                on   IHostApplicationBuilder        AddAzureTableClient,AddKeyedAzureTableClient,AddAzureTableServiceClient,AddKeyedAzureTableServiceClient connectionName @Azure:Data:Tables
                 """,
             Calls = new("TableClient TableServiceClient", """
                 AddEntityAsync UpsertEntityAsync UpdateEntityAsync DeleteEntityAsync GetEntityAsync GetEntityIfExistsAsync QueryAsync SubmitTransactionAsync
@@ -473,7 +488,7 @@ internal static class LibraryTable
         new(Server.Http, ["Twilio"], ["Twilio"]) { Vendor = new("Twilio", "api.twilio.com", "Resource") },
         new(Server.Http, ["OpenAI"], ["OpenAI"])
         {
-            Defaults = new("OpenAI 2.15", 3, "RetryPolicy", "Transport"),
+            Defaults = OfOpenAI,
             Vendor = new("OpenAI", "api.openai.com", "Client") { ElsewhereType = "AzureOpenAIClient" },
             Told = """
                 set  OpenAI.OpenAIClientOptions     Endpoint
@@ -520,12 +535,12 @@ internal static class LibraryTable
         new(Server.OpenId, ["Authentication.JwtBearer"], ["Microsoft.AspNetCore.Authentication.JwtBearer"])
         {
             Clients = "on AuthenticationBuilder AddJwtBearer =MetadataAddress,=Authority +told",
-            Doubt = "tokens are checked by keys of the login server: an instance that has them goes on, one that starts without them refuses every token",
+            Doubt = WithoutKeys,
         },
         new(Server.OpenId, ["Authentication.OpenIdConnect"], ["Microsoft.AspNetCore.Authentication.OpenIdConnect"])
         {
             Clients = "on AuthenticationBuilder AddOpenIdConnect =MetadataAddress,=Authority +told",
-            Doubt = "nobody can sign in without the login server; who has signed in goes on",
+            Doubt = WithoutLogin,
         },
         new(Server.Smtp, [], [])
         {
@@ -579,6 +594,117 @@ internal static class LibraryTable
                 """,
         },
         new(Server.Ftp, ["FluentFTP"], ["FluentFTP"]) { Clients = "new FluentFTP FtpClient,AsyncFtpClient host,=Host" },
+
+        // Known by their integrations of Aspire alone: by the source of 13.6 and of the Community Toolkit, August 2026.
+        new(Server.EventHubs, ["EventHubs"], ["Azure.Messaging.EventHubs"])
+        {
+            Clients = """
+                on   IHostApplicationBuilder        AddAzureEventHubProducerClient,AddKeyedAzureEventHubProducerClient connectionName @Azure:Messaging:EventHubs:EventHubProducerClient
+                on   IHostApplicationBuilder        AddAzureEventHubBufferedProducerClient,AddKeyedAzureEventHubBufferedProducerClient connectionName @Azure:Messaging:EventHubs:EventHubBufferedProducerClient
+                """,
+            Defaults = OfEventHubs,
+            Services = ["EventHubProducerClient", "EventHubBufferedProducerClient"],
+        },
+        new(Server.EventHubs, ["EventHubs"], ["Azure.Messaging.EventHubs"])
+        {
+            Clients = """
+                on   IHostApplicationBuilder        AddAzureEventHubConsumerClient,AddKeyedAzureEventHubConsumerClient connectionName @Azure:Messaging:EventHubs:EventHubConsumerClient
+                on   IHostApplicationBuilder        AddAzureEventProcessorClient,AddKeyedAzureEventProcessorClient connectionName @Azure:Messaging:EventHubs:EventProcessorClient
+                on   IHostApplicationBuilder        AddAzurePartitionReceiverClient,AddKeyedAzurePartitionReceiverClient connectionName @Azure:Messaging:EventHubs:PartitionReceiver
+                """,
+            Defaults = OfEventHubs,
+            Calls = new("EventHubConsumerClient EventProcessorClient PartitionReceiver", "GetPartitionIdsAsync", "ReadEventsAsync ReadEventsFromPartitionAsync StartProcessingAsync ReceiveBatchAsync"),
+            Services = ["EventHubConsumerClient", "EventProcessorClient", "PartitionReceiver"],
+            Messages = [new("ReadEvents", false), new("ReadEventsFromPartition", false), new("ReceiveBatch", false)],
+        },
+        new(Server.AzureSearch, ["Azure.Search"], ["Azure.Search.Documents"])
+        {
+            Clients = "on IHostApplicationBuilder AddAzureSearchClient,AddKeyedAzureSearchClient connectionName @Azure:Search:Documents",
+            Defaults = OfAzure,
+            Services = ["SearchIndexClient", "SearchClient"],
+        },
+        new(Server.KeyVault, ["KeyVault"], ["Azure.Security.KeyVault"])
+        {
+            Clients = "on IHostApplicationBuilder AddAzureKeyVaultClient,AddKeyedAzureKeyVaultClient connectionName @Azure:Security:KeyVault",
+            Defaults = OfAzure,
+            Services = ["SecretClient"],
+        },
+        new(Server.KeyVault, ["KeyVault"], ["Azure.Security.KeyVault"])
+        {
+            Clients = "on IHostApplicationBuilder AddAzureKeyVaultKeyClient,AddKeyedAzureKeyVaultKeyClient,AddAzureKeyVaultCertificateClient,AddKeyedAzureKeyVaultCertificateClient connectionName",
+            Defaults = OfAzure,
+            Services = ["KeyClient", "CryptographyClient", "CertificateClient"],
+        },
+        new(Server.KeyVault, ["KeyVault"], ["Azure.Security.KeyVault"])
+        {
+            Clients = "on IConfigurationManager AddAzureKeyVaultSecrets connectionName",
+            IsNeededAtStart = true,
+            IsSpared = true,
+        },
+        new(Server.LanguageModel, ["OpenAI"], ["OpenAI", "Azure.AI.OpenAI"])
+        {
+            Clients = "on IHostApplicationBuilder AddOpenAIClient,AddKeyedOpenAIClient,AddAzureOpenAIClient,AddKeyedAzureOpenAIClient,AddOpenAIClientFromConfiguration,AddKeyedOpenAIClientFromConfiguration connectionName",
+            Defaults = OfOpenAI,
+            Services = ["OpenAIClient", "AzureOpenAIClient", "ChatClient", "EmbeddingClient", "ImageClient", "AudioClient", .. Models],
+        },
+        new(Server.LanguageModel, ["Azure.AI.Inference"], ["Azure.AI.Inference"])
+        {
+            Clients = "on IHostApplicationBuilder AddAzureChatCompletionsClient,AddKeyedAzureChatCompletionsClient,AddAzureEmbeddingsClient,AddKeyedAzureEmbeddingsClient connectionName",
+            Defaults = OfAzure,
+            Services = ["ChatCompletionsClient", "EmbeddingsClient", .. Models],
+        },
+        new(Server.LanguageModel, ["Ollama"], ["OllamaSharp"])
+        {
+            Clients = "on IHostApplicationBuilder AddOllamaApiClient,AddKeyedOllamaApiClient,AddOllamaSharpChatClient,AddKeyedOllamaSharpChatClient,AddOllamaSharpEmbeddingGenerator,AddKeyedOllamaSharpEmbeddingGenerator connectionName",
+            Services = ["IOllamaApiClient", .. Models],
+        },
+        new(Server.Milvus, ["Milvus"], ["Milvus.Client"])
+        {
+            Clients = "on IHostApplicationBuilder AddMilvusClient,AddKeyedMilvusClient connectionName @Milvus:Client",
+            Services = ["MilvusClient", "MilvusCollection"],
+        },
+        new(Server.Meilisearch, ["Meilisearch"], ["Meilisearch"])
+        {
+            Clients = "on IHostApplicationBuilder AddMeilisearchClient,AddKeyedMeilisearchClient connectionName @Meilisearch:Client",
+            Calls = new("Index", "SearchAsync AddDocumentsAsync UpdateDocumentsAsync GetDocumentAsync GetDocumentsAsync DeleteOneDocumentAsync DeleteDocumentsAsync"),
+            Services = ["MeilisearchClient"],
+        },
+        new(Server.RavenDb, ["RavenDB"], ["Raven.Client"])
+        {
+            Clients = "on IHostApplicationBuilder AddRavenDBClient,AddKeyedRavenDBClient connectionName @RavenDB:Client",
+            Services = ["IDocumentStore", "IDocumentSession", "IAsyncDocumentSession"],
+        },
+        new(Server.SurrealDb, ["Surreal"], ["SurrealDb.Net"])
+        {
+            Clients = "on IHostApplicationBuilder AddSurrealClient,AddKeyedSurrealClient connectionName @Surreal:Client",
+            Services = ["ISurrealDbClient", "SurrealDbClient", "ISurrealDbSession", "SurrealDbSession"],
+        },
+        new(Server.EventStore, ["KurrentDB"], ["KurrentDB.Client"])
+        {
+            Clients = "on IHostApplicationBuilder AddKurrentDBClient,AddKeyedKurrentDBClient connectionName @KurrentDB:Client",
+            Services = ["KurrentDBClient"],
+        },
+        new(Server.Minio, ["Minio"], ["Minio"])
+        {
+            Clients = "on IHostApplicationBuilder AddMinioClient connectionName",
+            Services = ["IMinioClient", "IMinioClientFactory"],
+        },
+        new(Server.RabbitMq, ["MassTransit.RabbitMQ"], ["MassTransit"])
+        {
+            Clients = "on IHostApplicationBuilder AddMassTransitRabbitMq connectionName",
+            Services = ["IBus", "IPublishEndpoint", "ISendEndpointProvider", "IRequestClient"],
+            Askers = ["IConsumer"],
+        },
+        new(Server.OpenId, ["Keycloak"], [])
+        {
+            Clients = "on AuthenticationBuilder AddKeycloakJwtBearer serviceName",
+            Doubt = WithoutKeys,
+        },
+        new(Server.OpenId, ["Keycloak"], [])
+        {
+            Clients = "on AuthenticationBuilder AddKeycloakOpenIdConnect serviceName",
+            Doubt = WithoutLogin,
+        },
     ];
 
     private static SdkDefaults OfAmazon(int retries, double seconds) =>
