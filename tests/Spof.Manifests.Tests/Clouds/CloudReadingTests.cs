@@ -90,6 +90,16 @@ public sealed class CloudReadingTests
         Assert.Contains(reason, model.Gaps[0].Reason, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("{}", "")]
+    [InlineData("[{ type: 'a/b' }]", "Bicep: the module 'inner' is not in the scanned files.")]
+    public void A_nested_deployment_without_resources_is_no_gap(string resources, string gap)
+    {
+        using var tree = new TempTree(("main.bicep", $"resource d 'Microsoft.Resources/deployments@2021-04-01' = {{ name: 'inner', properties: {{ template: {{ resources: {resources} }} }} }}"));
+
+        Assert.Equal(gap, string.Concat(tree.Read().Gaps.Select(g => g.Reason)));
+    }
+
     [Fact]
     public void An_evaluation_that_uses_up_its_steps_ends_with_an_error()
     {

@@ -236,9 +236,9 @@ internal sealed class ArmModule : Evaluator
     {
         var named = resource.Source ?? Symbols.Replace(own("templateLink")["relativePath"].Or(own("templateLink")["uri"]).Text ?? "", _ => "");
         var template = resource.Template ?? PublicModules.OfBicep(named) ?? _sources.Open(resource.Source is null ? _sources.Locate(named, _call.Template.Path!) : Beside(named), Evaluation);
-        if (template is null && own("template")["resources"].Data is not List<Value> { Count: 0 })
+        if (template is null && own("template")["resources"].Data is not System.Collections.ICollection { Count: 0 })
         {
-            Evaluation.AddGap(resource.At, $"the module '{PublicModules.Shown(named)}' is not in the scanned files", deploys: true);
+            Evaluation.AddGap(resource.At, $"the module '{PublicModules.Shown(named == "" ? Symbols.Shown(own("name").Text) : named)}' is not in the scanned files", deploys: true);
         }
         else if (template is not null && IsInside(template))
         {

@@ -88,6 +88,7 @@ internal sealed class TerraformModule : Evaluator
             ("lookup", [var map, var key, var otherwise]) when key.Unknown is not null && map.Map?.ContainsKey(key.Text ?? "") != true => Evaluation.Choose(key, () => Find(map, key)!, () => otherwise),
             ("lookup", [var map, var key, .. var otherwise]) => Find(map, key) ?? otherwise.FirstOrDefault() ?? throw Operands.Wanted("a key that exists"),
             ("file", [var path]) => Content(path),
+            ("filebase64", [var path]) => _functions.Invoke("base64encode", [Content(path)]),
             ("fileexists", [{ Unknown: null } path]) => Evaluation.Files.Contains(PathOf(path) ?? ""),
             ("fileset", [{ Unknown: null } path, { Unknown: null } pattern]) when PathOf(path) is { } folder => new(new ValueSet(Evaluation.Files.In(folder)
                 .Select(file => file[folder.Length..].TrimStart('/')).Where(file => Templates.GoRegex.Glob(pattern.String.Replace("**/", "{**/,}", StringComparison.Ordinal)).IsMatch(file)).Select(file => (Value)file))),

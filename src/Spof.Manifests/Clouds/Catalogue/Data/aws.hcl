@@ -14,14 +14,15 @@ service "ECS service" {
   groups    = find(this.balancing.target_group_arn, "target group")
   balancers = find(this.balancing.elb_name ?? this.balancing.load_balancer_name, "Classic Load Balancer")
   registry  = find(service_registries.registry_arn)
-  needs     = launch_type == "FARGATE" || has(first(capacity_provider_strategy).capacity_provider, "FARGATE") ? null : known(find(cluster, "ECS cluster")).nodes
+  capacity  = known(find(capacity_provider_strategy.capacity_provider, "capacity provider")).group
+  needs     = launch_type == "FARGATE" || has(first(capacity_provider_strategy).capacity_provider, "FARGATE") ? null : this.capacity ?? known(find(cluster, "ECS cluster")).nodes
   instances = scheduling_strategy == "DAEMON" ? first(this.needs).instances ?? unknown("one runs on each machine of a cluster") : this.scaler.least == 0 ? min(this.scaler.most, 1) : this.scaler.least ?? this.count
   most      = this.scaler.most
   subnets   = network_configuration.subnets ?? network_configuration.awsvpc_configuration.subnets ?? this.needs.subnets
   containers = [for c in this.task.definitions : {
     name     = c.name
     image    = c.image
-    env      = all(unread(c), this.task.volumes, c.environment, [for s in c.secrets : { name = s.name, secret = s.value_from }])
+    env      = all(unread(c), this.task.volumes, [for a in mentioned(c.command) : { name = "its command", value = a }], c.environment, [for s in c.secrets : { name = s.name, secret = s.value_from }])
     liveness = first(this.groups).health_path
   } if c.essential != false]
   grants = this.task.grants
@@ -52,7 +53,19 @@ service "task definition" {
 service "ECS cluster" {
   type "aws_ecs_cluster" "AWS::ECS::Cluster" {}
   name  = name ?? cluster_name
-  nodes = users("Auto Scaling group", "cluster")
+  nodes = distinct(users("Auto Scaling group", "cluster"), known(find(all(capacity_providers, users("capacity providers of a cluster", "cluster").providers), "capacity provider")).group)
+}
+
+service "capacity provider" {
+  type "aws_ecs_capacity_provider" "AWS::ECS::CapacityProvider" {}
+  group  = find(auto_scaling_group_provider.auto_scaling_group_arn, "Auto Scaling group")
+  scales = auto_scaling_group_provider.managed_scaling.status == "ENABLED"
+}
+
+service "capacity providers of a cluster" {
+  type "aws_ecs_cluster_capacity_providers" "AWS::ECS::ClusterCapacityProviderAssociations" {}
+  cluster   = find(cluster_name ?? cluster, "ECS cluster")
+  providers = capacity_providers
 }
 
 service "scalable target" {
@@ -78,9 +91,12 @@ service "Auto Scaling group" {
   name      = name ?? auto_scaling_group_name
   launch    = first(known(find(all(launch_configuration, launch_configuration_name, launch_template, mixed_instances_policy), "launch template")))
   cluster   = known(find(all(this.launch.user_data, regexall("ECS_CLUSTER=[\"']?([^\\s\"']+)", this.launch.user_data ?? "")), "ECS cluster"))
-  kind      = is_for_operators() ? null : given(this.cluster) ? "Node" : "Workload"
-  scaled    = given(users("scaling policy", "group"))
-  instances = this.scaled ? max(min_size, 1) : desired_capacity ?? min_size ?? unknown("no size is given")
+  providers = users("capacity provider", "group")
+  is_node   = given(all(this.cluster, this.providers))
+  kind      = is_for_operators() ? null : this.is_node ? "Node" : "Workload"
+  policies  = users("scaling policy", "group")
+  scaled    = given(this.policies) || any(this.providers.scales)
+  instances = this.scaled ? max(min(min_size, this.policies.least), 1) : desired_capacity ?? min_size ?? unknown("no size is given")
   most      = this.scaled ? max_size : null
   subnets   = vpc_zone_identifier
   zones     = given(this.subnets) ? subnet_zones(this.subnets) : zones_of(availability_zones)
@@ -88,12 +104,12 @@ service "Auto Scaling group" {
   balancers = find(load_balancers ?? load_balancer_names, "Classic Load Balancer")
   balanced  = given(all(this.groups, this.balancers))
   public    = this.balanced
-  script    = given(this.cluster) ? null : script(this.launch.user_data)
+  script    = this.is_node ? null : script(this.launch.user_data)
   checks = {
     "asg.min-size"        = this.redundant
     "asg.multi-az"        = this.redundant ? this.spread : null
     "asg.health-check"    = this.balanced ? has(health_check_type, "ELB") : null
-    "asg.lb-attached"     = given(this.cluster) ? null : this.balanced
+    "asg.lb-attached"     = this.is_node ? null : this.balanced
     "asg.elasticity"      = max_size != min_size
     "asg.mixed-instances" = given(mixed_instances_policy)
     "vm.spot"             = (mixed_instances_policy.instances_distribution.on_demand_percentage_above_base_capacity ?? 100) + (mixed_instances_policy.instances_distribution.on_demand_base_capacity ?? 0) > 0
@@ -105,6 +121,7 @@ service "Auto Scaling group" {
 service "scaling policy" {
   type "aws_autoscaling_policy" "aws_autoscaling_schedule" "AWS::AutoScaling::ScalingPolicy" "AWS::AutoScaling::ScheduledAction" {}
   group = find(autoscaling_group_name, "Auto Scaling group")
+  least = (min_size ?? 0) > 0 ? min_size : null # A schedule that sets none switches the group off on purpose.
 }
 
 service "launch template" {
@@ -208,9 +225,9 @@ service "EKS" {
   type "aws_eks_cluster" "AWS::EKS::Cluster" {}
   kind          = "Node"
   technology    = "Kubernetes"
-  pools         = users("EKS node group", "cluster")
+  pools         = [for p in users("EKS node group", "cluster") : p if !p.is_tainted]
   managed       = compute_config.enabled == true
-  instances     = this.managed ? 2 : given(this.pools) ? sum(this.pools.instances) : unknown("no node group is declared")
+  instances     = this.managed ? 2 : given(this.pools) ? sum(this.pools.instances) : unknown("no node group without a taint is declared")
   subnets       = this.pools.subnets ?? vpc_config.subnet_ids ?? resources_vpc_config.subnet_ids
   checks        = { "k8s.nodepool-min-nodes" = this.redundant, "k8s.nodepool-zones" = this.redundant ? this.spread : null }
   fix_instances = "Let the node groups run at least two nodes."
@@ -220,8 +237,9 @@ service "EKS" {
 service "EKS node group" {
   type "aws_eks_node_group" "AWS::EKS::Nodegroup" { instances = scaling_config.desired_size ?? scaling_config.min_size ?? unknown("no size is given") }
   type "aws_eks_fargate_profile" "AWS::EKS::FargateProfile" { managed = true }
-  cluster = find(cluster_name, "EKS")
-  subnets = subnet_ids ?? subnets
+  cluster    = find(cluster_name, "EKS")
+  subnets    = subnet_ids ?? subnets
+  is_tainted = any([for t in taint ?? taints : t.effect != "PREFER_NO_SCHEDULE"])
 }
 
 # ---- Stores
@@ -327,10 +345,10 @@ service "ElastiCache replication group" {
   instances     = this.replicas != null ? this.replicas + 1 : (num_cache_clusters ?? number_cache_clusters ?? 1) + count(users("ElastiCache cluster", "stands_for"))
   automatic     = automatic_failover_enabled == true || multi_az_enabled == true || (num_node_groups ?? 1) > 1
   replication   = this.automatic ? "standby" : "manual"
-  zones         = zones_of(preferred_cache_cluster_azs) ?? (multi_az_enabled ? 2 : null)
+  zones         = zones_of(preferred_cache_cluster_azs) ?? (multi_az_enabled ? 2 : first(known(find(subnet_group_name ?? cache_subnet_group_name, "subnet group"))).only_zone)
   hosts         = all(primary_endpoint_address, configuration_endpoint_address, "${this.name ?? ""}.*.cache.amazonaws.com", "*.${this.name ?? ""}.*.cache.amazonaws.com")
   checks        = { "cache.multi-az" = this.spread, "cache.auto-failover" = this.redundant ? this.automatic : null }
-  fix_instances = "Give the group at least two nodes, and switch automatic failover and Multi-AZ on. A replica may lack the last writes."
+  fix_instances = "Switch automatic failover and Multi-AZ on, with at least two nodes. A replica may lack the last writes."
   fix_zones     = "Switch Multi-AZ on, with a subnet group over two zones."
 }
 
@@ -350,9 +368,17 @@ service "MemoryDB" {
   technology    = "Redis"
   instances     = (num_replicas_per_shard ?? 1) + 1
   replication   = "standby"
-  zones         = 2
+  zones         = first(known(find(subnet_group_name, "subnet group"))).only_zone ?? 2
   checks        = { "cache.multi-az" = this.spread }
   fix_instances = "Give each shard at least one replica."
+  fix_zones     = "Give it a subnet group over at least two zones."
+}
+
+service "subnet group" {
+  type "aws_elasticache_subnet_group" "aws_memorydb_subnet_group" "AWS::ElastiCache::SubnetGroup" "AWS::MemoryDB::SubnetGroup" {}
+  name      = name ?? subnet_group_name ?? cache_subnet_group_name
+  subnets   = subnet_ids
+  only_zone = is(1, known(zone_count())) ? this.zones : null
 }
 
 service "Amazon MQ" {

@@ -50,7 +50,7 @@ service "App Service" {
   most        = this.plan.most
   shared_host = this.plan.instances == 1 ? this.plan.label : null
   zones       = this.plan.zonal && !any([for s in known(this.plan.sku) : is(s, "B1", "B2", "B3", "S1", "S2", "S3")]) ? 3 : null # These tiers cannot be zone redundant.
-  containers  = { image = this.image, env = all(this.env, [for c in this.connections : { name = "ConnectionStrings__${c.name}", value = c.value }]) }
+  containers  = { image = this.image, env = all(this.env, users("service connection", "program").env, [for c in this.connections : { name = "ConnectionStrings__${c.name}", value = c.value }]) }
   azd_service = tags["azd-service-name"]
   grants      = all(users("grant", "holder").scope, mentioned(identity.identity_ids, identity.user_assigned_identities).grants)
   hosts       = "${this.name}.azurewebsites.net"
@@ -74,6 +74,12 @@ service "site configuration" {
   web         = name == "web" ? properties : null
   env         = name == "appsettings" ? pairs(properties) : null
   connections = name == "connectionstrings" ? [for c in pairs(properties) : { name = c.name, value = c.value.value }] : null
+}
+
+service "service connection" {
+  type "azurerm_app_service_connection" "azurerm_function_app_connection" "Microsoft.ServiceLinker/linkers" {}
+  program = find(app_service_id ?? function_app_id ?? scope)
+  env     = [for t in mentioned(target_resource_id ?? target_service.id) : { name = "a service connection", value = t }]
 }
 
 service "Static Web Apps" {
@@ -103,9 +109,9 @@ service "Container Apps" {
   containers = [for c in this.parts : {
     name  = c.name
     image = c.image
-    env = [for e in c.env : (e.secret_name ?? e.secret_ref) == null ? e : [
+    env = all(users("service connection", "program").env, [for e in c.env : (e.secret_name ?? e.secret_ref) == null ? e : [
       for s in named(this.secrets, "name", e.secret_name ?? e.secret_ref) : { name = e.name, value = s.value, secret = s.key_vault_secret_id ?? s.key_vault_url }
-    ]]
+    ]])
     liveness = first(c.liveness_probe.path, named(c.probes, "type", "Liveness").http_get.path)
   }]
   azd_service = tags["azd-service-name"]
@@ -223,9 +229,10 @@ service "AKS" {
   kind       = "Node"
   technology = "Kubernetes"
   pools      = all(default_node_pool, agent_pool_profiles, users("AKS node pool", "cluster").pool)
-  for_pods   = count(this.pools) == 1 ? this.pools : [for p in this.pools : p if !p.only_critical_addons_enabled && !has(p.node_taints, "CriticalAddonsOnly")]
+  for_pods   = count(this.pools) == 1 ? this.pools : [for p in this.pools : p if !p.only_critical_addons_enabled && !has(p.node_taints, ":NoSchedule", ":NoExecute") && (p.priority ?? p.scale_set_priority) != "Spot"]
   places     = distinct(this.for_pods.zones, this.for_pods.availability_zones)
-  instances  = sum([for p in this.for_pods : p.min_count == 0 ? 1 : p.min_count ?? p.node_count ?? p.count ?? unknown("a node pool has no count")]) ?? unknown("no node pool is declared")
+  least      = sum([for p in this.for_pods : p.min_count ?? p.node_count ?? p.count ?? unknown("a node pool has no count")]) ?? unknown("no node pool without a taint is declared")
+  instances  = max(this.least, 1)
   zones      = every([for p in this.for_pods : given(p.zones ?? p.availability_zones)]) || count(this.places) >= 2 ? zones_of(this.places) : null
   checks = {
     "k8s.nodepool-min-nodes"    = this.redundant
@@ -243,7 +250,7 @@ service "AKS" {
 }
 
 service "AKS node pool" {
-  type "azurerm_kubernetes_cluster_node_pool" { pool = { min_count = min_count, node_count = node_count, zones = zones, auto_scaling_enabled = auto_scaling_enabled } }
+  type "azurerm_kubernetes_cluster_node_pool" { pool = { min_count = min_count, node_count = node_count, zones = zones, auto_scaling_enabled = auto_scaling_enabled, node_taints = node_taints, priority = priority } }
   type "Microsoft.ContainerService/managedClusters/agentPools" { pool = properties }
   cluster = find(kubernetes_cluster_id ?? parent)
 }

@@ -71,9 +71,10 @@ service "GKE" {
   managed    = enable_autopilot == true
   zonal      = location == null ? unknown("it names no location") : length(regexall("-[a-z]$", location)) > 0
   inline     = [for p in node_pool : max(p.autoscaling.min_node_count ?? p.node_count ?? p.initial_node_count ?? 1, 1)]
-  pools      = users("GKE node pool", "cluster")
+  pools      = [for p in users("GKE node pool", "cluster") : p if !p.is_tainted]
   zones      = zones_of(all(this.zonal ? location : null, node_locations, this.pools.places)) ?? 3
-  instances  = this.managed ? 2 : sum(0, this.pools.total) + zone_count() * sum(0, this.pools.each, this.inline, remove_default_node_pool ? 0 : initial_node_count)
+  least      = sum(0, this.pools.total) + zone_count() * sum(0, this.pools.each, this.inline, remove_default_node_pool ? 0 : initial_node_count)
+  instances  = this.managed ? 2 : given(this.pools) || this.least > 0 ? this.least : unknown("no node pool without a taint is declared")
   checks = {
     "k8s.control-plane-ha"   = !this.zonal
     "k8s.nodepool-min-nodes" = this.redundant
@@ -86,11 +87,12 @@ service "GKE" {
 
 service "GKE node pool" {
   type "google_container_node_pool" {}
-  cluster = find(cluster, "GKE")
-  places  = node_locations
-  total   = autoscaling.total_min_node_count
-  each    = this.total == null ? max(autoscaling.min_node_count ?? node_count ?? initial_node_count ?? 1, 1) : 0
-  repairs = management.auto_repair != false
+  cluster    = find(cluster, "GKE")
+  places     = node_locations
+  total      = autoscaling.total_min_node_count
+  each       = this.total == null ? max(autoscaling.min_node_count ?? node_count ?? initial_node_count ?? 1, 1) : 0
+  repairs    = management.auto_repair != false
+  is_tainted = any([for t in node_config.taint : t.effect != "PREFER_NO_SCHEDULE"])
 }
 
 service "Cloud SQL" {

@@ -53,17 +53,23 @@ module "terraform-aws-modules/rds/aws" {
   }
 }
 
-# 10.2.0
+# 10.2.0. The class of its instances is that of the cluster only where storage is allocated, as a Multi-AZ cluster has it.
 module "terraform-aws-modules/rds-aurora/aws" {
   resource "aws_rds_cluster" "this" {
     inputs                    = true
     cluster_identifier        = var.name
-    db_cluster_instance_class = var.cluster_instance_class ?? var.db_cluster_instance_class
+    db_cluster_instance_class = var.allocated_storage == null ? null : var.cluster_instance_class ?? var.db_cluster_instance_class
   }
   resource "aws_rds_cluster_instance" "this" {
     for_each           = var.instances ?? {}
     cluster_identifier = aws_rds_cluster.this.id
     availability_zone  = try(each.value.availability_zone, null)
+  }
+  resource "aws_appautoscaling_target" "this" {
+    service_namespace = "rds"
+    resource_id       = aws_rds_cluster.this.id
+    min_capacity      = var.autoscaling_min_capacity ?? 0
+    lifecycle { enabled = var.autoscaling_enabled ?? false }
   }
 }
 
@@ -95,6 +101,7 @@ module "terraform-aws-modules/eks/aws" {
     for_each     = merge(var.eks_managed_node_groups, var.self_managed_node_groups)
     cluster_name = aws_eks_cluster.this.id
     subnet_ids   = try(each.value.subnet_ids, var.subnet_ids)
+    taint        = [for t in try(each.value.taints, []) : t]
     scaling_config { desired_size = try(each.value.desired_size, var.eks_managed_node_group_defaults.desired_size, 1) }
   }
   resource "aws_eks_fargate_profile" "this" {

@@ -1,0 +1,141 @@
+using Spof.Manifests.Tests.Scanning;
+using Spof.Model;
+
+namespace Spof.Manifests.Tests.Clouds;
+
+/// <summary>Resources that look more redundant than they are, each beside its twin.</summary>
+public sealed class CatalogueTests
+{
+    private const string Aurora = "module \"it\" {\nsource = \"terraform-aws-modules/rds-aurora/aws\"\ncluster_instance_class = \"db.r8g.large\"\nX\n}";
+
+    private const string Aks = """
+        resource "azurerm_kubernetes_cluster" "it" { default_node_pool = { node_count = 1 } }
+        resource "azurerm_kubernetes_cluster_node_pool" "more" {
+          kubernetes_cluster_id = azurerm_kubernetes_cluster.it.id
+          node_count            = 2
+          X
+        }
+        """;
+
+    private const string Eks = "module \"it\" {\nsource = \"terraform-aws-modules/eks/aws\"\neks_managed_node_groups = { a = {}, b = { desired_size = 2, taints = { gpu = { effect = \"X\" } } } }\n}";
+
+    private const string Gke = """
+        resource "google_container_cluster" "it" {
+          location           = "europe-west1-b"
+          initial_node_count = 1
+        }
+        resource "google_container_node_pool" "more" {
+          cluster     = google_container_cluster.it.id
+          node_count  = 2
+          node_config = { taint = [{ effect = "X" }] }
+        }
+        """;
+
+    private const string Schedule = """
+        resource "aws_autoscaling_group" "it" {
+          min_size = 2
+          max_size = 5
+        }
+        resource "aws_autoscaling_schedule" "night" {
+          autoscaling_group_name = aws_autoscaling_group.it.name
+          min_size               = X
+        }
+        """;
+
+    [Theory]
+    [InlineData(Aurora, "instances = { one = {} }", 1)]
+    [InlineData(Aurora, "allocated_storage = 256", 3)]
+    [InlineData(Aurora, "instances = { one = {} }\nautoscaling_enabled = true\nautoscaling_min_capacity = 1", 2)]
+    [InlineData(Aks, "node_taints = [\"sku=gpu:NoSchedule\"]", 1)]
+    [InlineData(Aks, "node_taints = [\"sku=gpu:PreferNoSchedule\"]", 3)]
+    [InlineData(Aks, "priority = \"Spot\"", 1)]
+    [InlineData(Aks, "min_count = 0", 1)]
+    [InlineData(Eks, "NO_SCHEDULE", 1)]
+    [InlineData(Eks, "PREFER_NO_SCHEDULE", 3)]
+    [InlineData(Gke, "NO_SCHEDULE", 1)]
+    [InlineData(Gke, "PREFER_NO_SCHEDULE", 3)]
+    [InlineData(Schedule, "1", 1)]
+    [InlineData(Schedule, "4", 2)]
+    [InlineData(Schedule, "-1", 2)]
+    public void The_least_that_serve_count(string text, string part, int least) => Assert.Equal(least, Read("main.tf", text.Replace("X", part))["it"].Instances.Min);
+
+    [Theory]
+    [InlineData("capacity_provider_strategy { capacity_provider = aws_ecs_capacity_provider.own.name }", 1)]
+    [InlineData("", 1)]
+    [InlineData("launch_type = \"FARGATE\"", 0)]
+    public void Tasks_need_the_machines_of_their_capacity_provider(string launch, int groups) => Assert.Equal(groups, Read("main.tf", $$"""
+        resource "aws_autoscaling_group" "nodes" { min_size = 1 }
+        resource "aws_ecs_cluster" "all" {}
+        resource "aws_ecs_capacity_provider" "own" {
+          auto_scaling_group_provider { auto_scaling_group_arn = aws_autoscaling_group.nodes.arn }
+        }
+        resource "aws_ecs_cluster_capacity_providers" "all" {
+          cluster_name       = aws_ecs_cluster.all.name
+          capacity_providers = ["FARGATE", aws_ecs_capacity_provider.own.name]
+        }
+        resource "aws_ecs_service" "desk" {
+          cluster = aws_ecs_cluster.all.id
+          {{launch}}
+        }
+        """)["desk"].RunsOn.Length);
+
+    [Theory]
+    [InlineData("a", true)]
+    [InlineData("b", false)]
+    public void A_cache_lies_in_the_zones_of_its_subnet_group(string second, bool isInOneZone) => Assert.Equal(isInOneZone, Read("template.yaml", $$"""
+        Resources:
+          One: { Type: 'AWS::EC2::Subnet', Properties: { AvailabilityZone: eu-west-1a } }
+          Two: { Type: 'AWS::EC2::Subnet', Properties: { AvailabilityZone: eu-west-1{{second}} } }
+          Group: { Type: 'AWS::MemoryDB::SubnetGroup', Properties: { SubnetIds: [!Ref One, !Ref Two] } }
+          Cache: { Type: 'AWS::MemoryDB::Cluster', Properties: { SubnetGroupName: !Ref Group } }
+        """)["Cache"].Placement.OneZone is not null);
+
+    [Fact]
+    public void A_service_connection_is_a_setting_of_its_program_alone()
+    {
+        var all = Read("main.bicep", """
+            resource db 'Microsoft.DBforPostgreSQL/flexibleServers@2024-08-01' = { name: 'loans' }
+            resource desk 'Microsoft.Web/sites@2023-12-01' = { name: 'desk' }
+            resource other 'Microsoft.Web/sites@2023-12-01' = { name: 'other' }
+            resource link 'Microsoft.ServiceLinker/linkers@2022-05-01' = { name: 'link', scope: desk, properties: { targetService: { id: '${db.id}/databases/app' } } }
+            """);
+
+        Assert.Equal(["loans"], HostsOf(all["desk"]));
+        Assert.Empty(HostsOf(all["other"]));
+    }
+
+    [Fact]
+    public void The_command_of_a_task_and_an_encoded_script_name_stores()
+    {
+        using var tree = new TempTree(("start.sh", "echo ECS_CLUSTER=all"), ("main.tf", """
+            resource "aws_db_instance" "loans" {}
+            resource "aws_ecs_cluster" "all" { name = "all" }
+            resource "aws_launch_template" "nodes" { user_data = filebase64("start.sh") }
+            resource "aws_autoscaling_group" "nodes" { launch_template = { id = aws_launch_template.nodes.id } }
+            resource "aws_ecs_task_definition" "desk" { container_definitions = jsonencode([{ command = ["--db", aws_db_instance.loans.address] }]) }
+            resource "aws_ecs_service" "desk" {
+              cluster         = aws_ecs_cluster.all.id
+              task_definition = aws_ecs_task_definition.desk.arn
+            }
+            """));
+
+        var desk = tree.Read().Targets[0].Workloads.Single(w => w.Name == "desk");
+
+        Assert.Equal(["loans"], HostsOf(desk));
+        Assert.Single(desk.RunsOn);
+    }
+
+    [Fact]
+    public void A_verified_container_app_keeps_its_sidecar() => Assert.NotNull(
+        Read("main.bicep", "module m 'br/public:avm/res/app/container-app:1' = { params: { name: 'desk', dapr: { enabled: true } } }")["desk"].Dapr);
+
+    private static IEnumerable<string> HostsOf(WorkloadDeclaration workload) => workload.Containers.SelectMany(c => c.Environment).SelectMany(s => s.Endpoints, (_, e) => e.Host);
+
+    private static Dictionary<string, WorkloadDeclaration> Read(string path, string text)
+    {
+        using var tree = new TempTree((path, text));
+        var model = tree.Read();
+        Assert.Empty(model.Gaps);
+        return model.Targets[0].Workloads.ToDictionary(w => w.Name);
+    }
+}
