@@ -23,6 +23,9 @@ internal sealed record CloudResource(string Key, string Id, string Type, string 
 
     /// <summary>What tells it from another one with the same key: its resource group.</summary>
     public string? Group { get; init; }
+
+    /// <summary>True where a plan of the same source cannot say anything else of it.</summary>
+    public bool IsAsWritten { get; init; }
 }
 
 /// <summary>Files of parameters that are used together.</summary>

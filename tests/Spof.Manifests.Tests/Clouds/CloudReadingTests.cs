@@ -125,6 +125,47 @@ public sealed class CloudReadingTests
         Assert.Equal(["https://hooks.corp/not-shown", "(unknown)"], desk.Containers[0].Environment.Select(s => s.Display));
     }
 
+    [Theory]
+    [InlineData("main.bicep", """
+        @secure()
+        param hook object = { word: 'marmalade' }
+        resource s 'Microsoft.Web/sites@2023-12-01' = { name: 'desk', properties: { siteConfig: { appSettings: [{ name: 'HOOK_URL', value: 'https://hooks.corp/${hook.word}' }] } } }
+        """)]
+    [InlineData("template.yaml", """
+        Parameters: { Words: { Type: CommaDelimitedList, NoEcho: true, Default: 'marmalade,quince' } }
+        Resources:
+          desk: { Type: 'AWS::Lambda::Function', Properties: { Environment: { Variables: { HOOK_URL: !Join [/, ['https://hooks.corp', !Select [0, !Ref Words]]] } } } }
+        """)]
+    [InlineData("plan.json", """
+        { "format_version": "1.2", "planned_values": {}, "resource_changes": [{ "address": "aws_lambda_function.desk", "mode": "managed", "type": "aws_lambda_function", "name": "desk", "change": {
+          "after": { "environment": [{ "variables": { "HOOK_URL": "https://hooks.corp/marmalade" } }] }, "after_sensitive": { "environment": [{ "variables": { "HOOK_URL": true } }] } } }] }
+        """)]
+    public void What_is_sensitive_inside_of_a_collection_is_not_shown(string path, string text)
+    {
+        using var tree = new TempTree((path, text));
+
+        Assert.DoesNotContain("marmalade", Assert.Single(tree.Read().Targets[0].Workloads[0].Containers[0].Environment).Display, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("desired_count = 2", "", false)]
+    [InlineData("desired_count = 1", "", true)]
+    [InlineData("desired_count = 1\nlifecycle { ignore_changes = [desired_count] }", "", false)]
+    [InlineData("desired_count = terraform.workspace == \"eu\" ? 2 : 1", "", false)]
+    [InlineData("desired_count = 2", "resource \"aws_db_instance\" \"loans\" {}", true)]
+    [InlineData("desired_count = 2", "module \"loans\" { source = \"terraform-aws-modules/rds/aws\" }", false)]
+    public void A_plan_that_the_source_has_left_behind_is_an_error(string service, string more, bool isOld)
+    {
+        using var tree = new TempTree(("main.tf", $"resource \"aws_ecs_service\" \"desk\" {{\n{service}\n}}\n{more}"), ("plan.json", """
+            { "format_version": "1.2", "planned_values": {}, "resource_changes": [
+              { "address": "aws_ecs_service.desk", "mode": "managed", "type": "aws_ecs_service", "name": "desk", "change": { "after": { "desired_count": 2 } } }] }
+            """));
+
+        var model = tree.Read();
+
+        Assert.Equal(("2", isOld), (Judged(model), model.Gaps.Any(g => g.IsError)));
+    }
+
     [Fact]
     public void Each_public_module_is_read_with_next_to_no_input()
     {

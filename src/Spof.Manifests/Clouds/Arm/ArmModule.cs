@@ -176,7 +176,9 @@ internal sealed class ArmModule : Evaluator
     {
         var value = Find(_call.Inputs, parameter.Name) is { IsNull: false } given ? given
             : parameter.Default is { } standard ? Evaluate(standard, null) : Evaluation.Missing("the parameter", parameter.Name, parameter.At);
-        return parameter.IsSecure && value.Text is not null ? Symbols.Hide(value) : value;
+
+        // Modules call whole objects of settings secure; what is secret in those has come in through the root.
+        return parameter.IsSecure && (value.Text is not null || _call.Caller is null) ? Symbols.Hide(Evaluation.Budget.Walk(value)) : value;
     }
 
     private Value Import(string file, string? name)

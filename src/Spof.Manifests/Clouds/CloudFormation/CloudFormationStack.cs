@@ -107,8 +107,9 @@ internal sealed partial class CloudFormationStack
     {
         var (type, value) = (parameter.Node["Type"]?.Text ?? "", given.Or(Evaluate(parameter.Node["Default"], null)));
         return value.IsNull || type.StartsWith("AWS::SSM::Parameter::Value", StringComparison.Ordinal) ? _evaluation.Missing("the parameter", parameter.Key, parameter.At)
-            : type.Contains("List", StringComparison.Ordinal) && !value.IsList ? Split(",", value)
-            : parameter.Node["NoEcho"]?.Text is "true" or "True" ? Symbols.Hide(value) : value;
+            : Shielded(type.Contains("List", StringComparison.Ordinal) && !value.IsList ? Split(",", value) : value);
+
+        Value Shielded(Value typed) => parameter.Node["NoEcho"]?.Text is "true" or "True" ? Symbols.Hide(typed) : typed;
     }
 
     /// <summary>The id of a resource holds no separator; any other unknown may.</summary>

@@ -228,6 +228,7 @@ internal sealed class TerraformModule : Evaluator
         {
             Existence = existence ?? _call.Existence,
             Region = () => RegionOf(provider),
+            IsAsWritten = _call.Folder is not null && !block.All("lifecycle").Any(rules => rules.Attributes.ContainsKey("ignore_changes")),
         });
         return body;
     }

@@ -24,6 +24,7 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
         var planned = _plan["resource_changes"].Items.FindAll(r => r["mode"].Text == "managed" && r["change"]["after"].IsObject);
         _keys.UnionWith(planned.Select(r => KeyOf(r["address"].String)));
         _evaluation.Gaps.RemoveWhere(gap => gap.Deploys is not null);
+        CheckAge(planned.ToLookup(r => KeyOf(r["address"].String), r => r["change"]["after"]));
         deployment.Resources.Clear();
         foreach (var resource in planned)
         {
@@ -40,6 +41,17 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     [GeneratedRegex("""module\.([\w-]+)(\[("[^"]*"|\d+)\])?""")]
     private static partial Regex ModuleStep();
 
+    [GeneratedRegex(@"\[[^\[]*\]$")]
+    private static partial Regex Instance();
+
+    /// <summary>Texts are left out: providers spell them anew.</summary>
+    private static bool Differs(Value planned, Value written) => written.Unknown is null && planned.Data switch
+    {
+        bool or long => written.Data is bool or long && written.Text != planned.Text,
+        List<Value> and [var only] => written.Items is [var block] && Differs(only, block),
+        _ => planned.Entries.Any(e => Differs(e.Value, MemberOf(written, e.Key))),
+    };
+
     private static Value ItemOf(Value list, int index) => list.IsList ? list.Items.ElementAtOrDefault(index) ?? Value.Null : list;
 
     private static Value MemberOf(Value block, string key) => (block.Data as LazyObject)?[key] ?? block[key];
@@ -48,7 +60,30 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
 
     private Value ModuleAt(Match[] steps) => steps.Aggregate(_plan["configuration"]["root_module"], (module, step) => module["module_calls"][step.Groups[1].Value]["module"]);
 
-    private void HideSensitive(Value values, Value marks) => marks.Entries.Where(e => e.Value.Data is true).ToList().ForEach(e => _evaluation.Symbols.Hide(values[e.Key]));
+    /// <summary>A plan that was left behind, or made for a part, would have another system judged than the one that is written.</summary>
+    private void CheckAge(ILookup<string, Value> planned)
+    {
+        var blocks = planned.Select(same => Instance().Replace(same.Key, "")).ToHashSet();
+        var changed = deployment.Resources.Where(r => r is { IsAsWritten: true, Existence: null } && Catalogue.ResourceCatalogue.Rows.ContainsKey(r.Type))
+            .FirstOrDefault(r => !blocks.Contains(Instance().Replace(r.Key, "")) || planned[r.Key].Any(after => Differs(after, r.Properties)));
+        if (changed is not null)
+        {
+            _evaluation.AddGap(changed.At, $"the plan '{path}' does not hold this resource as it is written; make the plan anew, or remove it", GapKind.Error);
+        }
+    }
+
+    private void HideSensitive(Value values, Value marks)
+    {
+        if (marks.Data is true)
+        {
+            _evaluation.Symbols.Hide(values);
+        }
+
+        foreach (var (value, mark) in marks.Entries.Select(e => (values[e.Key], e.Value)).Concat(values.Items.Zip(marks.Items)))
+        {
+            HideSensitive(value, mark);
+        }
+    }
 
     private Value Complete(Value known, Value isUnknown, Value written, Value expression, Func<Value, List<Value>> referred)
     {

@@ -26,8 +26,9 @@ internal sealed class TerraformSources
 
     public static bool IsSource(string path) => Array.Exists(Endings, ending => path.EndsWith(ending, StringComparison.Ordinal));
 
-    /// <summary>A workspace is taken to be called like the variant; null for the default.</summary>
-    public string? WorkspaceOf(CloudDeployment deployment) => deployment.Parameters.Variant is { } variant ? Workspace(deployment.Root.Name, variant) ?? variant : null;
+    /// <summary>A workspace is taken to be called like the variant; null for the default, and for a plan, which does not tell it.</summary>
+    public string? WorkspaceOf(CloudDeployment deployment) =>
+        deployment.Parameters is { Variant: { } variant } set && !set.Paths.Any(_plans.Contains) ? Workspace(deployment.Root.Name, variant) ?? variant : null;
 
     /// <summary>All blocks of the module in a folder; null where there is none.</summary>
     public HclBlock? Open(string folder, Evaluation evaluation)
