@@ -59,6 +59,9 @@ internal sealed record CloudRoot(TargetKind Kind, string Format, string Path, st
     /// <summary>Those that are found for it.</summary>
     public IReadOnlyList<ParameterSet> Parameters { get; init; } = [];
 
+    /// <summary>The files that it is written in, without its modules.</summary>
+    public IReadOnlyList<string> Sources { get; init; } = [Path];
+
     /// <summary>The files that the user names for it; null where the user says nothing of it.</summary>
     public IReadOnlyList<string>? Stated { get; init; }
 
@@ -77,7 +80,7 @@ internal sealed record CloudRoot(TargetKind Kind, string Format, string Path, st
 }
 
 /// <summary>A root with one set of parameters: what one command deploys.</summary>
-internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet parameters, Evaluation evaluation)
+internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet parameters, string environment, Evaluation evaluation)
 {
     /// <summary>Instances of one resource or module.</summary>
     public const int MaxCount = 2000;
@@ -89,6 +92,9 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
     public ParameterSet Parameters => parameters;
 
     public Evaluation Evaluation => evaluation;
+
+    /// <summary>That of its parameters, else the environment that was put in the place of a default.</summary>
+    public string? Variant { get; private set; } = parameters.Variant;
 
     public List<CloudResource> Resources { get; } = [];
 
@@ -110,6 +116,23 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
         let parts = assignment.String.Split('=', 2)
         select (parts[0], assignment.At is not null && parts[^1].Contains('$')
             ? evaluation.Symbols.Unknown($"script {parts[^1]}", $"a variable of a script sets '{parts[0]}'", parts[0]) with { At = assignment.At } : assignment with { Data = parts[^1] });
+
+    /// <summary>
+    /// The default of an input of the root. Where that chooses another environment than the one that is asked about, and the root knows both, it is no value of this
+    /// deployment: who deploys to production says so.
+    /// </summary>
+    public Value DefaultOf(string name, Value standard)
+    {
+        var isOfOther = parameters.Variant is null && root.Stated is null && EnvironmentNames.NameIn(root.Name, environment) is null && EnvironmentInput().IsMatch(name)
+            && standard is { Unknown: null, Text: { } own } && EnvironmentNames.RankOf(own) >= 0 && !EnvironmentNames.AreSame(own, environment);
+        if (!isOfOther || ParameterChoice.WordFor(environment, name, root.Sources, evaluation.Files) is not { } word)
+        {
+            return standard;
+        }
+
+        Variant = word;
+        return standard with { Data = word };
+    }
 
     public void Add(CloudResource resource)
     {
@@ -139,7 +162,7 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
 
     /// <summary>Parameters in JSON. The Azure Developer CLI puts variables into them; one that is not set leaves a parameter to its default.</summary>
     public Value ParametersIn(string path) => YamlConversion.Plain.ToValue(Document(path)).Copy(scalar =>
-        Substitution().Replace(scalar.Text ?? "", m => m.Groups[2].Success ? m.Groups[2].Value : evaluation.Missing("the environment variable", m.Groups[1].Value, null).String) is var text && text == (scalar.Text ?? "") ? scalar
+        Substitution().Replace(scalar.Text ?? "", m => m.Groups[2].Success ? DefaultOf(m.Groups[1].Value, m.Groups[2].Value).String : evaluation.Missing("the environment variable", m.Groups[1].Value, null).String) is var text && text == (scalar.Text ?? "") ? scalar
         : evaluation.Symbols.Only(text) is not null ? Value.Null : evaluation.Symbols.ByMarks(scalar with { Data = YamlConversion.Resolve(text, isHelm: false) }));
 
     /// <summary>JSON may hold comments and tabs, as that of ARM does.</summary>
@@ -155,4 +178,7 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
 
     [GeneratedRegex(@"\$\{(\w+)(?::?[=-]([^}]*))?\}|\$\(secretOr[^)]*\)")]
     private static partial Regex Substitution();
+
+    [GeneratedRegex("env|stage", RegexOptions.IgnoreCase)]
+    private static partial Regex EnvironmentInput();
 }

@@ -59,7 +59,7 @@ internal sealed class CloudFormat(
     {
         var (symbols, roots) = (new Symbols(), rootsOf(claimed, reading).ToList());
         var all = roots.SelectMany(new ParameterChoice(roots, reading).SetsOf, (root, set) =>
-            (Deployment: new CloudDeployment(root, set.Set, new(reading, symbols, root.Format, new(root.Path, 1))), set.IsJudged)).ToList();
+            (Deployment: new CloudDeployment(root, set.Set, reading.Environment, new(reading, symbols, root.Format, new(root.Path, 1))), set.IsJudged)).ToList();
         foreach (var (deployment, isJudged) in all)
         {
             deployment.Neighbours = all.Where(other => isJudged ? other.IsJudged : !other.IsJudged && other.Deployment.Parameters.Variant == deployment.Parameters.Variant).Select(other => other.Deployment);
@@ -95,7 +95,6 @@ internal sealed class CloudFormat(
             Id = $"{prefix}:{root.Name}".TrimEnd(':') + (isNamed && variant is not null ? "@" + variant : ""),
             Kind = root.Kind,
             Name = (isNamed ? variant : null) ?? (root.Name == "" ? root.Format : root.Name),
-            Variant = variant ?? EnvironmentNames.NameIn(root.Name, reading.Environment),
             IsVariant = isVariant,
             RenderedFrom = [.. together.Select(d => d.Root.Path)],
         };
@@ -110,7 +109,7 @@ internal sealed class CloudFormat(
         reading.AddGaps(isVariant ? [] : gaps);
         if (!target.Workloads.IsEmpty)
         {
-            reading.AddTarget(target with { Gaps = isVariant ? [.. gaps] : [] });
+            reading.AddTarget(target with { Variant = together[0].Variant ?? EnvironmentNames.NameIn(root.Name, reading.Environment), Gaps = isVariant ? [.. gaps] : [] });
         }
     }
 }

@@ -7,6 +7,7 @@ namespace Spof.Manifests.Clouds;
 internal sealed class ParameterChoice(IReadOnlyList<CloudRoot> roots, ManifestReading reading)
 {
     private static readonly string[] SharedWords = ["common", "global", "shared", "base", "default", "defaults", "secret", "secrets", "backend"];
+    private static readonly string[] Delimiters = ["\"", "'", "=", ":", ",", "[", "]", "- "];
     private static readonly string[] Directions = ["north", "east", "south", "west", "central"];
 
     private readonly ILookup<CloudRoot, ParameterSet> _commands = PipelineParameters.Find(roots, reading);
@@ -38,6 +39,12 @@ internal sealed class ParameterChoice(IReadOnlyList<CloudRoot> roots, ManifestRe
             return new(name, [.. parts.SelectMany(s => s.Paths)]) { Assignments = [.. parts.SelectMany(s => s.Assignments)] };
         }
     }
+
+    /// <summary>What some files call an environment, by preference in a line about one input; null where they do not name it.</summary>
+    public static string? WordFor(string environment, string input, IEnumerable<string> paths, FileSet files) =>
+        paths.SelectMany(path => (files.Open(path)?.Text ?? "").Split('\n')).Where(line => line.TrimStart() is not ['#' or '/', ..])
+            .OrderBy(line => !line.Contains(input, StringComparison.Ordinal) && !line.Contains("allowed", StringComparison.OrdinalIgnoreCase))
+            .SelectMany(line => line.Split(Delimiters, StringSplitOptions.TrimEntries)).FirstOrDefault(word => EnvironmentNames.AreSame(word, environment));
 
     private bool IsFor(string environment, string? variant) => EnvironmentNames.NameIn(variant ?? "", reading.Environment) is { } own && EnvironmentNames.AreSame(own, environment);
 

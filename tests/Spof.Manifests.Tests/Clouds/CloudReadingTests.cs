@@ -7,6 +7,11 @@ namespace Spof.Manifests.Tests.Clouds;
 /// <summary>Which deployment is judged, and what becomes of input that cannot be evaluated.</summary>
 public sealed class CloudReadingTests
 {
+    private const string Switched = "variable \"env\" { default = \"dev\" }\nresource \"aws_ecs_service\" \"desk\" { desired_count = var.env == \"prod\" ? 3 : 1 }";
+
+    private const string SwitchedBicep =
+        "param stage 'Test' | 'Production' = 'Test'\nresource desk 'Microsoft.Search/searchServices@2023-11-01' = { name: 'desk', properties: { replicaCount: stage == 'Test' ? 1 : 3 } }";
+
     private static readonly Dictionary<string, string> Templates = new()
     {
         ["main.tf"] = "variable \"n\" { default = 1 }\nresource \"aws_ecs_service\" \"desk\" { desired_count = var.n }\n",
@@ -51,6 +56,29 @@ public sealed class CloudReadingTests
 
         Assert.Equal(instances, Judged(model));
         Assert.DoesNotContain(model.Gaps, g => g.Kind != GapKind.Note);
+    }
+
+    [Theory]
+    [InlineData("3 prod", "main.tf", Switched)]
+    [InlineData("1 ", "main.tf", Switched, "terraform.tfvars", "env = \"dev\"")]
+    [InlineData("1 dev", "dev/main.tf", Switched)]
+    [InlineData("1 ", "main.tf", "variable \"env\" { default = \"dev\" }\nresource \"aws_ecs_service\" \"desk\" { desired_count = var.env == \"dev\" ? 1 : 3 }")]
+    [InlineData("3 Production", "main.bicep", SwitchedBicep)]
+    [InlineData("3 Production", "main.bicep", SwitchedBicep, "main.parameters.json", """{ "parameters": { "stage": { "value": "${STAGE=Test}" } } }""")]
+    [InlineData("1 ", "main.bicep", SwitchedBicep, "main.bicepparam", "using 'main.bicep'\nparam stage = 'Test'")]
+    [InlineData("3 prod", "template.yaml", """
+        Parameters: { Env: { Default: dev, AllowedValues: [dev, prod] } }
+        Mappings: { Size: { dev: { n: 1 }, prod: { n: 3 } } }
+        Resources:
+          desk: { Type: 'AWS::ECS::Service', Properties: { DesiredCount: !FindInMap [Size, !Ref Env, n] } }
+        """)]
+    public void A_default_that_chooses_another_environment_gives_way_to_production(string judged, params string[] files)
+    {
+        using var tree = new TempTree([.. files.Chunk(2).Select(f => (f[0], f[1]))]);
+
+        var model = tree.Read();
+
+        Assert.Equal(judged, $"{Judged(model)} {model.Targets[0].Variant}");
     }
 
     [Fact]

@@ -114,7 +114,7 @@ internal sealed class ArmModule : Evaluator
             ("subscription", _) => Partly(name, ("id", Symbols.ByMarks(Subscription)), ("subscriptionId", Outside("subscription().subscriptionId"))),
             ("environment", _) => Partly(name, [.. PublicCloud.Entries.Select(e => (e.Key, e.Value.IsObject ? e.Value.DependingOn(Outside(name).Unknown) : e.Value))]),
             ("pickzones", [_, _, var region, .. var rest]) => Value.ListOf(Enumerable.Range(1, Catalogue.ResourceCatalogue.HasZones(region) ? rest is [{ Data: 2L or 3L } count, ..] ? count.Whole : 1 : 0).Select(zone => $"{zone}")),
-            ("readenvironmentvariable", [var variable, .. var standard]) => standard.FirstOrDefault() ?? Evaluation.Missing("the environment variable", variable.String, variable.At),
+            ("readenvironmentvariable", [var variable, .. var rest]) => rest is [var standard] ? _deployment.DefaultOf(variable.String, standard) : Evaluation.Missing("the environment variable", variable.String, variable.At),
             ("moduledefault", [var input]) => Symbols.Unknown($"{_call.At} {input.Text}", $"'{input.Text}' is not given, and its default depends on the version of the module"),
             ("loadtextcontent", [var path, ..]) => Evaluation.Open(Beside(path.String)) is { } file ? new(file.Text, file.Start) : throw Operands.Wanted("a file that is scanned"),
             ("loadjsoncontent" or "loadyamlcontent", [var path, .. var rest]) =>
@@ -175,7 +175,8 @@ internal sealed class ArmModule : Evaluator
     private Value Input(ArmParameter parameter)
     {
         var value = Find(_call.Inputs, parameter.Name) is { IsNull: false } given ? given
-            : parameter.Default is { } standard ? Evaluate(standard, null) : Evaluation.Missing("the parameter", parameter.Name, parameter.At);
+            : parameter.Default is not { } standard ? Evaluation.Missing("the parameter", parameter.Name, parameter.At)
+            : _call.Caller is null && _call.Template.Path == _deployment.Root.Path ? _deployment.DefaultOf(parameter.Name, Evaluate(standard, null)) : Evaluate(standard, null);
 
         // Modules call whole objects of settings secure; what is secret in those has come in through the root.
         return parameter.IsSecure && (value.Text is not null || _call.Caller is null) ? Symbols.Hide(Evaluation.Budget.Walk(value)) : value;

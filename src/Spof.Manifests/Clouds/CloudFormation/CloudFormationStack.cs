@@ -105,7 +105,8 @@ internal sealed partial class CloudFormationStack
     /// <summary>The default of a parameter of the Systems Manager is the name under which its value is looked up.</summary>
     private Value Input(Entry parameter, Value given)
     {
-        var (type, value) = (parameter.Node["Type"]?.Text ?? "", given.Or(Evaluate(parameter.Node["Default"], null)));
+        var (type, standard) = (parameter.Node["Type"]?.Text ?? "", Evaluate(parameter.Node["Default"], null));
+        var value = given.IsNull && !_name.Contains('/') ? _deployment.DefaultOf(parameter.Key, standard) : given.Or(standard);
         return value.IsNull || type.StartsWith("AWS::SSM::Parameter::Value", StringComparison.Ordinal) ? _evaluation.Missing("the parameter", parameter.Key, parameter.At)
             : Shielded(type.Contains("List", StringComparison.Ordinal) && !value.IsList ? Split(",", value) : value);
 

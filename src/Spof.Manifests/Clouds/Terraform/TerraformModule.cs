@@ -139,7 +139,8 @@ internal sealed class TerraformModule : Evaluator
 
     private Value Input(HclBlock variable)
     {
-        var given = _call.Inputs[variable.Name] is { } passed && !(passed.IsNull && variable.Constant("nullable") == "false") ? passed : Attribute(variable, "default");
+        var given = _call.Inputs[variable.Name] is { } passed && !(passed.IsNull && variable.Constant("nullable") == "false") ? passed
+            : Attribute(variable, "default") is var standard && standard is not null && _call.Caller is null ? _deployment.DefaultOf(variable.Name, standard) : standard;
         if (given is null)
         {
             return Evaluation.Missing("the variable", variable.Name, variable.At);

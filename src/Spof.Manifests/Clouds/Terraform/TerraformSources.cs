@@ -59,6 +59,7 @@ internal sealed class TerraformSources
             yield return new(TargetKind.Terraform, Format, _modules.GetValueOrDefault(folder)?.Path ?? named!.At.Path, folder, d => Evaluate(d, d.Parameters.Paths.Contains(plan) ? plan : null))
             {
                 Parameters = sets.Length == 0 && Workspace(folder, _reading.Environment) is { } workspace ? [new(workspace)] : sets,
+                Sources = SourcesIn(folder),
                 Stated = plan is not null ? [.. given, plan] : named is not null || given.Length > 0 ? given : null,
             };
 
@@ -97,12 +98,10 @@ internal sealed class TerraformSources
 
     /// <summary>What a module that asks for its workspace calls an environment; null where it does not.</summary>
     private string? Workspace(string folder, string environment) => _workspaces.GetOrAdd((folder, environment), _ =>
-    {
-        var texts = _reading.Files.In(folder).Where(path => IsSource(path) && RootedPath.Folder(path) == folder).Select(path => _reading.Files.Open(path)?.Text ?? "").ToList();
-        return !texts.Exists(text => text.Contains("terraform.workspace", StringComparison.Ordinal)) ? null
-            : texts.SelectMany(text => text.Split('\n')).Where(line => line.TrimStart() is not ['#' or '/', ..]).OrderBy(line => !line.Contains("workspace", StringComparison.Ordinal))
-                .SelectMany(line => line.Split('"', '=')).Select(word => word.Trim()).FirstOrDefault(word => EnvironmentNames.AreSame(word, environment));
-    });
+        SourcesIn(folder) is var paths && paths.Exists(path => _reading.Files.Open(path)?.Text.Contains("terraform.workspace", StringComparison.Ordinal) == true)
+            ? ParameterChoice.WordFor(environment, "workspace", paths, _reading.Files) : null);
+
+    private List<string> SourcesIn(string folder) => [.. _reading.Files.In(folder).Where(path => IsSource(path) && RootedPath.Folder(path) == folder)];
 
     /// <summary>A file of OpenTofu stands in the place of that of Terraform with the same name.</summary>
     private ModuleSource Parse(IEnumerable<ManifestFile> files)
