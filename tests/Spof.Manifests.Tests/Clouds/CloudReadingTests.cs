@@ -178,6 +178,7 @@ public sealed class CloudReadingTests
     [Theory]
     [InlineData("desired_count = 2", "", false)]
     [InlineData("desired_count = 1", "", true)]
+    [InlineData("wait_for_steady_state = true", "", false)]
     [InlineData("desired_count = 1\nlifecycle { ignore_changes = [desired_count] }", "", false)]
     [InlineData("desired_count = terraform.workspace == \"eu\" ? 2 : 1", "", false)]
     [InlineData("desired_count = 2", "resource \"aws_db_instance\" \"loans\" {}", true)]
@@ -186,7 +187,7 @@ public sealed class CloudReadingTests
     {
         using var tree = new TempTree(("main.tf", $"resource \"aws_ecs_service\" \"desk\" {{\n{service}\n}}\n{more}"), ("plan.json", """
             { "format_version": "1.2", "planned_values": {}, "resource_changes": [
-              { "address": "aws_ecs_service.desk", "mode": "managed", "type": "aws_ecs_service", "name": "desk", "change": { "after": { "desired_count": 2 } } }] }
+              { "address": "aws_ecs_service.desk", "mode": "managed", "type": "aws_ecs_service", "name": "desk", "change": { "after": { "desired_count": 2, "wait_for_steady_state": false } } }] }
             """));
 
         var model = tree.Read();

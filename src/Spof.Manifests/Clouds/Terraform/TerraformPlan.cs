@@ -44,13 +44,13 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     [GeneratedRegex(@"\[[^\[]*\]$")]
     private static partial Regex Instance();
 
-    /// <summary>Texts are left out: providers spell them anew.</summary>
-    private static bool Differs(Value planned, Value written) => written.Unknown is null && planned.Data switch
-    {
-        bool or long => written.Data is bool or long && written.Text != planned.Text,
-        List<Value> and [var only] => written.Items is [var block] && Differs(only, block),
-        _ => planned.Entries.Any(e => Differs(e.Value, MemberOf(written, e.Key))),
-    };
+    /// <summary>Of other attributes a provider may keep what runs, such as the size of a disk that has grown.</summary>
+    [GeneratedRegex("(^|_)(count|capacity|instances|num|replicas|az|zone|failover|mode|availability|replication|sku)(_|$)|^(min|desired|target)_size$")]
+    private static partial Regex OfRedundancy();
+
+    private static bool Differs(Value planned, Value written) => planned.Items is [var only] ? written is { Unknown: null, Items: [var block] } && Differs(only, block)
+        : planned.Entries.Any(e => e.Value.Text is not { } text ? Differs(e.Value, MemberOf(written, e.Key))
+            : OfRedundancy().IsMatch(e.Key) && MemberOf(written, e.Key) is { Unknown: null, Text: { } own } && !own.Equals(text, StringComparison.OrdinalIgnoreCase));
 
     private static Value ItemOf(Value list, int index) => list.IsList ? list.Items.ElementAtOrDefault(index) ?? Value.Null : list;
 
