@@ -42,6 +42,19 @@ public sealed class CatalogueTests
         }
         """;
 
+    private const string Tasks = """
+        resource "aws_ecs_service" "it" { name = "it" }
+        resource "aws_appautoscaling_target" "it" {
+          service_namespace = "ecs"
+          resource_id       = "service/all/it"
+          min_capacity      = 2
+        }
+        resource "aws_appautoscaling_scheduled_action" "night" {
+          resource_id = aws_appautoscaling_target.it.resource_id
+          scalable_target_action { min_capacity = X }
+        }
+        """;
+
     [Theory]
     [InlineData(Aurora, "instances = { one = {} }", 1)]
     [InlineData(Aurora, "allocated_storage = 256", 3)]
@@ -54,6 +67,8 @@ public sealed class CatalogueTests
     [InlineData(Eks, "PREFER_NO_SCHEDULE", 3)]
     [InlineData(Gke, "NO_SCHEDULE", 1)]
     [InlineData(Gke, "PREFER_NO_SCHEDULE", 3)]
+    [InlineData(Tasks, "1", 1)]
+    [InlineData(Tasks, "4", 2)]
     [InlineData(Schedule, "1", 1)]
     [InlineData(Schedule, "4", 2)]
     [InlineData(Schedule, "-1", 2)]

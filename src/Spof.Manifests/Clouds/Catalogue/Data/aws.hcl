@@ -9,6 +9,7 @@ service "ECS service" {
   name      = name ?? service_name
   kind      = "Workload"
   scaler    = first(users("scalable target", "service"))
+  least     = min(this.scaler.least, [for n in all(this.scaler.scheduled, users("scheduled action", "service").least) : n if n > 0])
   task      = first(find(task_definition, "task definition"))
   balancing = all(load_balancer ?? load_balancers)
   groups    = find(this.balancing.target_group_arn, "target group")
@@ -16,7 +17,7 @@ service "ECS service" {
   registry  = find(service_registries.registry_arn)
   capacity  = known(find(capacity_provider_strategy.capacity_provider, "capacity provider")).group
   needs     = launch_type == "FARGATE" || has(first(capacity_provider_strategy).capacity_provider, "FARGATE") ? null : this.capacity ?? known(find(cluster, "ECS cluster")).nodes
-  instances = scheduling_strategy == "DAEMON" ? first(this.needs).instances ?? unknown("one runs on each machine of a cluster") : this.scaler.least == 0 ? min(this.scaler.most, 1) : this.scaler.least ?? this.count
+  instances = scheduling_strategy == "DAEMON" ? first(this.needs).instances ?? unknown("one runs on each machine of a cluster") : this.least == 0 ? min(this.scaler.most, 1) : this.least ?? this.count
   most      = this.scaler.most
   subnets   = network_configuration.subnets ?? network_configuration.awsvpc_configuration.subnets ?? this.needs.subnets
   containers = [for c in this.task.definitions : {
@@ -70,9 +71,16 @@ service "capacity providers of a cluster" {
 
 service "scalable target" {
   type "aws_appautoscaling_target" "AWS::ApplicationAutoScaling::ScalableTarget" {}
-  service = find(last(split("/", replace(resource_id ?? "", ":", "/"))), service_namespace == "ecs" ? "ECS service" : service_namespace == "rds" ? "RDS cluster" : "DynamoDB")
-  least   = min_capacity
-  most    = max_capacity
+  service   = find(last(split("/", replace(resource_id ?? "", ":", "/"))), service_namespace == "ecs" ? "ECS service" : service_namespace == "rds" ? "RDS cluster" : "DynamoDB")
+  least     = min_capacity
+  most      = max_capacity
+  scheduled = scheduled_actions.scalable_target_action.min_capacity
+}
+
+service "scheduled action" {
+  type "aws_appautoscaling_scheduled_action" {}
+  service = known(find(last(split("/", resource_id ?? "")), "ECS service"))
+  least   = scalable_target_action.min_capacity
 }
 
 service "Cloud Map service" {
