@@ -1,3 +1,4 @@
+using Spof.Manifests.Clouds.Catalogue;
 using Spof.Manifests.Tests.Scanning;
 using Spof.Model;
 
@@ -143,6 +144,30 @@ public sealed class CatalogueTests
     [Fact]
     public void A_verified_container_app_keeps_its_sidecar() => Assert.NotNull(
         Read("main.bicep", "module m 'br/public:avm/res/app/container-app:1' = { params: { name: 'desk', dapr: { enabled: true } } }")["desk"].Dapr);
+
+    [Fact]
+    public void Each_component_names_the_source_of_its_defaults() => Assert.Empty(
+        ResourceCatalogue.Rows.Values.Where(row => row.Layers[..2].Any(layer => layer.Attributes.ContainsKey("kind")) && row.Fact("source") is null).Select(row => row.Service));
+
+    [Theory]
+    [InlineData("google_storage_bucket", "location = \"EUROPE-WEST1\"", "europe-west1")]
+    [InlineData("google_storage_bucket", "location = \"EU\"", "")]
+    [InlineData("google_spanner_instance", "config = \"regional-europe-west1\"", "europe-west1")]
+    [InlineData("google_spanner_instance", "config = \"eur3\"", "")]
+    [InlineData("google_firestore_database", "location_id = \"europe-west1\"", "europe-west1")]
+    [InlineData("google_firestore_database", "location_id = \"eur3\"", "")]
+    [InlineData("azurerm_express_route_circuit", "location = \"westeurope\"", "")]
+    public void A_resource_lies_in_the_region_that_it_names_unless_that_is_none(string type, string place, string region) =>
+        Assert.Equal(region, string.Concat(Read("main.tf", $"provider \"google\" {{ region = \"us-east1\" }}\nresource \"{type}\" \"it\" {{ {place} }}")["it"].Placement.Regions));
+
+    [Theory]
+    [InlineData("aws_vpc_endpoint", "vpc_endpoint_type = \"Interface\"", false)]
+    [InlineData("aws_networkfirewall_firewall", "availability_zone_mapping = [{ availability_zone_id = \"euw1-az1\" }]", false)]
+    [InlineData("aws_networkfirewall_firewall", "availability_zone_mapping = [{ availability_zone_id = \"euw1-az1\" }, { availability_zone_id = \"euw1-az2\" }]", true)]
+    [InlineData("google_cloudfunctions_function", "max_instances = 1", false)]
+    [InlineData("google_cloudfunctions_function", "max_instances = 2", true)]
+    public void Not_all_that_a_provider_runs_spans_zones(string type, string part, bool isSpread) =>
+        Assert.Equal(isSpread, Read("main.tf", $"resource \"{type}\" \"it\" {{ {part} }}")["it"].Placement.Spread.Any(s => s.Kind == DomainKind.Zone));
 
     private static IEnumerable<string> HostsOf(WorkloadDeclaration workload) => workload.Containers.SelectMany(c => c.Environment).SelectMany(s => s.Endpoints, (_, e) => e.Host);
 

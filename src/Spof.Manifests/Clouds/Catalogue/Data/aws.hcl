@@ -1,4 +1,5 @@
-# Amazon Web Services. "API": the model of that service in botocore 1.43.107. "Plan": a plan made with the provider aws 6.46.0. All read on 2026-12-25.
+# Amazon Web Services. "API": the model of that service in botocore, 1.43.107 unless another is named. "Plan": a plan made with the provider aws 6.46.0.
+# All read on 2026-12-25; a date is that of the copy which was read. "Assumed": no source was found.
 
 # ---- Programs
 
@@ -138,6 +139,7 @@ service "launch template" {
 }
 
 service "EC2 instance" {
+  source = "API (botocore 1.43.11): one machine, whose zone EC2 chooses where none is named."
   type "aws_instance" { name = tags.name }
   type "AWS::EC2::Instance" {}
   kind          = is_for_operators() ? null : "Workload"
@@ -319,6 +321,7 @@ service "Redshift" {
 }
 
 service "DynamoDB" {
+  source = "Developer Guide, Partitions (2023-06-15): a table is replicated over several zones. Assumed: its capacity is provisioned without a billing mode."
   type "aws_dynamodb_table" "AWS::DynamoDB::Table" { checks = { "db.capacity-autoscale" = billing_mode == "PAY_PER_REQUEST" || given(users("scalable target", "service")) } }
   type "AWS::DynamoDB::GlobalTable" "AWS::Serverless::SimpleTable" {}
   name       = name ?? table_name
@@ -361,6 +364,7 @@ service "ElastiCache replication group" {
 }
 
 service "ElastiCache Serverless" {
+  source = "User Guide, Choosing between deployment options: the data lie in three zones."
   type "aws_elasticache_serverless_cache" "AWS::ElastiCache::ServerlessCache" {}
   name       = name ?? serverless_cache_name
   kind       = "Cache"
@@ -414,6 +418,7 @@ service "MSK" {
 }
 
 service "SQS" {
+  source = "Developer Guide (2023-06-15): messages lie on several servers, those of a FIFO queue in several zones; no dead-letter queue is made by itself. Assumed: the zones of a standard queue."
   type "aws_sqs_queue" "AWS::SQS::Queue" {}
   name       = name ?? queue_name
   kind       = "Broker"
@@ -429,6 +434,7 @@ service "redrive policy" {
 }
 
 service "SNS" {
+  source = "Developer Guide, Message durability (2023-03-28): a FIFO topic keeps messages in several zones. Assumed: so does a standard one."
   type "aws_sns_topic" "AWS::SNS::Topic" {}
   name       = name ?? topic_name
   kind       = "Broker"
@@ -437,6 +443,7 @@ service "SNS" {
 }
 
 service "EventBridge" {
+  source = "API (botocore 1.43.11): a global endpoint replicates unless that is switched off. Assumed: a bus spans zones."
   type "aws_cloudwatch_event_bus" "AWS::Events::EventBus" {}
   type "AWS::Events::Endpoint" { checks = { "broker.geo" = replication_config.state != "DISABLED" } }
   kind    = "Broker"
@@ -444,6 +451,7 @@ service "EventBridge" {
 }
 
 service "Kinesis" {
+  source = "Developer Guide, Change the data retention period: 24 hours. Assumed: a stream spans zones."
   type "aws_kinesis_stream" "AWS::Kinesis::Stream" {}
   kind    = "Broker"
   managed = true
@@ -470,6 +478,7 @@ service "OpenSearch" {
 }
 
 service "S3" {
+  source = "User Guide, Data protection (2023-06-15): the standard class lies in at least three zones. Assumed: a directory bucket lies in one."
   type "aws_s3_bucket" "AWS::S3::Bucket" { checks = { "storage.replication" = given(all(replication_configuration, users("S3 replication", "bucket"))) } }
   type "aws_s3_directory_bucket" "AWS::S3Express::DirectoryBucket" { zones = 1 }
   name       = bucket ?? bucket_name
@@ -497,6 +506,7 @@ service "file system" {
 }
 
 service "Cognito" {
+  source = "Assumed: a user pool spans zones. Its page Resilience speaks only of AWS as a whole."
   type "aws_cognito_user_pool" "AWS::Cognito::UserPool" {}
   name    = name ?? user_pool_name
   kind    = "IdentityProvider"
@@ -586,6 +596,7 @@ service "Classic Load Balancer" {
 }
 
 service "API Gateway" {
+  source = "Developer Guide (2023-06-29): all APIs of an account and region share one rate limit, and a cache is asked for. Assumed: it spans zones."
   type "aws_api_gateway_rest_api" "aws_apigatewayv2_api" "AWS::ApiGateway::RestApi" "AWS::ApiGatewayV2::Api" "AWS::Serverless::Api" "AWS::Serverless::HttpApi" {}
   kind      = "Gateway"
   published = "*.execute-api.*.amazonaws.com"
@@ -620,6 +631,7 @@ service "API stage" {
 }
 
 service "CloudFront" {
+  source = "API (botocore 1.43.11): it turns to a second origin only in an origin group. Assumed: it needs no one region."
   type "aws_cloudfront_distribution" {
     origins    = [for o in origin : { id = o.origin_id, host = o.domain_name }]
     groups     = [for g in origin_group : { id = g.origin_id, members = g.member.origin_id }]
@@ -644,6 +656,7 @@ service "CloudFront" {
 
 # Records of one name stand in for each other where their health is checked; the first speaks for all.
 service "Route 53" {
+  source = "Developer Guide (2023-06-15): answers come from all over the world; a record without a health check always counts as healthy."
   type "aws_route53_record" "AWS::Route53::RecordSet" {}
   set        = set_identifier == null ? null : known(find(name, "Route 53"))
   to         = alias.name ?? alias_target.dns_name ?? records ?? resource_records
@@ -690,33 +703,41 @@ service "route table association" {
 }
 
 service "VPC endpoint" {
+  source = "API (botocore 1.43.11): without a type it is a gateway; an interface lies in the subnets that it is given."
   type "aws_vpc_endpoint" "AWS::EC2::VPCEndpoint" {}
   kind      = vpc_endpoint_type == "Interface" ? "Network" : null
   managed   = true
   subnets   = subnet_ids
+  zones     = given(this.subnets) ? subnet_zones(this.subnets) : unknown("it names no subnets")
   checks    = { "vpc.endpoint-multi-az" = this.spread }
   fix_zones = "Give the endpoint a subnet in each zone of its callers."
 }
 
 service "Network Firewall" {
+  source = "API (botocore 1.43.11): an endpoint in each of its subnets or, at a transit gateway, in each zone that it names."
   type "aws_networkfirewall_firewall" "AWS::NetworkFirewall::Firewall" {}
   name      = name ?? firewall_name
   kind      = "Network"
   managed   = true
   subnets   = all((subnet_mapping ?? subnet_mappings).subnet_id)
+  places    = availability_zone_mapping ?? availability_zone_mappings
+  zones     = given(this.subnets) ? subnet_zones(this.subnets) : zones_of(this.places.availability_zone_id ?? this.places.availability_zone) ?? unknown("it names no subnets")
   checks    = { "net.zone-redundancy" = this.spread }
   fix_zones = "Give the firewall a subnet in each zone."
 }
 
 service "Site-to-Site VPN" {
+  source = "User Guide, Tunnel options: two tunnels from one customer gateway, which end in different zones."
   type "aws_vpn_connection" "AWS::EC2::VPNConnection" {}
   kind    = "Network"
   managed = true
+  zones   = 2
   device  = customer_gateway_id
   checks  = { "vpn.redundancy" = count(distinct(siblings().device)) >= 2 }
 }
 
 service "Direct Connect" {
+  source = "API (botocore 1.43.11): a connection is one cable at one location."
   type "aws_dx_connection" "AWS::DirectConnect::Connection" {}
   kind   = "Network"
   region = null

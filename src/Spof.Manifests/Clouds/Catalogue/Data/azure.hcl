@@ -1,4 +1,4 @@
-# Microsoft Azure. "Guide": the reliability guide of that service, with the date that it bears.
+# Microsoft Azure. "Guide": the reliability guide of that service, with the date that it bears. "Assumed": no source was found.
 
 # ---- Programs
 
@@ -83,6 +83,7 @@ service "service connection" {
 }
 
 service "Static Web Apps" {
+  source = "List of nonregional services (2025-03-25): global."
   type "azurerm_static_web_app" "Microsoft.Web/staticSites" {}
   kind    = "Gateway"
   managed = true
@@ -160,6 +161,7 @@ service "Container Instances" {
 }
 
 service "virtual machine" {
+  source = "Guide (2025-09-10): one machine; without a zone it may lie in any."
   type "azurerm_linux_virtual_machine" "azurerm_windows_virtual_machine" "azurerm_virtual_machine" "Microsoft.Compute/virtualMachines" {}
   kind      = is_for_operators() ? null : "Workload"
   cards     = find(network_interface_ids ?? network_profile.network_interfaces.id)
@@ -342,6 +344,7 @@ service "Cosmos DB" {
 }
 
 service "MongoDB cluster" {
+  source = "Guide of DocumentDB (2025-11-21): only high availability adds a standby, in another zone."
   type "azurerm_mongo_cluster" "Microsoft.DocumentDB/mongoClusters" {}
   kind          = "Database"
   technology    = "MongoDB"
@@ -405,6 +408,7 @@ service "part of a namespace" {
 }
 
 service "Event Grid" {
+  source = "Guide (2026-03-17): zone redundant by itself in every region with zones."
   type "azurerm_eventgrid_topic" "Microsoft.EventGrid/topics" {}
   kind    = "Broker"
   managed = true
@@ -488,10 +492,11 @@ service "replica" {
 }
 
 service "AI services" {
+  source = "Azure OpenAI, Business continuity (read on 2026-12-25): a resource is bound to its region. Nothing was found about its zones."
   type "azurerm_cognitive_account" "Microsoft.CognitiveServices/accounts" {}
   kind    = "Gateway"
   managed = true
-  zones   = null
+  zones   = unknown("Azure does not say whether it spans zones")
   hosts   = [for s in ["openai", "cognitiveservices"] : "${custom_subdomain_name ?? name}.${s}.azure.com"]
   checks  = { "paas.multi-region" = count(distinct(siblings().region)) >= 2 }
 }
@@ -593,6 +598,7 @@ service "public address" {
 }
 
 service "Front Door" {
+  source = "List of nonregional services (2025-03-25): global."
   type "azurerm_cdn_frontdoor_profile" "Microsoft.Cdn/profiles" {
     groups = users("origin group", "profile")
     checks = { "cdn.health-probe" = every([for g in this.groups : g.probed if count(g.to) >= 2]) }
@@ -623,6 +629,7 @@ service "origin" {
 }
 
 service "Traffic Manager" {
+  source = "Guide (2026-05-12): it outlasts the loss of a zone and of a region."
   type "azurerm_traffic_manager_profile" "Microsoft.Network/trafficManagerProfiles" {}
   kind    = "Dns"
   managed = true
@@ -648,14 +655,18 @@ service "network appliance" {
 }
 
 service "ExpressRoute" {
+  source = "Guide of virtual network gateways (2025-11-18): a circuit is two connections at one peering location, which lies in no zone."
   type "azurerm_express_route_circuit" "Microsoft.Network/expressRouteCircuits" {}
   kind    = "Network"
   managed = true
+  region  = null
+  zones   = null
   site    = peering_location ?? service_provider_properties.peering_location
   checks  = { "circuit.redundancy" = count(distinct(siblings().site)) >= 2 }
 }
 
 service "DNS servers of a network" {
+  source = "FAQ of Virtual Network (2020-06-26): the servers that a network names are those of all its machines. Assumed: without any, that of Azure is redundant."
   type "azurerm_virtual_network" "Microsoft.Network/virtualNetworks" {}
   servers   = dns_servers ?? dhcp_options.dns_servers
   kind      = given(this.servers) == false ? null : "Network"
@@ -664,13 +675,16 @@ service "DNS servers of a network" {
 }
 
 service "Entra Domain Services" {
+  source = "Replica sets (2024-06-11): one set of two controllers. List of services with zones (2025-09-16): zone redundant."
   type "Microsoft.AAD/domainServices" {}
   kind    = "IdentityProvider"
   managed = true
+  zones   = 2
   checks  = { "identity.redundancy" = count(replica_sets) >= 2 }
 }
 
 service "NetApp Files" {
+  source = "Guide (2026-07-07): a volume lies in one zone, and a person switches to its copy."
   type "Microsoft.NetApp/netAppAccounts/capacityPools/volumes" {}
   kind      = "Volume"
   managed   = true
@@ -681,6 +695,7 @@ service "NetApp Files" {
 }
 
 service "managed disk" {
+  source = "Guide (2026-04-07): only ZRS spans zones; without a zone a disk may lie in any."
   type "azurerm_managed_disk" "Microsoft.Compute/disks" {}
   kind      = "Volume"
   managed   = true

@@ -1,4 +1,4 @@
-# Google Cloud. "Schema": that of the provider google 7.33.0, read on 2026-12-25.
+# Google Cloud. "Schema": that of the provider google 7.33.0, read on 2026-12-25. "Assumed": no source was found.
 
 service "Cloud Run" {
   source = "Cloud Run, Zonal redundancy (2026-01-22): regional, and routed around a zone that fails."
@@ -20,15 +20,19 @@ service "Cloud Run" {
 }
 
 service "Cloud Functions" {
+  source = "Cloud Run functions, Locations (read on 2026-12-25): regional, and redundant over the zones."
   type "google_cloudfunctions_function" "google_cloudfunctions2_function" {}
-  kind       = "Workload"
-  managed    = true
-  containers = { env = pairs(service_config.environment_variables ?? environment_variables) }
-  worker     = given(event_trigger)
-  public     = !this.worker
+  kind          = "Workload"
+  most          = service_config.max_instance_count ?? max_instances
+  managed       = this.most != 1
+  containers    = { env = pairs(service_config.environment_variables ?? environment_variables) }
+  worker        = given(event_trigger)
+  public        = !this.worker
+  fix_instances = "Let it scale to more than one instance."
 }
 
 service "Compute Engine instance" {
+  source = "API of Compute Engine (as of 2025-01-27): a machine that is not preemptible is restarted by default."
   type "google_compute_instance" {}
   kind          = is_for_operators() ? null : "Workload"
   zones         = zones_of(zone)
@@ -133,20 +137,29 @@ service "Memorystore" {
 }
 
 service "Spanner and Firestore" {
-  type "google_spanner_instance" { technology = "Spanner" }
-  type "google_firestore_database" { technology = "Firestore" }
+  source = "Spanner, Instance configurations, and Firestore, Locations (read on 2026-12-25): one region or several, as the resource says; Firestore spans the zones of each. Assumed: so does Spanner."
+  type "google_spanner_instance" {
+    technology = "Spanner"
+    region     = first(regexall("regional-(.+)", config ?? ""))
+  }
+  type "google_firestore_database" {
+    technology = "Firestore"
+    region     = has(location_id, "-") ? location_id : null
+  }
   kind    = "Database"
   managed = true
 }
 
 service "Cloud Storage" {
+  source = "Data availability and durability (read on 2026-12-25): at least two zones; only a bucket of a dual or multi-region lies in a second region."
   type "google_storage_bucket" {}
   kind    = "ObjectStore"
   managed = true
-  region  = null
+  region  = has(location, "-") ? location : null
 }
 
 service "Pub/Sub" {
+  source = "Introduction to reliability, and Publish message overview (read on 2026-12-25): a topic belongs to no region, and a message lies in several zones."
   type "google_pubsub_topic" {}
   kind      = "Broker"
   published = "pubsub.googleapis.com"
@@ -162,6 +175,7 @@ service "Pub/Sub subscription" {
 }
 
 service "Cloud Load Balancing" {
+  source = "External Application Load Balancer overview (read on 2026-12-25): global or regional. Assumed: a regional one spans zones."
   type "google_compute_url_map" { region = null }
   type "google_compute_region_url_map" {}
   kind    = "LoadBalancer"
