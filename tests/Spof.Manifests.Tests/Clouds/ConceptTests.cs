@@ -43,7 +43,7 @@ public sealed class ConceptTests
     public void Each_concept_has_a_case_in_each_of_its_formats()
     {
         Assert.Empty(Services.Select(cell => cell.Key).Where(cell => Formats[..3].Contains(cell.Format)).Except(All.SelectMany(c => c.Line.Split(" | ")[0].Split(' '), (c, concept) => (concept, c.Format))));
-        Assert.Equal(ResourceCatalogue.Concepts.Keys.Where(concept => !IsOfGraph(concept)).Order(), Services.Select(cell => cell.Key.Concept).Distinct().Order());
+        Assert.Equal(ResourceCatalogue.Concepts.Keys.Where(concept => RuleOf(concept) is not null && !IsOfGraph(concept)).Order(), Services.Select(cell => cell.Key.Concept).Distinct().Order());
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class ConceptTests
             $"v1 Pod bare {Bare[1..^1].Replace("PROBE", "")}", $"apps/v1 Deployment bare replicas: 2, {bare}", $"apps/v1 Deployment fixed {bare}", $"apps/v1 StatefulSet bare {bare}",
             $"argoproj.io/v1alpha1 Rollout bare {bare}", $"batch/v1 CronJob bare jobTemplate: {{ spec: {{ {bare} }} }}",
             $"apps/v1 Deployment careful {careful}", $"apps/v1 StatefulSet careful serviceName: all, {careful}", $"argoproj.io/v1alpha1 Rollout careful progressDeadlineAbort: true, {careful}",
-            $"batch/v1 CronJob careful startingDeadlineSeconds: 60, jobTemplate: {{ spec: {{ {careful} }} }}",
+            $"batch/v1 CronJob careful startingDeadlineSeconds: 60, jobTemplate: {{ spec: {{ activeDeadlineSeconds: 60, {careful} }} }}",
             "v1 Service all clusterIP: None", "policy/v1 PodDisruptionBudget all maxUnavailable: 1, selector: { matchLabels: { is: careful } }",
             .. new[] { "bare", "careful" }.Select(name => $"autoscaling/v2 HorizontalPodAutoscaler {name} minReplicas: 2, maxReplicas: 4, scaleTargetRef: {{ kind: Deployment, name: {name} }}"),
         ];
@@ -87,7 +87,7 @@ public sealed class ConceptTests
     {
         var path = Path.Join(Corpus.Checkout()!.FullName, "docs", "manifests.md");
         var rows = ResourceCatalogue.Concepts.Values.Select(c =>
-            $"| `{c.Name}` | [{c.Constant("rule")}](rules/{c.Constant("rule")}.md) | {c.Constant("problem")} | {string.Join(" | ", Formats.Select(f => Cell(c.Name, f)))} | {c.Constant("peers")} |\n");
+            $"| `{c.Name}` | {(RuleOf(c.Name) is { } rule ? $"[{rule}](rules/{rule}.md)" : "none")} | {c.Constant("problem")} | {string.Join(" | ", Formats.Select(f => Cell(c.Name, f)))} | {c.Constant("peers")} |\n");
         var table = $"| concept | rule | the resource … | {string.Join(" | ", Formats)} | other scanners |\n|---|---|---|---|---|---|---|---|---|\n{string.Concat(rows)}";
         if (Environment.GetEnvironmentVariable("SPOF_WRITE_README") == "1")
         {
@@ -97,9 +97,24 @@ public sealed class ConceptTests
         Assert.Contains(table + "\n", File.ReadAllText(path), StringComparison.Ordinal);
     }
 
-    private static bool IsOfGraph(string concept) => ResourceCatalogue.Concepts[concept].Constant("rule")![4] == '7';
+    /// <summary>Of the classes redundancy, health and capacity.</summary>
+    [Fact]
+    public void No_cell_is_empty_that_other_scanners_fill()
+    {
+        string[] names = ["terraform", "arm", "cloudformation", "kubernetes", "compose"];
+        var rows = File.ReadLines(Path.Join(Corpus.Folder("."), "..", "design", "manifest-concepts.csv")).Select(line => Regex.Match(line, "^[RHK],([^,]+),(?:\"[^\"]*\"|[^,]*),(\\w+),"));
+        var cells = rows.Where(row => names.Contains(row.Groups[2].Value)).Select(row => (Concept: row.Groups[1].Value, Format: Formats[Array.IndexOf(names, row.Groups[2].Value)])).ToList();
+
+        Assert.NotEmpty(cells);
+        Assert.DoesNotContain(cells, cell => Cell(cell.Concept, cell.Format) == "");
+    }
+
+    private static string? RuleOf(string concept) => ResourceCatalogue.Concepts[concept].Constant("rule");
+
+    private static bool IsOfGraph(string concept) => RuleOf(concept)?[4] == '7';
 
     private static string Cell(string concept, string format) => IsOfGraph(concept) ? "the graph"
+        : ResourceCatalogue.Concepts[concept].All("live").FirstOrDefault(live => live.Labels.Contains(format)) is { } only ? $"*live only: {only.Constant("because")}*"
         : string.Join(", ", Services[(concept, format)].Concat(Formats[..3].Contains(format) && Services.Contains((concept, "Kubernetes")) ? ["*pods*"] : []));
 
     private static string FormatOf(string type) => Formats.Contains(type) ? type : Formats[type.Contains('_') ? 0 : type.Contains('/') ? 1 : 2];

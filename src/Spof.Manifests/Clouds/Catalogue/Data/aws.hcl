@@ -702,6 +702,21 @@ service "route table association" {
   table  = find(route_table_id)
 }
 
+service "VPC" {
+  source = "VPC User Guide, Quotas, and EC2 API Reference, AttachVpnGateway: one internet gateway and one virtual private gateway at a time."
+  type "AWS::EC2::VPC" {}
+  attached = users("gateway attachment", "network")
+  kind     = count(known(this.attached)) >= 2 ? "Network" : null
+  managed  = true
+  checks   = { "vpc.limits" = count([for a in this.attached : a if a.is_vpn]) <= 1 && count([for a in this.attached : a if !a.is_vpn]) <= 1 }
+}
+
+service "gateway attachment" {
+  type "AWS::EC2::VPCGatewayAttachment" {}
+  network = find(vpc_id, "VPC")
+  is_vpn  = vpn_gateway_id != null
+}
+
 service "VPC endpoint" {
   source = "API (botocore 1.43.11): without a type it is a gateway; an interface lies in the subnets that it is given."
   type "aws_vpc_endpoint" "AWS::EC2::VPCEndpoint" {}

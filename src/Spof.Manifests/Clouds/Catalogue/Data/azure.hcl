@@ -214,12 +214,13 @@ service "scale set" {
   zones     = zones_of(zones)
   script    = script(custom_data ?? virtual_machine_profile.os_profile.custom_data)
   checks = {
-    "asg.min-size"     = this.redundant
-    "asg.multi-az"     = this.redundant ? this.spread : null
-    "asg.auto-repair"  = (automatic_instance_repair ?? automatic_repairs_policy).enabled == true
-    "asg.health-check" = given(health_probe_id ?? virtual_machine_profile.network_profile.health_probe) || has((extension ?? virtual_machine_profile.extension_profile.extensions).type, "ApplicationHealth")
-    "asg.lb-attached"  = given(this.pools)
-    "asg.elasticity"   = given(users("autoscale setting", "target"))
+    "asg.min-size"        = this.redundant
+    "asg.multi-az"        = this.redundant ? this.spread : null
+    "asg.auto-repair"     = (automatic_instance_repair ?? automatic_repairs_policy).enabled == true
+    "asg.health-check"    = given(health_probe_id ?? virtual_machine_profile.network_profile.health_probe) || has((extension ?? virtual_machine_profile.extension_profile.extensions).type, "ApplicationHealth")
+    "asg.lb-attached"     = given(this.pools)
+    "asg.elasticity"      = given(users("autoscale setting", "target"))
+    "asg.mixed-instances" = count(sku_profile.vm_sizes) >= 2
   }
   fix_instances = "Let the scale set run at least two machines, in two zones."
   fix_zones     = "Give the scale set at least two 'zones'."
@@ -391,7 +392,10 @@ service "Service Bus" {
   type "Microsoft.ServiceBus/namespaces" { checks = { "broker.geo" = count(geo_data_replication.locations) >= 2 } }
   type "azurerm_eventhub_namespace" "Microsoft.EventHub/namespaces" {
     technology = "Azure Event Hubs"
-    checks     = { "broker.capacity" = (sku.name ?? sku) == "Standard" ? (auto_inflate_enabled ?? is_auto_inflate_enabled) == true : null }
+    checks = {
+      "broker.capacity"   = (sku.name ?? sku) == "Standard" ? (auto_inflate_enabled ?? is_auto_inflate_enabled) == true : null
+      "stream.durability" = every(users("part of a namespace", "stands_for").keeps)
+    }
   }
   kind       = "Broker"
   published  = "*.servicebus.windows.net"
@@ -403,8 +407,12 @@ service "Service Bus" {
 
 service "part of a namespace" {
   type "azurerm_servicebus_queue" "azurerm_servicebus_topic" "azurerm_servicebus_namespace_authorization_rule" "azurerm_servicebus_queue_authorization_rule" {}
-  type "azurerm_servicebus_topic_authorization_rule" "azurerm_eventhub" "azurerm_eventhub_authorization_rule" "azurerm_eventhub_namespace_authorization_rule" {}
-  stands_for = all(find(namespace_id ?? queue_id ?? topic_id), find(namespace_name, "Service Bus"))
+  type "azurerm_servicebus_topic_authorization_rule" "azurerm_eventhub_authorization_rule" "azurerm_eventhub_namespace_authorization_rule" {}
+  type "azurerm_eventhub" "Microsoft.EventHub/namespaces/eventhubs" {
+    days  = message_retention ?? message_retention_in_days ?? unknown("a hub does not say how long it keeps events")
+    keeps = retention_description.cleanup_policy == "Compact" || (retention_description.retention_time_in_hours ?? this.days * 24) > 24
+  }
+  stands_for = all(find(namespace_id ?? queue_id ?? topic_id ?? parent), find(namespace_name, "Service Bus"))
 }
 
 service "Event Grid" {

@@ -1,4 +1,5 @@
 # What a check of the catalogue means where it fails: its rule, what is wrong, the cure where the service names none, and the checks of other scanners for the same.
+# "live" names the formats whose files cannot show it, although other scanners check it in what runs.
 
 concept "paas.instance-count" {
   rule    = "SPOF6001"
@@ -435,6 +436,7 @@ concept "k8s.control-plane-ha" {
   problem = "has a control plane of one zone or of the free tier"
   fix     = "Choose a regional cluster, or a paid tier. Pods run on without it, but nothing replaces them."
   peers   = "checkov:CKV_AZURE_170 psrule-azure:Azure.AKS.UptimeSLA"
+  live "Kubernetes" { because = "no manifest lists the nodes of the control plane" }
 }
 
 concept "lb.sku" {
@@ -491,6 +493,7 @@ concept "k8s.nodepool-autoscale" {
   problem = "cannot add nodes for the pods of a lost one"
   fix     = "Switch the autoscaler on, or keep a node's room free."
   peers   = "checkov:CKV_AZURE_169"
+  live "Kubernetes" { because = "only the cluster shows which autoscalers run in it" }
 }
 
 concept "k8s.system-pool-isolation" {
@@ -575,6 +578,7 @@ concept "k8s.capacity" {
   problem = "allows fewer than 50 pods on a node"
   fix     = "Allow so many that the nodes that are left can take the pods of a lost one."
   peers   = "checkov:CKV_AZURE_168"
+  live "Kubernetes" { because = "load and free room are measured" }
 }
 
 concept "net.snat" {
@@ -603,6 +607,19 @@ concept "vpc.ip-capacity" {
   problem = "can run out of addresses in its subnet when it grows"
   fix     = "Give it a larger subnet, or an overlay network."
   peers   = "psrule-azure:Azure.AKS.CNISubnetSize"
+}
+
+concept "vpc.limits" {
+  rule    = "SPOF6009"
+  problem = "has more gateways of one kind than a network takes"
+  fix     = "Attach one internet gateway and one virtual private gateway at most."
+  peers   = "kics:97e94d17-e2c7-4109-a53b-6536ac1bb64e"
+}
+
+concept "ops.quota" {
+  problem = "has no quota left to grow or to fail over"
+  peers   = "aprl:a01afc4c-7439-4919-b2da-3565992ea2a7 aws-config-packs:DYNAMODB_THROUGHPUT_LIMIT_CHECK cloudsploit:aws/ec2/instanceLimit"
+  live "Terraform" "Bicep, ARM" "CloudFormation" { because = "quotas and their use belong to the account" }
 }
 
 concept "wl.local-storage" {

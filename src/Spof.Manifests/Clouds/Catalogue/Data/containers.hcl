@@ -15,6 +15,7 @@ service "workload" {
     "wl.pdb-present"         = !is_replicated || has_budget
     "wl.statefulset-service" = kind != "StatefulSet" || has_headless_service
     "wl.cronjob-robustness"  = kind != "CronJob" || given(spec.starting_deadline_seconds)
+    "fn.timeout"             = this.serves || given(spec.active_deadline_seconds ?? spec.job_template.spec.active_deadline_seconds ?? pod.active_deadline_seconds)
     "wl.retry-policy"        = kind != "Rollout" || spec.progress_deadline_abort == true
     "wl.hpa-present"         = kind != "Deployment" || is_scaled
     "wl.hpa-valid"           = !is_scaled || !given(spec.replicas)
