@@ -38,6 +38,9 @@ internal sealed record ParameterSet(string? Variant, params IReadOnlyList<string
     /// <summary>What a command sets over them, each as <c>name=value</c>.</summary>
     public IReadOnlyList<Value> Assignments { get; init; } = [];
 
+    /// <summary>Of files that are stated: the sets of the root for which they may stand.</summary>
+    public IReadOnlyList<ParameterSet> Alternatives { get; init; } = [];
+
     /// <summary>Named after what the path says beside the name of the template.</summary>
     public static ParameterSet OfFile(string path, string template)
     {

@@ -79,6 +79,9 @@ internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
            },
     ];
 
+    /// <summary>The same for two that are judged alike.</summary>
+    public string Summary => $"{Instances.Min} {Replication?.Failover} {resource.Zones.Text} {resource.Zones.Items.Count} {string.Join(' ', Checks.Select(check => check.Concept))}";
+
     private bool HasZones => ResourceCatalogue.HasZones(resource["region"]);
 
     /// <summary>Null for what is no known count.</summary>

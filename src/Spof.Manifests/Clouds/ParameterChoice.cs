@@ -24,13 +24,22 @@ internal sealed class ParameterChoice(IReadOnlyList<CloudRoot> roots, ManifestRe
         var names = found.Select(same => same.Key).Where(name => name != "").ToList();
         names.AddRange([.. _commands[root].Select(c => c.Variant).OfType<string>().Distinct().Where(name => !names.Exists(other => IsFor(name, other)))]);
         var named = names.ConvertAll(name => Combine(name, [.. found[""].Where(_ => isLayered), .. found[name]]));
-        var judged = root.Stated is { } stated ? [new(stated is [.., var last] ? ParameterSet.OfFile(last, root.Name).Variant : null, stated)]
-            : named.FindAll(s => DistanceOf(s.Variant!) < 0) is [_, ..] meant ? meant
+        var chosen = named.FindAll(s => DistanceOf(s.Variant!) < 0) is [_, ..] meant ? meant
             : (isLayered || !found.Contains("")) && named.FindAll(s => DistanceOf(s.Variant!) is null) is [_, ..] plain ? plain
             : [Combine(null, [.. found[""]])];
         var given = (isLayered ? reading.Stated.Variables : reading.Stated.Parameters).Where(text => text.Contains('=')).Select(text => (Value)text);
-        return judged.Select(set => (set with { Assignments = [.. set.Assignments, .. given] }, !IsOfOtherEnvironment(root)))
+        var judged = root.Stated is { } stated ? [OfStated(stated)] : chosen;
+        return judged.Select(set => (WithGiven(set), !IsOfOtherEnvironment(root)))
             .Concat(named.ExceptBy(judged.Select(set => set.Variant), set => set.Variant).Select(set => (set, false)));
+
+        ParameterSet WithGiven(ParameterSet set) => set with { Assignments = [.. set.Assignments, .. given] };
+
+        ParameterSet OfStated(IReadOnlyList<string> paths)
+        {
+            var variant = paths is [.., var last] ? ParameterSet.OfFile(last, root.Name).Variant : null;
+            var alike = EnvironmentNames.NameIn(variant ?? "", reading.Environment) is { } environment ? named.FindAll(set => IsFor(environment, set.Variant)) : [];
+            return new(variant, paths) { Alternatives = [.. (alike.Count > 0 ? alike : chosen.Union(named)).Select(WithGiven)] };
+        }
 
         ParameterSet Combine(string? name, ParameterSet[] own)
         {

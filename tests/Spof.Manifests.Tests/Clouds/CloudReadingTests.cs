@@ -195,6 +195,57 @@ public sealed class CloudReadingTests
         Assert.Equal(("2", isOld), (Judged(model), model.Gaps.Any(g => g.IsError)));
     }
 
+    [Theory]
+    [InlineData(false, "terraform.tfvars", "n = 2\ntag = \"other\"")]
+    [InlineData(true, "terraform.tfvars", "n = 1")]
+    [InlineData(true, "terraform.tfvars", "tag = \"a\"")]
+    [InlineData(false, "README.md", "")]
+    [InlineData(true, "prod.tfvars", "n = 1", "dev.tfvars", "n = 2")]
+    [InlineData(false, "prod.tfvars", "n = 2", "dev.tfvars", "n = 1", "terraform.tfvars", "n = 1")]
+    [InlineData(false, "terraform.tfvars", "n = 1", "deploy.sh", "terraform apply -var=\"n=$COUNT\"")]
+    public void A_plan_that_its_variables_have_left_behind_is_an_error(bool isOld, params string[] files)
+    {
+        const string Source = """
+            variable "n" { default = 1 }
+            variable "tag" {}
+            module "loans" {
+              source   = "terraform-aws-modules/rds/aws"
+              multi_az = var.n > 1
+              tags     = { version = var.tag }
+            }
+            """;
+        const string Plan = """{ "format_version": "1.2", "planned_values": {}, "variables": { "n": { "value": 2 }, "tag": { "value": "a" } } }""";
+        using var tree = new TempTree([("main.tf", Source), ("prod.plan.json", Plan), .. files.Chunk(2).Select(f => (f[0], f[1]))]);
+
+        Assert.Equal(isOld ? ["main.tf:3"] : [], tree.Read().Gaps.Select(g => $"{g.At}"));
+    }
+
+    [Theory]
+    [InlineData("tags = {}", "", "")]
+    [InlineData("multi_az = true", "", "multi_az")]
+    [InlineData("multi_az = true", "multi_az = false", "multi_az")]
+    [InlineData("count = 2", "count = 1", "count")]
+    [InlineData("mode = \"ZoneRedundant\"", "", "mode")]
+    [InlineData("high_availability { mode = \"ZoneRedundant\" }", "", "high_availability")]
+    [InlineData("high_availability { mode = \"ZoneRedundant\" }", "dynamic \"high_availability\" { for_each = [] }", "")]
+    [InlineData("\"desk\"", "\"other\"", "module.desk")]
+    public void A_plan_that_holds_what_was_deleted_is_an_error(string written, string changed, string name)
+    {
+        const string Root = "module \"desk\" {\nsource = \"./m\"\ncount = 2\ntags = {}\n}\nmodule \"loans\" {\nsource = \"terraform-aws-modules/rds/aws\"\nmulti_az = true\n}";
+        const string Inner = "resource \"azurerm_mysql_flexible_server\" \"db\" {\nhigh_availability { mode = \"ZoneRedundant\" }\n}";
+        using var tree = new TempTree(("main.tf", Root.Replace(written, changed)), ("m/main.tf", Inner.Replace(written, changed)), ("plan.json", """
+            { "format_version": "1.2", "planned_values": {},
+              "resource_changes": [{ "address": "module.desk[0].azurerm_mysql_flexible_server.db", "mode": "managed", "type": "azurerm_mysql_flexible_server", "name": "db", "change": { "after": {} } },
+                { "address": "module.desk[1].azurerm_mysql_flexible_server.db", "mode": "managed", "type": "azurerm_mysql_flexible_server", "name": "db", "change": { "after": {} } }],
+              "configuration": { "root_module": { "module_calls": {
+                "loans": { "expressions": { "multi_az": { "constant_value": true } } },
+                "desk": { "count_expression": { "constant_value": 2 }, "module": { "resources": [{ "address": "azurerm_mysql_flexible_server.db", "mode": "managed", "type": "azurerm_mysql_flexible_server",
+                  "expressions": { "high_availability": [{ "mode": { "constant_value": "ZoneRedundant" } }] } }] } } } } } }
+            """));
+
+        Assert.Equal(name, tree.Read().Gaps.Where(g => g.IsError).Select(g => g.Reason.Split('\'')).FirstOrDefault(parts => parts.Length > 3)?[3] ?? "");
+    }
+
     [Fact]
     public void Each_public_module_is_read_with_next_to_no_input()
     {

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Spof.Manifests.Containers;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
 
@@ -16,9 +17,20 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
 
     public Value Variables => Value.MapOf(_plan["variables"].Entries.Select(e => (e.Key, e.Value["value"])));
 
+    /// <summary>Those that were given to it, and did not merely have their default.</summary>
+    public Value GivenVariables => Value.MapOf(Variables.Entries.Where(e => !e.Value.IsSameAs(ModuleAt([])["variables"][e.Key]["default"])).Select(e => (e.Key, e.Value)));
+
     public static bool IsPlan(string text) => text.Contains("\"planned_values\"", StringComparison.Ordinal) && text.Contains("\"format_version\"", StringComparison.Ordinal);
 
-    public void ReplaceResources()
+    /// <summary>A plan holds the configuration that it was made of: what has since been deleted shows there.</summary>
+    /// <param name="source">The root module.</param>
+    /// <param name="open">The module in a folder; null where there is none.</param>
+    public void CheckConfiguration(HclBlock source, Func<string, HclBlock?> open) => CheckModule(ModuleAt([]), source, deployment.Root.Name, open);
+
+    public void Reject(SourcePosition? at, string fault) => _evaluation.AddGap(at, $"the plan '{path}' {fault}; make the plan anew, or remove it", GapKind.Error);
+
+    /// <returns>Those of the source.</returns>
+    public List<CloudResource> ReplaceResources()
     {
         var written = deployment.Resources.ToLookup(r => r.Key);
         var planned = _plan["resource_changes"].Items.FindAll(r => r["mode"].Text == "managed" && r["change"]["after"].IsObject);
@@ -36,6 +48,8 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
             var region = _plan["configuration"]["provider_config"][configured["provider_config_key"].Text ?? ""].Find("expressions.region.constant_value");
             deployment.Add(new(KeyOf(address), "tf:" + address, resource["type"].String, source?.Label ?? resource["name"].String, source?.At ?? resource.At!, properties) { Region = source?.Region ?? (() => region) });
         }
+
+        return [.. written.SelectMany(same => same)];
     }
 
     [GeneratedRegex("""module\.([\w-]+)(\[("[^"]*"|\d+)\])?""")]
@@ -51,6 +65,13 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     private static bool Differs(Value planned, Value written) => planned.Items is [var only] ? written is { Unknown: null, Items: [var block] } && Differs(only, block)
         : planned.Entries.Any(e => e.Value.Text is not { } text ? Differs(e.Value, MemberOf(written, e.Key))
             : OfRedundancy().IsMatch(e.Key) && MemberOf(written, e.Key) is { Unknown: null, Text: { } own } && !own.Equals(text, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>The first argument or block that is gone, or is another constant where it decides redundancy; null where there is none.</summary>
+    private static string? Outdated(Value expressions, HclBlock block) => expressions.Entries.Where(e => !e.Value.IsNull).Select(e =>
+        block.Attributes.ContainsKey(e.Key) ? OfRedundancy().IsMatch(e.Key) && (block.Constant(e.Key), e.Value["constant_value"].Text) is ({ } now, { } then) && now != then ? e.Key : null
+        : block.Blocks.FindAll(inner => inner.MadeType == e.Key) is var alike && alike.Exists(inner => inner.Type == "dynamic") ? null
+        : alike.Count < Math.Max(e.Value.Items.Count, 1) ? e.Key
+        : e.Value.Items.Zip(alike, Outdated).FirstOrDefault(name => name is not null)).FirstOrDefault(name => name is not null);
 
     private static Value ItemOf(Value list, int index) => list.IsList ? list.Items.ElementAtOrDefault(index) ?? Value.Null : list;
 
@@ -68,7 +89,27 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
             .FirstOrDefault(r => !blocks.Contains(Instance().Replace(r.Key, "")) || planned[r.Key].Any(after => Differs(after, r.Properties)));
         if (changed is not null)
         {
-            _evaluation.AddGap(changed.At, $"the plan '{path}' does not hold this resource as it is written; make the plan anew, or remove it", GapKind.Error);
+            Reject(changed.At, "does not hold this resource as it is written");
+        }
+    }
+
+    private void CheckModule(Value configured, HclBlock source, string folder, Func<string, HclBlock?> open)
+    {
+        var parts = configured["resources"].Items.Where(r => r["mode"].Text == "managed" && Catalogue.ResourceCatalogue.Rows.ContainsKey(r["type"].String))
+            .Select(r => (Address: $"resource.{r["address"].Text}", Part: r)).Concat(configured["module_calls"].Entries.Select(call => ($"module.{call.Key}", call.Value)));
+        var blocks = source.Blocks.ToLookup(block => string.Join('.', block.Labels.Prepend(block.Type)));
+        foreach (var (address, part) in parts)
+        {
+            var block = blocks[address].FirstOrDefault();
+            var expressions = Operands.Merge([part["expressions"].Or(new ValueMap()), Value.MapOf(("count", part["count_expression"]), ("for_each", part["for_each_expression"]))]);
+            if ((block is null ? address : Outdated(expressions, block)) is { } name)
+            {
+                Reject(block?.At ?? part.At, $"holds '{name}' as it is no longer written");
+            }
+            else if (block!.Constant("source") is ['.', ..] relative && RootedPath.Resolve(folder, relative) is { } inner && open(inner) is { } called)
+            {
+                CheckModule(part["module"], called, inner, open);
+            }
         }
     }
 

@@ -147,17 +147,58 @@ internal sealed class TerraformSources
         var (evaluation, folder) = (deployment.Evaluation, deployment.Root.Name);
         var plan = planPath is null ? null : new TerraformPlan(deployment, planPath);
         var source = Open(folder, evaluation) ?? (plan is null ? throw new EvaluationException($"'{folder}' holds no module") : new("", [], null));
-        var inputs = new LazyObject(evaluation);
-        var module = new TerraformModule(deployment, this, new(source, folder, inputs));
-        foreach (var (name, given) in Variables(deployment, source).Concat(Constants(plan?.Variables ?? Value.Null)))
+        var module = RootModule(deployment, source, Variables(deployment, source).Concat(Constants(plan?.Variables ?? Value.Null)));
+        var key = BackendsOf(source).Select(b => b.Constant("key") ?? b.Constant("prefix")).FirstOrDefault();
+        deployment.Exports[key ?? RootedPath.Join(folder, "terraform.tfstate")] = () => new(module.Outputs);
+        deployment.Declare = module.DeclareResources;
+        deployment.Declare += () =>
+        {
+            if (plan?.ReplaceResources() is { } written && _modules.ContainsKey(folder))
+            {
+                plan.CheckConfiguration(source, inner => _modules.GetValueOrDefault(inner)?.Body);
+                CheckVariables(deployment, source, written, plan, planPath!);
+            }
+        };
+    }
+
+    private TerraformModule RootModule(CloudDeployment deployment, HclBlock source, IEnumerable<(string, Property)> variables)
+    {
+        var inputs = new LazyObject(deployment.Evaluation);
+        var module = new TerraformModule(deployment, this, new(source, deployment.Root.Name, inputs));
+        foreach (var (name, given) in variables)
         {
             inputs.Declare(name, given.At, () => module.Evaluate(given.Value, null));
         }
 
-        var key = BackendsOf(source).Select(b => b.Constant("key") ?? b.Constant("prefix")).FirstOrDefault();
-        deployment.Exports[key ?? RootedPath.Join(folder, "terraform.tfstate")] = () => new(module.Outputs);
-        deployment.Declare = module.DeclareResources;
-        deployment.Declare += () => plan?.ReplaceResources();
+        return module;
+    }
+
+    /// <summary>
+    /// The source must be judged alike with the variables of the plan and with one of the sets that it may have been made with; an image or a password may differ. What no file
+    /// sets is that of the plan, unless the set has files and the variable a default: then its line may have been deleted.
+    /// </summary>
+    private void CheckVariables(CloudDeployment deployment, HclBlock source, List<CloudResource> asPlanned, TerraformPlan plan, string planPath)
+    {
+        var planned = Judged(asPlanned, Scratch());
+        var changes = (deployment.Parameters.Paths.Count > 1 ? [deployment.Parameters] : deployment.Parameters.Alternatives).Select(set =>
+        {
+            var other = new CloudDeployment(deployment.Root, set with { Paths = [.. set.Paths, planPath] }, _reading.Environment, Scratch()) { Neighbours = deployment.Neighbours };
+            var written = Variables(other, source).ToList();
+            var open = written.Where(v => v.Given.Value is Literal { Value.Unknown: not null }).Select(v => v.Name).ToHashSet();
+            var standard = source.All("variable").Where(v => v.Attributes.ContainsKey("default") && other.Evaluation.Read.Any(IsVariables)).Select(v => v.Name).ToHashSet();
+            RootModule(other, source, [.. Constants(plan.GivenVariables).Where(v => !standard.Contains(v.Name)), .. written, .. Constants(plan.Variables).Where(v => open.Contains(v.Name))]).DeclareResources();
+            var judged = Judged(other.Resources, other.Evaluation);
+            return judged.Except(planned).Concat(planned.Except(judged)).Select(component => component.At).FirstOrDefault();
+        }).ToList();
+        if (changes.Count > 0 && changes.TrueForAll(at => at is not null))
+        {
+            plan.Reject(changes[0], "was made with other variables than the files give, and has this resource otherwise");
+        }
+
+        Evaluation Scratch() => new(_reading, deployment.Evaluation.Symbols, Format, deployment.Evaluation.Start);
+
+        static List<(string Key, SourcePosition At, string Redundancy)> Judged(List<CloudResource> resources, Evaluation evaluation) =>
+            [.. new Catalogue.ResourceIndex(resources, evaluation).All.Where(r => r.Kind is not null).Select(r => (r.Resource.Key, r.Resource.At, new CloudRedundancy(r, evaluation.Symbols).Summary))];
     }
 
     /// <summary>In the order of their precedence. On the command line all is text, unless the type of the variable is a collection.</summary>
@@ -175,7 +216,7 @@ internal sealed class TerraformSources
                 ? new HclParser(text.String, text.At).ReadWhole() : new Literal(text), text.At));
     }
 
-    private static IEnumerable<(string, Property)> Constants(Value map) => map.Entries.Where(e => !e.Value.IsNull).Select(e => (e.Key, new Property(null, new Literal(e.Value), e.Value.At)));
+    private static IEnumerable<(string Name, Property Given)> Constants(Value map) => map.Entries.Where(e => !e.Value.IsNull).Select(e => (e.Key, new Property(null, new Literal(e.Value), e.Value.At)));
 
     /// <exception cref="EvaluationException">The file is broken: without it another system would be judged.</exception>
     private static IEnumerable<(string, Property)> Attributes(ManifestFile file)
