@@ -41,6 +41,9 @@ internal sealed partial class CloudContainers(ResourceIndex index, IReadOnlyDict
     [GeneratedRegex($@"(?:[:,]|;\s*Port=)({Symbols.MarkPattern})", RegexOptions.IgnoreCase)]
     private static partial Regex Port();
 
+    [GeneratedRegex(@"(://[^/\s;,]*)/[^\s;,?]+")]
+    private static partial Regex UrlPath();
+
     private ContainerDeclaration Declare(KnownResource owner, Value container)
     {
         var (image, probe, variables) = (owner.Member(container, "image"), owner.Member(container, "liveness"), owner.All(owner.Member(container, "env")));
@@ -87,7 +90,9 @@ internal sealed partial class CloudContainers(ResourceIndex index, IReadOnlyDict
         var meant = index.Addressed(value, owner).Concat(StoresNamed(value.Text ?? "")).Select(resource => ComponentOf(resource, value.Text)).OfType<KnownResource>().Distinct().ToList();
         var text = _symbols.Masked(value.Text);
         evaluation.Budget.Spend(StepsOfLink * meant.Count);
-        var setting = SettingFactory.Create(key, WithHosts(text, owner), [], isSecret: Symbols.HasMark(text) || value.Text != written.Text);
+        var isSecure = _symbols.HoldsSecretSetting(value.Text);
+        var address = isSecure ? UrlPath().Replace(WithHosts(text, owner), "$1/" + UnknownWord) : WithHosts(text, owner);
+        var setting = SettingFactory.Create(key, address, [], isSecret: isSecure || Symbols.HasMark(text) || value.Text != written.Text);
         var isOpen = Symbols.HasMark(text) && setting.Endpoints.All(e => e.Host.Contains(UnknownWord, StringComparison.Ordinal));
         var settings = meant.Count > 0 && !setting.Endpoints.Any(e => _declared.Contains(e.Host)) && (isOpen || setting.Endpoints.IsEmpty || text.Contains('\n'))
             ? meant.Select(component => new Setting { Key = key, Endpoints = [new(hosts[component])], Display = hosts[component] })

@@ -24,6 +24,7 @@ internal sealed partial class Symbols
     private readonly List<Symbol> _all = [];
     private readonly Dictionary<string, Value> _byIdentity = [];
     private readonly HashSet<string> _secrets = [];
+    private readonly HashSet<string> _secretSettings = [];
 
     public static bool HasMark(string? text) => text.AsSpan().ContainsAnyInRange('\uDB80', '\uDBFF');
 
@@ -57,6 +58,19 @@ internal sealed partial class Symbols
 
         return scalar;
     });
+
+    /// <summary>Notes that the texts in a value are secret as settings. They may still be the names and hosts of resources, which are none.</summary>
+    public Value HideInSettings(Value value) => value.Copy(scalar =>
+    {
+        if (scalar.Data is string { Length: >= ShortestSecret } secret && !bool.TryParse(secret, out _))
+        {
+            _secretSettings.Add(secret);
+        }
+
+        return scalar;
+    });
+
+    public bool HoldsSecretSetting(string? text) => _secretSettings.Any(secret => text?.Contains(secret, StringComparison.OrdinalIgnoreCase) == true);
 
     /// <summary>A text in which all that is sensitive is unknown.</summary>
     public string Masked(string? text) => _secrets.Aggregate(text ?? "", (rest, secret) => rest.Replace(secret, Unknown("sensitive", "it is sensitive").String, StringComparison.OrdinalIgnoreCase));

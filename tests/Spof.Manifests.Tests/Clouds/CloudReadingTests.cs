@@ -176,6 +176,26 @@ public sealed class CloudReadingTests
     }
 
     [Theory]
+    [InlineData("@secure()", "https://hooks.corp/not-shown https://desk.corp/not-shown https://other.corp/api")]
+    [InlineData("", "https://hooks.corp/marmalade https://desk.corp/quince https://other.corp/api")]
+    public void Of_an_object_that_only_a_module_calls_secure_the_hosts_and_names_alone_are_shown(string decorator, string shown)
+    {
+        using var tree = new TempTree(
+            ("main.bicep", "module m 'site.bicep' = { params: { all: { name: 'desk', word: 'marmalade', url: 'https://desk.corp/quince' } } }"), ("site.bicep", $$"""
+            {{decorator}}
+            param all object
+            resource s 'Microsoft.Web/sites@2023-12-01' = {
+              name: all.name
+              resource c 'config' = { name: 'appsettings', properties: { A_URL: 'https://hooks.corp/${all.word}', B_URL: all.url, C_URL: 'https://other.corp/api' } }
+            }
+            """));
+
+        var desk = tree.Read().Targets[0].Workloads[0];
+
+        Assert.Equal(("desk", shown), (desk.Name, string.Join(' ', desk.Containers[0].Environment.Select(s => s.Display))));
+    }
+
+    [Theory]
     [InlineData("desired_count = 2", "", false)]
     [InlineData("desired_count = 1", "", true)]
     [InlineData("wait_for_steady_state = true", "", false)]

@@ -178,8 +178,9 @@ internal sealed class ArmModule : Evaluator
             : parameter.Default is not { } standard ? Evaluation.Missing("the parameter", parameter.Name, parameter.At)
             : _call.Caller is null && _call.Template.Path == _deployment.Root.Path ? _deployment.DefaultOf(parameter.Name, Evaluate(standard, null)) : Evaluate(standard, null);
 
-        // Modules call whole objects of settings secure; what is secret in those has come in through the root.
-        return parameter.IsSecure && (value.Text is not null || _call.Caller is null) ? Symbols.Hide(Evaluation.Budget.Walk(value)) : value;
+        // Modules call whole objects of settings secure, with the names and hosts in them by which resources are joined.
+        return !parameter.IsSecure ? value
+            : value.Text is not null || _call.Caller is null ? Symbols.Hide(Evaluation.Budget.Walk(value)) : Symbols.HideInSettings(Evaluation.Budget.Walk(value));
     }
 
     private Value Import(string file, string? name)
