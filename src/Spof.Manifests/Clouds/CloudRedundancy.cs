@@ -30,7 +30,7 @@ internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
         null => new() { Style = ReplicationStyle.MultiPrimary, Failover = Failover.ActiveActive },
         "quorum" => new() { Style = ReplicationStyle.Quorum, Failover = Failover.Automatic },
         "sharded" => new() { Style = ReplicationStyle.Sharded, Failover = Failover.None },
-        var style => new() { Style = ReplicationStyle.PrimaryReplica, Failover = style == "standby" ? Failover.Automatic : style == "manual" ? Failover.Manual : Failover.Unknown },
+        var style => new() { Style = ReplicationStyle.PrimaryReplica, Failover = style == "standby" ? Failover.Automatic : style == "manual" ? Failover.Manual : Failover.Unknown, Destinations = Destinations },
     };
 
     /// <summary>A provider is taken to keep instances on different hosts, and to spread them evenly over the zones that it may use.</summary>
@@ -81,6 +81,16 @@ internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
 
     /// <summary>The same for two that are judged alike.</summary>
     public string Summary => $"{Instances.Min} {Replication?.Failover} {resource.Zones.Text} {resource.Zones.Items.Count} {string.Join(' ', Checks.Select(check => check.Concept))}";
+
+    private ImmutableArray<DestinationCopies> Destinations =>
+    [
+        .. Clustering.BrokerDefaults.OfKafka(key => (
+            from text in resource.ListOf("kafka")
+            from line in text.String.Split('\n')
+            let parts = line.Split('=', 2, StringSplitOptions.TrimEntries)
+            where parts.Length == 2 && parts[0] == key
+            select ((string, Evidence)?)(parts[1], At(text, $"{key}: {symbols.Shown(parts[1])}"))).LastOrDefault()),
+    ];
 
     private bool HasZones => ResourceCatalogue.HasZones(resource["region"]);
 

@@ -56,7 +56,26 @@ public sealed class CatalogueTests
         }
         """;
 
+    private const string Search = "module \"it\" {\nsource = \"terraform-aws-modules/opensearch/aws\"\nX\n}";
+
+    private const string Runner = """
+        module "shared" {
+          source                      = "terraform-aws-modules/app-runner/aws"
+          create_service              = false
+          auto_scaling_configurations = { big = { min_size = 2 } }
+        }
+        module "it" {
+          source = "terraform-aws-modules/app-runner/aws"
+          X
+        }
+        """;
+
     [Theory]
+    [InlineData(Search, "", 3)]
+    [InlineData(Search, "cluster_config = {}", 1)]
+    [InlineData(Search, "cluster_config = { instance_count = 2 }", 2)]
+    [InlineData(Runner, "auto_scaling_configuration_arn = module.shared.auto_scaling_configurations[\"big\"].arn", 2)]
+    [InlineData(Runner, "auto_scaling_configurations = { unused = { min_size = 2 } }", 1)]
     [InlineData(Aurora, "instances = { one = {} }", 1)]
     [InlineData(Aurora, "allocated_storage = 256", 3)]
     [InlineData(Aurora, "instances = { one = {} }\nautoscaling_enabled = true\nautoscaling_min_capacity = 1", 2)]
@@ -168,6 +187,33 @@ public sealed class CatalogueTests
     [InlineData("google_cloudfunctions_function", "max_instances = 2", true)]
     public void Not_all_that_a_provider_runs_spans_zones(string type, string part, bool isSpread) =>
         Assert.Equal(isSpread, Read("main.tf", $"resource \"{type}\" \"it\" {{ {part} }}")["it"].Placement.Spread.Any(s => s.Kind == DomainKind.Zone));
+
+    [Theory]
+    [InlineData("default.replication.factor = 1", 1, 2)]
+    [InlineData("min.insync.replicas=3", 3, 3)]
+    [InlineData("auto.create.topics.enable=true\\n#default.replication.factor=1", 3, 2)]
+    public void The_topics_of_MSK_have_the_copies_of_its_configuration(string properties, int copies, int inSync) => Assert.Equal([(copies, null), (null, inSync)], Read("main.tf", $$"""
+        resource "aws_msk_configuration" "own" { server_properties = "{{properties}}" }
+        resource "aws_msk_cluster" "it" {
+          number_of_broker_nodes = 3
+          broker_node_group_info { client_subnets = ["a", "b", "c"] }
+          configuration_info { arn = aws_msk_configuration.own.arn }
+        }
+        """)["it"].Replication!.Destinations.Select(d => (d.Copies, d.InSync)));
+
+    [Fact]
+    public void A_container_app_needs_the_add_on_that_it_is_bound_to()
+    {
+        var all = Read("main.bicep", """
+            resource db 'Microsoft.App/containerApps@2024-03-01' = { name: 'loans', properties: { configuration: { service: { type: 'postgres' } } } }
+            resource desk 'Microsoft.App/containerApps@2024-03-01' = { name: 'desk', properties: { template: { containers: [{}], serviceBinds: [{ serviceId: db.id }] } } }
+            resource other 'Microsoft.App/containerApps@2024-03-01' = { name: 'other', properties: { template: { containers: [{}] } } }
+            """);
+
+        Assert.Equal((ComponentKind.Database, "PostgreSQL", 1), (all["loans"].Kind, all["loans"].Technology, all["loans"].Instances.Max));
+        Assert.Equal(["loans"], HostsOf(all["desk"]));
+        Assert.Empty(HostsOf(all["other"]));
+    }
 
     private static IEnumerable<string> HostsOf(WorkloadDeclaration workload) => workload.Containers.SelectMany(c => c.Environment).SelectMany(s => s.Endpoints, (_, e) => e.Host);
 

@@ -278,7 +278,7 @@ public sealed class CloudReadingTests
         var model = tree.Read();
 
         Assert.Empty(model.Gaps);
-        Assert.All(model.Targets, target => Assert.InRange(target.Workloads.Length, 17, 22));
+        Assert.All(model.Targets, target => Assert.InRange(target.Workloads.Length, 17, 24));
     }
 
     private static string Judged(ManifestModel model) => string.Join(", ", model.Targets.Where(t => !t.IsVariant).SelectMany(t => t.Workloads, (_, w) => w.Instances));

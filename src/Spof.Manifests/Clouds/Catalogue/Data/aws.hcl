@@ -407,7 +407,7 @@ service "Amazon MQ" {
 }
 
 service "MSK" {
-  source = "Developer Guide, default configuration: a topic has a copy in each of the two or three zones."
+  source = "Developer Guide, default configuration: a topic has a copy in each of the two or three zones, and needs all but one; an own configuration changes only what it sets (2023-06-15)."
   type "aws_msk_cluster" "AWS::MSK::Cluster" { instances = number_of_broker_nodes }
   type "aws_msk_serverless_cluster" "AWS::MSK::ServerlessCluster" { managed = true }
   name        = cluster_name
@@ -415,6 +415,14 @@ service "MSK" {
   technology  = "Kafka"
   replication = "standby"
   subnets     = broker_node_group_info.client_subnets
+  kafka = [
+    "default.replication.factor=${count(this.subnets)}\nmin.insync.replicas=${count(this.subnets) - 1}", known(find(configuration_info.arn, "MSK configuration")).text,
+  ]
+}
+
+service "MSK configuration" {
+  type "aws_msk_configuration" "AWS::MSK::Configuration" {}
+  text = script(server_properties)
 }
 
 service "SQS" {

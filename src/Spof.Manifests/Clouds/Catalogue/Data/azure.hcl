@@ -91,26 +91,29 @@ service "Static Web Apps" {
 }
 
 service "Container Apps" {
-  source = "Scaling page: from 0 to 10 replicas; the first request starts one. Guide (2025-10-23): they are spread only in a zone-redundant environment."
+  source = "Scaling page: from 0 to 10 replicas; the first request starts one. Guide (2025-10-23): they are spread only in a zone-redundant environment. Connect to services (2023-05-22): an add-on has no high availability."
   type "azurerm_container_app" "Microsoft.App/containerApps" {}
   type "azurerm_container_app_job" "Microsoft.App/jobs" {
     managed   = true
     instances = 2
   }
-  kind            = "Workload"
+  add_on          = first(known(configuration.service.type)) # A store for development, which apps are bound to.
+  kind            = this.add_on == null ? "Workload" : this.add_on == "redis" ? "Cache" : this.add_on == "kafka" ? "Broker" : "Database"
+  technology      = this.add_on == "kafka" ? "Kafka" : product(this.add_on)
+  bindings        = [for s in mentioned(template.service_binds.service_id) : { name = "a service binding", value = s }]
   environment     = first(find(container_app_environment_id ?? managed_environment_id ?? environment_id))
   ingress         = ingress ?? configuration.ingress
   secrets         = secret ?? configuration.secrets
   dapr_app        = given(dapr) || configuration.dapr.enabled == true ? (dapr ?? configuration.dapr).app_id ?? this.name : null
   dapr_components = this.environment.components
   parts           = template.container ?? template.containers
-  instances       = max(template.min_replicas ?? template.scale.min_replicas ?? 0, 1)
-  most            = template.max_replicas ?? template.scale.max_replicas ?? 10
+  instances       = this.add_on != null ? 1 : max(template.min_replicas ?? template.scale.min_replicas ?? 0, 1)
+  most            = this.add_on != null ? 1 : template.max_replicas ?? template.scale.max_replicas ?? 10
   zones           = this.environment.zonal ? 3 : null
-  containers = [for c in this.parts : {
+  containers = this.add_on != null ? null : [for c in this.parts : {
     name  = c.name
     image = c.image
-    env = all(users("service connection", "program").env, [for e in c.env : (e.secret_name ?? e.secret_ref) == null ? e : [
+    env = all(this.bindings, users("service connection", "program").env, [for e in c.env : (e.secret_name ?? e.secret_ref) == null ? e : [
       for s in named(this.secrets, "name", e.secret_name ?? e.secret_ref) : { name = e.name, value = s.value, secret = s.key_vault_secret_id ?? s.key_vault_url }
     ]])
     liveness = first(c.liveness_probe.path, named(c.probes, "type", "Liveness").http_get.path)
@@ -123,11 +126,11 @@ service "Container Apps" {
   checks = {
     "paas.instance-count"  = this.redundant
     "paas.zone-redundancy" = this.redundant && !this.managed ? this.spread : null
-    "paas.health-check"    = this.worker ? null : given(all(this.parts.probes, this.parts.liveness_probe, this.parts.readiness_probe))
+    "paas.health-check"    = this.worker || this.add_on != null ? null : given(all(this.parts.probes, this.parts.liveness_probe, this.parts.readiness_probe))
     "wl.local-storage"     = every([for v in template.volume ?? template.volumes : (v.storage_type ?? "EmptyDir") != "EmptyDir"])
     "wl.session-affinity"  = this.ingress.sticky_sessions.affinity != "sticky"
   }
-  fix_instances = "Keep at least two replicas: 'minReplicas' (in Terraform 'min_replicas'). They are paid for while they idle."
+  fix_instances = this.add_on != null ? "Use a managed service with a standby in its place. An add-on is meant for development." : "Keep at least two replicas: 'minReplicas' (in Terraform 'min_replicas'). They are paid for while they idle."
   fix_zones     = "Make its environment zone redundant. That takes a virtual network, and a new environment."
 }
 

@@ -13,6 +13,7 @@ defaults {
   instances   = this.managed ? 2 : 1 # The least that run.
   most        = null                 # The most that an autoscaler runs.
   replication = null                 # Of a store: standby, manual, quorum, sharded; null where all copies serve.
+  kafka       = null                 # Of a broker: texts of its server properties; later ones win.
   subnets     = null
   zones       = given(this.subnets) ? subnet_zones(this.subnets) : this.managed ? 3 : null # Names, or how many; null where nothing spreads the instances.
   shared_host = null                                                                       # Name of the one host that it shares with others.

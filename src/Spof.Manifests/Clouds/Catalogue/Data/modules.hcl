@@ -261,6 +261,30 @@ module "terraform-aws-modules/cloudfront/aws" {
   }
 }
 
+# 1.2.1. The configurations of scaling that it makes are not those of its own service, unless that names one.
+module "terraform-aws-modules/app-runner/aws" {
+  resource "aws_apprunner_service" "this" {
+    inputs = true
+    lifecycle { enabled = var.create_service ?? true }
+  }
+  resource "aws_apprunner_auto_scaling_configuration_version" "this" {
+    for_each = var.auto_scaling_configurations ?? {}
+    min_size = try(each.value.min_size, null)
+    max_size = try(each.value.max_size, null)
+  }
+  output "service_url" { value = "https://${aws_apprunner_service.this.service_url}" }
+  output "auto_scaling_configurations" { value = aws_apprunner_auto_scaling_configuration_version.this }
+}
+
+# 2.10.0. Three nodes with dedicated masters and zone awareness, unless the configuration of the cluster is empty.
+module "terraform-aws-modules/opensearch/aws" {
+  locals { cluster = var.cluster_config ?? { dedicated_master_enabled = true } }
+  resource "aws_opensearch_domain" "this" {
+    domain_name    = var.domain_name
+    cluster_config = length(local.cluster) == 0 ? null : merge({ instance_count = 3, dedicated_master_enabled = true, zone_awareness_enabled = true }, local.cluster)
+  }
+}
+
 # 11.5.0
 module "azure/aks/azurerm" {
   resource "azurerm_kubernetes_cluster" "this" {
