@@ -6,14 +6,16 @@ internal static class CloudEdges
     /// <summary>The machines that it runs on, and a gateway for each call of a third party.</summary>
     public static void AddInfrastructureEdges(TargetGraph graph)
     {
+        var pools = graph.Declaration.Workloads.SelectMany(w => w.Cloud?.NodePools ?? [], (cluster, pool) => (cluster.Id, pool)).ToLookup(p => p.Id, p => p.pool);
         foreach (var workload in graph.Declaration.Workloads)
         {
             var id = graph.Find(workload.Id)!.Id;
             if (!workload.RunsOn.IsEmpty)
             {
-                var need = new Dependency { From = id, Targets = workload.RunsOn, Strength = Strength.Hard, Evidence = [workload.At with { How = Certainty.Inferred }] };
+                var need = new Dependency { From = id, Targets = [.. workload.RunsOn.SelectMany(c => NodesOf(workload.Placement, c, pools[c]))], Strength = Strength.Hard, Evidence = [workload.At with { How = Certainty.Inferred }] };
                 var doubt = new Unknown(Unknown.Strength, "nothing shows in which of the clusters it runs", workload.At.At);
-                List<Dependency> needs = workload is { Cloud: null, RunsOn.Length: > 1 } ? [.. workload.RunsOn.Select(c => need with { Targets = [c], Strength = Strength.Unknown, Unknowns = [doubt] })] : [need];
+                List<Dependency> needs = workload is { Cloud: null, RunsOn.Length: > 1 }
+                    ? [.. workload.RunsOn.Select(c => need with { Targets = NodesOf(workload.Placement, c, pools[c]), Strength = Strength.Unknown, Unknowns = [doubt] })] : [need];
                 needs.ForEach(graph.AddDependency);
             }
 
@@ -45,5 +47,20 @@ internal static class CloudEdges
             : target.Kind == TargetKind.Aspire ? null // An app host gives every address.
             : stores.FindAll(s => name.Length > 2 && NameLikeness.Normalise(s.Name).Contains(name, StringComparison.Ordinal)) is [var alike] ? alike
             : Spof.Libraries.Server.Named(client.Technology)?.AmazonName is not null ? named.FirstOrDefault() : null;
+    }
+
+    /// <summary>The pools whose taints a pod tolerates and whose labels it asks for, else the cluster. A label that no pool declares, such as that of the system, is taken to be on all.</summary>
+    private static ImmutableArray<string> NodesOf(PlacementDeclaration pod, string cluster, IEnumerable<NodePool> pools)
+    {
+        if (pod.Tolerations.IsEmpty)
+        {
+            return [cluster];
+        }
+
+        var asked = pod.NodeLabels.Where(labels => pools.Any(pool => pool.Labels.Intersect(labels).Any())).ToList();
+        var fitting = pools.Prepend(new(cluster, [], [])).Where(pool => pool.Taints.All(IsTolerated) && asked.TrueForAll(labels => pool.Labels.Intersect(labels).Any()));
+        return [.. fitting.Select(pool => pool.WorkloadId).Distinct().DefaultIfEmpty(cluster)];
+
+        bool IsTolerated(Taint taint) => pod.Tolerations.Any(own => taint == new Taint(own.Key ?? taint.Key, own.Value ?? taint.Value, own.Effect ?? taint.Effect));
     }
 }

@@ -12,6 +12,7 @@ internal sealed partial class CloudTarget
     private readonly ResourceIndex _index;
     private readonly Dictionary<KnownResource, (string Id, string Name, string Host)> _components = [];
     private readonly HashSet<KnownResource> _backends = [];
+    private readonly ILookup<KnownResource, ClusterPool> _pools;
     private readonly UniqueNames _ids = new("~");
     private readonly List<Unknown> _unknowns = [];
 
@@ -20,7 +21,8 @@ internal sealed partial class CloudTarget
     {
         (_evaluation, _index) = (evaluation, new(resources, evaluation));
         var (names, hosts, owners) = (new UniqueNames("-"), new UniqueNames("-"), new Dictionary<string, ComponentKind?>(StringComparer.OrdinalIgnoreCase));
-        foreach (var resource in _index.All.Where(r => r.Kind is not null).OrderBy(r => r.Kind))
+        _pools = _index.All.SelectMany(cluster => ClusterPool.AllOf(cluster, evaluation), (cluster, pool) => (cluster, pool)).ToLookup(p => p.cluster, p => p.pool);
+        foreach (var resource in _index.All.Where(r => r.Kind is not null).Union(_pools.SelectMany(pools => pools, (_, pool) => pool.Nodes)).OrderBy(r => r.Kind))
         {
             var name = names.Take(owners.TryAdd(resource.Label, resource.Kind) || owners[resource.Label] == resource.Kind ? resource.Label : $"{resource.Label}-{resource.Kind.ToString()!.ToLowerInvariant()}");
             _components[resource] = (_ids.Take(evaluation.Symbols.Shown(resource.Resource.Id)), name, hosts.Take(NoHost().Replace(name.ToLowerInvariant(), "-").Trim('-')));
@@ -98,7 +100,7 @@ internal sealed partial class CloudTarget
             InstancesAt = redundancy.InstancesAt,
             Replication = redundancy.Replication,
             Placement = redundancy.Placement,
-            Cloud = redundancy.Service,
+            Cloud = redundancy.Service with { NodePools = [.. _pools[resource].Select(pool => new NodePool(_components[pool.Nodes].Id, pool.Labels, pool.Taints))] },
             InstanceFix = redundancy.InstanceFix,
             Checks = redundancy.Checks,
             Containers = runs,

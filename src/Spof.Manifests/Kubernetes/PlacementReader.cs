@@ -30,7 +30,7 @@ internal sealed class PlacementReader
             reader.Limit(DomainKind.Host, [node], at.At, $"nodeName: {node}");
         }
 
-        return (reader.Result(), reader._unknowns);
+        return (podSpec["tolerations"] is { } tolerations ? WithTolerations(reader.Result(), tolerations, podSpec) : reader.Result(), reader._unknowns);
     }
 
     /// <summary>The same from a resource that states the parts in places of its own.</summary>
@@ -51,6 +51,21 @@ internal sealed class PlacementReader
             .Concat(podSpec["topologySpreadConstraints"]?.Items.Where(c => c["minDomains"]?.Integer > 1 && c["maxSkew"]?.Integer == 1) ?? [])
             .Where(term => Topology.KindOf(term["topologyKey"]?.Text) is not null).Select(term => term["labelSelector"]).OfType<YamlNode>(),
     ];
+
+    /// <summary>Labels choose only among the pools that are tolerated. Of several terms of an affinity any may hold, so none is asked for.</summary>
+    private static PlacementDeclaration WithTolerations(PlacementDeclaration placement, YamlNode tolerations, YamlNode podSpec) => placement with
+    {
+        Tolerations = [.. tolerations.Items.Select(t => new Taint(Filled(t["key"]), t["operator"]?.Text == "Exists" ? null : t["value"]?.Text ?? "", Filled(t["effect"])))],
+        NodeLabels =
+        [
+            .. (podSpec["nodeSelector"]?.Entries ?? []).Select(label => ImmutableArray.Create($"{label.Key}={label.Value.Text}")),
+            .. from term in podSpec.Find("affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms")?.Items is [var only] ? only["matchExpressions"]?.Items ?? [] : []
+               where term["operator"]?.Text == "In"
+               select (term["values"]?.Items ?? []).Select(value => $"{term["key"]?.Text}={value.Text}").ToImmutableArray(),
+        ],
+    };
+
+    private static string? Filled(YamlNode? node) => node?.Text is [_, ..] text ? text : null;
 
     private void ReadLimits(YamlNode? nodeSelector, YamlNode? nodeAffinity)
     {

@@ -354,6 +354,11 @@ public sealed record PlacementDeclaration
     /// <summary>Ids of other workloads from whose hosts the scheduler must keep the instances.</summary>
     public ImmutableArray<string> ApartFrom { get; init; } = [];
 
+    public ImmutableArray<Taint> Tolerations { get; init; } = [];
+
+    /// <summary>A node must have one label of each list; each as <c>key=value</c>.</summary>
+    public ImmutableArray<ImmutableArray<string>> NodeLabels { get; init; } = [];
+
     /// <summary>What limits the instances to the host, zones or regions above.</summary>
     public ImmutableArray<LimitDeclaration> LimitedBy { get; init; } = [];
 }

@@ -24,9 +24,22 @@ public sealed record CloudService(string Type)
     [JsonIgnore]
     public string? AzdService { get; init; }
 
+    /// <summary>Of a cluster: the groups of its nodes, as far as they are declared.</summary>
+    [JsonIgnore]
+    public ImmutableArray<NodePool> NodePools { get; init; } = [];
+
     /// <summary>How it is spread over zones; null where the catalogue does not say.</summary>
     public Remedy? ZoneFix { get; init; }
 }
+
+/// <summary>Nodes of a cluster that are alike.</summary>
+/// <param name="WorkloadId">That of the cluster; a pool with taints has its own.</param>
+/// <param name="Labels">Each as <c>key=value</c>.</param>
+/// <param name="Taints">Those that keep pods away.</param>
+public sealed record NodePool(string WorkloadId, ImmutableArray<string> Labels, ImmutableArray<Taint> Taints);
+
+/// <summary>A taint of a node, or a toleration of a pod; in that, null stands for any.</summary>
+public sealed record Taint(string? Key, string? Value, string? Effect);
 
 /// <summary>A check of one resource that fails, or of which that is not known.</summary>
 /// <param name="Concept">Such as <c>db.multi-az</c>.</param>

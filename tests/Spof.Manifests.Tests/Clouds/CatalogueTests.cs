@@ -215,6 +215,19 @@ public sealed class CatalogueTests
         Assert.Empty(HostsOf(all["other"]));
     }
 
+    [Theory]
+    [InlineData(Aks, "node_taints = [\"sku=gpu:NoSchedule\"]")]
+    [InlineData(Eks, "NO_SCHEDULE")]
+    [InlineData(Gke, "NO_SCHEDULE")]
+    public void A_tainted_pool_is_a_component_of_its_own(string text, string part)
+    {
+        var all = Read("main.tf", text.Replace("X", part));
+
+        var pool = Assert.Single(all["it"].Cloud!.NodePools, p => p.Taints is [{ Effect: "NoSchedule" }]);
+
+        Assert.Equal(2, all.Values.Single(w => w.Id == pool.WorkloadId).Instances.Min);
+    }
+
     private static IEnumerable<string> HostsOf(WorkloadDeclaration workload) => workload.Containers.SelectMany(c => c.Environment).SelectMany(s => s.Endpoints, (_, e) => e.Host);
 
     private static Dictionary<string, WorkloadDeclaration> Read(string path, string text)

@@ -171,6 +171,20 @@ public sealed class CloudSystemTests
         await Desk(true, ("main.tf", $"resource \"azurerm_kubernetes_cluster\" \"nodes\" {{\n default_node_pool {{\n node_count = {count}\n zones = [1, 2, 3]\n }}\n}}")).Deploy("desk", 2).ScanAsync()));
 
     [Theory]
+    [InlineData(1, "tolerations: [{ key: use, operator: Exists }]", "")]
+    [InlineData(1, "tolerations: [{ key: use, value: other }]", "Warning SPOF7001 nodes")]
+    [InlineData(3, "tolerations: [{ key: use, value: batch, effect: NoSchedule }], nodeSelector: { agentpool: batch, kubernetes.io/os: linux }", "Warning SPOF7001 nodes-batch")]
+    public async Task Pods_run_on_the_pools_that_they_tolerate_and_choose(int count, string pod, string verdict) => Assert.Equal(verdict, Verdict(await Desk(true, ("main.tf", $$"""
+        resource "azurerm_kubernetes_cluster" "nodes" { default_node_pool = { node_count = {{count}}, zones = [1, 2, 3] } }
+        resource "azurerm_kubernetes_cluster_node_pool" "more" {
+          kubernetes_cluster_id = azurerm_kubernetes_cluster.nodes.id
+          name                  = "batch"
+          node_count            = 1
+          node_taints           = ["use=batch:NoSchedule"]
+        }
+        """)).Deploy("desk", 2, pod: pod).ScanAsync()));
+
+    [Theory]
     [InlineData("""HttpTrigger(AuthorizationLevel.Anonymous, "get", Route = "loans")""", "GET /api/loans", "Error SPOF7001 loans")]
     [InlineData("""TimerTrigger("0 0 * * * *")""", "job Loans", "Warning SPOF7001 loans")]
     public async Task The_trigger_of_a_function_says_whether_somebody_waits_for_it(string trigger, string entry, string verdict)

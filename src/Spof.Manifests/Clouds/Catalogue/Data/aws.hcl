@@ -236,6 +236,7 @@ service "EKS" {
   kind          = "Node"
   technology    = "Kubernetes"
   pools         = [for p in users("EKS node group", "cluster") : p if !p.is_tainted]
+  node_pools    = users("EKS node group", "cluster")
   managed       = compute_config.enabled == true
   instances     = this.managed ? 2 : given(this.pools) ? sum(this.pools.instances) : unknown("no node group without a taint is declared")
   subnets       = this.pools.subnets ?? vpc_config.subnet_ids ?? resources_vpc_config.subnet_ids
@@ -247,7 +248,10 @@ service "EKS" {
 service "EKS node group" {
   type "aws_eks_node_group" "AWS::EKS::Nodegroup" { instances = scaling_config.desired_size ?? scaling_config.min_size ?? unknown("no size is given") }
   type "aws_eks_fargate_profile" "AWS::EKS::FargateProfile" { managed = true }
+  name       = node_group_name ?? nodegroup_name ?? name
   cluster    = find(cluster_name, "EKS")
+  labels     = all("eks.amazonaws.com/nodegroup=${this.name}", [for l in pairs(labels) : "${l.name}=${l.value}"])
+  taints     = [for t in taint ?? taints : "${t.key}=${t.value}:${t.effect}"]
   subnets    = subnet_ids ?? subnets
   is_tainted = any([for t in taint ?? taints : t.effect != "PREFER_NO_SCHEDULE"])
 }

@@ -240,6 +240,13 @@ service "AKS" {
   least      = sum([for p in this.for_pods : p.min_count ?? p.node_count ?? p.count ?? unknown("a node pool has no count")]) ?? unknown("no node pool without a taint is declared")
   instances  = max(this.least, 1)
   zones      = every([for p in this.for_pods : given(p.zones ?? p.availability_zones)]) || count(this.places) >= 2 ? zones_of(this.places) : null
+  node_pools = count(this.pools) == 1 ? null : [for p in this.pools : {
+    name      = p.name
+    labels    = all("agentpool=${p.name}", "kubernetes.azure.com/agentpool=${p.name}", [for l in pairs(p.node_labels) : "${l.name}=${l.value}"])
+    taints    = all(p.node_taints, p.only_critical_addons_enabled ? "CriticalAddonsOnly=true:NoSchedule" : null, (p.priority ?? p.scale_set_priority) == "Spot" ? "kubernetes.azure.com/scalesetpriority=spot:NoSchedule" : null)
+    instances = p.min_count ?? p.node_count ?? p.count ?? unknown("a node pool has no count")
+    zones     = zones_of(p.zones ?? p.availability_zones)
+  }]
   checks = {
     "k8s.nodepool-min-nodes"    = this.redundant
     "k8s.nodepool-zones"        = this.redundant ? this.spread : null
@@ -256,8 +263,12 @@ service "AKS" {
 }
 
 service "AKS node pool" {
-  type "azurerm_kubernetes_cluster_node_pool" { pool = { min_count = min_count, node_count = node_count, zones = zones, auto_scaling_enabled = auto_scaling_enabled, node_taints = node_taints, priority = priority } }
-  type "Microsoft.ContainerService/managedClusters/agentPools" { pool = properties }
+  type "azurerm_kubernetes_cluster_node_pool" {
+    pool = {
+      name = name, min_count = min_count, node_count = node_count, zones = zones, auto_scaling_enabled = auto_scaling_enabled, node_labels = node_labels, node_taints = node_taints, priority = priority
+    }
+  }
+  type "Microsoft.ContainerService/managedClusters/agentPools" { pool = { name = name, properties = properties } }
   cluster = find(kubernetes_cluster_id ?? parent)
 }
 

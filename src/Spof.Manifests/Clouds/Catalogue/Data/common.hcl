@@ -31,6 +31,9 @@ defaults {
   routes     = null                                 # host, path, port, to.
   public     = false
 
+  # Of a cluster: name, labels ("key=value"), taints ("key=value:effect"), instances, zones.
+  node_pools = null
+
   # Programs
   script          = null                                                                                     # Of a virtual machine: what it runs at its start.
   containers      = this.script == null ? null : { env = { name = "start-up script", value = this.script } } # name, image, env (name, value or secret), code, handler, liveness.
@@ -56,6 +59,17 @@ service "subnet" {
   zone     = availability_zone ?? availability_zone_id ?? unknown("AWS chooses the zone of a subnet")
   is_roomy = !has(cidr_block, "/28")
   gateway  = users("route table association", "subnet").table.gateway
+}
+
+# Made of each of the 'node_pools' of a cluster that has a taint.
+service "node pool" {
+  source = "That of its cluster."
+  type "NodePool" {}
+  kind          = "Node"
+  instances     = instances
+  zones         = zones
+  fix_instances = "Let the node pool run at least two nodes."
+  fix_zones     = "Give the node pool at least two zones."
 }
 
 service "secret" {

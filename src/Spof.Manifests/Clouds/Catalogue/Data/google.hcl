@@ -76,6 +76,7 @@ service "GKE" {
   zonal      = location == null ? unknown("it names no location") : length(regexall("-[a-z]$", location)) > 0
   inline     = [for p in node_pool : max(p.autoscaling.min_node_count ?? p.node_count ?? p.initial_node_count ?? 1, 1)]
   pools      = [for p in users("GKE node pool", "cluster") : p if !p.is_tainted]
+  node_pools = users("GKE node pool", "cluster")
   zones      = zones_of(all(this.zonal ? location : null, node_locations, this.pools.places)) ?? 3
   least      = sum(0, this.pools.total) + zone_count() * sum(0, this.pools.each, this.inline, remove_default_node_pool ? 0 : initial_node_count)
   instances  = this.managed ? 2 : given(this.pools) || this.least > 0 ? this.least : unknown("no node pool without a taint is declared")
@@ -95,6 +96,10 @@ service "GKE node pool" {
   places     = node_locations
   total      = autoscaling.total_min_node_count
   each       = this.total == null ? max(autoscaling.min_node_count ?? node_count ?? initial_node_count ?? 1, 1) : 0
+  zones      = zones_of(node_locations) ?? first(this.cluster).zones
+  instances  = this.total ?? this.each * zone_count()
+  labels     = all("cloud.google.com/gke-nodepool=${name}", [for l in pairs(first(node_config).labels) : "${l.name}=${l.value}"])
+  taints     = [for t in node_config.taint : "${t.key}=${t.value}:${t.effect}"]
   repairs    = management.auto_repair != false
   is_tainted = any([for t in node_config.taint : t.effect != "PREFER_NO_SCHEDULE"])
 }

@@ -101,6 +101,8 @@ module "terraform-aws-modules/eks/aws" {
     for_each     = merge(var.eks_managed_node_groups, var.self_managed_node_groups)
     cluster_name = aws_eks_cluster.this.id
     subnet_ids   = try(each.value.subnet_ids, var.subnet_ids)
+    name         = each.key
+    labels       = try(each.value.labels, null)
     taint        = [for t in try(each.value.taints, []) : t]
     scaling_config { desired_size = try(each.value.desired_size, var.eks_managed_node_group_defaults.desired_size, 1) }
   }
