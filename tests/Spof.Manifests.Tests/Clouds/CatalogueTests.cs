@@ -228,6 +228,16 @@ public sealed class CatalogueTests
         Assert.Equal(2, all.Values.Single(w => w.Id == pool.WorkloadId).Instances.Min);
     }
 
+    [Fact]
+    public void A_private_ingress_leads_to_its_service() => Assert.Equal(["loans"], HostsOf(Read("main.tf", """
+        resource "aws_apprunner_service" "loans" {}
+        resource "aws_apprunner_service" "other" {}
+        resource "aws_apprunner_vpc_ingress_connection" "door" { service_arn = aws_apprunner_service.loans.arn }
+        resource "aws_lambda_function" "desk" {
+          environment { variables = { LOANS_URL = "https://${aws_apprunner_vpc_ingress_connection.door.domain_name}" } }
+        }
+        """)["desk"]));
+
     private static IEnumerable<string> HostsOf(WorkloadDeclaration workload) => workload.Containers.SelectMany(c => c.Environment).SelectMany(s => s.Endpoints, (_, e) => e.Host);
 
     private static Dictionary<string, WorkloadDeclaration> Read(string path, string text)

@@ -206,6 +206,11 @@ service "App Runner" {
   fix_instances = "Give it an auto scaling configuration with a minimum size of two."
 }
 
+service "App Runner ingress" {
+  type "aws_apprunner_vpc_ingress_connection" "AWS::AppRunner::VpcIngressConnection" {}
+  stands_for = find(service_arn, "App Runner")
+}
+
 service "App Runner scaling" {
   type "aws_apprunner_auto_scaling_configuration_version" "AWS::AppRunner::AutoScalingConfiguration" {}
   least = min_size
