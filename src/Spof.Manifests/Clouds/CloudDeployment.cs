@@ -23,6 +23,9 @@ internal sealed record CloudResource(string Key, string Id, string Type, string 
 
     /// <summary>What tells it from another one with the same key: its resource group.</summary>
     public string? Group { get; init; }
+
+    /// <summary>True where a plan of the same source cannot say anything else of it.</summary>
+    public bool IsAsWritten { get; init; }
 }
 
 /// <summary>Files of parameters that are used together.</summary>
@@ -34,6 +37,9 @@ internal sealed record ParameterSet(string? Variant, params IReadOnlyList<string
 
     /// <summary>What a command sets over them, each as <c>name=value</c>.</summary>
     public IReadOnlyList<Value> Assignments { get; init; } = [];
+
+    /// <summary>Of files that are stated: the sets of the root for which they may stand.</summary>
+    public IReadOnlyList<ParameterSet> Alternatives { get; init; } = [];
 
     /// <summary>Named after what the path says beside the name of the template.</summary>
     public static ParameterSet OfFile(string path, string template)
@@ -56,6 +62,9 @@ internal sealed record CloudRoot(TargetKind Kind, string Format, string Path, st
     /// <summary>Those that are found for it.</summary>
     public IReadOnlyList<ParameterSet> Parameters { get; init; } = [];
 
+    /// <summary>The files that it is written in, without its modules.</summary>
+    public IReadOnlyList<string> Sources { get; init; } = [Path];
+
     /// <summary>The files that the user names for it; null where the user says nothing of it.</summary>
     public IReadOnlyList<string>? Stated { get; init; }
 
@@ -74,7 +83,7 @@ internal sealed record CloudRoot(TargetKind Kind, string Format, string Path, st
 }
 
 /// <summary>A root with one set of parameters: what one command deploys.</summary>
-internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet parameters, Evaluation evaluation)
+internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet parameters, string environment, Evaluation evaluation)
 {
     /// <summary>Instances of one resource or module.</summary>
     public const int MaxCount = 2000;
@@ -86,6 +95,9 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
     public ParameterSet Parameters => parameters;
 
     public Evaluation Evaluation => evaluation;
+
+    /// <summary>That of its parameters, else the environment that was put in the place of a default.</summary>
+    public string? Variant { get; private set; } = parameters.Variant;
 
     public List<CloudResource> Resources { get; } = [];
 
@@ -107,6 +119,23 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
         let parts = assignment.String.Split('=', 2)
         select (parts[0], assignment.At is not null && parts[^1].Contains('$')
             ? evaluation.Symbols.Unknown($"script {parts[^1]}", $"a variable of a script sets '{parts[0]}'", parts[0]) with { At = assignment.At } : assignment with { Data = parts[^1] });
+
+    /// <summary>
+    /// The default of an input of the root. Where that chooses another environment than the one that is asked about, and the root knows both, it is no value of this
+    /// deployment: who deploys to production says so.
+    /// </summary>
+    public Value DefaultOf(string name, Value standard)
+    {
+        var isOfOther = parameters.Variant is null && root.Stated is null && EnvironmentNames.NameIn(root.Name, environment) is null && EnvironmentInput().IsMatch(name)
+            && standard is { Unknown: null, Text: { } own } && EnvironmentNames.RankOf(own) >= 0 && !EnvironmentNames.AreSame(own, environment);
+        if (!isOfOther || ParameterChoice.WordFor(environment, name, root.Sources, evaluation.Files) is not { } word)
+        {
+            return standard;
+        }
+
+        Variant = word;
+        return standard with { Data = word };
+    }
 
     public void Add(CloudResource resource)
     {
@@ -136,7 +165,7 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
 
     /// <summary>Parameters in JSON. The Azure Developer CLI puts variables into them; one that is not set leaves a parameter to its default.</summary>
     public Value ParametersIn(string path) => YamlConversion.Plain.ToValue(Document(path)).Copy(scalar =>
-        Substitution().Replace(scalar.Text ?? "", m => m.Groups[2].Success ? m.Groups[2].Value : evaluation.Missing("the environment variable", m.Groups[1].Value, null).String) is var text && text == (scalar.Text ?? "") ? scalar
+        Substitution().Replace(scalar.Text ?? "", m => m.Groups[2].Success ? DefaultOf(m.Groups[1].Value, m.Groups[2].Value).String : evaluation.Missing("the environment variable", m.Groups[1].Value, null).String) is var text && text == (scalar.Text ?? "") ? scalar
         : evaluation.Symbols.Only(text) is not null ? Value.Null : evaluation.Symbols.ByMarks(scalar with { Data = YamlConversion.Resolve(text, isHelm: false) }));
 
     /// <summary>JSON may hold comments and tabs, as that of ARM does.</summary>
@@ -152,4 +181,7 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
 
     [GeneratedRegex(@"\$\{(\w+)(?::?[=-]([^}]*))?\}|\$\(secretOr[^)]*\)")]
     private static partial Regex Substitution();
+
+    [GeneratedRegex("env|stage", RegexOptions.IgnoreCase)]
+    private static partial Regex EnvironmentInput();
 }

@@ -7,6 +7,7 @@ namespace Spof.Manifests.Clouds;
 internal sealed class ParameterChoice(IReadOnlyList<CloudRoot> roots, ManifestReading reading)
 {
     private static readonly string[] SharedWords = ["common", "global", "shared", "base", "default", "defaults", "secret", "secrets", "backend"];
+    private static readonly string[] Delimiters = ["\"", "'", "=", ":", ",", "[", "]", "- "];
     private static readonly string[] Directions = ["north", "east", "south", "west", "central"];
 
     private readonly ILookup<CloudRoot, ParameterSet> _commands = PipelineParameters.Find(roots, reading);
@@ -23,13 +24,22 @@ internal sealed class ParameterChoice(IReadOnlyList<CloudRoot> roots, ManifestRe
         var names = found.Select(same => same.Key).Where(name => name != "").ToList();
         names.AddRange([.. _commands[root].Select(c => c.Variant).OfType<string>().Distinct().Where(name => !names.Exists(other => IsFor(name, other)))]);
         var named = names.ConvertAll(name => Combine(name, [.. found[""].Where(_ => isLayered), .. found[name]]));
-        var judged = root.Stated is { } stated ? [new(stated is [.., var last] ? ParameterSet.OfFile(last, root.Name).Variant : null, stated)]
-            : named.FindAll(s => DistanceOf(s.Variant!) < 0) is [_, ..] meant ? meant
+        var chosen = named.FindAll(s => DistanceOf(s.Variant!) < 0) is [_, ..] meant ? meant
             : (isLayered || !found.Contains("")) && named.FindAll(s => DistanceOf(s.Variant!) is null) is [_, ..] plain ? plain
             : [Combine(null, [.. found[""]])];
         var given = (isLayered ? reading.Stated.Variables : reading.Stated.Parameters).Where(text => text.Contains('=')).Select(text => (Value)text);
-        return judged.Select(set => (set with { Assignments = [.. set.Assignments, .. given] }, !IsOfOtherEnvironment(root)))
+        var judged = root.Stated is { } stated ? [OfStated(stated)] : chosen;
+        return judged.Select(set => (WithGiven(set), !IsOfOtherEnvironment(root)))
             .Concat(named.ExceptBy(judged.Select(set => set.Variant), set => set.Variant).Select(set => (set, false)));
+
+        ParameterSet WithGiven(ParameterSet set) => set with { Assignments = [.. set.Assignments, .. given] };
+
+        ParameterSet OfStated(IReadOnlyList<string> paths)
+        {
+            var variant = paths is [.., var last] ? ParameterSet.OfFile(last, root.Name).Variant : null;
+            var alike = EnvironmentNames.NameIn(variant ?? "", reading.Environment) is { } environment ? named.FindAll(set => IsFor(environment, set.Variant)) : [];
+            return new(variant, paths) { Alternatives = [.. (alike.Count > 0 ? alike : chosen.Union(named)).Select(WithGiven)] };
+        }
 
         ParameterSet Combine(string? name, ParameterSet[] own)
         {
@@ -38,6 +48,12 @@ internal sealed class ParameterChoice(IReadOnlyList<CloudRoot> roots, ManifestRe
             return new(name, [.. parts.SelectMany(s => s.Paths)]) { Assignments = [.. parts.SelectMany(s => s.Assignments)] };
         }
     }
+
+    /// <summary>What some files call an environment, by preference in a line about one input; null where they do not name it.</summary>
+    public static string? WordFor(string environment, string input, IEnumerable<string> paths, FileSet files) =>
+        paths.SelectMany(path => (files.Open(path)?.Text ?? "").Split('\n')).Where(line => line.TrimStart() is not ['#' or '/', ..])
+            .OrderBy(line => !line.Contains(input, StringComparison.Ordinal) && !line.Contains("allowed", StringComparison.OrdinalIgnoreCase))
+            .SelectMany(line => line.Split(Delimiters, StringSplitOptions.TrimEntries)).FirstOrDefault(word => EnvironmentNames.AreSame(word, environment));
 
     private bool IsFor(string environment, string? variant) => EnvironmentNames.NameIn(variant ?? "", reading.Environment) is { } own && EnvironmentNames.AreSame(own, environment);
 

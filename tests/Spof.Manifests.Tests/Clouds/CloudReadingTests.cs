@@ -7,6 +7,11 @@ namespace Spof.Manifests.Tests.Clouds;
 /// <summary>Which deployment is judged, and what becomes of input that cannot be evaluated.</summary>
 public sealed class CloudReadingTests
 {
+    private const string Switched = "variable \"env\" { default = \"dev\" }\nresource \"aws_ecs_service\" \"desk\" { desired_count = var.env == \"prod\" ? 3 : 1 }";
+
+    private const string SwitchedBicep =
+        "param stage 'Test' | 'Production' = 'Test'\nresource desk 'Microsoft.Search/searchServices@2023-11-01' = { name: 'desk', properties: { replicaCount: stage == 'Test' ? 1 : 3 } }";
+
     private static readonly Dictionary<string, string> Templates = new()
     {
         ["main.tf"] = "variable \"n\" { default = 1 }\nresource \"aws_ecs_service\" \"desk\" { desired_count = var.n }\n",
@@ -53,6 +58,29 @@ public sealed class CloudReadingTests
         Assert.DoesNotContain(model.Gaps, g => g.Kind != GapKind.Note);
     }
 
+    [Theory]
+    [InlineData("3 prod", "main.tf", Switched)]
+    [InlineData("1 ", "main.tf", Switched, "terraform.tfvars", "env = \"dev\"")]
+    [InlineData("1 dev", "dev/main.tf", Switched)]
+    [InlineData("1 ", "main.tf", "variable \"env\" { default = \"dev\" }\nresource \"aws_ecs_service\" \"desk\" { desired_count = var.env == \"dev\" ? 1 : 3 }")]
+    [InlineData("3 Production", "main.bicep", SwitchedBicep)]
+    [InlineData("3 Production", "main.bicep", SwitchedBicep, "main.parameters.json", """{ "parameters": { "stage": { "value": "${STAGE=Test}" } } }""")]
+    [InlineData("1 ", "main.bicep", SwitchedBicep, "main.bicepparam", "using 'main.bicep'\nparam stage = 'Test'")]
+    [InlineData("3 prod", "template.yaml", """
+        Parameters: { Env: { Default: dev, AllowedValues: [dev, prod] } }
+        Mappings: { Size: { dev: { n: 1 }, prod: { n: 3 } } }
+        Resources:
+          desk: { Type: 'AWS::ECS::Service', Properties: { DesiredCount: !FindInMap [Size, !Ref Env, n] } }
+        """)]
+    public void A_default_that_chooses_another_environment_gives_way_to_production(string judged, params string[] files)
+    {
+        using var tree = new TempTree([.. files.Chunk(2).Select(f => (f[0], f[1]))]);
+
+        var model = tree.Read();
+
+        Assert.Equal(judged, $"{Judged(model)} {model.Targets[0].Variant}");
+    }
+
     [Fact]
     public void What_the_user_states_wins_and_the_evidence_names_both_lines()
     {
@@ -90,6 +118,16 @@ public sealed class CloudReadingTests
         Assert.Contains(reason, model.Gaps[0].Reason, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("{}", "")]
+    [InlineData("[{ type: 'a/b' }]", "Bicep: the module 'inner' is not in the scanned files.")]
+    public void A_nested_deployment_without_resources_is_no_gap(string resources, string gap)
+    {
+        using var tree = new TempTree(("main.bicep", $"resource d 'Microsoft.Resources/deployments@2021-04-01' = {{ name: 'inner', properties: {{ template: {{ resources: {resources} }} }} }}"));
+
+        Assert.Equal(gap, string.Concat(tree.Read().Gaps.Select(g => g.Reason)));
+    }
+
     [Fact]
     public void An_evaluation_that_uses_up_its_steps_ends_with_an_error()
     {
@@ -115,6 +153,119 @@ public sealed class CloudReadingTests
         Assert.Equal(["https://hooks.corp/not-shown", "(unknown)"], desk.Containers[0].Environment.Select(s => s.Display));
     }
 
+    [Theory]
+    [InlineData("main.bicep", """
+        @secure()
+        param hook object = { word: 'marmalade' }
+        resource s 'Microsoft.Web/sites@2023-12-01' = { name: 'desk', properties: { siteConfig: { appSettings: [{ name: 'HOOK_URL', value: 'https://hooks.corp/${hook.word}' }] } } }
+        """)]
+    [InlineData("template.yaml", """
+        Parameters: { Words: { Type: CommaDelimitedList, NoEcho: true, Default: 'marmalade,quince' } }
+        Resources:
+          desk: { Type: 'AWS::Lambda::Function', Properties: { Environment: { Variables: { HOOK_URL: !Join [/, ['https://hooks.corp', !Select [0, !Ref Words]]] } } } }
+        """)]
+    [InlineData("plan.json", """
+        { "format_version": "1.2", "planned_values": {}, "resource_changes": [{ "address": "aws_lambda_function.desk", "mode": "managed", "type": "aws_lambda_function", "name": "desk", "change": {
+          "after": { "environment": [{ "variables": { "HOOK_URL": "https://hooks.corp/marmalade" } }] }, "after_sensitive": { "environment": [{ "variables": { "HOOK_URL": true } }] } } }] }
+        """)]
+    public void What_is_sensitive_inside_of_a_collection_is_not_shown(string path, string text)
+    {
+        using var tree = new TempTree((path, text));
+
+        Assert.DoesNotContain("marmalade", Assert.Single(tree.Read().Targets[0].Workloads[0].Containers[0].Environment).Display, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("@secure()", "https://hooks.corp/not-shown https://desk.corp/not-shown https://other.corp/api")]
+    [InlineData("", "https://hooks.corp/marmalade https://desk.corp/quince https://other.corp/api")]
+    public void Of_an_object_that_only_a_module_calls_secure_the_hosts_and_names_alone_are_shown(string decorator, string shown)
+    {
+        using var tree = new TempTree(
+            ("main.bicep", "module m 'site.bicep' = { params: { all: { name: 'desk', word: 'marmalade', url: 'https://desk.corp/quince' } } }"), ("site.bicep", $$"""
+            {{decorator}}
+            param all object
+            resource s 'Microsoft.Web/sites@2023-12-01' = {
+              name: all.name
+              resource c 'config' = { name: 'appsettings', properties: { A_URL: 'https://hooks.corp/${all.word}', B_URL: all.url, C_URL: 'https://other.corp/api' } }
+            }
+            """));
+
+        var desk = tree.Read().Targets[0].Workloads[0];
+
+        Assert.Equal(("desk", shown), (desk.Name, string.Join(' ', desk.Containers[0].Environment.Select(s => s.Display))));
+    }
+
+    [Theory]
+    [InlineData("desired_count = 2", "", false)]
+    [InlineData("desired_count = 1", "", true)]
+    [InlineData("wait_for_steady_state = true", "", false)]
+    [InlineData("desired_count = 1\nlifecycle { ignore_changes = [desired_count] }", "", false)]
+    [InlineData("desired_count = terraform.workspace == \"eu\" ? 2 : 1", "", false)]
+    [InlineData("desired_count = 2", "resource \"aws_db_instance\" \"loans\" {}", true)]
+    [InlineData("desired_count = 2", "module \"loans\" { source = \"terraform-aws-modules/rds/aws\" }", false)]
+    public void A_plan_that_the_source_has_left_behind_is_an_error(string service, string more, bool isOld)
+    {
+        using var tree = new TempTree(("main.tf", $"resource \"aws_ecs_service\" \"desk\" {{\n{service}\n}}\n{more}"), ("plan.json", """
+            { "format_version": "1.2", "planned_values": {}, "resource_changes": [
+              { "address": "aws_ecs_service.desk", "mode": "managed", "type": "aws_ecs_service", "name": "desk", "change": { "after": { "desired_count": 2, "wait_for_steady_state": false } } }] }
+            """));
+
+        var model = tree.Read();
+
+        Assert.Equal(("2", isOld), (Judged(model), model.Gaps.Any(g => g.IsError)));
+    }
+
+    [Theory]
+    [InlineData(false, "terraform.tfvars", "n = 2\ntag = \"other\"")]
+    [InlineData(true, "terraform.tfvars", "n = 1")]
+    [InlineData(true, "terraform.tfvars", "tag = \"a\"")]
+    [InlineData(false, "README.md", "")]
+    [InlineData(true, "prod.tfvars", "n = 1", "dev.tfvars", "n = 2")]
+    [InlineData(false, "prod.tfvars", "n = 2", "dev.tfvars", "n = 1", "terraform.tfvars", "n = 1")]
+    [InlineData(false, "terraform.tfvars", "n = 1", "deploy.sh", "terraform apply -var=\"n=$COUNT\"")]
+    public void A_plan_that_its_variables_have_left_behind_is_an_error(bool isOld, params string[] files)
+    {
+        const string Source = """
+            variable "n" { default = 1 }
+            variable "tag" {}
+            module "loans" {
+              source   = "terraform-aws-modules/rds/aws"
+              multi_az = var.n > 1
+              tags     = { version = var.tag }
+            }
+            """;
+        const string Plan = """{ "format_version": "1.2", "planned_values": {}, "variables": { "n": { "value": 2 }, "tag": { "value": "a" } } }""";
+        using var tree = new TempTree([("main.tf", Source), ("prod.plan.json", Plan), .. files.Chunk(2).Select(f => (f[0], f[1]))]);
+
+        Assert.Equal(isOld ? ["main.tf:3"] : [], tree.Read().Gaps.Select(g => $"{g.At}"));
+    }
+
+    [Theory]
+    [InlineData("tags = {}", "", "")]
+    [InlineData("multi_az = true", "", "multi_az")]
+    [InlineData("multi_az = true", "multi_az = false", "multi_az")]
+    [InlineData("count = 2", "count = 1", "count")]
+    [InlineData("mode = \"ZoneRedundant\"", "", "mode")]
+    [InlineData("high_availability { mode = \"ZoneRedundant\" }", "", "high_availability")]
+    [InlineData("high_availability { mode = \"ZoneRedundant\" }", "dynamic \"high_availability\" { for_each = [] }", "")]
+    [InlineData("\"desk\"", "\"other\"", "module.desk")]
+    public void A_plan_that_holds_what_was_deleted_is_an_error(string written, string changed, string name)
+    {
+        const string Root = "module \"desk\" {\nsource = \"./m\"\ncount = 2\ntags = {}\n}\nmodule \"loans\" {\nsource = \"terraform-aws-modules/rds/aws\"\nmulti_az = true\n}";
+        const string Inner = "resource \"azurerm_mysql_flexible_server\" \"db\" {\nhigh_availability { mode = \"ZoneRedundant\" }\n}";
+        using var tree = new TempTree(("main.tf", Root.Replace(written, changed)), ("m/main.tf", Inner.Replace(written, changed)), ("plan.json", """
+            { "format_version": "1.2", "planned_values": {},
+              "resource_changes": [{ "address": "module.desk[0].azurerm_mysql_flexible_server.db", "mode": "managed", "type": "azurerm_mysql_flexible_server", "name": "db", "change": { "after": {} } },
+                { "address": "module.desk[1].azurerm_mysql_flexible_server.db", "mode": "managed", "type": "azurerm_mysql_flexible_server", "name": "db", "change": { "after": {} } }],
+              "configuration": { "root_module": { "module_calls": {
+                "loans": { "expressions": { "multi_az": { "constant_value": true } } },
+                "desk": { "count_expression": { "constant_value": 2 }, "module": { "resources": [{ "address": "azurerm_mysql_flexible_server.db", "mode": "managed", "type": "azurerm_mysql_flexible_server",
+                  "expressions": { "high_availability": [{ "mode": { "constant_value": "ZoneRedundant" } }] } }] } } } } } }
+            """));
+
+        Assert.Equal(name, tree.Read().Gaps.Where(g => g.IsError).Select(g => g.Reason.Split('\'')).FirstOrDefault(parts => parts.Length > 3)?[3] ?? "");
+    }
+
     [Fact]
     public void Each_public_module_is_read_with_next_to_no_input()
     {
@@ -127,7 +278,7 @@ public sealed class CloudReadingTests
         var model = tree.Read();
 
         Assert.Empty(model.Gaps);
-        Assert.All(model.Targets, target => Assert.InRange(target.Workloads.Length, 17, 22));
+        Assert.All(model.Targets, target => Assert.InRange(target.Workloads.Length, 17, 24));
     }
 
     private static string Judged(ManifestModel model) => string.Join(", ", model.Targets.Where(t => !t.IsVariant).SelectMany(t => t.Workloads, (_, w) => w.Instances));

@@ -114,7 +114,7 @@ internal sealed class ArmModule : Evaluator
             ("subscription", _) => Partly(name, ("id", Symbols.ByMarks(Subscription)), ("subscriptionId", Outside("subscription().subscriptionId"))),
             ("environment", _) => Partly(name, [.. PublicCloud.Entries.Select(e => (e.Key, e.Value.IsObject ? e.Value.DependingOn(Outside(name).Unknown) : e.Value))]),
             ("pickzones", [_, _, var region, .. var rest]) => Value.ListOf(Enumerable.Range(1, Catalogue.ResourceCatalogue.HasZones(region) ? rest is [{ Data: 2L or 3L } count, ..] ? count.Whole : 1 : 0).Select(zone => $"{zone}")),
-            ("readenvironmentvariable", [var variable, .. var standard]) => standard.FirstOrDefault() ?? Evaluation.Missing("the environment variable", variable.String, variable.At),
+            ("readenvironmentvariable", [var variable, .. var rest]) => rest is [var standard] ? _deployment.DefaultOf(variable.String, standard) : Evaluation.Missing("the environment variable", variable.String, variable.At),
             ("moduledefault", [var input]) => Symbols.Unknown($"{_call.At} {input.Text}", $"'{input.Text}' is not given, and its default depends on the version of the module"),
             ("loadtextcontent", [var path, ..]) => Evaluation.Open(Beside(path.String)) is { } file ? new(file.Text, file.Start) : throw Operands.Wanted("a file that is scanned"),
             ("loadjsoncontent" or "loadyamlcontent", [var path, .. var rest]) =>
@@ -175,8 +175,12 @@ internal sealed class ArmModule : Evaluator
     private Value Input(ArmParameter parameter)
     {
         var value = Find(_call.Inputs, parameter.Name) is { IsNull: false } given ? given
-            : parameter.Default is { } standard ? Evaluate(standard, null) : Evaluation.Missing("the parameter", parameter.Name, parameter.At);
-        return parameter.IsSecure && value.Text is not null ? Symbols.Hide(value) : value;
+            : parameter.Default is not { } standard ? Evaluation.Missing("the parameter", parameter.Name, parameter.At)
+            : _call.Caller is null && _call.Template.Path == _deployment.Root.Path ? _deployment.DefaultOf(parameter.Name, Evaluate(standard, null)) : Evaluate(standard, null);
+
+        // Modules call whole objects of settings secure, with the names and hosts in them by which resources are joined.
+        return !parameter.IsSecure ? value
+            : value.Text is not null || _call.Caller is null ? Symbols.Hide(Evaluation.Budget.Walk(value)) : Symbols.HideInSettings(Evaluation.Budget.Walk(value));
     }
 
     private Value Import(string file, string? name)
@@ -236,9 +240,9 @@ internal sealed class ArmModule : Evaluator
     {
         var named = resource.Source ?? Symbols.Replace(own("templateLink")["relativePath"].Or(own("templateLink")["uri"]).Text ?? "", _ => "");
         var template = resource.Template ?? PublicModules.OfBicep(named) ?? _sources.Open(resource.Source is null ? _sources.Locate(named, _call.Template.Path!) : Beside(named), Evaluation);
-        if (template is null && own("template")["resources"].Data is not List<Value> { Count: 0 })
+        if (template is null && own("template")["resources"].Data is not System.Collections.ICollection { Count: 0 })
         {
-            Evaluation.AddGap(resource.At, $"the module '{PublicModules.Shown(named)}' is not in the scanned files", deploys: true);
+            Evaluation.AddGap(resource.At, $"the module '{PublicModules.Shown(named == "" ? Symbols.Shown(own("name").Text) : named)}' is not in the scanned files", deploys: true);
         }
         else if (template is not null && IsInside(template))
         {

@@ -88,6 +88,7 @@ internal sealed class TerraformModule : Evaluator
             ("lookup", [var map, var key, var otherwise]) when key.Unknown is not null && map.Map?.ContainsKey(key.Text ?? "") != true => Evaluation.Choose(key, () => Find(map, key)!, () => otherwise),
             ("lookup", [var map, var key, .. var otherwise]) => Find(map, key) ?? otherwise.FirstOrDefault() ?? throw Operands.Wanted("a key that exists"),
             ("file", [var path]) => Content(path),
+            ("filebase64", [var path]) => _functions.Invoke("base64encode", [Content(path)]),
             ("fileexists", [{ Unknown: null } path]) => Evaluation.Files.Contains(PathOf(path) ?? ""),
             ("fileset", [{ Unknown: null } path, { Unknown: null } pattern]) when PathOf(path) is { } folder => new(new ValueSet(Evaluation.Files.In(folder)
                 .Select(file => file[folder.Length..].TrimStart('/')).Where(file => Templates.GoRegex.Glob(pattern.String.Replace("**/", "{**/,}", StringComparison.Ordinal)).IsMatch(file)).Select(file => (Value)file))),
@@ -138,7 +139,8 @@ internal sealed class TerraformModule : Evaluator
 
     private Value Input(HclBlock variable)
     {
-        var given = _call.Inputs[variable.Name] is { } passed && !(passed.IsNull && variable.Constant("nullable") == "false") ? passed : Attribute(variable, "default");
+        var given = _call.Inputs[variable.Name] is { } passed && !(passed.IsNull && variable.Constant("nullable") == "false") ? passed
+            : Attribute(variable, "default") is var standard && standard is not null && _call.Caller is null ? _deployment.DefaultOf(variable.Name, standard) : standard;
         if (given is null)
         {
             return Evaluation.Missing("the variable", variable.Name, variable.At);
@@ -227,6 +229,7 @@ internal sealed class TerraformModule : Evaluator
         {
             Existence = existence ?? _call.Existence,
             Region = () => RegionOf(provider),
+            IsAsWritten = _call.Folder is not null && !block.All("lifecycle").Any(rules => rules.Attributes.ContainsKey("ignore_changes")),
         });
         return body;
     }

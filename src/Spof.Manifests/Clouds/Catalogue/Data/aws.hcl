@@ -1,4 +1,5 @@
-# Amazon Web Services. "API": the model of that service in botocore 1.43.107. "Plan": a plan made with the provider aws 6.46.0. All read on 2026-12-25.
+# Amazon Web Services. "API": the model of that service in botocore, 1.43.107 unless another is named. "Plan": a plan made with the provider aws 6.46.0.
+# All read on 2026-12-25; a date is that of the copy which was read. "Assumed": no source was found.
 
 # ---- Programs
 
@@ -9,19 +10,21 @@ service "ECS service" {
   name      = name ?? service_name
   kind      = "Workload"
   scaler    = first(users("scalable target", "service"))
+  least     = min(this.scaler.least, [for n in all(this.scaler.scheduled, users("scheduled action", "service").least) : n if n > 0])
   task      = first(find(task_definition, "task definition"))
   balancing = all(load_balancer ?? load_balancers)
   groups    = find(this.balancing.target_group_arn, "target group")
   balancers = find(this.balancing.elb_name ?? this.balancing.load_balancer_name, "Classic Load Balancer")
   registry  = find(service_registries.registry_arn)
-  needs     = launch_type == "FARGATE" || has(first(capacity_provider_strategy).capacity_provider, "FARGATE") ? null : known(find(cluster, "ECS cluster")).nodes
-  instances = scheduling_strategy == "DAEMON" ? first(this.needs).instances ?? unknown("one runs on each machine of a cluster") : this.scaler.least == 0 ? min(this.scaler.most, 1) : this.scaler.least ?? this.count
+  capacity  = known(find(capacity_provider_strategy.capacity_provider, "capacity provider")).group
+  needs     = launch_type == "FARGATE" || has(first(capacity_provider_strategy).capacity_provider, "FARGATE") ? null : this.capacity ?? known(find(cluster, "ECS cluster")).nodes
+  instances = scheduling_strategy == "DAEMON" ? first(this.needs).instances ?? unknown("one runs on each machine of a cluster") : this.least == 0 ? min(this.scaler.most, 1) : this.least ?? this.count
   most      = this.scaler.most
   subnets   = network_configuration.subnets ?? network_configuration.awsvpc_configuration.subnets ?? this.needs.subnets
   containers = [for c in this.task.definitions : {
     name     = c.name
     image    = c.image
-    env      = all(unread(c), this.task.volumes, c.environment, [for s in c.secrets : { name = s.name, secret = s.value_from }])
+    env      = all(unread(c), this.task.volumes, [for a in mentioned(c.command) : { name = "its command", value = a }], c.environment, [for s in c.secrets : { name = s.name, secret = s.value_from }])
     liveness = first(this.groups).health_path
   } if c.essential != false]
   grants = this.task.grants
@@ -52,14 +55,33 @@ service "task definition" {
 service "ECS cluster" {
   type "aws_ecs_cluster" "AWS::ECS::Cluster" {}
   name  = name ?? cluster_name
-  nodes = users("Auto Scaling group", "cluster")
+  nodes = distinct(users("Auto Scaling group", "cluster"), known(find(all(capacity_providers, users("capacity providers of a cluster", "cluster").providers), "capacity provider")).group)
+}
+
+service "capacity provider" {
+  type "aws_ecs_capacity_provider" "AWS::ECS::CapacityProvider" {}
+  group  = find(auto_scaling_group_provider.auto_scaling_group_arn, "Auto Scaling group")
+  scales = auto_scaling_group_provider.managed_scaling.status == "ENABLED"
+}
+
+service "capacity providers of a cluster" {
+  type "aws_ecs_cluster_capacity_providers" "AWS::ECS::ClusterCapacityProviderAssociations" {}
+  cluster   = find(cluster_name ?? cluster, "ECS cluster")
+  providers = capacity_providers
 }
 
 service "scalable target" {
   type "aws_appautoscaling_target" "AWS::ApplicationAutoScaling::ScalableTarget" {}
-  service = find(last(split("/", replace(resource_id ?? "", ":", "/"))), service_namespace == "ecs" ? "ECS service" : service_namespace == "rds" ? "RDS cluster" : "DynamoDB")
-  least   = min_capacity
-  most    = max_capacity
+  service   = find(last(split("/", replace(resource_id ?? "", ":", "/"))), service_namespace == "ecs" ? "ECS service" : service_namespace == "rds" ? "RDS cluster" : "DynamoDB")
+  least     = min_capacity
+  most      = max_capacity
+  scheduled = scheduled_actions.scalable_target_action.min_capacity
+}
+
+service "scheduled action" {
+  type "aws_appautoscaling_scheduled_action" {}
+  service = known(find(last(split("/", resource_id ?? "")), "ECS service"))
+  least   = scalable_target_action.min_capacity
 }
 
 service "Cloud Map service" {
@@ -78,9 +100,12 @@ service "Auto Scaling group" {
   name      = name ?? auto_scaling_group_name
   launch    = first(known(find(all(launch_configuration, launch_configuration_name, launch_template, mixed_instances_policy), "launch template")))
   cluster   = known(find(all(this.launch.user_data, regexall("ECS_CLUSTER=[\"']?([^\\s\"']+)", this.launch.user_data ?? "")), "ECS cluster"))
-  kind      = is_for_operators() ? null : given(this.cluster) ? "Node" : "Workload"
-  scaled    = given(users("scaling policy", "group"))
-  instances = this.scaled ? max(min_size, 1) : desired_capacity ?? min_size ?? unknown("no size is given")
+  providers = users("capacity provider", "group")
+  is_node   = given(all(this.cluster, this.providers))
+  kind      = is_for_operators() ? null : this.is_node ? "Node" : "Workload"
+  policies  = users("scaling policy", "group")
+  scaled    = given(this.policies) || any(this.providers.scales)
+  instances = this.scaled ? max(min(min_size, this.policies.least), 1) : desired_capacity ?? min_size ?? unknown("no size is given")
   most      = this.scaled ? max_size : null
   subnets   = vpc_zone_identifier
   zones     = given(this.subnets) ? subnet_zones(this.subnets) : zones_of(availability_zones)
@@ -88,12 +113,12 @@ service "Auto Scaling group" {
   balancers = find(load_balancers ?? load_balancer_names, "Classic Load Balancer")
   balanced  = given(all(this.groups, this.balancers))
   public    = this.balanced
-  script    = given(this.cluster) ? null : script(this.launch.user_data)
+  script    = this.is_node ? null : script(this.launch.user_data)
   checks = {
     "asg.min-size"        = this.redundant
     "asg.multi-az"        = this.redundant ? this.spread : null
     "asg.health-check"    = this.balanced ? has(health_check_type, "ELB") : null
-    "asg.lb-attached"     = given(this.cluster) ? null : this.balanced
+    "asg.lb-attached"     = this.is_node ? null : this.balanced
     "asg.elasticity"      = max_size != min_size
     "asg.mixed-instances" = given(mixed_instances_policy)
     "vm.spot"             = (mixed_instances_policy.instances_distribution.on_demand_percentage_above_base_capacity ?? 100) + (mixed_instances_policy.instances_distribution.on_demand_base_capacity ?? 0) > 0
@@ -105,6 +130,7 @@ service "Auto Scaling group" {
 service "scaling policy" {
   type "aws_autoscaling_policy" "aws_autoscaling_schedule" "AWS::AutoScaling::ScalingPolicy" "AWS::AutoScaling::ScheduledAction" {}
   group = find(autoscaling_group_name, "Auto Scaling group")
+  least = (min_size ?? 0) > 0 ? min_size : null # A schedule that sets none switches the group off on purpose.
 }
 
 service "launch template" {
@@ -113,6 +139,7 @@ service "launch template" {
 }
 
 service "EC2 instance" {
+  source = "API (botocore 1.43.11): one machine, whose zone EC2 chooses where none is named."
   type "aws_instance" { name = tags.name }
   type "AWS::EC2::Instance" {}
   kind          = is_for_operators() ? null : "Workload"
@@ -179,6 +206,11 @@ service "App Runner" {
   fix_instances = "Give it an auto scaling configuration with a minimum size of two."
 }
 
+service "App Runner ingress" {
+  type "aws_apprunner_vpc_ingress_connection" "AWS::AppRunner::VpcIngressConnection" {}
+  stands_for = find(service_arn, "App Runner")
+}
+
 service "App Runner scaling" {
   type "aws_apprunner_auto_scaling_configuration_version" "AWS::AppRunner::AutoScalingConfiguration" {}
   least = min_size
@@ -208,9 +240,10 @@ service "EKS" {
   type "aws_eks_cluster" "AWS::EKS::Cluster" {}
   kind          = "Node"
   technology    = "Kubernetes"
-  pools         = users("EKS node group", "cluster")
+  pools         = [for p in users("EKS node group", "cluster") : p if !p.is_tainted]
+  node_pools    = users("EKS node group", "cluster")
   managed       = compute_config.enabled == true
-  instances     = this.managed ? 2 : given(this.pools) ? sum(this.pools.instances) : unknown("no node group is declared")
+  instances     = this.managed ? 2 : given(this.pools) ? sum(this.pools.instances) : unknown("no node group without a taint is declared")
   subnets       = this.pools.subnets ?? vpc_config.subnet_ids ?? resources_vpc_config.subnet_ids
   checks        = { "k8s.nodepool-min-nodes" = this.redundant, "k8s.nodepool-zones" = this.redundant ? this.spread : null }
   fix_instances = "Let the node groups run at least two nodes."
@@ -220,8 +253,12 @@ service "EKS" {
 service "EKS node group" {
   type "aws_eks_node_group" "AWS::EKS::Nodegroup" { instances = scaling_config.desired_size ?? scaling_config.min_size ?? unknown("no size is given") }
   type "aws_eks_fargate_profile" "AWS::EKS::FargateProfile" { managed = true }
-  cluster = find(cluster_name, "EKS")
-  subnets = subnet_ids ?? subnets
+  name       = node_group_name ?? nodegroup_name ?? name
+  cluster    = find(cluster_name, "EKS")
+  labels     = all("eks.amazonaws.com/nodegroup=${this.name}", [for l in pairs(labels) : "${l.name}=${l.value}"])
+  taints     = [for t in taint ?? taints : "${t.key}=${t.value}:${t.effect}"]
+  subnets    = subnet_ids ?? subnets
+  is_tainted = any([for t in taint ?? taints : t.effect != "PREFER_NO_SCHEDULE"])
 }
 
 # ---- Stores
@@ -293,6 +330,7 @@ service "Redshift" {
 }
 
 service "DynamoDB" {
+  source = "Developer Guide, Partitions (2023-06-15): a table is replicated over several zones. Assumed: its capacity is provisioned without a billing mode."
   type "aws_dynamodb_table" "AWS::DynamoDB::Table" { checks = { "db.capacity-autoscale" = billing_mode == "PAY_PER_REQUEST" || given(users("scalable target", "service")) } }
   type "AWS::DynamoDB::GlobalTable" "AWS::Serverless::SimpleTable" {}
   name       = name ?? table_name
@@ -327,14 +365,15 @@ service "ElastiCache replication group" {
   instances     = this.replicas != null ? this.replicas + 1 : (num_cache_clusters ?? number_cache_clusters ?? 1) + count(users("ElastiCache cluster", "stands_for"))
   automatic     = automatic_failover_enabled == true || multi_az_enabled == true || (num_node_groups ?? 1) > 1
   replication   = this.automatic ? "standby" : "manual"
-  zones         = zones_of(preferred_cache_cluster_azs) ?? (multi_az_enabled ? 2 : null)
+  zones         = zones_of(preferred_cache_cluster_azs) ?? (multi_az_enabled ? 2 : first(known(find(subnet_group_name ?? cache_subnet_group_name, "subnet group"))).only_zone)
   hosts         = all(primary_endpoint_address, configuration_endpoint_address, "${this.name ?? ""}.*.cache.amazonaws.com", "*.${this.name ?? ""}.*.cache.amazonaws.com")
   checks        = { "cache.multi-az" = this.spread, "cache.auto-failover" = this.redundant ? this.automatic : null }
-  fix_instances = "Give the group at least two nodes, and switch automatic failover and Multi-AZ on. A replica may lack the last writes."
+  fix_instances = "Switch automatic failover and Multi-AZ on, with at least two nodes. A replica may lack the last writes."
   fix_zones     = "Switch Multi-AZ on, with a subnet group over two zones."
 }
 
 service "ElastiCache Serverless" {
+  source = "User Guide, Choosing between deployment options: the data lie in three zones."
   type "aws_elasticache_serverless_cache" "AWS::ElastiCache::ServerlessCache" {}
   name       = name ?? serverless_cache_name
   kind       = "Cache"
@@ -350,9 +389,17 @@ service "MemoryDB" {
   technology    = "Redis"
   instances     = (num_replicas_per_shard ?? 1) + 1
   replication   = "standby"
-  zones         = 2
+  zones         = first(known(find(subnet_group_name, "subnet group"))).only_zone ?? 2
   checks        = { "cache.multi-az" = this.spread }
   fix_instances = "Give each shard at least one replica."
+  fix_zones     = "Give it a subnet group over at least two zones."
+}
+
+service "subnet group" {
+  type "aws_elasticache_subnet_group" "aws_memorydb_subnet_group" "AWS::ElastiCache::SubnetGroup" "AWS::MemoryDB::SubnetGroup" {}
+  name      = name ?? subnet_group_name ?? cache_subnet_group_name
+  subnets   = subnet_ids
+  only_zone = is(1, known(zone_count())) ? this.zones : null
 }
 
 service "Amazon MQ" {
@@ -369,7 +416,7 @@ service "Amazon MQ" {
 }
 
 service "MSK" {
-  source = "Developer Guide, default configuration: a topic has a copy in each of the two or three zones."
+  source = "Developer Guide, default configuration: a topic has a copy in each of the two or three zones, and needs all but one; an own configuration changes only what it sets (2023-06-15)."
   type "aws_msk_cluster" "AWS::MSK::Cluster" { instances = number_of_broker_nodes }
   type "aws_msk_serverless_cluster" "AWS::MSK::ServerlessCluster" { managed = true }
   name        = cluster_name
@@ -377,9 +424,18 @@ service "MSK" {
   technology  = "Kafka"
   replication = "standby"
   subnets     = broker_node_group_info.client_subnets
+  kafka = [
+    "default.replication.factor=${count(this.subnets)}\nmin.insync.replicas=${count(this.subnets) - 1}", known(find(configuration_info.arn, "MSK configuration")).text,
+  ]
+}
+
+service "MSK configuration" {
+  type "aws_msk_configuration" "AWS::MSK::Configuration" {}
+  text = script(server_properties)
 }
 
 service "SQS" {
+  source = "Developer Guide (2023-06-15): messages lie on several servers, those of a FIFO queue in several zones; no dead-letter queue is made by itself. Assumed: the zones of a standard queue."
   type "aws_sqs_queue" "AWS::SQS::Queue" {}
   name       = name ?? queue_name
   kind       = "Broker"
@@ -395,6 +451,7 @@ service "redrive policy" {
 }
 
 service "SNS" {
+  source = "Developer Guide, Message durability (2023-03-28): a FIFO topic keeps messages in several zones. Assumed: so does a standard one."
   type "aws_sns_topic" "AWS::SNS::Topic" {}
   name       = name ?? topic_name
   kind       = "Broker"
@@ -403,6 +460,7 @@ service "SNS" {
 }
 
 service "EventBridge" {
+  source = "API (botocore 1.43.11): a global endpoint replicates unless that is switched off. Assumed: a bus spans zones."
   type "aws_cloudwatch_event_bus" "AWS::Events::EventBus" {}
   type "AWS::Events::Endpoint" { checks = { "broker.geo" = replication_config.state != "DISABLED" } }
   kind    = "Broker"
@@ -410,6 +468,7 @@ service "EventBridge" {
 }
 
 service "Kinesis" {
+  source = "Developer Guide, Change the data retention period: 24 hours. Assumed: a stream spans zones."
   type "aws_kinesis_stream" "AWS::Kinesis::Stream" {}
   kind    = "Broker"
   managed = true
@@ -436,6 +495,7 @@ service "OpenSearch" {
 }
 
 service "S3" {
+  source = "User Guide, Data protection (2023-06-15): the standard class lies in at least three zones. Assumed: a directory bucket lies in one."
   type "aws_s3_bucket" "AWS::S3::Bucket" { checks = { "storage.replication" = given(all(replication_configuration, users("S3 replication", "bucket"))) } }
   type "aws_s3_directory_bucket" "AWS::S3Express::DirectoryBucket" { zones = 1 }
   name       = bucket ?? bucket_name
@@ -463,6 +523,7 @@ service "file system" {
 }
 
 service "Cognito" {
+  source = "Assumed: a user pool spans zones. Its page Resilience speaks only of AWS as a whole."
   type "aws_cognito_user_pool" "AWS::Cognito::UserPool" {}
   name    = name ?? user_pool_name
   kind    = "IdentityProvider"
@@ -552,6 +613,7 @@ service "Classic Load Balancer" {
 }
 
 service "API Gateway" {
+  source = "Developer Guide (2023-06-29): all APIs of an account and region share one rate limit, and a cache is asked for. Assumed: it spans zones."
   type "aws_api_gateway_rest_api" "aws_apigatewayv2_api" "AWS::ApiGateway::RestApi" "AWS::ApiGatewayV2::Api" "AWS::Serverless::Api" "AWS::Serverless::HttpApi" {}
   kind      = "Gateway"
   published = "*.execute-api.*.amazonaws.com"
@@ -586,6 +648,7 @@ service "API stage" {
 }
 
 service "CloudFront" {
+  source = "API (botocore 1.43.11): it turns to a second origin only in an origin group. Assumed: it needs no one region."
   type "aws_cloudfront_distribution" {
     origins    = [for o in origin : { id = o.origin_id, host = o.domain_name }]
     groups     = [for g in origin_group : { id = g.origin_id, members = g.member.origin_id }]
@@ -610,6 +673,7 @@ service "CloudFront" {
 
 # Records of one name stand in for each other where their health is checked; the first speaks for all.
 service "Route 53" {
+  source = "Developer Guide (2023-06-15): answers come from all over the world; a record without a health check always counts as healthy."
   type "aws_route53_record" "AWS::Route53::RecordSet" {}
   set        = set_identifier == null ? null : known(find(name, "Route 53"))
   to         = alias.name ?? alias_target.dns_name ?? records ?? resource_records
@@ -655,34 +719,57 @@ service "route table association" {
   table  = find(route_table_id)
 }
 
+service "VPC" {
+  source = "VPC User Guide, Quotas, and EC2 API Reference, AttachVpnGateway: one internet gateway and one virtual private gateway at a time."
+  type "AWS::EC2::VPC" {}
+  attached = users("gateway attachment", "network")
+  kind     = count(known(this.attached)) >= 2 ? "Network" : null
+  managed  = true
+  checks   = { "vpc.limits" = count([for a in this.attached : a if a.is_vpn]) <= 1 && count([for a in this.attached : a if !a.is_vpn]) <= 1 }
+}
+
+service "gateway attachment" {
+  type "AWS::EC2::VPCGatewayAttachment" {}
+  network = find(vpc_id, "VPC")
+  is_vpn  = vpn_gateway_id != null
+}
+
 service "VPC endpoint" {
+  source = "API (botocore 1.43.11): without a type it is a gateway; an interface lies in the subnets that it is given."
   type "aws_vpc_endpoint" "AWS::EC2::VPCEndpoint" {}
   kind      = vpc_endpoint_type == "Interface" ? "Network" : null
   managed   = true
   subnets   = subnet_ids
+  zones     = given(this.subnets) ? subnet_zones(this.subnets) : unknown("it names no subnets")
   checks    = { "vpc.endpoint-multi-az" = this.spread }
   fix_zones = "Give the endpoint a subnet in each zone of its callers."
 }
 
 service "Network Firewall" {
+  source = "API (botocore 1.43.11): an endpoint in each of its subnets or, at a transit gateway, in each zone that it names."
   type "aws_networkfirewall_firewall" "AWS::NetworkFirewall::Firewall" {}
   name      = name ?? firewall_name
   kind      = "Network"
   managed   = true
   subnets   = all((subnet_mapping ?? subnet_mappings).subnet_id)
+  places    = availability_zone_mapping ?? availability_zone_mappings
+  zones     = given(this.subnets) ? subnet_zones(this.subnets) : zones_of(this.places.availability_zone_id ?? this.places.availability_zone) ?? unknown("it names no subnets")
   checks    = { "net.zone-redundancy" = this.spread }
   fix_zones = "Give the firewall a subnet in each zone."
 }
 
 service "Site-to-Site VPN" {
+  source = "User Guide, Tunnel options: two tunnels from one customer gateway, which end in different zones."
   type "aws_vpn_connection" "AWS::EC2::VPNConnection" {}
   kind    = "Network"
   managed = true
+  zones   = 2
   device  = customer_gateway_id
   checks  = { "vpn.redundancy" = count(distinct(siblings().device)) >= 2 }
 }
 
 service "Direct Connect" {
+  source = "API (botocore 1.43.11): a connection is one cable at one location."
   type "aws_dx_connection" "AWS::DirectConnect::Connection" {}
   kind   = "Network"
   region = null

@@ -1,4 +1,4 @@
-# Microsoft Azure. "Guide": the reliability guide of that service, with the date that it bears.
+# Microsoft Azure. "Guide": the reliability guide of that service, with the date that it bears. "Assumed": no source was found.
 
 # ---- Programs
 
@@ -50,7 +50,7 @@ service "App Service" {
   most        = this.plan.most
   shared_host = this.plan.instances == 1 ? this.plan.label : null
   zones       = this.plan.zonal && !any([for s in known(this.plan.sku) : is(s, "B1", "B2", "B3", "S1", "S2", "S3")]) ? 3 : null # These tiers cannot be zone redundant.
-  containers  = { image = this.image, env = all(this.env, [for c in this.connections : { name = "ConnectionStrings__${c.name}", value = c.value }]) }
+  containers  = { image = this.image, env = all(this.env, users("service connection", "program").env, [for c in this.connections : { name = "ConnectionStrings__${c.name}", value = c.value }]) }
   azd_service = tags["azd-service-name"]
   grants      = all(users("grant", "holder").scope, mentioned(identity.identity_ids, identity.user_assigned_identities).grants)
   hosts       = "${this.name}.azurewebsites.net"
@@ -76,7 +76,14 @@ service "site configuration" {
   connections = name == "connectionstrings" ? [for c in pairs(properties) : { name = c.name, value = c.value.value }] : null
 }
 
+service "service connection" {
+  type "azurerm_app_service_connection" "azurerm_function_app_connection" "Microsoft.ServiceLinker/linkers" {}
+  program = find(app_service_id ?? function_app_id ?? scope)
+  env     = [for t in mentioned(target_resource_id ?? target_service.id) : { name = "a service connection", value = t }]
+}
+
 service "Static Web Apps" {
+  source = "List of nonregional services (2025-03-25): global."
   type "azurerm_static_web_app" "Microsoft.Web/staticSites" {}
   kind    = "Gateway"
   managed = true
@@ -84,28 +91,31 @@ service "Static Web Apps" {
 }
 
 service "Container Apps" {
-  source = "Scaling page: from 0 to 10 replicas; the first request starts one. Guide (2025-10-23): they are spread only in a zone-redundant environment."
+  source = "Scaling page: from 0 to 10 replicas; the first request starts one. Guide (2025-10-23): they are spread only in a zone-redundant environment. Connect to services (2023-05-22): an add-on has no high availability."
   type "azurerm_container_app" "Microsoft.App/containerApps" {}
   type "azurerm_container_app_job" "Microsoft.App/jobs" {
     managed   = true
     instances = 2
   }
-  kind            = "Workload"
+  add_on          = first(known(configuration.service.type)) # A store for development, which apps are bound to.
+  kind            = this.add_on == null ? "Workload" : this.add_on == "redis" ? "Cache" : this.add_on == "kafka" ? "Broker" : "Database"
+  technology      = this.add_on == "kafka" ? "Kafka" : product(this.add_on)
+  bindings        = [for s in mentioned(template.service_binds.service_id) : { name = "a service binding", value = s }]
   environment     = first(find(container_app_environment_id ?? managed_environment_id ?? environment_id))
   ingress         = ingress ?? configuration.ingress
   secrets         = secret ?? configuration.secrets
   dapr_app        = given(dapr) || configuration.dapr.enabled == true ? (dapr ?? configuration.dapr).app_id ?? this.name : null
   dapr_components = this.environment.components
   parts           = template.container ?? template.containers
-  instances       = max(template.min_replicas ?? template.scale.min_replicas ?? 0, 1)
-  most            = template.max_replicas ?? template.scale.max_replicas ?? 10
+  instances       = this.add_on != null ? 1 : max(template.min_replicas ?? template.scale.min_replicas ?? 0, 1)
+  most            = this.add_on != null ? 1 : template.max_replicas ?? template.scale.max_replicas ?? 10
   zones           = this.environment.zonal ? 3 : null
-  containers = [for c in this.parts : {
+  containers = this.add_on != null ? null : [for c in this.parts : {
     name  = c.name
     image = c.image
-    env = [for e in c.env : (e.secret_name ?? e.secret_ref) == null ? e : [
+    env = all(this.bindings, users("service connection", "program").env, [for e in c.env : (e.secret_name ?? e.secret_ref) == null ? e : [
       for s in named(this.secrets, "name", e.secret_name ?? e.secret_ref) : { name = e.name, value = s.value, secret = s.key_vault_secret_id ?? s.key_vault_url }
-    ]]
+    ]])
     liveness = first(c.liveness_probe.path, named(c.probes, "type", "Liveness").http_get.path)
   }]
   azd_service = tags["azd-service-name"]
@@ -116,11 +126,11 @@ service "Container Apps" {
   checks = {
     "paas.instance-count"  = this.redundant
     "paas.zone-redundancy" = this.redundant && !this.managed ? this.spread : null
-    "paas.health-check"    = this.worker ? null : given(all(this.parts.probes, this.parts.liveness_probe, this.parts.readiness_probe))
+    "paas.health-check"    = this.worker || this.add_on != null ? null : given(all(this.parts.probes, this.parts.liveness_probe, this.parts.readiness_probe))
     "wl.local-storage"     = every([for v in template.volume ?? template.volumes : (v.storage_type ?? "EmptyDir") != "EmptyDir"])
     "wl.session-affinity"  = this.ingress.sticky_sessions.affinity != "sticky"
   }
-  fix_instances = "Keep at least two replicas: 'minReplicas' (in Terraform 'min_replicas'). They are paid for while they idle."
+  fix_instances = this.add_on != null ? "Use a managed service with a standby in its place. An add-on is meant for development." : "Keep at least two replicas: 'minReplicas' (in Terraform 'min_replicas'). They are paid for while they idle."
   fix_zones     = "Make its environment zone redundant. That takes a virtual network, and a new environment."
 }
 
@@ -154,6 +164,7 @@ service "Container Instances" {
 }
 
 service "virtual machine" {
+  source = "Guide (2025-09-10): one machine; without a zone it may lie in any."
   type "azurerm_linux_virtual_machine" "azurerm_windows_virtual_machine" "azurerm_virtual_machine" "Microsoft.Compute/virtualMachines" {}
   kind      = is_for_operators() ? null : "Workload"
   cards     = find(network_interface_ids ?? network_profile.network_interfaces.id)
@@ -206,12 +217,13 @@ service "scale set" {
   zones     = zones_of(zones)
   script    = script(custom_data ?? virtual_machine_profile.os_profile.custom_data)
   checks = {
-    "asg.min-size"     = this.redundant
-    "asg.multi-az"     = this.redundant ? this.spread : null
-    "asg.auto-repair"  = (automatic_instance_repair ?? automatic_repairs_policy).enabled == true
-    "asg.health-check" = given(health_probe_id ?? virtual_machine_profile.network_profile.health_probe) || has((extension ?? virtual_machine_profile.extension_profile.extensions).type, "ApplicationHealth")
-    "asg.lb-attached"  = given(this.pools)
-    "asg.elasticity"   = given(users("autoscale setting", "target"))
+    "asg.min-size"        = this.redundant
+    "asg.multi-az"        = this.redundant ? this.spread : null
+    "asg.auto-repair"     = (automatic_instance_repair ?? automatic_repairs_policy).enabled == true
+    "asg.health-check"    = given(health_probe_id ?? virtual_machine_profile.network_profile.health_probe) || has((extension ?? virtual_machine_profile.extension_profile.extensions).type, "ApplicationHealth")
+    "asg.lb-attached"     = given(this.pools)
+    "asg.elasticity"      = given(users("autoscale setting", "target"))
+    "asg.mixed-instances" = count(sku_profile.vm_sizes) >= 2
   }
   fix_instances = "Let the scale set run at least two machines, in two zones."
   fix_zones     = "Give the scale set at least two 'zones'."
@@ -223,10 +235,18 @@ service "AKS" {
   kind       = "Node"
   technology = "Kubernetes"
   pools      = all(default_node_pool, agent_pool_profiles, users("AKS node pool", "cluster").pool)
-  for_pods   = count(this.pools) == 1 ? this.pools : [for p in this.pools : p if !p.only_critical_addons_enabled && !has(p.node_taints, "CriticalAddonsOnly")]
+  for_pods   = count(this.pools) == 1 ? this.pools : [for p in this.pools : p if !p.only_critical_addons_enabled && !has(p.node_taints, ":NoSchedule", ":NoExecute") && (p.priority ?? p.scale_set_priority) != "Spot"]
   places     = distinct(this.for_pods.zones, this.for_pods.availability_zones)
-  instances  = sum([for p in this.for_pods : p.min_count == 0 ? 1 : p.min_count ?? p.node_count ?? p.count ?? unknown("a node pool has no count")]) ?? unknown("no node pool is declared")
+  least      = sum([for p in this.for_pods : p.min_count ?? p.node_count ?? p.count ?? unknown("a node pool has no count")]) ?? unknown("no node pool without a taint is declared")
+  instances  = max(this.least, 1)
   zones      = every([for p in this.for_pods : given(p.zones ?? p.availability_zones)]) || count(this.places) >= 2 ? zones_of(this.places) : null
+  node_pools = count(this.pools) == 1 ? null : [for p in this.pools : {
+    name      = p.name
+    labels    = all("agentpool=${p.name}", "kubernetes.azure.com/agentpool=${p.name}", [for l in pairs(p.node_labels) : "${l.name}=${l.value}"])
+    taints    = all(p.node_taints, p.only_critical_addons_enabled ? "CriticalAddonsOnly=true:NoSchedule" : null, (p.priority ?? p.scale_set_priority) == "Spot" ? "kubernetes.azure.com/scalesetpriority=spot:NoSchedule" : null)
+    instances = p.min_count ?? p.node_count ?? p.count ?? unknown("a node pool has no count")
+    zones     = zones_of(p.zones ?? p.availability_zones)
+  }]
   checks = {
     "k8s.nodepool-min-nodes"    = this.redundant
     "k8s.nodepool-zones"        = this.redundant ? this.spread : null
@@ -243,8 +263,12 @@ service "AKS" {
 }
 
 service "AKS node pool" {
-  type "azurerm_kubernetes_cluster_node_pool" { pool = { min_count = min_count, node_count = node_count, zones = zones, auto_scaling_enabled = auto_scaling_enabled } }
-  type "Microsoft.ContainerService/managedClusters/agentPools" { pool = properties }
+  type "azurerm_kubernetes_cluster_node_pool" {
+    pool = {
+      name = name, min_count = min_count, node_count = node_count, zones = zones, auto_scaling_enabled = auto_scaling_enabled, node_labels = node_labels, node_taints = node_taints, priority = priority
+    }
+  }
+  type "Microsoft.ContainerService/managedClusters/agentPools" { pool = { name = name, properties = properties } }
   cluster = find(kubernetes_cluster_id ?? parent)
 }
 
@@ -335,6 +359,7 @@ service "Cosmos DB" {
 }
 
 service "MongoDB cluster" {
+  source = "Guide of DocumentDB (2025-11-21): only high availability adds a standby, in another zone."
   type "azurerm_mongo_cluster" "Microsoft.DocumentDB/mongoClusters" {}
   kind          = "Database"
   technology    = "MongoDB"
@@ -381,7 +406,10 @@ service "Service Bus" {
   type "Microsoft.ServiceBus/namespaces" { checks = { "broker.geo" = count(geo_data_replication.locations) >= 2 } }
   type "azurerm_eventhub_namespace" "Microsoft.EventHub/namespaces" {
     technology = "Azure Event Hubs"
-    checks     = { "broker.capacity" = (sku.name ?? sku) == "Standard" ? (auto_inflate_enabled ?? is_auto_inflate_enabled) == true : null }
+    checks = {
+      "broker.capacity"   = (sku.name ?? sku) == "Standard" ? (auto_inflate_enabled ?? is_auto_inflate_enabled) == true : null
+      "stream.durability" = every(users("part of a namespace", "stands_for").keeps)
+    }
   }
   kind       = "Broker"
   published  = "*.servicebus.windows.net"
@@ -393,11 +421,16 @@ service "Service Bus" {
 
 service "part of a namespace" {
   type "azurerm_servicebus_queue" "azurerm_servicebus_topic" "azurerm_servicebus_namespace_authorization_rule" "azurerm_servicebus_queue_authorization_rule" {}
-  type "azurerm_servicebus_topic_authorization_rule" "azurerm_eventhub" "azurerm_eventhub_authorization_rule" "azurerm_eventhub_namespace_authorization_rule" {}
-  stands_for = all(find(namespace_id ?? queue_id ?? topic_id), find(namespace_name, "Service Bus"))
+  type "azurerm_servicebus_topic_authorization_rule" "azurerm_eventhub_authorization_rule" "azurerm_eventhub_namespace_authorization_rule" {}
+  type "azurerm_eventhub" "Microsoft.EventHub/namespaces/eventhubs" {
+    days  = message_retention ?? message_retention_in_days ?? unknown("a hub does not say how long it keeps events")
+    keeps = retention_description.cleanup_policy == "Compact" || (retention_description.retention_time_in_hours ?? this.days * 24) > 24
+  }
+  stands_for = all(find(namespace_id ?? queue_id ?? topic_id ?? parent), find(namespace_name, "Service Bus"))
 }
 
 service "Event Grid" {
+  source = "Guide (2026-03-17): zone redundant by itself in every region with zones."
   type "azurerm_eventgrid_topic" "Microsoft.EventGrid/topics" {}
   kind    = "Broker"
   managed = true
@@ -481,10 +514,11 @@ service "replica" {
 }
 
 service "AI services" {
+  source = "Azure OpenAI, Business continuity (read on 2026-12-25): a resource is bound to its region. Nothing was found about its zones."
   type "azurerm_cognitive_account" "Microsoft.CognitiveServices/accounts" {}
   kind    = "Gateway"
   managed = true
-  zones   = null
+  zones   = unknown("Azure does not say whether it spans zones")
   hosts   = [for s in ["openai", "cognitiveservices"] : "${custom_subdomain_name ?? name}.${s}.azure.com"]
   checks  = { "paas.multi-region" = count(distinct(siblings().region)) >= 2 }
 }
@@ -586,6 +620,7 @@ service "public address" {
 }
 
 service "Front Door" {
+  source = "List of nonregional services (2025-03-25): global."
   type "azurerm_cdn_frontdoor_profile" "Microsoft.Cdn/profiles" {
     groups = users("origin group", "profile")
     checks = { "cdn.health-probe" = every([for g in this.groups : g.probed if count(g.to) >= 2]) }
@@ -616,6 +651,7 @@ service "origin" {
 }
 
 service "Traffic Manager" {
+  source = "Guide (2026-05-12): it outlasts the loss of a zone and of a region."
   type "azurerm_traffic_manager_profile" "Microsoft.Network/trafficManagerProfiles" {}
   kind    = "Dns"
   managed = true
@@ -641,14 +677,18 @@ service "network appliance" {
 }
 
 service "ExpressRoute" {
+  source = "Guide of virtual network gateways (2025-11-18): a circuit is two connections at one peering location, which lies in no zone."
   type "azurerm_express_route_circuit" "Microsoft.Network/expressRouteCircuits" {}
   kind    = "Network"
   managed = true
+  region  = null
+  zones   = null
   site    = peering_location ?? service_provider_properties.peering_location
   checks  = { "circuit.redundancy" = count(distinct(siblings().site)) >= 2 }
 }
 
 service "DNS servers of a network" {
+  source = "FAQ of Virtual Network (2020-06-26): the servers that a network names are those of all its machines. Assumed: without any, that of Azure is redundant."
   type "azurerm_virtual_network" "Microsoft.Network/virtualNetworks" {}
   servers   = dns_servers ?? dhcp_options.dns_servers
   kind      = given(this.servers) == false ? null : "Network"
@@ -657,13 +697,16 @@ service "DNS servers of a network" {
 }
 
 service "Entra Domain Services" {
+  source = "Replica sets (2024-06-11): one set of two controllers. List of services with zones (2025-09-16): zone redundant."
   type "Microsoft.AAD/domainServices" {}
   kind    = "IdentityProvider"
   managed = true
+  zones   = 2
   checks  = { "identity.redundancy" = count(replica_sets) >= 2 }
 }
 
 service "NetApp Files" {
+  source = "Guide (2026-07-07): a volume lies in one zone, and a person switches to its copy."
   type "Microsoft.NetApp/netAppAccounts/capacityPools/volumes" {}
   kind      = "Volume"
   managed   = true
@@ -674,6 +717,7 @@ service "NetApp Files" {
 }
 
 service "managed disk" {
+  source = "Guide (2026-04-07): only ZRS spans zones; without a zone a disk may lie in any."
   type "azurerm_managed_disk" "Microsoft.Compute/disks" {}
   kind      = "Volume"
   managed   = true

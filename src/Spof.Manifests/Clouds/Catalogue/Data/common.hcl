@@ -13,6 +13,7 @@ defaults {
   instances   = this.managed ? 2 : 1 # The least that run.
   most        = null                 # The most that an autoscaler runs.
   replication = null                 # Of a store: standby, manual, quorum, sharded; null where all copies serve.
+  kafka       = null                 # Of a broker: texts of its server properties; later ones win.
   subnets     = null
   zones       = given(this.subnets) ? subnet_zones(this.subnets) : this.managed ? 3 : null # Names, or how many; null where nothing spreads the instances.
   shared_host = null                                                                       # Name of the one host that it shares with others.
@@ -29,6 +30,9 @@ defaults {
   grants     = null                                 # What it is allowed to use.
   routes     = null                                 # host, path, port, to.
   public     = false
+
+  # Of a cluster: name, labels ("key=value"), taints ("key=value:effect"), instances, zones.
+  node_pools = null
 
   # Programs
   script          = null                                                                                     # Of a virtual machine: what it runs at its start.
@@ -55,6 +59,17 @@ service "subnet" {
   zone     = availability_zone ?? availability_zone_id ?? unknown("AWS chooses the zone of a subnet")
   is_roomy = !has(cidr_block, "/28")
   gateway  = users("route table association", "subnet").table.gateway
+}
+
+# Made of each of the 'node_pools' of a cluster that has a taint.
+service "node pool" {
+  source = "That of its cluster."
+  type "NodePool" {}
+  kind          = "Node"
+  instances     = instances
+  zones         = zones
+  fix_instances = "Let the node pool run at least two nodes."
+  fix_zones     = "Give the node pool at least two zones."
 }
 
 service "secret" {

@@ -53,17 +53,23 @@ module "terraform-aws-modules/rds/aws" {
   }
 }
 
-# 10.2.0
+# 10.2.0. The class of its instances is that of the cluster only where storage is allocated, as a Multi-AZ cluster has it.
 module "terraform-aws-modules/rds-aurora/aws" {
   resource "aws_rds_cluster" "this" {
     inputs                    = true
     cluster_identifier        = var.name
-    db_cluster_instance_class = var.cluster_instance_class ?? var.db_cluster_instance_class
+    db_cluster_instance_class = var.allocated_storage == null ? null : var.cluster_instance_class ?? var.db_cluster_instance_class
   }
   resource "aws_rds_cluster_instance" "this" {
     for_each           = var.instances ?? {}
     cluster_identifier = aws_rds_cluster.this.id
     availability_zone  = try(each.value.availability_zone, null)
+  }
+  resource "aws_appautoscaling_target" "this" {
+    service_namespace = "rds"
+    resource_id       = aws_rds_cluster.this.id
+    min_capacity      = var.autoscaling_min_capacity ?? 0
+    lifecycle { enabled = var.autoscaling_enabled ?? false }
   }
 }
 
@@ -95,6 +101,9 @@ module "terraform-aws-modules/eks/aws" {
     for_each     = merge(var.eks_managed_node_groups, var.self_managed_node_groups)
     cluster_name = aws_eks_cluster.this.id
     subnet_ids   = try(each.value.subnet_ids, var.subnet_ids)
+    name         = each.key
+    labels       = try(each.value.labels, null)
+    taint        = [for t in try(each.value.taints, []) : t]
     scaling_config { desired_size = try(each.value.desired_size, var.eks_managed_node_group_defaults.desired_size, 1) }
   }
   resource "aws_eks_fargate_profile" "this" {
@@ -251,6 +260,30 @@ module "terraform-aws-modules/cloudfront/aws" {
     inputs       = true
     origin       = [for key, o in var.origin ?? {} : merge({ origin_id = key }, o)]
     origin_group = [for key, g in var.origin_group ?? {} : merge({ origin_id = key }, g)]
+  }
+}
+
+# 1.2.1. The configurations of scaling that it makes are not those of its own service, unless that names one.
+module "terraform-aws-modules/app-runner/aws" {
+  resource "aws_apprunner_service" "this" {
+    inputs = true
+    lifecycle { enabled = var.create_service ?? true }
+  }
+  resource "aws_apprunner_auto_scaling_configuration_version" "this" {
+    for_each = var.auto_scaling_configurations ?? {}
+    min_size = try(each.value.min_size, null)
+    max_size = try(each.value.max_size, null)
+  }
+  output "service_url" { value = "https://${aws_apprunner_service.this.service_url}" }
+  output "auto_scaling_configurations" { value = aws_apprunner_auto_scaling_configuration_version.this }
+}
+
+# 2.10.0. Three nodes with dedicated masters and zone awareness, unless the configuration of the cluster is empty.
+module "terraform-aws-modules/opensearch/aws" {
+  locals { cluster = var.cluster_config ?? { dedicated_master_enabled = true } }
+  resource "aws_opensearch_domain" "this" {
+    domain_name    = var.domain_name
+    cluster_config = length(local.cluster) == 0 ? null : merge({ instance_count = 3, dedicated_master_enabled = true, zone_awareness_enabled = true }, local.cluster)
   }
 }
 
