@@ -56,7 +56,8 @@ internal sealed record LostNodes(ImmutableArray<string> Ids, Dictionary<int, int
             var threshold = LeafFamilies.DomainThreshold(graph, f);
             if (Overloads.BringsDown(component, graph.Reading)
                 || (Components.TryGetValue(component, out var instances) && instances >= threshold)
-                || (threshold != Redundancy.Never && graph.Index.Shares[component].LostWith(Domains) >= threshold))
+                || (threshold != Redundancy.Never && graph.Index.Shares[component].LostWith(Domains) >= threshold)
+                || (graph.Reading == Reading.Unfavourable && MayGoWithAnInstance(graph.Index, graph.Index.Components[component])))
             {
                 yield return f;
             }
@@ -68,4 +69,16 @@ internal sealed record LostNodes(ImmutableArray<string> Ids, Dictionary<int, int
         today?.IndexOf(id) is >= 0 and var c && today.Components[c].Instances.Min is { } before && before < changed.Instances.Min
             ? before
             : Redundancy.Never;
+
+    /// <summary>Nobody says which instances are gone, so that one of them may be that of a pod, queue or topic for which a caller has no other.</summary>
+    private bool MayGoWithAnInstance(TargetIndex index, Component part)
+    {
+        if (part.LivesOn is not { } whole || index.IndexOf(whole) < 0 || !index.Target.Dependencies.Any(d => d.Targets is [var only] && only == part.Id))
+        {
+            return false;
+        }
+
+        var members = index.Components[index.IndexOf(whole)].CanFail ? [whole] : index.Target.Dependencies.Where(d => d.From == whole && d.Targets.Length > 1).SelectMany(d => d.Targets);
+        return members.Select(index.IndexOf).Any(c => Components.GetValueOrDefault(c) > 0 || index.Shares[c].LostWith(Domains) > 0);
+    }
 }

@@ -70,6 +70,7 @@ internal static class ComponentFactory
         Id = id,
         Aliases = [],
         Name = name,
+        LivesOn = workload.Id,
         Instances = Count.Exactly(1),
         Required = Count.Exactly(1),
         RequiredToWrite = null,

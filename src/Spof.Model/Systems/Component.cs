@@ -117,6 +117,9 @@ public sealed record Component
     /// <summary>The disruption budget that lets none of its instances go; null where one may.</summary>
     public Evidence? DrainBlockedBy { get; init; }
 
+    /// <summary>Of a named pod, a queue or a topic: id of the workload or cluster on some of whose instances it lives; null for all else.</summary>
+    public string? LivesOn { get; init; }
+
     /// <summary>How it gets a second instance in the format that declares it; null where the usual words do.</summary>
     public Remedy? InstanceFix { get; init; }
 
