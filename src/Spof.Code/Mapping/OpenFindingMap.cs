@@ -1,4 +1,5 @@
 using System.Globalization;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Entries;
 using SpofAnalyzers.Rules;
@@ -20,7 +21,8 @@ internal sealed class OpenFindingMap(Compilation compilation, CancellationToken 
 
         var node = finding.Location.SourceTree!.GetRoot(cancellationToken).FindNode(finding.Location.SourceSpan);
         var isChosen = RegistrationBranch.IsConditional(node);
-        var choice = isChosen && _code.Value.Choices.OfSetup(node) is { Key.Length: > 0 } one ? one : null;
+        var setup = isChosen ? node : RegistrationOf(node);
+        var choice = setup is not null && _code.Value.Choices.OfSetup(setup) is { Key.Length: > 0 } one ? one : null;
         return new OpenFinding(mapped)
         {
             // Of a branch that something else chooses, nobody knows whether it runs.
@@ -31,4 +33,9 @@ internal sealed class OpenFindingMap(Compilation compilation, CancellationToken 
                 AddressMap.ToCodeAddress(address), use.Driver.ToString(), use.Name, [.. use.Options], [.. use.ExemptHosts], finding.Rule.MessageFormat.ToString(CultureInfo.InvariantCulture)),
         };
     }
+
+    /// <summary>The only line that makes a class a hosted service; null for all else.</summary>
+    private InvocationExpressionSyntax? RegistrationOf(SyntaxNode node) =>
+        node is TypeDeclarationSyntax type && _code.Value.Declared.CallsNamed("AddHostedService")
+            .Where(call => RegistrationReader.TypeArgumentsOf(call) is { Arguments: [var added] } && TreeNames.NameOf(added) == type.Identifier.ValueText).ToArray() is [var only] ? only : null;
 }

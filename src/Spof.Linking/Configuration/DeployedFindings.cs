@@ -57,7 +57,7 @@ internal static class DeployedFindings
         }
 
         return open.WithSeveralInstances is { } consequence && (open.Connection is null ? open.Finding : said) is { } finding
-            && run.Graph.Find(run.Workload.Id) is { } component && InstancesOf(component, run.Graph) is > 1 and var instances
+            && run.Graph.Find(run.Workload.Id) is { } component && InstancesOf(component, run, finding) is > 1 and var instances
             && !(path is not null && MayShare(path, run.Workload))
                 ? finding with
                 {
@@ -77,10 +77,20 @@ internal static class DeployedFindings
             .Any(v => v.MountPath is not { } mount || meant.Any(p => !p.StartsWith('/') || $"{p}/".StartsWith(mount.TrimEnd('/') + "/", StringComparison.Ordinal)));
     }
 
-    /// <summary>Its own, and those of workloads that run the same program behind the same proxy or name.</summary>
-    private static long InstancesOf(Component component, TargetGraph graph) =>
-        graph.Dependencies.Where(d => d.Targets.Contains(component.Id)).SelectMany(d => d.Targets).Append(component.Id).Distinct()
-            .Select(graph.Find).Where(c => c?.Projects.SequenceEqual(component.Projects) == true).Sum(c => (long)(c!.Instances.Min ?? 0));
+    /// <summary>Its own, and those of workloads that run the same program behind the same proxy or name. A round by the clock needs no request, so that each copy does it.</summary>
+    private static long InstancesOf(Component component, RunningProgram run, CodeFinding finding) =>
+        run.Graph.Dependencies.Where(d => d.Targets.Contains(component.Id)).SelectMany(d => d.Targets)
+            .Concat(run.Graph.Declaration.Workloads.Where(w => finding.RuleId == "SPOF4009" && AreCopies(w, run.Workload)).Select(w => w.Id)).Append(component.Id)
+            .Select(run.Graph.Find).Where(c => c?.Projects.SequenceEqual(component.Projects) == true).DistinctBy(c => c!.Id).Sum(c => (long)(c!.Instances.Min ?? 0));
+
+    /// <summary>A role or a tenant of its own shows in the arguments or variables; where one of them is not known, it may lie there.</summary>
+    private static bool AreCopies(WorkloadDeclaration one, WorkloadDeclaration other) =>
+        one.Scope == other.Scope && one.Unknowns.IsEmpty && other.Unknowns.IsEmpty && one.Containers.Length == other.Containers.Length
+        && one.Containers.Zip(other.Containers).All(pair => pair.First.Arguments.SequenceEqual(pair.Second.Arguments)
+            && pair.First.Environment.All(v => v.UnknownReason is null)
+            && pair.First.Environment.Select(ValueOf).ToHashSet().SetEquals(pair.Second.Environment.Select(ValueOf)));
+
+    private static (string Key, string Value) ValueOf(Setting variable) => (variable.Key, variable.ConnectionText ?? variable.Display);
 
     /// <summary>True for a value that the rule has not seen: one of the deployment, and for a library one of its program, a developer's default aside.</summary>
     private static bool IsNewTo(CodeFinding finding, Setting setting, RunningProgram run) =>

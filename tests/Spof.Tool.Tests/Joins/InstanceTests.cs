@@ -11,6 +11,16 @@ public sealed class InstanceTests
     private const string KeyFolder = """builder.Services.AddDataProtection().PersistKeysToFileSystem(new DirectoryInfo("/keys"));""";
     private const string Claim = "volumes: [{ name: v, persistentVolumeClaim: { claimName: disk } }]";
 
+    private const string Reminders = """
+        class Reminders(HttpClient http) : BackgroundService
+        {
+            protected override async Task ExecuteAsync(CancellationToken stop)
+            {
+                while (true) { await http.PostAsync("http://post/reminders", null); await Task.Delay(60000, stop); }
+            }
+        }
+        """;
+
     [Theory]
     [InlineData(Cookies, 1, "", FindingLevel.Note)]
     [InlineData(Cookies, 2, "", FindingLevel.Warning)]
@@ -198,4 +208,27 @@ public sealed class InstanceTests
     [InlineData("Microsoft.Identity.Web", "builder.Services.AddMicrosoftIdentityWebAppAuthentication(builder.Configuration);", "", "SPOF4004")]
     public async Task What_a_library_keeps_in_each_instance_is_a_warning(string package, string setup, string use, string rule) => Assert.Equal(
         FindingLevel.Warning, (await new SmallSystem().Program("desk", setup, use + Page, "", package).Imports("desk", package).Deploy("desk", 2).FindingAsync(rule))?.Level);
+
+    [Theory]
+    [InlineData("north", FindingLevel.Warning)]
+    [InlineData("south", null)]
+    public async Task A_round_is_done_by_each_service_with_the_same_program_and_settings(string tenant, FindingLevel? level)
+    {
+        var system = new SmallSystem().Program("desk", "builder.Services.AddHostedService<Reminders>();", Page, Reminders).File("compose.yaml", $$"""
+            services:
+              one: { image: acme/desk, ports: ['81:80'], environment: { Tenant: north } }
+              two: { image: acme/desk, ports: ['82:80'], environment: { Tenant: {{tenant}} } }
+            """);
+        Assert.Equal(level, (await system.FindingAsync("SPOF4009"))?.Level);
+    }
+
+    [Theory]
+    [InlineData("true", FindingLevel.Warning)]
+    [InlineData("false", null)]
+    public async Task A_round_that_a_setting_switches_off_is_not_done(string value, FindingLevel? level)
+    {
+        var system = new SmallSystem().Deploy("desk", 3, Variable("Remind", value))
+            .Program("desk", """if (builder.Configuration.GetValue<bool>("Remind")) builder.Services.AddHostedService<Reminders>();""", Page, Reminders);
+        Assert.Equal(level, (await system.FindingAsync("SPOF4009"))?.Level);
+    }
 }
