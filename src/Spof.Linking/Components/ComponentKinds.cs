@@ -6,15 +6,18 @@ namespace Spof.Linking;
 internal static class ComponentKinds
 {
     /// <summary>True for what logs, traces and metrics are sent to: its loss stops no sender.</summary>
-    public static bool TakesTelemetry(Component component) => component is { Kind: ComponentKind.Workload, Technology: ProductImages.LogServer or ProductImages.TraceServer or ProductImages.MetricsServer or ProductImages.TelemetryCollector };
+    public static bool TakesTelemetry(Component component) => component.Kind == ComponentKind.Workload && TakesTelemetry(component.Technology);
 
     /// <summary>True for what a cloud has around its programs and stores: networks, nodes, disks, and gateways as such.</summary>
     public static bool IsInfrastructure(Component component) =>
         component is { Cloud: not null, Kind: ComponentKind.Node or ComponentKind.Network or ComponentKind.Volume } or { Cloud.IsManaged: true, Kind: not ComponentKind.Workload } && !component.Kind.IsStore();
 
     /// <summary>True for tools of those who run the system; its users do not miss them.</summary>
-    public static bool IsForOperators(Component component) => TakesTelemetry(component)
-        || component is { Kind: ComponentKind.Workload, Technology: ProductImages.AdminInterface or ProductImages.Dashboard or ProductImages.MetricsExporter or ProductImages.TestMailServer };
+    public static bool IsForOperators(Component component) => component.Kind == ComponentKind.Workload && IsForOperators(component.Technology);
+
+    /// <summary>The same by the technology of a workload.</summary>
+    public static bool IsForOperators(string? technology) =>
+        TakesTelemetry(technology) || technology is ProductImages.AdminInterface or ProductImages.Dashboard or ProductImages.MetricsExporter or ProductImages.TestMailServer;
 
     /// <summary>
     /// Kind and technology of the server that a command line starts; null for scripts, flags and everything else. An image that holds
@@ -95,4 +98,6 @@ internal static class ComponentKinds
         ("etcd", ComponentKind.Coordination, "etcd"),
         ("consul", ComponentKind.Coordination, "Consul"),
     ];
+
+    private static bool TakesTelemetry(string? technology) => technology is ProductImages.LogServer or ProductImages.TraceServer or ProductImages.MetricsServer or ProductImages.TelemetryCollector;
 }

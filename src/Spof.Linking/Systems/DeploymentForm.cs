@@ -7,6 +7,7 @@ internal sealed class DeploymentForm
 
     private readonly string _stem;
     private readonly HashSet<string> _services;
+    private readonly bool _isTaggedForAnother;
     private readonly (Purpose Purpose, bool RunsNoService, bool IsLocal, int Standing, int Distance, bool IsVariant) _rank;
 
     /// <param name="target">A target with workloads.</param>
@@ -34,6 +35,8 @@ internal sealed class DeploymentForm
         // An app host that names a publisher stands before a Compose project, any other behind it.
         _rank = (Purpose, !RunsServices, IsLocal, target.Kind != TargetKind.Aspire ? 0 : target.Platform is null ? 1 : -1, distance, variant.Length > 0);
 
+        _isTaggedForAnother = distance >= 0 && target.TaggedEnvironment is { } tagged && EnvironmentNames.RankOf(tagged) > distance && !IsAsked(tagged);
+
         bool IsAsked(string name) => EnvironmentNames.AreSame(name, environment);
     }
 
@@ -51,6 +54,10 @@ internal sealed class DeploymentForm
     public bool HasWebServer => !Target.Routes.IsEmpty
         || Target.Workloads.SelectMany(w => w.Containers).Any(c => c.Image is { } image && ProductImages.ProductFromImage(image)?.Kind == ComponentKind.Gateway);
 
+    /// <summary>True where it runs nothing but tools of those who run the system.</summary>
+    public bool OnlyObserves => Target.Workloads.All(w => !w.Containers.IsEmpty && w.Containers.All(c =>
+        c.Image is { } image && ProductImages.ProductFromImage(image) is (ComponentKind.Workload, var technology) && ComponentKinds.IsForOperators(technology)));
+
     public bool RunsProduct => Projects.Any(p => SideFolders.PurposeOf(p.Path) == Purpose.Product);
 
     /// <summary>True where nothing shows that it runs anything of the repository, and most of it is known not to.</summary>
@@ -59,7 +66,8 @@ internal sealed class DeploymentForm
     /// <summary>True when the other is a form of the same system, and further from production.</summary>
     /// <remarks>A cloud that has nothing but machines and stores may be the ground for a Compose project that does not say it is in development.</remarks>
     public bool StandsFor(DeploymentForm other) =>
-        Target.IsCloud && other.IsLocal && Purpose == other.Purpose ? other.IsInDevelopment || (RunsOnPlatform && (Projects.IsEmpty || other.Projects.IsEmpty || Ties.Intersect(other.Ties).Any()))
+        other._isTaggedForAnother && Target.Kind == TargetKind.Kubernetes && Purpose == other.Purpose ? RunsProduct && _rank.Distance <= 0 && (other.Projects.IsEmpty || Ties.Intersect(other.Ties).Any())
+        : Target.IsCloud && other.IsLocal && Purpose == other.Purpose ? other.IsInDevelopment || (RunsOnPlatform && (Projects.IsEmpty || other.Projects.IsEmpty || Ties.Intersect(other.Ties).Any()))
         : (!other.Target.IsCloud || Purpose < other.Purpose) && _rank.CompareTo(other._rank) < 0 && (IsLocal, other.IsLocal) switch
     {
         (_, _) when Purpose < other.Purpose => true,

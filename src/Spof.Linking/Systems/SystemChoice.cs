@@ -56,10 +56,10 @@ internal sealed class SystemChoice
     private static DeploymentForm[] Nearest(DeploymentForm[] forms) =>
         Array.FindAll(forms, form => !forms.Any(f => f.StandsFor(form) && (form.IsLocal || !forms.Any(better => better.StandsFor(f)))));
 
-    /// <summary>True for the containers that a developer or a test starts beside code that runs elsewhere, or nowhere.</summary>
+    /// <summary>True for the containers that a developer or a test starts beside code that runs elsewhere, or nowhere, and for tools of operators alone.</summary>
     private static bool OnlyServes(DeploymentForm form, CodeProject[] projects)
     {
-        if (!form.IsLocal || !form.IsMostlyOffTheShelf || form.HasWebServer)
+        if (!form.OnlyObserves && (!form.IsLocal || !form.IsMostlyOffTheShelf || form.HasWebServer))
         {
             return false;
         }

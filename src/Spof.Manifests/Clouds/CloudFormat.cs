@@ -86,6 +86,11 @@ internal sealed class CloudFormat(
         return groups;
     }
 
+    private static string? TaggedEnvironment(IEnumerable<CloudResource> resources) =>
+        resources.Where(r => Catalogue.ResourceCatalogue.Rows.ContainsKey(r.Type)).Select(r => (r.Properties.Data as LazyObject)?["tags"] ?? r.Properties["tags"])
+            .Where(tags => tags.IsObject).SelectMany(tags => tags.Object).Where(tag => tag.Key.ToLowerInvariant() is "environment" or "env")
+            .Select(tag => tag.Value.Unknown is null ? tag.Value.Text : null).Distinct(StringComparer.OrdinalIgnoreCase).ToArray() is [var only] ? only : null;
+
     private void Declare(List<CloudDeployment> together, bool isVariant, bool isNamed, ManifestReading reading)
     {
         var (root, variant) = (together[0].Root, together[0].Parameters.Variant);
@@ -103,7 +108,7 @@ internal sealed class CloudFormat(
         {
             var resources = together.SelectMany(d => d.Resources).ToLookup(ClusterResources.IsOne);
             var cloud = new CloudTarget([.. resources[false]], evaluation);
-            target = cloud.Declare(target);
+            target = cloud.Declare(target) with { TaggedEnvironment = TaggedEnvironment(resources[false]) };
             reading.Installed.AddRange(isVariant ? [] : new ClusterResources(cloud.Containers, root, evaluation).DeploymentsOf(resources[true]));
         });
         Gap[] gaps = [.. together.SelectMany(d => d.Evaluation.Gaps).Concat(evaluation.Gaps)];

@@ -52,6 +52,9 @@ public sealed record TargetDeclaration
     /// <summary>Environment that the target is for when it is another one than the scan asks about; null otherwise.</summary>
     public string? OtherEnvironment { get; init; }
 
+    /// <summary>Of infrastructure as code: the one environment that the tags of its resources name; null where they name none or several.</summary>
+    public string? TaggedEnvironment { get; init; }
+
     /// <summary>Name of the values or overlay that it is rendered with, such as "prod"; null for the default.</summary>
     public string? Variant { get; init; }
 

@@ -30,6 +30,33 @@ public sealed class SystemChoiceTests : IDisposable
     }
 
     [Theory]
+    [InlineData("zipkin", "code")]
+    [InlineData("rabbitmq", "k8s")]
+    public async Task A_cluster_with_nothing_but_tools_of_operators_is_not_the_system(string image, string judged)
+    {
+        Project("src/Ferry");
+        Deployment("k8s/all.yaml", image);
+        Assert.Equal(judged, await JudgedAsync());
+    }
+
+    [Theory]
+    [InlineData("Development", "ferry", "k8s")]
+    [InlineData("Production", "ferry", "k8s tf:cloud")]
+    [InlineData("Development", "something-unknown", "k8s tf:cloud")]
+    public async Task A_cloud_that_is_tagged_for_development_gives_way_to_the_cluster_that_runs_the_programs(string tag, string image, string judged)
+    {
+        Project("src/Ferry");
+        Deployment("k8s/all.yaml", image);
+        _folder.With("cloud/main.tf", $$"""
+            resource "azurerm_linux_web_app" "site" {
+              name = "site"
+              tags = { Environment = "{{tag}}" }
+            }
+            """);
+        Assert.Equal(judged, await JudgedAsync());
+    }
+
+    [Theory]
     [InlineData(false, "compose:kiosk k8s")]
     [InlineData(true, "k8s")]
     public async Task A_cluster_stands_for_the_Compose_files_of_its_own_system_only(bool oneSolution, string judged)
