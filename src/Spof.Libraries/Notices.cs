@@ -11,6 +11,8 @@ internal static class Notices
         Microsoft.CodeAnalysis.CSharp, Microsoft.NET.StringTools, Microsoft.VisualStudio.SolutionPersistence, System.CommandLine,
         System.IO.Pipelines, System.Text.Encodings.Web, System.Text.Json and, where it needs no installed one, the .NET runtime: MIT. © Microsoft
         Corporation. All rights reserved; NuGet.Frameworks, NuGet.Versioning: Apache-2.0. © Microsoft Corporation. All rights reserved;
+        Microsoft.Extensions.AI.Abstractions, Microsoft.Extensions.DependencyInjection.Abstractions, Microsoft.Extensions.Logging.Abstractions: MIT.
+        © Microsoft Corporation. All rights reserved; ModelContextProtocol.Core: Apache-2.0. © Model Context Protocol a Series of LF Projects, LLC;
         StructuredLogger: MIT. Kirill Osenkov, Microsoft; YamlDotNet: MIT. Copyright (c) Antoine Aubry and contributors.
         """;
 

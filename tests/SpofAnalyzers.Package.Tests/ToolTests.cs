@@ -14,8 +14,12 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
         Microsoft.Build.Utilities.Core.dll
         Microsoft.CodeAnalysis.CSharp.dll
         Microsoft.CodeAnalysis.dll
+        Microsoft.Extensions.AI.Abstractions.dll
+        Microsoft.Extensions.DependencyInjection.Abstractions.dll
+        Microsoft.Extensions.Logging.Abstractions.dll
         Microsoft.NET.StringTools.dll
         Microsoft.VisualStudio.SolutionPersistence.dll
+        ModelContextProtocol.Core.dll
         NuGet.Frameworks.dll
         NuGet.Versioning.dll
         Spof.Analysis.dll
