@@ -26,9 +26,12 @@ internal sealed class PageBenchmark(string tool, string browserPath, string cyto
     private const string OurFrames = """
         async graph => {
           const parts = JSON.parse(graph).filter((element, i) => element.data.id && i % 100 === 0);
+          window.scriptTime = 0;
           for (const { data } of parts) {
+            const start = performance.now();
             history.replaceState(null, '', `#${new URLSearchParams({ part: data.id, gone: data.id })}`);
             dispatchEvent(new PopStateEvent('popstate'));
+            scriptTime += (performance.now() - start) / parts.length;
             await new Promise(requestAnimationFrame);
           }
           return parts.length;
@@ -60,6 +63,7 @@ internal sealed class PageBenchmark(string tool, string browserPath, string cyto
         var (page, paint) = await OpenAsync(browser, ours, repetitions);
         var graph = await page.EvaluateFunctionAsync<string>(Graph);
         var frame = await FrameAsync(page, OurFrames, graph);
+        var script = await page.EvaluateExpressionAsync<double>("scriptTime");
 
         // Its cheapest layout, which shows nothing of the structure.
         await File.WriteAllTextAsync(theirs, $$"""
@@ -77,6 +81,7 @@ internal sealed class PageBenchmark(string tool, string browserPath, string cyto
             | --- | ---: | ---: | ---: |
             | until the first view is drawn | {paint:F0} | {theirPaint:F0} | {theirPaint / paint:F0} |
             | from a choice to its picture | {frame:F1} | {theirFrame:F0} | {theirFrame / frame:F0} |
+            | of that in the script, by the clock | {script:F1} | | |
             """));
     }
 
