@@ -26,6 +26,7 @@ public sealed class LossModel
         DomainParents = Array.ConvertAll(domains, index.Domains.ParentOf);
         Layouts = [.. Enumerable.Range(0, Components.Length).SelectMany(c => index.Shares[c].AllLayouts, (c, layout) => new DomainLayout(c, layout.Domains, layout.Instances, layout.IsComplete))];
         EntryPoints = [.. target.EntryPoints.Select(e => index.IndexOf(e.ComponentId))];
+        Held = [.. index.Components.Select((part, c) => new HeldPart(c, [.. LostNodes.HoldersOf(index, part)])).Where(held => held.Holders.Length > 0)];
         Unreached = [.. target.Unreached];
         var reading = WalksOf(Mode.Read);
         Walks = [reading, index.WritesAsItReads ? reading : WalksOf(Mode.Write), WalksOf(Mode.Start)];
@@ -49,6 +50,8 @@ public sealed class LossModel
 
     /// <summary>The component of each; -1 where there is none.</summary>
     public int[] EntryPoints { get; }
+
+    public HeldPart[] Held { get; }
 
     /// <inheritdoc cref="DeploymentTarget.Unreached"/>
     public string[] Unreached { get; }
@@ -78,6 +81,9 @@ public sealed class LossModel
 
 /// <summary>One graph of functions, by positions in <see cref="LossModel.Lists"/>. A function is down by itself from its threshold of lost instances on.</summary>
 public sealed record LossWalk(int ComponentOf, int PrimaryOf, int Threshold, int NeedStart, int NeedChild, int GateStart, int GateThreshold, int GateChildStart, int GateChild);
+
+/// <summary>A pod, queue or topic that may go with any instance of its holders.</summary>
+public sealed record HeldPart(int Component, int[] Holders);
 
 /// <summary>How many instances of a component each of some domains holds; complete where none lies elsewhere.</summary>
 public sealed record DomainLayout(int Component, int[] Domains, int[] Instances, bool IsComplete);

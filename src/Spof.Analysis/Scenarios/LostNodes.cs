@@ -70,15 +70,18 @@ internal sealed record LostNodes(ImmutableArray<string> Ids, Dictionary<int, int
             ? before
             : Redundancy.Never;
 
-    /// <summary>Nobody says which instances are gone, so that one of them may be that of a pod, queue or topic for which a caller has no other.</summary>
-    private bool MayGoWithAnInstance(TargetIndex index, Component part)
+    /// <summary>The components of which one instance holds a pod, queue or topic for which a caller has no other; none for any other part.</summary>
+    public static IEnumerable<int> HoldersOf(TargetIndex index, Component part)
     {
         if (part.LivesOn is not { } whole || index.IndexOf(whole) < 0 || !index.Target.Dependencies.Any(d => d.Targets is [var only] && only == part.Id))
         {
-            return false;
+            return [];
         }
 
         var members = index.Components[index.IndexOf(whole)].CanFail ? [whole] : index.Target.Dependencies.Where(d => d.From == whole && d.Targets.Length > 1).SelectMany(d => d.Targets);
-        return members.Select(index.IndexOf).Any(c => Components.GetValueOrDefault(c) > 0 || index.Shares[c].LostWith(Domains) > 0);
+        return members.Select(index.IndexOf).Where(c => c >= 0);
     }
+
+    /// <summary>Nobody says which instances are gone, so that one of them may be the one that holds it.</summary>
+    private bool MayGoWithAnInstance(TargetIndex index, Component part) => HoldersOf(index, part).Any(c => Components.GetValueOrDefault(c) > 0 || index.Shares[c].LostWith(Domains) > 0);
 }

@@ -132,7 +132,8 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         {
             var (random, target) = (new Random(seed), RandomSystems.Create(seed));
 
-            // In every second one, load moves between alternatives.
+            // In every third one, a part lives on one instance of another; in every second one, load moves between alternatives.
+            target = seed % 3 > 0 ? target : target with { Components = target.Components.SetItem(0, target.Components[0] with { LivesOn = target.Components[1].Id }) };
             var system = SystemOf(target = seed % 2 == 0 ? target : target with { Components = [.. target.Components.Select(c => c with { Capacity = SystemBuilder.Declared(random.Next(150), 100) })] });
             LostNode[] nodes = [.. target.Components.Select(c => new LostNode(c.Id, c.CanFail && random.Next(3) == 0 ? 1 : null)), .. target.Domains.Select(d => new LostNode(d.Id))];
             var losses = Enumerable.Range(1, 4).Select(count => nodes.OrderBy(_ => random.Next()).Take(count).ToArray()).ToArray();

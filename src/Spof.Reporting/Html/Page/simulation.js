@@ -66,7 +66,8 @@ class Simulation {
   lose(losses) {
     const { model } = this, instances = this.#instancesLost(losses);
     const [certain = new Set(), perhaps = []] = model.loads.map(load => this.#overloaded(load, instances));
-    const possible = new Set([...certain, ...perhaps]);
+    const overloaded = new Set([...certain, ...perhaps]);
+    const possible = new Set([...overloaded, ...model.held.filter(held => held.holders.some(holder => instances.has(holder))).map(held => held.component)]);
     const runs = model.walks.map((walks, mode) => walks.map((walk, w) => this.#walk(walk).run(mode, instances, STATE_OF_WALK[w] === MAY_STOP ? possible : certain)));
     const fall = (component, mode) => {
       const w = runs[mode].findIndex(run => run.roundOf(component) >= 0);
@@ -75,7 +76,7 @@ class Simulation {
     const isOpen = model.unreached.some(id => losses.has(id)) ? () => true : this.#open(instances, possible, runs);
     return {
       instances,
-      overloaded: possible,
+      overloaded,
       touched: () => new Set([...instances.keys(), ...runs[READ].concat(runs[WRITE]).flatMap(run => run.fallen())]),
       entryPoints: model.entryPoints.map((component, e) => {
         const least = isOpen(e) ? NOT_KNOWN : UP;
