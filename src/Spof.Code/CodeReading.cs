@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.CodeAnalysis.CSharp;
+using Spof.Code.Caching;
 using Spof.Code.Discovery;
 using Spof.Code.Entries;
 using Spof.Code.Exact;
@@ -57,7 +58,11 @@ internal sealed class CodeReading
         Parallel.ForEach(_readings.Values, _parallel, reading => Guarded(reading.File, reading.Map));
         if (FollowsEntries)
         {
-            Parallel.ForEach(_readings.Values, _parallel, reading => Guarded(reading.File, () => ProgramEntries.Follow(reading, order, _readings, _parallel.CancellationToken)));
+            Parallel.ForEach(_readings.Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console), _parallel, reading => Guarded(reading.File, () =>
+            {
+                var source = ProgramSource.OfParts([reading, .. order.ClosureOf(reading.File).Select(p => _readings[p.Path])]);
+                reading.Work = ProgramWorkCache.FindOrFollow(_options.CacheFolder, reading.File.Path, source, () => ProgramEntries.Follow(source, _parallel.CancellationToken));
+            }));
             Parallel.ForEach(_readings.Values, _parallel, reading => reading.LeaveOutIdleClients());
         }
 
@@ -228,11 +233,11 @@ internal sealed class CodeReading
         Kind = reading.File.Kind,
         References = [.. reading.File.ProjectReferences.Select(_root.Relative).Order(StringComparer.Ordinal)],
         Solutions = [.. discovery.SolutionsOf(reading.File.Path).Select(_root.Relative)],
-        Dependencies = reading.Dependencies.RemoveAll(d => reading.SidecarClients.Contains(d.Id)).AddRange(reading.DaprDependencies),
+        Dependencies = reading.Dependencies.RemoveAll(d => reading.Work.SidecarClients.Contains(d.Id)).AddRange(reading.Work.ThroughSidecar),
         State = reading.State,
-        Entries = reading.Entries,
-        Messages = reading.Messages,
-        AsksForQuorumQueues = reading.AsksForQuorumQueues,
+        Entries = reading.Work.Entries,
+        Messages = reading.Work.Messages,
+        AsksForQuorumQueues = reading.Work.AsksForQuorumQueues,
         OwnEndpoint = reading.Facts.OwnEndpoint is { } endpoint ? EvidenceMap.ToEvidence(endpoint) : null,
         Configuration = reading.Configuration.Files,
         Load = new LoadQuality

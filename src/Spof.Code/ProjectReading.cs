@@ -30,22 +30,10 @@ internal sealed class ProjectReading(ProjectFile file)
 
     public ImmutableArray<CodeDependency> Dependencies { get; private set; } = [];
 
-    /// <summary>Of a program: what it asks through its sidecar, with all its libraries.</summary>
-    public ImmutableArray<CodeDependency> DaprDependencies { get; set; } = [];
-
-    /// <summary>Ids of its clients of HTTP for which those stand.</summary>
-    public IReadOnlySet<string> SidecarClients { get; set; } = ImmutableHashSet<string>.Empty;
-
     public ImmutableArray<StateHolder> State { get; private set; } = [];
 
-    /// <summary>What starts work in it, and what each needs; none for a library.</summary>
-    public ImmutableArray<ProgramEntry> Entries { get; set; } = [];
-
-    public ImmutableArray<Gap> EntryGaps { get; set; } = [];
-
-    public ImmutableArray<MessageUse> Messages { get; set; } = [];
-
-    public bool AsksForQuorumQueues { get; set; }
+    /// <summary>What starts work in it, and what each needs.</summary>
+    public ProgramWork Work { get; set; } = ProgramWork.None;
 
     public ImmutableArray<CodeFinding> Findings { get; private set; } = [];
 
@@ -65,7 +53,7 @@ internal sealed class ProjectReading(ProjectFile file)
 
     /// <summary>An app host is evaluated without its packages.</summary>
     public IEnumerable<Gap> Gaps =>
-        [.. File.Gaps, .. References.Gaps.Where(_ => File.Kind != ProjectKind.AppHost), .. Sources.Gaps, .. Configuration.Gaps, .. AnalyzerConfig?.Gaps ?? [], .. Catalogues.Gaps, .. EntryGaps];
+        [.. File.Gaps, .. References.Gaps.Where(_ => File.Kind != ProjectKind.AppHost), .. Sources.Gaps, .. Configuration.Gaps, .. AnalyzerConfig?.Gaps ?? [], .. Catalogues.Gaps, .. Work.Gaps];
 
     public void Compile(IEnumerable<CSharpCompilation> referenced) =>
         Compilation = CSharpCompilation.Create(
@@ -130,12 +118,12 @@ internal sealed class ProjectReading(ProjectFile file)
     /// </summary>
     public void LeaveOutIdleClients()
     {
-        if (Entries.All(e => e.Kind == EntryKind.Startup) || Entries.Any(e => !e.Unknowns.IsEmpty))
+        if (Work.Entries.All(e => e.Kind == EntryKind.Startup) || Work.Entries.Any(e => !e.Unknowns.IsEmpty))
         {
             return;
         }
 
-        var needed = Entries.SelectMany(e => e.Needs).Select(n => n.Dependency).ToHashSet();
+        var needed = Work.Entries.SelectMany(e => e.Needs).Select(n => n.Dependency).ToHashSet();
         var idle = Facts.Clients.Where(c => c.Registration is not null && !Dependencies.Any(d => d.Name == c.Name && needed.Contains(d.Id))).Select(c => c.Name).ToHashSet();
         Findings = Findings.RemoveAll(f => f.Properties.TryGetValue("clientName", out var client) && idle.Contains(client));
     }

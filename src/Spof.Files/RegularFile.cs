@@ -1,4 +1,6 @@
+using System.Buffers;
 using System.Formats.Tar;
+using System.Text;
 
 namespace Spof.Files;
 
@@ -14,6 +16,18 @@ internal static class RegularFile
     {
         Require(path);
         return File.OpenRead(path);
+    }
+
+    /// <summary>All text of an opened file: UTF-8, unless a byte order mark says something else. A reader would copy it three times.</summary>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public static string ReadText(FileStream file)
+    {
+        var length = (int)file.Length;
+        var bytes = ArrayPool<byte>.Shared.Rent(length);
+        length = file.ReadAtLeast(bytes.AsSpan(0, length), length, throwOnEndOfStream: false);
+        var text = length > 0 && bytes[0] is 0 or >= 0xEF ? new StreamReader(new MemoryStream(bytes, 0, length)).ReadToEnd() : Encoding.UTF8.GetString(bytes, 0, length);
+        ArrayPool<byte>.Shared.Return(bytes);
+        return text;
     }
 
     /// <summary>Makes sure that opening the file does not block.</summary>

@@ -68,6 +68,46 @@ public sealed class CacheTests
         Assert.Equal("marked.example", HostOf(third));
     }
 
+    [Theory]
+    [InlineData("Shop/Program.cs", "\"/\"", "\"/shop\"", 1)]
+    [InlineData("Rates/Rates.cs", "=> Http.GetStringAsync(\"https://api.frankfurter.app/latest\")", "=> Task.FromResult(\"1\")", 1)]
+    [InlineData("Desk/Desk.csproj", "</TargetFramework>", "</TargetFramework><DefineConstants>AUDIT</DefineConstants>", 1)]
+    [InlineData("Shop/appsettings.json", "fast", "slow", 0)]
+    public async Task A_change_walks_only_the_programs_that_it_is_part_of_and_gives_what_a_first_reading_would(string file, string old, string now, int walked)
+    {
+        using var repository = Shop()
+            .With("Rates/Rates.csproj", Project.Replace("Sdk.Web", "Sdk", StringComparison.Ordinal))
+            .With("Rates/Rates.cs", """
+                using System.Net.Http;
+                using System.Threading.Tasks;
+
+                public static class Rates
+                {
+                    private static readonly HttpClient Http = new();
+                    public static Task<string> NowAsync() => Http.GetStringAsync("https://api.frankfurter.app/latest");
+                }
+                """)
+            .With("Desk/Desk.csproj", Project.Replace("</Project>", """<ItemGroup><ProjectReference Include="../Rates/Rates.csproj" /></ItemGroup></Project>""", StringComparison.Ordinal))
+            .With("Desk/Program.cs", """
+                var app = WebApplication.CreateBuilder(args).Build();
+                app.MapGet("/rates", () => Rates.NowAsync());
+                #if AUDIT
+                app.MapGet("/audit", () => Rates.NowAsync());
+                #endif
+                app.Run();
+                """);
+        var before = await ReadAsync(repository);
+        var kept = Directory.GetFiles(Path.Join(CacheOf(repository), ProgramWorkCache.Folder));
+        var yesterday = DateTime.UtcNow.Date.AddDays(-1);
+        Array.ForEach(kept, entry => File.SetLastWriteTimeUtc(entry, yesterday));
+
+        var after = await ReadAsync(repository.With(file, File.ReadAllText(repository[file]).Replace(old, now, StringComparison.Ordinal)));
+
+        Assert.Equal((2, walked), (kept.Length, kept.Count(entry => File.GetLastWriteTimeUtc(entry) != yesterday)));
+        Assert.Equal(Json(await repository.ReadAsync()), Json(after));
+        Assert.Equal(walked == 0, Json(before) == Json(after));
+    }
+
     [Fact]
     public async Task Values_of_configuration_are_not_kept_but_read_again()
     {

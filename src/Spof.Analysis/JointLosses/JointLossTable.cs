@@ -30,9 +30,7 @@ internal sealed class JointLossTable
         return
         [
             .. table.Domains().Concat(table.ThirdParties()).Concat(table.SharedParts()).Concat(table.Data())
-                .OrderBy(l => l.Cause)
-                .ThenByDescending(l => l.Stops.Length)
-                .ThenByDescending(l => l.MayStop.Length)
+                .OrderBy(l => ((int)l.Cause, -l.Stops.Length, -l.MayStop.Length))
                 .ThenBy(l => l.NodeId, StringComparer.Ordinal),
         ];
     }

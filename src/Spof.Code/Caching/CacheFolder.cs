@@ -21,7 +21,8 @@ internal static class CacheFolder
     public static void RemoveOld(string folder)
     {
         var oldest = DateTime.UtcNow - Kept;
-        foreach (var file in new DirectoryInfo(folder).EnumerateFiles("*.json*").Where(f => f.LastWriteTimeUtc < oldest))
+        var folders = new[] { folder, Path.Join(folder, ProgramWorkCache.Folder) }.Where(Directory.Exists);
+        foreach (var file in folders.SelectMany(f => new DirectoryInfo(f).EnumerateFiles("*.json*")).Where(f => f.LastWriteTimeUtc < oldest))
         {
             file.Delete();
         }

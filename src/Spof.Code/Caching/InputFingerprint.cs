@@ -62,7 +62,8 @@ internal static class InputFingerprint
         }
     }
 
-    private static string ToolVersion() =>
+    /// <summary>What tells this build of the readers from all others.</summary>
+    public static string ToolVersion() =>
         string.Join(' ', new[] { typeof(CodeReader), typeof(SpofAnalyzers.Facts.FactExtractor), typeof(Model.CodeModel) }.Select(t => t.Assembly.ManifestModule.ModuleVersionId));
 
     /// <summary>Names of what is installed; a folder gets a new time when a version is added below it.</summary>

@@ -1,6 +1,5 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Code.Mapping;
-using Spof.Code.Sources;
 using Spof.Text;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Entries;
@@ -12,51 +11,44 @@ internal static class ProgramEntries
 {
     private static readonly string[] Servers = ["WebApplication", "WebHost", "ConfigureWebHost", "ConfigureWebHostDefaults", "WebHostBuilder", "HttpTrigger"];
 
-    public static void Follow(ProjectReading program, ProjectOrder order, IReadOnlyDictionary<string, ProjectReading> readings,
-        CancellationToken cancellationToken)
+    public static ProgramWork Follow(ProgramSource source, CancellationToken cancellationToken)
     {
-        if (program.File.Kind is not (ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console))
-        {
-            return;
-        }
-
-        ProjectReading[] parts = [program, .. order.ClosureOf(program.File).Select(p => readings[p.Path])];
-        var trees = parts.SelectMany(p => p.Sources.All).Distinct().ToArray();
-        var dependencies = parts.SelectMany(CalledDependencies.In).ToArray();
+        var (trees, dependencies) = (source.Trees, source.Dependencies);
         var code = new ProgramCode(trees, dependencies, cancellationToken);
-        var dapr = parts.Any(DaprCalls.MayBeIn) || DaprCalls.MayAskSidecar(dependencies) ? new DaprCalls(code, program.File.LogicalName) : null;
+        var dapr = source.MayUseDapr || DaprCalls.MayAskSidecar(dependencies) ? new DaprCalls(code, source.Name) : null;
+        ImmutableArray<string> sidecarClients = dapr is null ? [] : [.. dependencies.Where(dapr.StandsFor).Select(d => d.Id)];
         if (dapr is not null)
         {
-            program.SidecarClients = dependencies.Where(dapr.StandsFor).Select(d => d.Id).ToHashSet();
-            code = new ProgramCode(trees, [.. dependencies.Where(d => !program.SidecarClients.Contains(d.Id)), .. dapr.Called], cancellationToken);
+            code = new ProgramCode(trees, [.. dependencies.Where(d => !sidecarClients.Contains(d.Id)), .. dapr.Called], cancellationToken);
         }
 
         // A worker that starts no server answers none of the routes that its libraries declare.
-        var serves = program.File.Kind != ProjectKind.Worker
+        var serves = source.Kind != ProjectKind.Worker
             || Servers.Any(name => trees.Any(t => NameMentions.MentionsOfName(name, t, cancellationToken).Any(n => n.Parent is ExpressionSyntax or AttributeSyntax)));
-        var facts = EntryFacts.Extract(code, program.Sources.All);
-        if (serves && facts.Select(f => f.Entry).FirstOrDefault(DaprCalls.ListsSubscriptions) is { } page
-            && !(dapr ??= new(code, program.File.LogicalName)).AddSubscriptions(page, [.. facts.Select(f => f.Entry)]))
-        {
-            program.EntryGaps = [new(EvidenceMap.ToEvidence(page.At.GetLocation())!.At, "Not all subscriptions at '/dapr/subscribe' could be read: which routes take messages is not known.")];
-        }
-
-        program.DaprDependencies = [.. dapr?.Dependencies ?? []];
+        var facts = EntryFacts.Extract(code, source.Own);
+        ImmutableArray<Gap> gaps = serves && facts.Select(f => f.Entry).FirstOrDefault(DaprCalls.ListsSubscriptions) is { } page
+            && !(dapr ??= new(code, source.Name)).AddSubscriptions(page, [.. facts.Select(f => f.Entry)])
+            ? [new(EvidenceMap.ToEvidence(page.At.GetLocation())!.At, "Not all subscriptions at '/dapr/subscribe' could be read: which routes take messages is not known.")]
+            : [];
         var entries = facts.Select(e => dapr?.Complete(e) ?? e).Where(e => serves || e.Entry.Form != EntryForm.Route);
-        program.Entries = [.. entries.Select(Map).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)];
         var messages = new MessageFacts(code);
-        program.AsksForQuorumQueues = messages.AsksForQuorumQueues();
-        program.Messages =
-        [
-            .. dapr?.Messages ?? [],
-            .. messages.Find().Select(m =>
-                new MessageUse(m.IsSent, [.. m.Names.Where(n => ShownText.TextToShow(n, true) == n)], EvidenceMap.ToEvidence(m.At.GetLocation())!)
-                {
-                    IsDeclaredByBus = m.At is BaseTypeSyntax,
-                    Key = m.Key,
-                }),
-        ];
+        return new ProgramWork
+        {
+            Gaps = gaps,
+            SidecarClients = sidecarClients,
+            ThroughSidecar = [.. dapr?.Dependencies ?? []],
+            Entries = [.. entries.Select(Map).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)],
+            AsksForQuorumQueues = messages.AsksForQuorumQueues(),
+            Messages = [.. dapr?.Messages ?? [], .. messages.Find().Select(Map)],
+        };
     }
+
+    private static MessageUse Map(MessageFact message) =>
+        new(message.IsSent, [.. message.Names.Where(n => ShownText.TextToShow(n, true) == n)], EvidenceMap.ToEvidence(message.At.GetLocation())!)
+        {
+            IsDeclaredByBus = message.At is BaseTypeSyntax,
+            Key = message.Key,
+        };
 
     private static ProgramEntry Map(EntryFact fact) => new(
         Enum.Parse<EntryKind>(fact.Entry.Form.ToString()), fact.Entry.Name,

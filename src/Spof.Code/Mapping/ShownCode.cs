@@ -35,7 +35,13 @@ internal static class ShownCode
     {
         var shown = new StringBuilder(Math.Min(line.Length, 200));
         var end = -1;
-        foreach (var token in tree.GetRoot().DescendantTokens(line))
+        var around = tree.GetRoot().FindToken(line.Start).Parent!;
+        while (!around.FullSpan.Contains(line))
+        {
+            around = around.Parent!;
+        }
+
+        foreach (var token in around.DescendantTokens(line))
         {
             if (!token.Span.OverlapsWith(line))
             {

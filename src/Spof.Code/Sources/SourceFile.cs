@@ -23,11 +23,10 @@ internal static class SourceFile
         }
 
         // Not from the stream itself: that would also compute a checksum, for debuggers.
-        using var reader = new StreamReader(stream, Encoding.UTF8);
-        var text = reader.ReadToEnd();
+        var text = RegularFile.ReadText(stream);
         return text.Contains("\0\0", StringComparison.Ordinal)
             ? throw new InvalidDataException("it is binary")
-            : SourceText.From(text, reader.CurrentEncoding);
+            : SourceText.From(text, Encoding.UTF8);
     }
 
     /// <summary>

@@ -16,14 +16,24 @@ internal sealed record ConfigurationValue(
 /// <summary>Looks up the values of ConfigMaps and Secrets.</summary>
 internal sealed class ConfigurationValues(ObjectSet objects)
 {
+    /// <summary>Objects whose values are kept at once. In a large cluster most serve one workload, and all of them would burden the collector to the end.</summary>
+    private const int MostKept = 256;
+
     private readonly Dictionary<(string, string, string), IReadOnlyList<ConfigurationValue>?> _read = [];
 
     /// <summary>All values of an object in the order of the file; null when no manifest declares it.</summary>
     /// <param name="kind">ConfigMap or Secret.</param>
     /// <param name="ns">Namespace.</param>
     /// <param name="name">Name.</param>
-    public IReadOnlyList<ConfigurationValue>? ValuesOfObject(string kind, string ns, string name) =>
-        _read.GetOrAdd((kind, ns, name), _ => objects.Find(kind, ns, name) is { } found ? Read(found) : null);
+    public IReadOnlyList<ConfigurationValue>? ValuesOfObject(string kind, string ns, string name)
+    {
+        if (_read.Count > MostKept)
+        {
+            _read.Clear();
+        }
+
+        return _read.GetOrAdd((kind, ns, name), _ => objects.Find(kind, ns, name) is { } found ? Read(found) : null);
+    }
 
     private static List<ConfigurationValue> Read(KubernetesObject source)
     {

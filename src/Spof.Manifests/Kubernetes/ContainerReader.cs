@@ -80,7 +80,7 @@ internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues con
             }
         }
 
-        return new ContainerReading(declaration, view, namedPorts, HostPorts.PortsOnHost(container), [.. _mounted.MissingOf(ns, podSpec, container)], unknowns);
+        return new ContainerReading(declaration, view, namedPorts.Count > 0 ? namedPorts : ImmutableDictionary<string, int?>.Empty, HostPorts.PortsOnHost(container), [.. _mounted.MissingOf(ns, podSpec, container)], unknowns);
     }
 
     private static IEnumerable<Setting> OnCommandLine(List<CommandArgument> arguments, EnvironmentReader variables)

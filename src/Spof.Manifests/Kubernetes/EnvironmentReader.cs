@@ -8,8 +8,7 @@ namespace Spof.Manifests.Kubernetes;
 /// </summary>
 internal sealed class EnvironmentReader(ConfigurationValues configuration, ObjectSet objects, string ns)
 {
-    private readonly Dictionary<string, Variable> _variables = new(StringComparer.Ordinal);
-    private readonly List<string> _order = [];
+    private readonly OrderedDictionary<string, Variable> _variables = new(StringComparer.Ordinal);
     private readonly List<Unknown> _unknowns = [];
 
     /// <param name="container">The container.</param>
@@ -24,11 +23,11 @@ internal sealed class EnvironmentReader(ConfigurationValues configuration, Objec
         {
             if (entry["name"]?.Text is { } name)
             {
-                Set(name, VariableOf(name, entry));
+                _variables[name] = VariableOf(name, entry);
             }
         }
 
-        return ([.. _order.Select(name => ToSetting(name, _variables[name]))], _unknowns);
+        return ([.. _variables.Select(v => ToSetting(v.Key, v.Value))], _unknowns);
     }
 
     /// <summary>Value of a variable that was read and is no secret; null otherwise.</summary>
@@ -46,18 +45,6 @@ internal sealed class EnvironmentReader(ConfigurationValues configuration, Objec
             ? SettingFactory.Create(name, text, variable.Evidence, variable.IsSecret)
             : SettingFactory.Missing(name, variable.Reason ?? "the value is not known", variable.Evidence);
         return setting with { IsFromList = variable.IsFromList };
-    }
-
-    private void Set(string name, Variable variable)
-    {
-        if (_variables.TryAdd(name, variable))
-        {
-            _order.Add(name);
-        }
-        else
-        {
-            _variables[name] = variable;
-        }
     }
 
     private void ReadSource(YamlNode source)
@@ -83,7 +70,7 @@ internal sealed class EnvironmentReader(ConfigurationValues configuration, Objec
             var here = new Evidence(EvidenceLayer.Manifest, at.At, $"envFrom {kind} {name}");
             foreach (var value in values)
             {
-                Set(prefix + value.Key, ToVariable(value, here) with { IsFromList = true });
+                _variables[prefix + value.Key] = ToVariable(value, here) with { IsFromList = true };
             }
         }
     }

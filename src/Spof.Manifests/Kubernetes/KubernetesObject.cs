@@ -3,7 +3,7 @@ namespace Spof.Manifests.Kubernetes;
 /// <summary>One object as a manifest defines it, with further definitions of the same object in other places.</summary>
 internal sealed class KubernetesObject(string group, string kind, string ns, string name, YamlNode node, SourcePosition at)
 {
-    private readonly List<KubernetesObject> _variants = [];
+    private List<KubernetesObject>? _variants;
 
     /// <summary>API group; empty for the core group.</summary>
     public string Group { get; } = group;
@@ -26,9 +26,9 @@ internal sealed class KubernetesObject(string group, string kind, string ns, str
     public YamlNode? Spec => Node["spec"];
 
     /// <summary>Later definitions of the same object, in the order of their paths.</summary>
-    public IReadOnlyList<KubernetesObject> Variants => _variants;
+    public IReadOnlyList<KubernetesObject> Variants => _variants ?? (IReadOnlyList<KubernetesObject>)[];
 
-    public void AddVariant(KubernetesObject other) => _variants.Add(other);
+    public void AddVariant(KubernetesObject other) => (_variants ??= []).Add(other);
 
     public Evidence ToEvidence(Certainty how = Certainty.Declared) => new(EvidenceLayer.Manifest, At, $"{Kind} {Name}", how);
 

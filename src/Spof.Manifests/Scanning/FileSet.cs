@@ -80,8 +80,7 @@ internal sealed class FileSet
                 return Refuse(path, $"The file is larger than {_maxFileSize} bytes and is not read.", GapKind.Unread);
             }
 
-            using var reader = new StreamReader(stream);
-            var text = reader.ReadToEnd();
+            var text = RegularFile.ReadText(stream);
             _suppressions.GetOrAdd(path, _ => SuppressionReader.Read(path, text));
             return text.Contains('\0', StringComparison.Ordinal)
                 ? Refuse(path, "The file is not text and is not read.", GapKind.Unread)

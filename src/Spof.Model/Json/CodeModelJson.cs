@@ -10,4 +10,10 @@ public static class CodeModelJson
     /// <exception cref="JsonException">The text is not what <see cref="Write"/> writes.</exception>
     public static CodeModel Read(Stream stream) =>
         JsonSerializer.Deserialize(stream, SpofJson.Options.TypeInfo<CodeModel>()) ?? throw new JsonException("The document is empty.");
+
+    public static byte[] ToBytes(ProgramWork work) => JsonSerializer.SerializeToUtf8Bytes(work, SpofJson.Options.TypeInfo<ProgramWork>());
+
+    /// <exception cref="JsonException">The text is not what <see cref="ToBytes"/> gives.</exception>
+    public static ProgramWork ReadWork(Stream stream) =>
+        JsonSerializer.Deserialize(stream, SpofJson.Options.TypeInfo<ProgramWork>()) ?? throw new JsonException("The document is empty.");
 }

@@ -9,6 +9,7 @@ namespace Spof.Model.Json;
 [JsonSerializable(typeof(SpofDocument))]
 [JsonSerializable(typeof(BaselineDocument))]
 [JsonSerializable(typeof(CodeModel))]
+[JsonSerializable(typeof(ProgramWork))]
 internal sealed partial class SpofJsonTypes : JsonSerializerContext
 {
     /// <summary>Every enumeration is written by name.</summary>

@@ -167,9 +167,10 @@ internal static class ProductImages
     public static (ComponentKind Kind, string Technology)? ProductFromImage(string image)
     {
         var name = ImageName.Last(image).Replace('_', '-');
+        var lower = name.ToLowerInvariant();
         foreach (var (product, kind, technology) in Products)
         {
-            if (WordsAround(name, product) is not var (before, after))
+            if (!lower.Contains(product, StringComparison.Ordinal) || WordsAround(name, product) is not var (before, after))
             {
                 continue;
             }

@@ -14,14 +14,17 @@ internal sealed record CalledBody(Frame Body, SettingChoice? When = null);
 /// <summary>Finds where calls go: methods of the class that the container gives out, overrides, extension methods, local functions.</summary>
 internal sealed class CallTargets(ProgramCode code)
 {
-    private readonly Dictionary<(Frame, InvocationExpressionSyntax), CallTarget> _known = [];
+    private static readonly CallTarget Nowhere = new([], false, null);
+
+    public KnownInFrames<CallTarget> Known { get; } = new();
 
     public CallTarget Find(InvocationExpressionSyntax call, Frame frame)
     {
-        if (!_known.TryGetValue((frame, call), out var found))
+        var known = Known.In(frame);
+        if (!known.TryGetValue(call, out var found))
         {
-            _known[(frame, call)] = new([], false, null);
-            _known[(frame, call)] = found = Search(call, frame);
+            known[call] = Nowhere;
+            known[call] = found = Search(call, frame);
         }
 
         return found;
@@ -78,10 +81,17 @@ internal sealed class CallTargets(ProgramCode code)
             return new(Body(code.Methods.Extension(null, call, frame)), false, null);
         }
 
-        if (receiver.Declared is not null)
+        if (receiver.IsConcrete)
         {
-            // What the container gives out stands for an interface; the class itself for a class.
-            var provided = receiver.IsConcrete ? new([new Provided(receiver, null, false)], false) : code.Services.Provide(receiver, frame.Owner);
+            if (code.Methods.On(receiver, call, frame) is { } own)
+            {
+                return new(Body(own), false, receiver);
+            }
+        }
+        else if (receiver.Declared is not null)
+        {
+            // What the container gives out stands for an interface.
+            var provided = code.Services.Provide(receiver, frame.Owner);
             var bodies = (from one in provided.All
                           where one.Type is not null
                           let body = code.Methods.On(one.Type!, call, frame)

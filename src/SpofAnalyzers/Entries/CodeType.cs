@@ -12,6 +12,8 @@ internal sealed class CodeType : IEquatable<CodeType>
     /// <summary>The key of one element of a sequence of services: each of them is asked.</summary>
     public const string Each = "*";
 
+    private int _hash;
+
     public CodeType(string name, IReadOnlyList<CodeType>? arguments = null, DeclaredType? declared = null, string? key = null, string? client = null)
     {
         Name = name;
@@ -59,7 +61,7 @@ internal sealed class CodeType : IEquatable<CodeType>
 
     public override bool Equals(object? obj) => Equals(obj as CodeType);
 
-    public override int GetHashCode() => Id.GetHashCode();
+    public override int GetHashCode() => _hash != 0 ? _hash : _hash = Id.GetHashCode();
 
     public override string ToString() => Id;
 }

@@ -2,29 +2,31 @@ using System.Runtime.CompilerServices;
 
 namespace SpofAnalyzers.Entries;
 
-/// <summary>The parameters and variables of a member, by name.</summary>
+/// <summary>The parameters, variables and local functions of a file, by name.</summary>
 internal sealed class Declarations
 {
-    private static readonly ConditionalWeakTable<SyntaxNode, Declarations> Cache = new();
+    private static readonly ConditionalWeakTable<SyntaxTree, Declarations> Cache = new();
 
-    private readonly Dictionary<string, List<SyntaxNode>> _byName = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _names = new(StringComparer.Ordinal);
+    private readonly Dictionary<NameAt, List<SyntaxNode>> _inMember = [];
 
-    private Declarations(SyntaxNode member)
+    private Declarations(SyntaxTree tree)
     {
-        foreach (var node in member.DescendantNodes(n => n == member || n is not TypeDeclarationSyntax))
+        foreach (var node in TreeNames.NamesInFile(tree, CancellationToken.None).Nodes)
         {
             var name = node switch
             {
-                ParameterSyntax parameter => parameter.Identifier,
-                VariableDeclaratorSyntax variable => variable.Identifier,
-                ForEachStatementSyntax loop => loop.Identifier,
-                SingleVariableDesignationSyntax designation => designation.Identifier,
-                LocalFunctionStatementSyntax function => function.Identifier,
-                _ => default,
+                ParameterSyntax parameter => parameter.Identifier.ValueText,
+                VariableDeclaratorSyntax variable => variable.Identifier.ValueText,
+                ForEachStatementSyntax loop => loop.Identifier.ValueText,
+                SingleVariableDesignationSyntax designation => designation.Identifier.ValueText,
+                LocalFunctionStatementSyntax function => function.Identifier.ValueText,
+                _ => "",
             };
-            if (name.ValueText is { Length: > 0 } text)
+            if (name.Length > 0)
             {
-                _byName.GetOrNew(text).Add(node);
+                _names.Add(name);
+                _inMember.GetOrNew(new(name, MemberAround(node))).Add(node);
             }
         }
     }
@@ -32,14 +34,27 @@ internal sealed class Declarations
     /// <summary>What declares a name at a place; null where nothing in the member does.</summary>
     public static SyntaxNode? Find(string name, SyntaxNode at)
     {
-        var member = MemberAround(at);
-        if (!Cache.GetValue(member, m => new Declarations(m))._byName.TryGetValue(name, out var declarations))
+        var file = Cache.GetValue(at.SyntaxTree, static tree => new(tree));
+        if (!file._names.Contains(name) || !file._inMember.TryGetValue(new(name, MemberAround(at)), out var declarations))
         {
             return null;
         }
 
-        return declarations.Count == 1 ? declarations[0]
-            : declarations.Where(d => ScopeOf(d).Span.Contains(at.SpanStart)).OrderBy(d => ScopeOf(d).Span.Length).FirstOrDefault();
+        if (declarations.Count == 1)
+        {
+            return declarations[0];
+        }
+
+        var (nearest, length) = (default(SyntaxNode), int.MaxValue);
+        foreach (var declaration in declarations)
+        {
+            if (ScopeOf(declaration).Span is var scope && scope.Contains(at.SpanStart) && scope.Length < length)
+            {
+                (nearest, length) = (declaration, scope.Length);
+            }
+        }
+
+        return nearest;
     }
 
     /// <summary>What a variable is set to where it is declared; null for what is no variable, and for one that is set later.</summary>
@@ -63,7 +78,15 @@ internal sealed class Declarations
         }
     }
 
-    private static SyntaxNode ScopeOf(SyntaxNode declaration) =>
-        declaration.Ancestors().FirstOrDefault(a => a is BlockSyntax or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax or MemberDeclarationSyntax
-            or ForEachStatementSyntax or ForStatementSyntax or UsingStatementSyntax or CatchClauseSyntax or SwitchSectionSyntax) ?? declaration.SyntaxTree.GetRoot();
+    private static SyntaxNode ScopeOf(SyntaxNode declaration)
+    {
+        var at = declaration.Parent!;
+        while (at is not (BlockSyntax or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax or MemberDeclarationSyntax or CompilationUnitSyntax
+            or ForEachStatementSyntax or ForStatementSyntax or UsingStatementSyntax or CatchClauseSyntax or SwitchSectionSyntax))
+        {
+            at = at.Parent!;
+        }
+
+        return at;
+    }
 }

@@ -39,9 +39,11 @@ internal sealed class DependencyClients
     /// Id of the dependency that an object of the type asks; null for none. Of several with such a client, the one that is made in the class that
     /// uses it; else it stays open which, and the ids stand together.
     /// </summary>
-    public string? DependencyOf(CodeType type, SyntaxNode at)
+    public string? DependencyOf(CodeType type, SyntaxNode at) => _byType.TryGetValue(type.Name, out var named) ? DependencyAmong(named, type, at) : null;
+
+    private static string? DependencyAmong(List<CalledDependency> named, CodeType type, SyntaxNode at)
     {
-        if (!_byType.TryGetValue(type.Name, out var named) || named.FindAll(d => type.Declared is null || !d.AreTypesOfLibrary) is not { Count: > 0 } possible)
+        if (named.FindAll(d => type.Declared is null || !d.AreTypesOfLibrary) is not { Count: > 0 } possible)
         {
             return null;
         }
@@ -53,7 +55,7 @@ internal sealed class DependencyClients
             possible = near.Count > 0 ? near : possible;
         }
 
-        return string.Join("|", possible.Select(d => d.Id).Distinct());
+        return possible is [var only] ? only.Id : string.Join("|", possible.Select(d => d.Id).Distinct());
     }
 
     /// <summary>True for clients of one address: whichever of them is meant, the same server is asked.</summary>

@@ -9,17 +9,23 @@ internal sealed class ExpressionTypes(ProgramCode code)
     /// <summary>Expressions that are followed into each other; the type of deeper ones is not known.</summary>
     private const int MaxDepth = 64;
 
-    private readonly Dictionary<(Frame, SyntaxNode), CodeType?> _known = [];
-    private readonly Dictionary<(Frame, string), CodeType?> _members = [];
+    private static readonly CodeType Text = new("string");
+
+    /// <summary>By the type that has them; for what is no class also by who asks, for a decorator is given another class than others are.</summary>
+    private readonly Dictionary<Work, Dictionary<string, CodeType?>> _members = [];
     private int _depth;
+
+    public KnownInFrames<CodeType?> Known { get; } = new();
 
     /// <param name="expression">The expression.</param>
     /// <param name="frame">The code that it stands in.</param>
     public CodeType? TypeOf(ExpressionSyntax expression, Frame frame)
     {
-        if (_known.TryGetValue((frame, expression), out var known))
+        // Variables and members are kept by themselves, and the rest leads to them at once.
+        var known = expression is InvocationExpressionSyntax or BaseObjectCreationExpressionSyntax or MemberAccessExpressionSyntax { Expression: not SimpleNameSyntax } ? Known.In(frame) : null;
+        if (known is not null && known.TryGetValue(expression, out var found))
         {
-            return known;
+            return found;
         }
 
         if (_depth >= MaxDepth)
@@ -27,11 +33,12 @@ internal sealed class ExpressionTypes(ProgramCode code)
             return null;
         }
 
-        _known[(frame, expression)] = null; // What refers to itself says nothing.
+        known?[expression] = null; // What refers to itself says nothing.
         _depth++;
-        var found = Find(expression, frame);
+        found = Find(expression, frame);
         _depth--;
-        return _known[(frame, expression)] = found;
+        known?[expression] = found;
+        return found;
     }
 
     /// <summary>The type of what a function returns, by its first answer that shows one; null where none does.</summary>
@@ -78,8 +85,15 @@ internal sealed class ExpressionTypes(ProgramCode code)
             ? element.WithKey(CodeType.Each) : element;
 
     private static bool IsNamespace(ExpressionSyntax space, Frame frame) => space is IdentifierNameSyntax or MemberAccessExpressionSyntax
-        && space.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().First() is var first && char.IsUpper(first.Identifier.ValueText[0])
+        && FirstNameOf(space) is { } first && char.IsUpper(first.Identifier.ValueText[0])
         && Declarations.Find(first.Identifier.ValueText, first) is null && frame.Owner?.Declared?.MembersNamed(first.Identifier.ValueText).Count is null or 0;
+
+    private static IdentifierNameSyntax? FirstNameOf(ExpressionSyntax names) => names switch
+    {
+        MemberAccessExpressionSyntax access => FirstNameOf(access.Expression),
+        AliasQualifiedNameSyntax { Name: var first } => first as IdentifierNameSyntax,
+        _ => names as IdentifierNameSyntax,
+    };
 
     private bool IsValue(SimpleNameSyntax name, Frame frame) =>
         Declarations.Find(name.Identifier.ValueText, name) is not null || OwnMember(name.Identifier.ValueText, frame) is not null;
@@ -119,9 +133,9 @@ internal sealed class ExpressionTypes(ProgramCode code)
             case TypeOfExpressionSyntax { Type: var operand }:
                 return code.Types.Read(operand, frame.Arguments) is { } named ? new CodeType("Type", [named]) : null;
             case LiteralExpressionSyntax literal:
-                return literal.Token.Value switch { string => new("string"), int => new("int"), double => new("double"), bool => new("bool"), _ => null };
+                return literal.Token.Value switch { string => Text, int => new("int"), double => new("double"), bool => new("bool"), _ => null };
             case InterpolatedStringExpressionSyntax:
-                return new CodeType("string");
+                return Text;
             case ThisExpressionSyntax:
                 return frame.This;
             case ConditionalAccessExpressionSyntax access:
@@ -156,21 +170,15 @@ internal sealed class ExpressionTypes(ProgramCode code)
     private string? ClientOf(ArgumentListSyntax? arguments, Frame frame) =>
         arguments?.Arguments.Select(a => TypeOf(a.Expression, frame)).FirstOrDefault(t => t is { Declared: null, Client: not null })?.Client;
 
-    private CodeType? OwnMember(string name, Frame frame)
-    {
-        if (!_members.TryGetValue((frame, name), out var type))
-        {
-            _members[(frame, name)] = type = Self(frame) is { } self ? MemberOf(self, name, frame) : null;
-        }
-
-        return type;
-    }
+    private CodeType? OwnMember(string name, Frame frame) => Self(frame) is { } self ? MemberOf(self, name, frame) : null;
 
     private CodeType? Variable(SyntaxNode declaration, Frame frame)
     {
-        if (!_known.TryGetValue((frame, declaration), out var type))
+        var known = Known.In(frame);
+        if (!known.TryGetValue(declaration, out var type))
         {
-            _known[(frame, declaration)] = type = TypeOfVariable(declaration, frame);
+            known[declaration] = null;
+            known[declaration] = type = TypeOfVariable(declaration, frame);
         }
 
         return type;
@@ -201,6 +209,23 @@ internal sealed class ExpressionTypes(ProgramCode code)
     /// <summary>The type of a field or property; of a library's object what is known of it.</summary>
     private CodeType? MemberOf(CodeType type, string name, Frame frame)
     {
+        if (type.Declared is null)
+        {
+            return CallAnswers.MemberOf(type, name);
+        }
+
+        var known = _members.GetOrAdd(new(null, type, type.IsConcrete ? null : frame.Owner), static _ => new(StringComparer.Ordinal));
+        if (!known.TryGetValue(name, out var found))
+        {
+            known[name] = null;
+            known[name] = found = DeclaredMember(type, name, frame);
+        }
+
+        return found;
+    }
+
+    private CodeType? DeclaredMember(CodeType type, string name, Frame frame)
+    {
         foreach (var (member, owner) in code.Hierarchy.Members(type, name))
         {
             var arguments = Frame.TypeArgumentsOf(owner);
@@ -222,13 +247,16 @@ internal sealed class ExpressionTypes(ProgramCode code)
 
         foreach (var owner in code.Hierarchy.Supertypes(type))
         {
-            if (owner.Declared?.PrimaryParameters?.Parameters.FirstOrDefault(p => p.Identifier.ValueText == name) is { } parameter)
+            foreach (var parameter in owner.Declared?.PrimaryParameters?.Parameters ?? default)
             {
-                return code.Types.Read(parameter.Type, Frame.TypeArgumentsOf(owner))?.WithKey(KeyOf(parameter.AttributeLists));
+                if (parameter.Identifier.ValueText == name)
+                {
+                    return code.Types.Read(parameter.Type, Frame.TypeArgumentsOf(owner))?.WithKey(KeyOf(parameter.AttributeLists));
+                }
             }
         }
 
-        return type.Declared is null || type.Client is not null ? CallAnswers.MemberOf(type, name) : null;
+        return type.Client is not null ? CallAnswers.MemberOf(type, name) : null;
     }
 
     /// <summary>What a field or property is set to where that says more than its declaration: the parameter of a constructor with its key, a construction.</summary>
@@ -255,6 +283,11 @@ internal sealed class ExpressionTypes(ProgramCode code)
     /// <summary>The key that an attribute asks for: <c>[FromKeyedServices("archive")]</c>.</summary>
     public static string? KeyOf(SyntaxList<AttributeListSyntax> attributes)
     {
+        if (attributes.Count == 0)
+        {
+            return null;
+        }
+
         foreach (var attribute in attributes.SelectMany(l => l.Attributes))
         {
             if (TreeNames.NameOf(attribute.Name) is "FromKeyedServices" or "FromKeyedServicesAttribute"

@@ -9,28 +9,27 @@ namespace SpofAnalyzers.Entries;
 internal sealed record Frame(
     SyntaxNode Code, CodeType? This, CodeType? Owner, ImmutableDictionary<string, CodeType> Arguments, ImmutableDictionary<string, CodeType> Given)
 {
-    private string? _context;
     private int _hash;
-
-    /// <summary>What tells it from other frames of the same code.</summary>
-    public string Context => _context ??= This?.Id + "|" + Text(Arguments) + "|" + Text(Given);
 
     public static Frame OfStatic(SyntaxNode code, CodeType? owner = null) => new(code, null, owner, TypeArgumentsOf(owner), ImmutableDictionary<string, CodeType>.Empty);
 
     /// <summary>Code that is written inside of this one and runs on its own, such as a lambda.</summary>
-    public Frame Inner(SyntaxNode code) => this with { Code = code, _context = null, _hash = 0 };
+    public Frame Inner(SyntaxNode code) => this with { Code = code, _hash = 0 };
 
     /// <summary>The same code on an object of another class; null for static code.</summary>
-    public Frame On(CodeType? self) => this with { This = self, _context = null, _hash = 0 };
+    public Frame On(CodeType? self) => this with { This = self, _hash = 0 };
 
     public static ImmutableDictionary<string, CodeType> TypeArgumentsOf(CodeType? type) =>
         type?.Declared is not { } declared || type.Arguments.Count == 0 ? ImmutableDictionary<string, CodeType>.Empty
         : declared.TypeParameters.Zip(type.Arguments, (name, argument) => new KeyValuePair<string, CodeType>(name, argument)).ToImmutableDictionary();
 
-    public bool Equals(Frame? other) => other is not null && other.Code == Code && other.Context == Context;
+    public bool Equals(Frame? other) =>
+        ReferenceEquals(this, other) || (other is not null && other.Code == Code && other.This?.Id == This?.Id && AreSame(other.Arguments, Arguments) && AreSame(other.Given, Given));
 
-    public override int GetHashCode() => _hash != 0 ? _hash : _hash = Code.GetHashCode() ^ Context.GetHashCode();
+    public override int GetHashCode() => _hash != 0 ? _hash : _hash = Code.GetHashCode() ^ (This?.GetHashCode() ?? 0) ^ (HashOf(Arguments) * 3) ^ (HashOf(Given) * 5);
 
-    private static string Text(ImmutableDictionary<string, CodeType> types) =>
-        types.IsEmpty ? "" : string.Join(",", types.OrderBy(t => t.Key, StringComparer.Ordinal).Select(t => t.Key + "=" + t.Value.Id));
+    private static bool AreSame(ImmutableDictionary<string, CodeType> some, ImmutableDictionary<string, CodeType> others) =>
+        some == others || (some.Count == others.Count && some.All(t => others.TryGetValue(t.Key, out var other) && other.Equals(t.Value)));
+
+    private static int HashOf(ImmutableDictionary<string, CodeType> types) => types.IsEmpty ? 0 : types.Aggregate(0, (hash, t) => hash + t.Value.GetHashCode());
 }

@@ -67,16 +67,29 @@ internal sealed class NeedSpread
         return known.Concat(all.Where(n => n.When == SettingChoice.Several && Array.TrueForAll(known, k => n.Need > k.Need)));
     }
 
-    private FoundNeed? Strongest(IReadOnlyList<Work> works, SettingChoice? when, Dictionary<Work, (Need Need, Link Link)> ways) =>
-        works.Where(ways.ContainsKey).OrderByDescending(w => ways[w].Need).FirstOrDefault() is { } from
-            ? new FoundNeed(_dependency, ways[from].Need, when, [.. WayFrom(from, ways)]) : null;
-
-    private static IEnumerable<Link> WayFrom(Work from, Dictionary<Work, (Need Need, Link Link)> ways)
+    private FoundNeed? Strongest(IReadOnlyList<Work> works, SettingChoice? when, Dictionary<Work, (Need Need, Link Link)> ways)
     {
-        for (var at = from; at is not null && ways.TryGetValue(at, out var way); at = way.Link.Next)
+        var best = default((Need Need, Link? Link));
+        for (var i = 0; i < works.Count; i++)
         {
-            yield return way.Link;
+            if (ways.TryGetValue(works[i], out var way) && (best.Link is null || way.Need > best.Need))
+            {
+                best = way;
+            }
         }
+
+        if (best.Link is not { } link)
+        {
+            return null;
+        }
+
+        List<Link> links = [link];
+        while (link.Next is { } next)
+        {
+            links.Add(link = ways[next].Link);
+        }
+
+        return new FoundNeed(_dependency, best.Need, when, links);
     }
 
     /// <summary>From the calls that ask the dependency back to all that leads there, strongest ways first: each piece of work is settled once.</summary>

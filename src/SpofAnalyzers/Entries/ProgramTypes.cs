@@ -26,10 +26,7 @@ internal sealed class ProgramTypes
 
             if (tree.GetRoot(cancellationToken) is CompilationUnitSyntax root)
             {
-                foreach (var type in TypesIn(root.Members))
-                {
-                    Include(type, byFullName);
-                }
+                Include(root.Members, "", byFullName);
             }
         }
 
@@ -107,31 +104,29 @@ internal sealed class ProgramTypes
         return string.Join(".", names);
     }
 
-    private static IEnumerable<TypeDeclarationSyntax> TypesIn(SyntaxList<MemberDeclarationSyntax> members)
+    private void Include(SyntaxList<MemberDeclarationSyntax> members, string space, Dictionary<(string, int), DeclaredType> byFullName)
     {
         foreach (var member in members)
         {
-            var inner = member switch
+            if (member is BaseNamespaceDeclarationSyntax inner)
             {
-                BaseNamespaceDeclarationSyntax space => space.Members,
-                TypeDeclarationSyntax type => type.Members,
-                _ => default,
-            };
-            if (member is TypeDeclarationSyntax { Identifier.ValueText.Length: > 0 } found)
-            {
-                yield return found;
+                Include(inner.Members, space.Length == 0 ? inner.Name.ToString() : space + "." + inner.Name, byFullName);
             }
-
-            foreach (var nested in TypesIn(inner))
+            else if (member is TypeDeclarationSyntax { Identifier.ValueText.Length: > 0 } type)
             {
-                yield return nested;
+                var made = new DeclaredType(type.Identifier.ValueText, space);
+                Include(type, made, byFullName);
+                Include(type.Members, made.FullName, byFullName);
+            }
+            else if (member is PropertyDeclarationSyntax property && IsComputed(property))
+            {
+                _computed.Add(property.Identifier.ValueText);
             }
         }
     }
 
-    private void Include(TypeDeclarationSyntax part, Dictionary<(string, int), DeclaredType> byFullName)
+    private void Include(TypeDeclarationSyntax part, DeclaredType made, Dictionary<(string, int), DeclaredType> byFullName)
     {
-        var made = new DeclaredType(part.Identifier.ValueText, NamespaceAround(part));
         var key = (made.FullName, part.TypeParameterList?.Parameters.Count ?? 0);
         if (!byFullName.TryGetValue(key, out var type))
         {
@@ -140,7 +135,6 @@ internal sealed class ProgramTypes
         }
 
         type.AddPart(part);
-        _computed.UnionWith(part.Members.OfType<PropertyDeclarationSyntax>().Where(IsComputed).Select(p => p.Identifier.ValueText));
         if (!part.Modifiers.Any(SyntaxKind.StaticKeyword))
         {
             return;

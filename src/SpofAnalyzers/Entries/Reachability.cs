@@ -8,9 +8,11 @@ internal sealed class Reachability(ProgramCode code, Frame frame)
 {
     private static readonly HashSet<string> Development = new(FactOptions.DevelopmentEnvironments, StringComparer.OrdinalIgnoreCase);
 
-    private readonly Lazy<bool> _standsBefore = new(() => frame.Owner is { } owner
-        && (code.Hierarchy.Supertypes(owner).Any(t => PassingCalls.Around.Contains(t.Name))
-            || ServiceMaking.ParametersOf(owner, code).Any(p => p.Name == "RequestDelegate")));
+    private bool? _standsBefore;
+
+    private bool StandsBefore => _standsBefore ??= frame.Owner is { } owner
+        && (Array.Exists(code.Hierarchy.Supertypes(owner), t => PassingCalls.Around.Contains(t.Name)) || (owner.Declared!.PrimaryParameters ?? owner.Declared.Constructor?.ParameterList)
+            ?.Parameters.Any(p => p.Type is { } type && TreeNames.NameOf(type) == "RequestDelegate") == true);
 
     public bool MayRun(SyntaxNode node)
     {
@@ -22,7 +24,7 @@ internal sealed class Reachability(ProgramCode code, Frame frame)
                 ElseClauseSyntax { Parent: IfStatementSyntax choice } => Holds(choice.Condition) == true,
                 ConditionalExpressionSyntax choice when below == choice.WhenTrue => Holds(choice.Condition) == false,
                 ConditionalExpressionSyntax choice when below == choice.WhenFalse => Holds(choice.Condition) == true,
-                BlockSyntax block => block.Statements.TakeWhile(s => s != below).Any(LeavesAlways),
+                BlockSyntax block => LeavesBefore(below, block),
                 _ => false,
             };
             if (isCut)
@@ -38,7 +40,7 @@ internal sealed class Reachability(ProgramCode code, Frame frame)
     /// True for what a behaviour or a middleware only does under a condition: they run around every request, and do that for some. What the condition
     /// says is not known.
     /// </summary>
-    public bool IsForSome(SyntaxNode node) => _standsBefore.Value && node.Ancestors().TakeWhile(a => a != frame.Code).Any(a =>
+    public bool IsForSome(SyntaxNode node) => StandsBefore && node.Ancestors().TakeWhile(a => a != frame.Code).Any(a =>
         (a is IfStatementSyntax choice && !choice.Condition.Span.Contains(node.Span) && Holds(choice.Condition) is null) || a is SwitchSectionSyntax
         || (a is BlockSyntax block && block.Statements.TakeWhile(s => !s.Span.Contains(node.Span))
             .Any(s => s is IfStatementSyntax { Else: null } guard && EndsWell(guard.Statement) && Holds(guard.Condition) is null)));
@@ -79,6 +81,19 @@ internal sealed class Reachability(ProgramCode code, Frame frame)
         "IsEnvironment" => call.ArgumentList.Arguments.Any(a => a.Expression is LiteralExpressionSyntax { Token.ValueText: var name } && Development.Contains(name)),
         _ => false,
     };
+
+    private bool LeavesBefore(SyntaxNode statement, BlockSyntax block)
+    {
+        foreach (var earlier in block.Statements)
+        {
+            if (earlier == statement || LeavesAlways(earlier))
+            {
+                return earlier != statement;
+            }
+        }
+
+        return false;
+    }
 
     private bool LeavesAlways(StatementSyntax statement) => statement switch
     {

@@ -43,11 +43,12 @@ internal static class RouteText
     }
 
     /// <summary>Two parts with one slash between them and one before.</summary>
-    public static string Join(string first, string second)
+    public static string Join(string first, string second) => (first.Trim('/'), second.Trim('/')) switch
     {
-        var parts = new[] { first, second }.Select(p => p.Trim('/')).Where(p => p.Length > 0);
-        return "/" + string.Join("/", parts);
-    }
+        ("", var only) => "/" + only,
+        (var only, "") => "/" + only,
+        var (before, after) => "/" + before + "/" + after,
+    };
 
     /// <summary>The name of a route without what may be a secret in its path: segments that are no words, and what stands in the brackets of a constraint.</summary>
     public static string NameToShow(string name)

@@ -37,21 +37,22 @@ internal sealed class ServiceMaking(ProgramCode code)
     }
 
     /// <summary>The constructors that run when an object of the class is made, those of its base classes too.</summary>
-    public IEnumerable<Frame> Bodies(CodeType type) =>
-        from owner in code.Hierarchy.Supertypes(type)
-        where owner.Declared is { IsInterface: false }
-        let constructor = Longest(owner.Declared!)
-        where constructor is not null
-        select Frame.OfStatic(constructor, owner).On(type);
+    public IEnumerable<Frame> Bodies(CodeType type)
+    {
+        foreach (var owner in code.Hierarchy.Supertypes(type))
+        {
+            if (owner.Declared is { IsInterface: false, Constructor: { } constructor })
+            {
+                yield return Frame.OfStatic(constructor, owner).On(type);
+            }
+        }
+    }
 
     /// <summary>The services that a class is handed when it is made.</summary>
     public static IEnumerable<CodeType> ParametersOf(CodeType type, ProgramCode code)
     {
         var arguments = Frame.TypeArgumentsOf(type);
-        return (type.Declared!.PrimaryParameters ?? Longest(type.Declared!)?.ParameterList)?.Parameters
+        return (type.Declared!.PrimaryParameters ?? type.Declared.Constructor?.ParameterList)?.Parameters
             .Select(p => code.Types.Read(p.Type, arguments)?.WithKey(ExpressionTypes.KeyOf(p.AttributeLists))).OfType<CodeType>() ?? [];
     }
-
-    private static ConstructorDeclarationSyntax? Longest(DeclaredType type) =>
-        type.Constructors.OrderByDescending(c => c.ParameterList.Parameters.Count).FirstOrDefault();
 }

@@ -6,13 +6,15 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
     /// <summary>More than people write; types that extend each other in a circle must end.</summary>
     private const int MaxSupertypes = 200;
 
-    private readonly Dictionary<string, IReadOnlyList<CodeType>> _supertypes = new(StringComparer.Ordinal);
+    private static readonly List<(MemberDeclarationSyntax, CodeType)> NoMembers = [];
+
+    private readonly Dictionary<CodeType, CodeType[]> _supertypes = [];
     private readonly Dictionary<string, IReadOnlyList<CodeType>> _implementers = new(StringComparer.Ordinal);
 
     /// <summary>The type itself and all that it extends or implements, nearest first; of a library's type only the name.</summary>
-    public IReadOnlyList<CodeType> Supertypes(CodeType type)
+    public CodeType[] Supertypes(CodeType type)
     {
-        if (!_supertypes.TryGetValue(type.Id, out var found))
+        if (!_supertypes.TryGetValue(type, out var found))
         {
             var all = new List<CodeType> { type };
             for (var i = 0; i < all.Count && all.Count < MaxSupertypes; i++)
@@ -27,7 +29,7 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
                 }
             }
 
-            _supertypes[type.Id] = found = all;
+            _supertypes[type] = found = [.. all];
         }
 
         return found;
@@ -114,9 +116,20 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
     }
 
     /// <summary>The members of that name that an object of the type has, nearest first, each with the closed type that declares it.</summary>
-    public IEnumerable<(MemberDeclarationSyntax Member, CodeType Owner)> Members(CodeType type, string name) =>
-        from owner in Supertypes(type)
-        where owner.Declared is not null
-        from member in owner.Declared!.MembersNamed(name)
-        select (member, owner);
+    public IReadOnlyList<(MemberDeclarationSyntax Member, CodeType Owner)> Members(CodeType type, string name)
+    {
+        List<(MemberDeclarationSyntax, CodeType)>? found = null;
+        foreach (var owner in Supertypes(type))
+        {
+            if (owner.Declared?.MembersNamed(name) is { Count: > 0 } members)
+            {
+                foreach (var member in members)
+                {
+                    (found ??= []).Add((member, owner));
+                }
+            }
+        }
+
+        return found ?? NoMembers;
+    }
 }

@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Entries;
 internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
 {
     private readonly Dictionary<SyntaxTree, HashSet<string>> _imports = [];
-    private readonly Dictionary<(SyntaxNode, string, int), DeclaredType?> _found = [];
+    private readonly Dictionary<NameAt, DeclaredType?> _found = [];
     private readonly Dictionary<DeclaredType, CodeType> _open = [];
     private readonly Lazy<HashSet<string>> _everywhere = new(() => [.. types.Trees.SelectMany(t => Usings(t, isGlobal: true))]);
 
@@ -36,18 +36,20 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
             case GenericNameSyntax generic:
                 return Closed(generic.Identifier.ValueText, generic.TypeArgumentList.Arguments, generic, arguments);
             case IdentifierNameSyntax identifier:
-                return arguments.TryGetValue(identifier.Identifier.ValueText, out var given) ? given : Closed(identifier.Identifier.ValueText, [], identifier, arguments);
+                return arguments.TryGetValue(identifier.Identifier.ValueText, out var given) ? given : Named(identifier.Identifier.ValueText, [], 0, identifier);
             default:
                 return null;
         }
     }
 
     /// <summary>A type of ours, open over its type parameters.</summary>
-    public CodeType Open(DeclaredType declared) => _open.GetOrAdd(declared, _ =>
+    public CodeType Open(DeclaredType declared) => _open.TryGetValue(declared, out var known) ? known : _open[declared] = OpenAnew(declared);
+
+    private CodeType OpenAnew(DeclaredType declared)
     {
         var type = new CodeType(declared.Name, [.. declared.TypeParameters.Select(p => new CodeType(p))], declared);
         return type.WithClient(clients.DependencyOf(type, declared.Parts[0]));
-    });
+    }
 
     /// <summary>The type of ours whose member holds a node; null for top-level code.</summary>
     public CodeType? Around(SyntaxNode node) =>
@@ -62,19 +64,30 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
             return null;
         }
 
-        var scope = at.AncestorsAndSelf().First(n => n is TypeDeclarationSyntax or BaseNamespaceDeclarationSyntax or CompilationUnitSyntax);
+        var scope = at;
+        while (scope is not (TypeDeclarationSyntax or BaseNamespaceDeclarationSyntax or CompilationUnitSyntax))
+        {
+            scope = scope.Parent!;
+        }
+
         var qualifier = at.Parent switch
         {
             QualifiedNameSyntax qualified when qualified.Right == at => qualified.Left.ToString(),
             MemberAccessExpressionSyntax access when access.Name == at => access.Expression.ToString(),
             _ => "",
         };
-        var key = (scope, qualifier + "." + name, arity);
-        return _found.GetOrAdd(key, _ => Nearest([.. candidates.Where(c => c.TypeParameters.Count() == arity)], scope, qualifier));
+        var key = new NameAt(qualifier.Length == 0 && arity == 0 ? name : $"{qualifier}.{name}`{arity}", scope);
+        if (!_found.TryGetValue(key, out var found))
+        {
+            _found.Add(key, found = Nearest(candidates, arity, scope, qualifier));
+        }
+
+        return found;
     }
 
-    private DeclaredType? Nearest(DeclaredType[] candidates, SyntaxNode scope, string qualifier)
+    private DeclaredType? Nearest(IReadOnlyList<DeclaredType> named, int arity, SyntaxNode scope, string qualifier)
     {
+        var candidates = named.Where(c => c.Arity == arity).ToArray();
         if (candidates.Length == 0)
         {
             return null;
@@ -85,16 +98,15 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
             return Array.Find(candidates, c => c.Namespace == qualifier || c.Namespace.EndsWith("." + qualifier, StringComparison.Ordinal));
         }
 
-        var around = ProgramTypes.NamespaceAround(scope);
-        var own = scope switch
+        var around = scope switch
         {
-            TypeDeclarationSyntax type => type.Identifier.ValueText,
-            BaseNamespaceDeclarationSyntax space => space.Name.ToString(),
-            _ => "",
-        };
-        around = around.Length == 0 ? own : own.Length == 0 ? around : around + "." + own;
-        return candidates.Where(c => c.Namespace.Length == 0 || (around + ".").StartsWith(c.Namespace + ".", StringComparison.Ordinal))
-            .OrderByDescending(c => c.Namespace.Length).FirstOrDefault()
+            TypeDeclarationSyntax type => types.DeclaredBy(type)?.FullName,
+            BaseNamespaceDeclarationSyntax space => (ProgramTypes.NamespaceAround(space) + "." + space.Name).TrimStart('.'),
+            _ => null,
+        } ?? "";
+        var inSight = Array.FindAll(candidates, c => c.Namespace.Length == 0
+            || (around.StartsWith(c.Namespace, StringComparison.Ordinal) && (around.Length == c.Namespace.Length || around[c.Namespace.Length] == '.')));
+        return (inSight.Length == 0 ? null : inSight.Aggregate((a, b) => b.Namespace.Length > a.Namespace.Length ? b : a))
             ?? Array.Find(candidates, c => IsImported(c.Namespace, scope.SyntaxTree))
             ?? (candidates is [{ Namespace: var inner }] && types.Named(inner.Substring(inner.LastIndexOf('.') + 1)).Count > 0 ? candidates[0] : null);
     }
@@ -134,11 +146,13 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
         }
     }
 
-    private CodeType Closed(string name, IReadOnlyList<TypeSyntax> written, SyntaxNode at, ImmutableDictionary<string, CodeType> arguments)
+    // typeof(IHandler<>) leaves them open.
+    private CodeType Closed(string name, IReadOnlyList<TypeSyntax> written, SyntaxNode at, ImmutableDictionary<string, CodeType> arguments) =>
+        Named(name, [.. written.Where(a => a is not OmittedTypeArgumentSyntax).Select(a => Read(a, arguments) ?? new CodeType("?"))], written.Count, at);
+
+    private CodeType Named(string name, CodeType[] arguments, int arity, SyntaxNode at)
     {
-        // typeof(IHandler<>) leaves them open.
-        var closed = written.Count == 0 ? [] : written.Where(a => a is not OmittedTypeArgumentSyntax).Select(a => Read(a, arguments) ?? new CodeType("?")).ToArray();
-        var type = new CodeType(name, closed, name == "[]" ? null : Find(name, written.Count, at));
+        var type = new CodeType(name, arguments, Find(name, arity, at));
         return type.WithClient(clients.DependencyOf(type, at));
     }
 }

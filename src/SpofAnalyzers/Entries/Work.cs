@@ -4,7 +4,12 @@ namespace SpofAnalyzers.Entries;
 /// <param name="Body">The code; null for the making of a service.</param>
 /// <param name="Made">The service that the container makes; null for code.</param>
 /// <param name="Asker">The class that is handed the service.</param>
-internal sealed record Work(Frame? Body, CodeType? Made = null, CodeType? Asker = null);
+internal sealed record Work(Frame? Body, CodeType? Made = null, CodeType? Asker = null)
+{
+    public bool Equals(Work? other) => other is not null && (Body?.Equals(other.Body) ?? other.Body is null) && Made?.Id == other.Made?.Id && Asker?.Id == other.Asker?.Id;
+
+    public override int GetHashCode() => Body?.GetHashCode() ?? ((Made?.GetHashCode() ?? 0) * 3) ^ (Asker?.GetHashCode() ?? 0);
+}
 
 /// <summary>One thing that work leads to: more work, or a dependency.</summary>
 /// <param name="Next">The work; null at the end of the way.</param>

@@ -3,63 +3,81 @@ namespace SpofAnalyzers.Entries;
 /// <summary>Reads what a body of code leads to: code of ours that it runs, services that it has made, messages that it sends, dependencies that it asks.</summary>
 internal sealed class WorkLinks(ProgramCode code)
 {
+    private static readonly Dictionary<string, SyntaxNode> NoneHeld = [];
+
     private readonly ServiceMaking _making = new(code);
     private readonly MessageDispatch _messages = new(code);
     private readonly CalledRoutes _routes = new(code);
 
-    public IEnumerable<Link> Read(Work work) => work.Body is { } body ? InBody(body) : _making.Read(work);
+    public List<Link> Read(Work work) => work.Body is { } body ? InBody(body) : [.. _making.Read(work)];
 
-    private IEnumerable<Link> InBody(Frame frame)
+    private List<Link> InBody(Frame frame)
     {
+        code.CancellationToken.ThrowIfCancellationRequested();
         var reachability = new Reachability(code, frame);
-        var handlers = new FailureHandlers(code, frame);
-        var asked = new HashSet<string>(StringComparer.Ordinal);
-        var held = new Dictionary<string, SyntaxNode>(StringComparer.Ordinal);
-        foreach (var node in frame.Code.DescendantNodes(n => n == frame.Code || !RunsElsewhere(n, frame)))
+        var links = new List<Link>();
+        var held = default(Dictionary<string, SyntaxNode>);
+        var file = TreeNames.NamesInFile(frame.Code.SyntaxTree, code.CancellationToken);
+        var end = file.IndexAt(frame.Code.FullSpan.End);
+        for (var i = frame.Code.Parent is null ? 0 : Array.IndexOf(file.Nodes, frame.Code, file.IndexAt(frame.Code.FullSpan.Start)) + 1; i < end; i++)
         {
-            code.CancellationToken.ThrowIfCancellationRequested();
+            var node = file.Nodes[i];
             if (node is IdentifierNameSyntax value && IsUsed(value, frame) && code.Expressions.TypeOf(value, frame)?.Client is { } own)
             {
                 foreach (var id in own.Split('|'))
                 {
-                    held[id] = value;
+                    (held ??= new(StringComparer.Ordinal))[id] = value;
                 }
             }
 
-            var links = node switch
+            if (LinksAt(node, frame) is { Length: > 0 } found)
             {
-                InvocationExpressionSyntax call => OfCall(call, frame),
-                BaseObjectCreationExpressionSyntax creation => OfCreation(creation, frame),
-                SimpleNameSyntax name when code.Declared.HasComputedProperty(name.Identifier.ValueText) => OfProperty(name, frame),
-                ArgumentSyntax { Expression: IdentifierNameSyntax handed } => OfMethodGroup(handed, frame),
-                ForEachStatementSyntax loop when code.Expressions.TypeOf(loop.Expression, frame)?.Client is { } client => Asked(client, loop.Expression),
-                _ => [],
-            };
-            var found = links as ICollection<Link> ?? [.. links];
-            if (found.Count == 0 || !reachability.MayRun(node))
-            {
-                continue;
-            }
-
-            var (need, reason) = reachability.IsForSome(node) ? (Need.Unknown, "only some requests get there") : handlers.Around(node);
-            asked.UnionWith(found.Select(l => l.Dependency).OfType<string>());
-            var choice = code.Choices.Around(node, frame);
-            foreach (var link in found)
-            {
-                yield return (link.Need <= need ? link : link with { Need = need, Reason = reason }) with
+                if (reachability.MayRun(node))
                 {
-                    When = choice?.And(link.When) ?? link.When,
-                    Route = link.Dependency is { } id && node is InvocationExpressionSyntax request ? _routes.RouteOf(request, id, frame) : null,
-                };
+                    AddAsItRuns(found, node, frame, reachability, links);
+                }
+            }
+            else if (RunsElsewhere(node, frame))
+            {
+                i = Math.Max(i, file.IndexAt(node.FullSpan.End) - 1);
             }
         }
 
-        foreach (var (id, at) in held.Where(h => !asked.Contains(h.Key)).Select(h => (h.Key, h.Value)))
+        foreach (var pair in held ?? NoneHeld)
         {
-            if (reachability.MayRun(at))
+            if (!links.Exists(l => l.Dependency == pair.Key) && reachability.MayRun(pair.Value))
             {
-                yield return new Link(null, id, Need.Unknown, "the code has it at hand, and nothing that was read tells whether it asks it", at) { When = code.Choices.Around(at, frame) };
+                links.Add(new(null, pair.Key, Need.Unknown, "the code has it at hand, and nothing that was read tells whether it asks it", pair.Value) { When = code.Choices.Around(pair.Value, frame) });
             }
+        }
+
+        code.Calls.Known.Forget(frame);
+        code.Expressions.Known.Forget(frame);
+        return links;
+    }
+
+    private Link[]? LinksAt(SyntaxNode node, Frame frame) => node switch
+    {
+        InvocationExpressionSyntax call => OfCall(call, frame),
+        IdentifierNameSyntax name => OfProperty(name, frame),
+        ArgumentSyntax { Expression: IdentifierNameSyntax handed } => OfMethodGroup(handed, frame),
+        BaseObjectCreationExpressionSyntax creation => [.. OfCreation(creation, frame)],
+        ForEachStatementSyntax loop when code.Expressions.TypeOf(loop.Expression, frame)?.Client is { } client => Asked(client, loop.Expression),
+        _ => null,
+    };
+
+    /// <summary>Adds links as weak as the conditions, handlers and settings around their place make them.</summary>
+    private void AddAsItRuns(Link[] found, SyntaxNode node, Frame frame, Reachability reachability, List<Link> links)
+    {
+        var (need, reason) = reachability.IsForSome(node) ? (Need.Unknown, "only some requests get there") : new FailureHandlers(code, frame).Around(node);
+        var choice = code.Choices.Around(node, frame);
+        foreach (var link in found)
+        {
+            links.Add((link.Need <= need ? link : link with { Need = need, Reason = reason }) with
+            {
+                When = choice?.And(link.When) ?? link.When,
+                Route = link.Dependency is { } id && node is InvocationExpressionSyntax request ? _routes.RouteOf(request, id, frame) : null,
+            });
         }
     }
 
@@ -67,6 +85,7 @@ internal sealed class WorkLinks(ProgramCode code)
     private bool IsUsed(IdentifierNameSyntax value, Frame frame) => value.Parent switch
     {
         MemberAccessExpressionSyntax { Name: var name } when name == value => false,
+        ParameterSyntax or VariableDeclarationSyntax or ObjectCreationExpressionSyntax or MethodDeclarationSyntax => false,
         MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax call } => code.Calls.Find(call, frame).Bodies.Count == 0,
         ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } => code.Calls.Find(call, frame).Bodies.Count == 0,
         ArgumentSyntax { Parent.Parent: BaseObjectCreationExpressionSyntax creation } => code.Types.Read(TreeNames.TypeOf(creation), frame.Arguments)?.Declared is null,
@@ -86,23 +105,19 @@ internal sealed class WorkLinks(ProgramCode code)
         _ => false,
     };
 
-    private IEnumerable<Link> OfCall(InvocationExpressionSyntax call, Frame frame)
+    private Link[] OfCall(InvocationExpressionSyntax call, Frame frame)
     {
         var known = code.Clients.AskedBy(call);
         if (known.Count > 0)
         {
-            return known.SelectMany(id => Asked(id, call));
+            return [.. known.SelectMany(id => Asked(id, call))];
         }
 
         var name = TreeNames.NameOf(call) ?? "Invoke";
         var target = code.Calls.Find(call, frame);
         if (target.Bodies.Count > 0)
         {
-            return target.Bodies.Select(b =>
-                new Link(new Work(b.Body), null, target.IsOpen ? Need.Unknown : Need.Hard, target.IsOpen ? "nothing that was read tells which class does it" : null, call)
-                {
-                    When = b.When,
-                });
+            return Into(target, call);
         }
 
         if (PassingCalls.Providers.Contains(name) || target.Receiver?.Name == "Func")
@@ -112,15 +127,23 @@ internal sealed class WorkLinks(ProgramCode code)
 
         if (target.Receiver is { Client: { } client } receiving)
         {
-            return ClientTypes.IsSpared(receiving.Name, name) ? Asked(client, call).Select(l => l with { Need = Need.Soft, Reason = "the library answers without it, only later" })
+            return ClientTypes.IsSpared(receiving.Name, name) ? Array.ConvertAll(Asked(client, call), l => l with { Need = Need.Soft, Reason = "the library answers without it, only later" })
                 : PassingCalls.Quiet.Contains(name) || PassingCalls.AtHand.Contains(name) || code.Clients.ConnectsLater(call) ? [] : Asked(client, call);
         }
 
-        return target.Receiver is { } receiver && PassingCalls.Mediators.Contains(receiver.Name) ? _messages.Read(call, frame)
-            : StartOf(call) is { } start && !PassingCalls.AtHand.Contains(name) && !FollowsSparedCall(call, frame)
-                ? ClientsBehind(start, frame).Select(id => new Link(null, id, Need.Unknown, "nothing that was read tells whether this call asks it", call)).ToArray()
+        return target.Receiver is { } receiver && PassingCalls.Mediators.Contains(receiver.Name) ? [.. _messages.Read(call, frame)]
+            : StartOf(call) is { } start && !PassingCalls.AtHand.Contains(name) && ClientsBehind(start, frame) is { Length: > 0 } behind && !FollowsSparedCall(call, frame)
+                ? LinksTo(behind, Need.Unknown, "nothing that was read tells whether this call asks it", call)
             : [];
     }
+
+    private static Link[] Into(CallTarget target, InvocationExpressionSyntax call) =>
+    [
+        .. target.Bodies.Select(b =>
+            new Link(new Work(b.Body), null, target.IsOpen ? Need.Unknown : Need.Hard, target.IsOpen ? "nothing that was read tells which class does it" : null, call) { When = b.When }),
+    ];
+
+    private static Link[] LinksTo(string[] ids, Need need, string? reason, SyntaxNode at) => Array.ConvertAll(ids, id => new Link(null, id, need, reason, at));
 
     /// <summary>True for a call on what another one has answered without its server: <c>cache.GetOrCreateAsync(…).AsTask()</c>.</summary>
     private bool FollowsSparedCall(InvocationExpressionSyntax call, Frame frame)
@@ -136,7 +159,7 @@ internal sealed class WorkLinks(ProgramCode code)
     }
 
     /// <summary>Ids of what a value may ask: by itself, or, for an object of ours whose method was not found, by what it was handed.</summary>
-    private IEnumerable<string> ClientsBehind(ExpressionSyntax start, Frame frame)
+    private string[] ClientsBehind(ExpressionSyntax start, Frame frame)
     {
         var type = code.Expressions.TypeOf(start, frame);
         if (type?.Client is { } client)
@@ -146,7 +169,7 @@ internal sealed class WorkLinks(ProgramCode code)
 
         var isFound = start.Parent is MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax first } && code.Calls.Find(first, frame).Bodies.Count > 0;
         return type?.Declared is null || isFound ? [] : code.Services.Provide(type, frame.Owner).All.Select(p => p.Type).OfType<CodeType>().Where(t => t.Declared is not null)
-            .SelectMany(t => ServiceMaking.ParametersOf(t, code)).SelectMany(p => p.Client?.Split('|') ?? []).Distinct();
+            .SelectMany(t => ServiceMaking.ParametersOf(t, code)).SelectMany(p => p.Client?.Split('|') ?? []).Distinct().ToArray();
     }
 
     /// <summary>
@@ -187,20 +210,18 @@ internal sealed class WorkLinks(ProgramCode code)
             : [];
 
     /// <summary>A method of ours that is handed to a call runs with it, unless the call only keeps it.</summary>
-    private IEnumerable<Link> OfMethodGroup(IdentifierNameSyntax name, Frame frame) =>
-        (frame.This ?? frame.Owner) is { } self && Declarations.Find(name.Identifier.ValueText, name) is null
+    private Link[] OfMethodGroup(IdentifierNameSyntax name, Frame frame) =>
+        (frame.This ?? frame.Owner) is { } self && code.Hierarchy.Members(self, name.Identifier.ValueText) is [(MethodDeclarationSyntax method, var owner), ..]
+            && Declarations.Find(name.Identifier.ValueText, name) is null
             && name.Parent?.Parent?.Parent is InvocationExpressionSyntax call && !PassingCalls.KeepsFunctions(TreeNames.NameOf(call) ?? "")
-            ? code.Hierarchy.Members(self, name.Identifier.ValueText).Take(1).Where(m => m.Member is MethodDeclarationSyntax)
-                .Select(m => new Link(new Work(Frame.OfStatic(m.Member, m.Owner).On(self)), null, Need.Hard, null, name)).ToArray()
+            ? [new Link(new Work(Frame.OfStatic(method, owner).On(self)), null, Need.Hard, null, name)]
             : [];
 
-    private IEnumerable<Link> OfProperty(SimpleNameSyntax name, Frame frame)
-    {
-        if (Declarations.Find(name.Identifier.ValueText, name) is not null)
-        {
-            return [];
-        }
+    private Link[] OfProperty(SimpleNameSyntax name, Frame frame) =>
+        code.Declared.HasComputedProperty(name.Identifier.ValueText) && Declarations.Find(name.Identifier.ValueText, name) is null ? OfGetters(name, frame) : [];
 
+    private Link[] OfGetters(SimpleNameSyntax name, Frame frame)
+    {
         var owner = name.Parent switch
         {
             MemberAccessExpressionSyntax access when access.Name == name =>
@@ -220,10 +241,10 @@ internal sealed class WorkLinks(ProgramCode code)
     }
 
     /// <summary>Several ids stand together where it is open which of them the client means.</summary>
-    private IEnumerable<Link> Asked(string client, SyntaxNode at)
+    private Link[] Asked(string client, SyntaxNode at)
     {
         var ids = client.Split('|');
         var isSure = code.Clients.LeadToOneServer(ids);
-        return ids.Select(id => new Link(null, id, isSure ? Need.Hard : Need.Unknown, isSure ? null : "the code does not show which of several connections it uses", at));
+        return LinksTo(ids, isSure ? Need.Hard : Need.Unknown, isSure ? null : "the code does not show which of several connections it uses", at);
     }
 }

@@ -85,8 +85,7 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySo
     /// <summary>Azure Functions, by the trigger on one of their parameters. Routes have the prefix that <c>host.json</c> has by default.</summary>
     private IEnumerable<Entry> OfFunctions() =>
         from declared in code.Declared.All
-        from method in declared.Methods
-        where method.AttributeLists.Count > 0
+        from method in declared.Methods.Where(m => m.AttributeLists.Count > 0)
         from function in method.AttributeLists.SelectMany(l => l.Attributes).Where(a => TreeNames.NameOf(a.Name) is "Function" or "FunctionName")
         from trigger in method.ParameterList.Parameters.SelectMany(p => p.AttributeLists).SelectMany(l => l.Attributes)
         let kind = TreeNames.NameOf(trigger.Name) ?? ""

@@ -16,7 +16,8 @@ internal sealed class TreeNames
     private TreeNames(SyntaxTree tree, CancellationToken cancellationToken)
     {
         Dictionary<string, string>? aliases = null;
-        foreach (var node in tree.GetRoot(cancellationToken).DescendantNodes())
+        Nodes = [.. tree.GetRoot(cancellationToken).DescendantNodes()];
+        foreach (var node in Nodes)
         {
             switch (node)
             {
@@ -52,6 +53,9 @@ internal sealed class TreeNames
         return names;
     }
 
+    /// <summary>All nodes below the root, each before its children. To walk a tree once more costs many times what this list does.</summary>
+    public SyntaxNode[] Nodes { get; }
+
     /// <summary>Names of all methods that the file calls.</summary>
     public IEnumerable<string> CallNames => _calls.Keys;
 
@@ -65,6 +69,19 @@ internal sealed class TreeNames
 
     /// <summary>Assignments to a member of that name, those in object initializers too.</summary>
     public IReadOnlyList<AssignmentExpressionSyntax> Assignments(string name) => _assignments.TryGetValue(name, out var assignments) ? assignments : [];
+
+    /// <summary>Index of the first of <see cref="Nodes"/> that begins at a position of the text or behind it.</summary>
+    public int IndexAt(int position)
+    {
+        var (low, high) = (0, Nodes.Length);
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            (low, high) = Nodes[middle].FullSpan.Start < position ? (middle + 1, high) : (low, middle);
+        }
+
+        return low;
+    }
 
     /// <summary>Simple name of the called method, or null when a delegate is called.</summary>
     public static string? NameOf(InvocationExpressionSyntax call) => call.Expression switch

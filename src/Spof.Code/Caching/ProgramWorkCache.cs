@@ -1,0 +1,90 @@
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using System.Text.Json;
+using Microsoft.CodeAnalysis.CSharp;
+using Spof.Code.Entries;
+using Spof.Model.Json;
+
+namespace Spof.Code.Caching;
+
+/// <summary>
+/// Keeps for each program what following its entries gave last, so that a change walks only the programs that it is part of. Whatever goes wrong with it
+/// costs a walk and nothing else.
+/// </summary>
+internal static class ProgramWorkCache
+{
+    /// <summary>The folder of these entries inside of the cache.</summary>
+    public const string Folder = "programs";
+
+    /// <param name="cache">Folder of the cache; null where none is wanted.</param>
+    /// <param name="project">Full path of the project file.</param>
+    /// <param name="source">What the walk would look at.</param>
+    /// <param name="follow">Walks.</param>
+    public static ProgramWork FindOrFollow(string? cache, string project, ProgramSource source, Func<ProgramWork> follow)
+    {
+        if (cache is null)
+        {
+            return follow();
+        }
+
+        var path = Path.Join(cache, Folder, HashOf([project]) + ".json");
+        var key = HashOf(TextsOf(source));
+        if (Find(path, key) is { } known)
+        {
+            return known;
+        }
+
+        var work = follow();
+        try
+        {
+            CacheFolder.Create(cache);
+            CacheFolder.Create(Path.Join(cache, Folder));
+            CacheEntry.Write(path, key, CodeModelJson.ToBytes(work));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // A cache that cannot be written saves no time, and does no harm.
+        }
+
+        return work;
+    }
+
+    private static ProgramWork? Find(string path, string key)
+    {
+        try
+        {
+            using var stream = File.Exists(path) ? CacheEntry.Open(path, key) : null;
+            return stream is null ? null : CodeModelJson.ReadWork(stream);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>A record writes all its single values by itself; its lists are added.</summary>
+    private static IEnumerable<string> TextsOf(ProgramSource source) =>
+    [
+        InputFingerprint.ToolVersion(), $"{source.Name} {source.Kind} {source.MayUseDapr} {source.Own.Length}",
+        .. source.Trees.SelectMany(tree => new[]
+        {
+            tree.FilePath, $"{((CSharpParseOptions)tree.Options).LanguageVersion} {string.Join(' ', tree.Options.PreprocessorSymbolNames)}", tree.GetText().ToString(),
+        }),
+        .. source.Dependencies.SelectMany(d => new[]
+        {
+            d.ToString(), string.Join(' ', d.TypeNames), string.Join(' ', d.Addresses), string.Join(' ', d.Calls), string.Join(' ', d.Passes.Select(p => $"{p.Tree.FilePath}:{p.Start}")),
+        }),
+    ];
+
+    private static string HashOf(IEnumerable<string> texts)
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        foreach (var text in texts)
+        {
+            hash.AppendData(BitConverter.GetBytes(text.Length));
+            hash.AppendData(MemoryMarshal.AsBytes(text.AsSpan()));
+        }
+
+        return Convert.ToHexStringLower(hash.GetHashAndReset());
+    }
+}
