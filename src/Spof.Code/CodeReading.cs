@@ -40,9 +40,6 @@ internal sealed class CodeReading
         };
     }
 
-    /// <summary>False only where the benchmarks measure what following routes costs.</summary>
-    public bool FollowsEntries { get; init; } = true;
-
     /// <summary>The projects by path, once they are loaded.</summary>
     public IReadOnlyDictionary<string, ProjectReading> Readings => _readings;
 
@@ -56,15 +53,12 @@ internal sealed class CodeReading
         RegisteredElsewhere.LeaveOut(order, _readings);
         UnusedClients.AskOthers(order, _readings, _parallel.CancellationToken);
         Parallel.ForEach(_readings.Values, _parallel, reading => Guarded(reading.File, reading.Map));
-        if (FollowsEntries)
+        Parallel.ForEach(_readings.Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console), _parallel, reading => Guarded(reading.File, () =>
         {
-            Parallel.ForEach(_readings.Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console), _parallel, reading => Guarded(reading.File, () =>
-            {
-                var source = ProgramSource.OfParts([reading, .. order.ClosureOf(reading.File).Select(p => _readings[p.Path])]);
-                reading.Work = ProgramWorkCache.FindOrFollow(_options.CacheFolder, reading.File.Path, source, () => ProgramEntries.Follow(source, _parallel.CancellationToken));
-            }));
-            Parallel.ForEach(_readings.Values, _parallel, reading => reading.LeaveOutIdleClients());
-        }
+            var source = ProgramSource.OfParts([reading, .. order.ClosureOf(reading.File).Select(p => _readings[p.Path])]);
+            reading.Work = ProgramWorkCache.FindOrFollow(_options.CacheFolder, reading.File.Path, source, () => ProgramEntries.Follow(source, _parallel.CancellationToken));
+            reading.LeaveOutIdleClients();
+        }));
 
         return new CodeModel
         {
@@ -79,13 +73,6 @@ internal sealed class CodeReading
                     .OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal),
             ],
         };
-    }
-
-    /// <summary>Reads what the options ask for.</summary>
-    public async Task<CodeModel> RunAsync()
-    {
-        var discovery = new ProjectDiscovery(_root, _isExcluded);
-        return await RunAsync(discovery, await discovery.FindAsync(_root.Target(_options.TargetPath), _parallel.CancellationToken));
     }
 
     /// <summary>Finds, evaluates and parses the projects and sets their compilations up; nothing is bound yet.</summary>

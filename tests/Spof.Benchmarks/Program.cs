@@ -44,13 +44,6 @@ openSources.SetAction(async (parsed, cancellation) =>
     Console.WriteLine($"{parsedFiles} files, {lines} lines");
 });
 
-var noRoutes = new Option<bool>("--no-routes") { Description = "Without what each route needs." };
-var readSources = new Command("read-sources", "Reads the C# of a folder as a scan does.") { sources, noRoutes };
-readSources.SetAction(async (parsed, cancellation) =>
-    Console.WriteLine(await SourceLoad.ReadAsync(parsed.GetValue(sources)!.FullName, !parsed.GetValue(noRoutes), cancellation) + " entries"));
-var routes = new Command("routes", "What following routes adds to reading C#, and how that grows with the code.") { projects, files, repetitions, folder };
-routes.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), where => new RouteBenchmark(Console.Out)
-    .RunAsync(where, parsed.GetValue(projects), parsed.GetValue(files), parsed.GetValue(repetitions))));
 
 var parseSources = new Command("parse-sources", "Only parses what 'open-sources' parses: what loading is measured against.") { sources };
 parseSources.SetAction(parsed => Console.WriteLine(SourceLoad.Parse(parsed.GetValue(sources)!.FullName) + " files"));
@@ -114,7 +107,12 @@ var profileScans = new Command("profile", "Finds the methods that scans compile,
 profileScans.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), async where =>
     Console.WriteLine(await new ScanProfile(parsed.GetValue(published)!.FullName).WriteAsync(parsed.GetValue(profile)!.FullName, parsed.GetValue(sample)!.FullName, where) + " methods")));
 
-return await new RootCommand("Measures spof against references in the same run.") { compare, render, clouds, appHost, page, profileScans, load, analyzers, editor, faultTree, cutSets, advice, assess, solve, generate, open, openSources, readSources, routes, parseSources }.Parse(args).InvokeAsync();
+var solutions = new Option<DirectoryInfo[]>("--solution") { Description = "Folder of a real solution to measure, too; may be given several times." };
+var routes = new Command("routes", "What following routes adds to a scan, and how that grows with the code.") { built, solutions, projects, files, repetitions, folder };
+routes.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), where => new RouteBenchmark(ExecutableIn(parsed.GetValue(built)!), parsed.GetValue(repetitions), Console.Out)
+    .RunAsync(where, parsed.GetValue(projects), parsed.GetValue(files), parsed.GetValue(solutions) ?? [])));
+
+return await new RootCommand("Measures spof against references in the same run.") { compare, render, clouds, appHost, page, profileScans, load, analyzers, editor, faultTree, cutSets, advice, assess, solve, generate, open, openSources, routes, parseSources }.Parse(args).InvokeAsync();
 
 static string ExecutableIn(DirectoryInfo tool) => Path.Join(tool.FullName, OperatingSystem.IsWindows() ? "spof.exe" : "spof");
 

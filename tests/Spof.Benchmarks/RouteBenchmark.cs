@@ -1,28 +1,54 @@
 using System.Globalization;
 using Spof.Benchmarks.Generation;
 using Spof.Benchmarks.Measurement;
+using Spof.Code.Caching;
 
 namespace Spof.Benchmarks;
 
-/// <summary>What it costs to tell which route needs what, beside reading the same code without it, on a generated solution and on one with twice the code.</summary>
-internal sealed class RouteBenchmark(TextWriter output)
+/// <summary>
+/// What it costs to tell which route needs what: a whole scan that walks every program, beside the same scan that finds the walks, and nothing else, in its cache.
+/// </summary>
+/// <param name="tool">The executable of spof.</param>
+/// <param name="repetitions">Runs of each, in turns; the cheapest counts.</param>
+/// <param name="output">Where the table goes.</param>
+internal sealed class RouteBenchmark(string tool, int repetitions, TextWriter output)
 {
-    public async Task RunAsync(string folder, int projects, int files, int repetitions)
+    public async Task RunAsync(string folder, int projects, int files, IEnumerable<DirectoryInfo> solutions)
     {
-        await output.WriteLineAsync("| lines | without routes, CPU s | with them | ratio |");
-        await output.WriteLineAsync("| ---: | ---: | ---: | ---: |");
+        await output.WriteLineAsync("| solution | without the walk, CPU s | with it | ratio |");
+        await output.WriteLineAsync("| --- | ---: | ---: | ---: |");
+        var cache = Path.Join(folder, "cache");
         foreach (var times in new[] { 1, 2 })
         {
             var place = Path.Join(folder, times.ToString(CultureInfo.InvariantCulture));
             var solution = SolutionGenerator.Write(place, projects * times, files * times, 0);
-            var (without, with) = (double.MaxValue, double.MaxValue);
-            for (var i = 0; i < repetitions; i++)
+            await CompareAsync(string.Create(CultureInfo.InvariantCulture, $"generated, {projects * times} projects, {solution.Lines:N0} lines"), place, cache);
+        }
+
+        foreach (var solution in solutions)
+        {
+            await CompareAsync(solution.Name, solution.FullName, cache);
+        }
+    }
+
+    private async Task CompareAsync(string name, string scanned, string cache)
+    {
+        var (without, with) = (double.MaxValue, double.MaxValue);
+        for (var i = 0; i < repetitions; i++)
+        {
+            with = Math.Min(with, await ScanAsync());
+            foreach (var file in Directory.GetFiles(cache, "*", SearchOption.AllDirectories).Where(f => Path.GetFileName(Path.GetDirectoryName(f)) != ProgramWorkCache.Folder))
             {
-                without = Math.Min(without, (await ChildProcess.RunAsync(ChildProcess.ThisProgram, ["read-sources", place, "--no-routes"], place)).CpuSeconds);
-                with = Math.Min(with, (await ChildProcess.RunAsync(ChildProcess.ThisProgram, ["read-sources", place], place)).CpuSeconds);
+                File.Delete(file);
             }
 
-            await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"| {solution.Lines} | {without:F2} | {with:F2} | {with / without:F2} |"));
+            without = Math.Min(without, await ScanAsync());
+            Directory.Delete(cache, recursive: true);
         }
+
+        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"| {name} | {without:F2} | {with:F2} | {with / without:F2} |"));
+
+        async Task<double> ScanAsync() =>
+            (await ChildProcess.RunAsync(tool, ["scan", "--root", scanned, "--fail-on", "none"], scanned, new Dictionary<string, string?> { ["SPOF_CACHE"] = cache })).CpuSeconds;
     }
 }

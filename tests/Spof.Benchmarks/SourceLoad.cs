@@ -19,15 +19,6 @@ internal static class SourceLoad
         return (trees.Length, trees.Sum(t => (long)t.GetText(cancellation).Lines.Count));
     }
 
-    /// <summary>All reading of C# that a scan does.</summary>
-    /// <param name="folder">Folder of the solution.</param>
-    /// <param name="followsRoutes">False to leave out what each route needs.</param>
-    /// <param name="cancellation">Stops the reading.</param>
-    /// <returns>Number of entries that were found.</returns>
-    public static async Task<int> ReadAsync(string folder, bool followsRoutes, CancellationToken cancellation) =>
-        (await new CodeReading(new ScanRoot(folder, null), new CodeReaderOptions { RootPath = folder }, null, cancellation) { FollowsEntries = followsRoutes }.RunAsync())
-            .Projects.Sum(p => p.Entries.Length);
-
     /// <summary>The parser alone on the sources of a generated solution; trees are kept, as a compilation keeps them.</summary>
     /// <returns>Number of files.</returns>
     public static int Parse(string folder)

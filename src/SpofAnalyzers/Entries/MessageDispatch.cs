@@ -87,8 +87,12 @@ internal sealed class MessageDispatch(ProgramCode code)
 
     private bool MeetsConstraints(DeclaredType type, Dictionary<string, CodeType> closing) => type.Parts.SelectMany(p => p.ConstraintClauses).All(clause =>
         !closing.TryGetValue(clause.Name.Identifier.ValueText, out var argument)
-        || clause.Constraints.OfType<TypeConstraintSyntax>().All(c => TreeNames.NameOf(c.Type) is not { } wanted || wanted == "notnull"
-            || code.Hierarchy.Supertypes(argument).Any(s => s.Name == wanted)));
+        || clause.Constraints.OfType<TypeConstraintSyntax>().All(c => Meets(argument, c.Type)));
+
+    /// <summary>Each module of a monolith may have an <c>ICommand</c> of its own, so the name alone does not tell.</summary>
+    private bool Meets(CodeType argument, TypeSyntax constraint) =>
+        code.Types.Read(constraint, ImmutableDictionary<string, CodeType>.Empty) is not { Name: not "notnull" } wanted
+        || Array.Exists(code.Hierarchy.Supertypes(argument), s => s.Name == wanted.Name && (s.Declared == wanted.Declared || s.Declared is null || wanted.Declared is null));
 
     private IEnumerable<Link> Run(CodeType handler, SyntaxNode call)
     {

@@ -30,7 +30,7 @@ internal sealed class ServiceMaking(ProgramCode code)
 
                 foreach (var handed in ParametersOf(type, code))
                 {
-                    yield return new Link(new Work(null, handed, type), null, need, reason, declared.Parts[0]) { When = one.When };
+                    yield return new Link(new Work(null, handed, code.Types.Open(declared)), null, need, reason, declared.Parts[0]) { When = one.When };
                 }
             }
         }

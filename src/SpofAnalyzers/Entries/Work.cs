@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Entries;
 /// <summary>Something that runs: a body of code, or the making of a service with all that it is handed.</summary>
 /// <param name="Body">The code; null for the making of a service.</param>
 /// <param name="Made">The service that the container makes; null for code.</param>
-/// <param name="Asker">The class that is handed the service.</param>
+/// <param name="Asker">The class that is handed the service; what it is closed over does not count.</param>
 internal sealed record Work(Frame? Body, CodeType? Made = null, CodeType? Asker = null)
 {
     public bool Equals(Work? other) => other is not null && (Body?.Equals(other.Body) ?? other.Body is null) && Made?.Id == other.Made?.Id && Asker?.Id == other.Asker?.Id;

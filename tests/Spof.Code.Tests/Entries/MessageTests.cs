@@ -31,6 +31,40 @@ public sealed class MessageTests
             }
             """));
 
+    [Fact]
+    public async Task A_behaviour_for_the_commands_of_one_module_leaves_those_of_another_alone_although_their_interfaces_have_one_name() => Assert.Equal(
+        """
+        POST /bill: Ships
+        POST /moor: Ships, tides
+        start-up:
+        """,
+        await Harbour.NeedsAsync(
+            "services.AddMediatR(c => c.AddOpenBehavior(typeof(Berths.Guard<,>)));",
+            """app.MapPost("/moor", (ISender sender) => sender.Send(new Berths.Moor())); app.MapPost("/bill", (ISender sender) => sender.Send(new Fees.Bill()));""",
+            """
+            namespace Berths
+            {
+                public interface ICommand : IRequest<object?>;
+                public record Moor : ICommand;
+                public class MoorHandler(NpgsqlDataSource ships) : IRequestHandler<Moor, object?> { public Task<object?> Handle(Moor moor, CancellationToken stop) => ships.CountAsync(); }
+                public class Guard<TRequest, TResponse>(IConnectionMultiplexer tides) : IPipelineBehavior<TRequest, TResponse> where TRequest : ICommand
+                {
+                    public async Task<TResponse> Handle(TRequest request, RequestHandlerDelegate<TResponse> next, CancellationToken stop)
+                    {
+                        await tides.GetDatabase().LockTakeAsync("moor", "1", TimeSpan.FromSeconds(1));
+                        return await next();
+                    }
+                }
+            }
+
+            namespace Fees
+            {
+                public interface ICommand : IRequest<object?>;
+                public record Bill : ICommand;
+                public class BillHandler(NpgsqlDataSource ships) : IRequestHandler<Bill, object?> { public Task<object?> Handle(Bill bill, CancellationToken stop) => ships.CountAsync(); }
+            }
+            """));
+
     /// <summary>Whoever is named to a bus of one's own together with a message consumes it; whoever only has the shape does not.</summary>
     [Fact]
     public async Task A_subscription_makes_a_consumer() => Assert.Equal(
