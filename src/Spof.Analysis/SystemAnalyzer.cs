@@ -32,6 +32,12 @@ public static class SystemAnalyzer
     public static Assessment JudgeBySettings(Assessment assessment, SpofSettings settings, AcceptedRisks risks, DateOnly today) =>
         RiskAcceptance.Apply(ManifestSuppressions.Apply(StatedLevels.Apply(assessment, settings)), risks, today) with { LeastCoverage = settings.LeastCoverage };
 
+    /// <summary>The same for a merged system: the levels and the risks of each repository hold for what stops no entry point of another.</summary>
+    /// <param name="assessment">An assessed system.</param>
+    /// <param name="fragments">What it was merged of.</param>
+    /// <param name="today">Day of the merge, for the end of acceptances.</param>
+    public static Assessment JudgeByRepositories(Assessment assessment, IReadOnlyCollection<Fragment> fragments, DateOnly today) => RepositoryDecisions.Apply(assessment, fragments, today);
+
     /// <summary>What to change in one target, by prices and with a budget of the user.</summary>
     /// <param name="assessment">An assessed system.</param>
     /// <param name="targetId">The deployment target asked about.</param>

@@ -219,6 +219,7 @@ internal sealed class CodeReading
         Path = _root.Relative(reading.File.Path),
         Kind = reading.File.Kind,
         References = [.. reading.File.ProjectReferences.Select(_root.Relative).Order(StringComparer.Ordinal)],
+        Packages = [.. reading.File.Packages.Select(p => p.Id).Distinct(StringComparer.OrdinalIgnoreCase).Order(StringComparer.Ordinal)],
         Solutions = [.. discovery.SolutionsOf(reading.File.Path).Select(_root.Relative)],
         Dependencies = reading.Dependencies.RemoveAll(d => reading.Work.SidecarClients.Contains(d.Id)).AddRange(reading.Work.ThroughSidecar),
         State = reading.State,

@@ -13,4 +13,7 @@ public sealed record LinkOptions
 
     /// <summary>Id or name of the only target to judge; null for the default choice.</summary>
     public string? JudgedTarget { get; init; }
+
+    /// <summary>True where the repository is one part of a system, so that what nothing in it answers to is left open for the others.</summary>
+    internal bool IsFragment { get; init; }
 }

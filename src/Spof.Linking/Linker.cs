@@ -4,7 +4,17 @@ namespace Spof.Linking;
 public static class Linker
 {
     /// <exception cref="SettingsException">A statement of <c>spof.yml</c> fits several nodes of one target.</exception>
-    public static SystemModel Link(CodeModel code, ManifestModel manifests, LinkOptions options)
+    public static SystemModel Link(CodeModel code, ManifestModel manifests, LinkOptions options) => LinkTargets(code, manifests, options).System;
+
+    /// <summary>Links a repository as one part of a larger system.</summary>
+    /// <inheritdoc cref="Link"/>
+    public static OpenSystem LinkOpen(CodeModel code, ManifestModel manifests, LinkOptions options)
+    {
+        var (system, targets) = LinkTargets(code, manifests, options with { IsFragment = true });
+        return new(system, [.. system.JudgedTargets.Select(t => targets.Ends[t.Id])], options.Environment ?? options.Settings.Environment);
+    }
+
+    private static (SystemModel System, TargetLinker Targets) LinkTargets(CodeModel code, ManifestModel manifests, LinkOptions options)
     {
         manifests = manifests with { Targets = CloudJoins.Join(manifests.Targets) };
         var matcher = new ProjectMatcher(code.Projects, manifests.Targets);
@@ -23,7 +33,7 @@ public static class Linker
             .ToImmutableArray();
         var aside = code.Projects.Where(p => !choice.Counts(p)).Select(p => p.Id).ToHashSet(StringComparer.Ordinal);
 
-        return new SystemModel
+        var system = new SystemModel
         {
             Name = options.Settings.System ?? options.SystemName,
             Environment = environment,
@@ -38,6 +48,7 @@ public static class Linker
             Projects = code.Projects,
             CodeFindings = [.. DeployedFindings.Judge(code, targets.Running, linked).Where(f => !overlay.Contradicts(f) && !aside.Contains(f.ProjectId))],
         };
+        return (system, targets);
     }
 
     /// <summary>The systems of the programs where no judged manifest runs any, and the programs that are no services.</summary>

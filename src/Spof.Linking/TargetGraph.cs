@@ -18,6 +18,9 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 
     public TargetDeclaration Declaration { get; } = declaration;
 
+    /// <summary>What leads into other repositories; null where the repository is taken for the whole system.</summary>
+    public OpenEnds? Ends { get; set; }
+
     /// <summary>The workloads that have a sidecar of Dapr.</summary>
     public List<WorkloadDeclaration> DaprApps { get; } = [.. declaration.Workloads.Where(w => w.Dapr is not null)];
 
@@ -111,6 +114,9 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
         _endpoints++;
         _endpointsResolved += resolved ? 1 : 0;
     }
+
+    /// <summary>Those that a part of the graph met when it was linked by itself.</summary>
+    public void CountEndpoints(Coverage part) => (_endpoints, _endpointsResolved) = (_endpoints + part.Endpoints, _endpointsResolved + part.EndpointsResolved);
 
     /// <summary>Calls that may name an endpoint and could not be understood: endpoints that were met and lead nowhere.</summary>
     public void CountUnboundCalls(int calls) => _endpoints += calls;

@@ -12,9 +12,12 @@ internal sealed class TargetLinker(
     /// <summary>The programs that the targets which were linked so far run.</summary>
     public IReadOnlyList<RunningProgram> Running => _running;
 
+    /// <summary>By the id of each target: what leads into other repositories. Empty unless a fragment is made.</summary>
+    public Dictionary<string, OpenEnds> Ends { get; } = new(StringComparer.Ordinal);
+
     public DeploymentTarget Link(TargetDeclaration declaration, TargetRole role)
     {
-        var graph = new TargetGraph(declaration);
+        var graph = NewGraph(declaration);
         var deployed = declaration.Workloads.ToDictionary(w => w.Id, Deployed, StringComparer.Ordinal);
         var runs = deployed.Values.SelectMany(d => d).GroupBy(d => d.Project.Id, StringComparer.Ordinal).ToDictionary(g => g.Key, g => g.Count(), StringComparer.Ordinal);
         foreach (var workload in declaration.Workloads)
@@ -31,6 +34,7 @@ internal sealed class TargetLinker(
         DomainRegister.AddPlacements(graph);
         var hosts = new HostResolver(graph);
         var clusters = Clusters.Join(graph, hosts);
+        graph.Ends?.Offer(hosts, clusters);
         var named = new NamedProjects(graph, matcher);
         var linker = new AddressLinker(graph, hosts, clusters, named);
         RouteEdges.AddRoutes(graph);
@@ -88,7 +92,7 @@ internal sealed class TargetLinker(
     public DeploymentTarget LinkCodeAlone(string id, ImmutableArray<CodeProject> programs, TargetRole role)
     {
         var declaration = new TargetDeclaration { Id = id, Kind = TargetKind.Code, Name = id };
-        var graph = new TargetGraph(declaration);
+        var graph = NewGraph(declaration);
         foreach (var project in programs)
         {
             if (graph.Find(project.Id) is null)
@@ -107,6 +111,17 @@ internal sealed class TargetLinker(
         return Finish(graph, role, []);
     }
 
+    private TargetGraph NewGraph(TargetDeclaration declaration)
+    {
+        var graph = new TargetGraph(declaration);
+        if (options.IsFragment)
+        {
+            graph.Ends = Ends[declaration.Id] = new(graph);
+        }
+
+        return graph;
+    }
+
     private string? Environment => options.Environment ?? options.Settings.Environment;
 
     private ImmutableArray<DeployedProject> Deployed(WorkloadDeclaration workload) =>
@@ -121,6 +136,7 @@ internal sealed class TargetLinker(
     {
         var closure = _closure.WithReferences(project).ToArray();
         var configuration = new EffectiveConfiguration(closure.Reverse().SelectMany(p => p.Configuration), null, Environment);
+        graph.Ends?.AddProgram(project.Id, scope, closure, configuration);
         codeEdges.AddCodeEdges(graph.Find(project.Id)!, scope, new DeployedProject(project, new ContainerDeclaration { Name = project.AssemblyName }, []), closure, configuration);
     }
 
@@ -140,11 +156,17 @@ internal sealed class TargetLinker(
                 var configuration = new EffectiveConfiguration(closure.Reverse().SelectMany(p => p.Configuration), container, Environment);
                 read.UnionWith(codeEdges.AddCodeEdges(component, workload.Scope, run, closure, configuration));
                 ProbeEdges.AddProbeEdges(graph, component, container);
+                graph.Ends?.AddProgram(component.Id, workload.Scope, closure, configuration);
                 _running.Add(new RunningProgram(graph, workload, closure, configuration));
 
                 // An address that was not found may be in any variable that nothing else uses.
                 var isUnderstood = closure.All(p => p.Load is { Unknown: 0, PackagesMissing.IsEmpty: true }) && !graph.HasUnlinked(component.Id);
                 understood = isUnderstood ? run.Project.AssemblyName : null;
+            }
+
+            if (run is null)
+            {
+                graph.Ends?.AddImage(component.Id, workload.Scope, container);
             }
 
             var called = graph.Dependencies.Skip(edges).SelectMany(d => d.Targets).ToHashSet(StringComparer.Ordinal);
@@ -171,7 +193,11 @@ internal sealed class TargetLinker(
         var own = new OwnEndpoints(graph, _projects);
         var entryPoints = overlay.ApplyEntryPoints(graph, new EntryPointFinder(graph, _projects, own).Find());
         var unreached = new ReachedComponents(graph).Missed(entryPoints);
-        EventEdges.AddEventEdges(graph, entryPoints);
+        if (graph.Ends is null)
+        {
+            EventEdges.AddEventEdges(graph, entryPoints, c => graph.ProgramOf(c)?.Messages ?? [], (_, _) => true);
+        }
+
         return graph.ToTarget(role, entryPoints, unreached);
     }
 

@@ -93,6 +93,9 @@ internal static class CommandLine
             InitCommand.Create(output, error),
             ConfigCommand.Create(output),
             CompletionsCommand.Create(output),
+            FragmentCommand.Create(error),
+            MergeCommand.Create(output, error),
+            FleetCommand.Create(output, error),
             McpCommand.Create(),
         };
         CommandHelp.AddTo(root);
@@ -104,7 +107,7 @@ internal static class CommandLine
         output.WriteLine($"spof {Version}: if this disappears, does the system stop?");
         foreach (var command in root.Subcommands)
         {
-            var heading = command.Name switch { "scan" => "Look", "diff" => "Decide", "init" => "Set up", _ => null };
+            var heading = command.Name switch { "scan" => "Look", "diff" => "Decide", "init" => "Set up", "fragment" => "Scale and machines", _ => null };
             output.WriteLine($"{(heading is null ? "" : output.NewLine + heading + output.NewLine)}  {command.Name,-13}{command.Description}");
         }
 

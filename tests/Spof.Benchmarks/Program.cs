@@ -112,7 +112,11 @@ var routes = new Command("routes", "What following routes adds to a scan, and ho
 routes.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), where => new RouteBenchmark(ExecutableIn(parsed.GetValue(built)!), parsed.GetValue(repetitions), Console.Out)
     .RunAsync(where, parsed.GetValue(projects), parsed.GetValue(files), parsed.GetValue(solutions) ?? [])));
 
-return await new RootCommand("Measures spof against references in the same run.") { compare, render, clouds, appHost, page, profileScans, load, analyzers, editor, faultTree, cutSets, advice, assess, solve, generate, open, openSources, routes, parseSources }.Parse(args).InvokeAsync();
+var repositories = new Option<int>("--repositories") { DefaultValueFactory = _ => 2000, Description = "Repositories of the generated company." };
+var fleet = new Command("fleet", "Cost of scanning and merging many repositories.") { built, repositories, folder };
+fleet.SetAction((parsed, _) => InFolderAsync(parsed.GetValue(folder), where => new FleetBenchmark(ExecutableIn(parsed.GetValue(built)!), Console.Out).RunAsync(where, parsed.GetValue(repositories))));
+
+return await new RootCommand("Measures spof against references in the same run.") { compare, fleet, render, clouds, appHost, page, profileScans, load, analyzers, editor, faultTree, cutSets, advice, assess, solve, generate, open, openSources, routes, parseSources }.Parse(args).InvokeAsync();
 
 static string ExecutableIn(DirectoryInfo tool) => Path.Join(tool.FullName, OperatingSystem.IsWindows() ? "spof.exe" : "spof");
 

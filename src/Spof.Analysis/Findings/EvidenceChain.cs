@@ -22,7 +22,7 @@ internal sealed class EvidenceChain
     }
 
     /// <summary>
-    /// Code → config → manifest: the hop from what is lost to the first that needs it, and where the lost thing itself is declared.
+    /// Code → config → manifest: the hop from what is lost to the first that needs it, and where the lost thing itself is declared. Calls into other repositories come before.
     /// </summary>
     /// <param name="witness">Component ids from the lost one up.</param>
     /// <param name="mode">The function that stops.</param>
@@ -35,7 +35,19 @@ internal sealed class EvidenceChain
             ? HopOf(witness[1], witness[0], mode)?.Evidence.AsEnumerable() ?? []
             : entryPoint.Evidence.DistinctBy(e => e.Layer); // One port of several is enough to show it.
         var own = ComponentOf(witness[0])?.Evidence ?? [];
-        return [.. first.Concat(placed).Concat(own.Take(1)).Distinct().OrderBy(e => e.Layer)];
+        return [.. Crossings(witness, mode).Concat(first.Concat(placed).Concat(own.Take(1)).OrderBy(e => e.Layer)).Distinct()];
+    }
+
+    /// <summary>In a merged system: the calls from one repository into the next, from the entry point down to the first hop.</summary>
+    private IEnumerable<Evidence> Crossings(ImmutableArray<string> witness, Mode mode)
+    {
+        for (var i = witness.Length - 1; i > 1 && ComponentOf(witness[i]) is { Repository: { } caller }; i--)
+        {
+            if (caller != ComponentOf(witness[i - 1])?.Repository && HopOf(witness[i], witness[i - 1], mode)?.Evidence is [var call, ..])
+            {
+                yield return call;
+            }
+        }
     }
 
     /// <summary>The confidence of the weakest hop of the whole way.</summary>

@@ -39,6 +39,9 @@ internal sealed class EffectiveConfiguration
 
     public string Environment { get; }
 
+    /// <summary>All values, each as the one that wins.</summary>
+    public IEnumerable<Setting> Values => _values.Values;
+
     public Setting? Find(string key) => _values.GetValueOrDefault(key);
 
     /// <summary>True for a value that the deployment gives, and no file of the project.</summary>

@@ -19,7 +19,11 @@ internal sealed record LinkedAddress(ImmutableArray<string> Targets, Access Reac
 /// <param name="Technology">What it speaks; null where nothing says it.</param>
 /// <param name="IsSoft">True where no request fails for want of an answer.</param>
 /// <param name="IsDirect">True where it is told to stay with the member that it names.</param>
-internal sealed record Caller(string From, string Scope, string? Technology = null, bool IsSoft = false, bool IsDirect = false);
+internal sealed record Caller(string From, string Scope, string? Technology = null, bool IsSoft = false, bool IsDirect = false)
+{
+    /// <summary>True where the address names further hosts.</summary>
+    public bool IsOfList { get; init; }
+}
 
 /// <summary>Joins hosts to components; counts and lists those that lead nowhere.</summary>
 internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IReadOnlyDictionary<string, string> clusterByMember, NamedProjects projects)
@@ -38,6 +42,9 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
 
         /// <summary>Nothing explains the name.</summary>
         HostAlone,
+
+        /// <summary>It is left to the other repositories of the system.</summary>
+        Open,
     }
 
     /// <param name="endpoints">Hosts of the address; any of them is enough.</param>
@@ -53,7 +60,7 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
         var isSoft = endpoints.Length > 0;
         foreach (var endpoint in endpoints)
         {
-            if (Find(endpoint, caller, evidence) is var (id, how))
+            if (Find(endpoint, caller with { IsOfList = endpoints.Length > 1 }, evidence, listMissing) is var (id, how))
             {
                 id = _pods.Named(id, endpoint.Host, caller);
                 var isMember = clusterByMember.TryGetValue(id, out var cluster) && clusterByMember.GetValueOrDefault(caller.From) == cluster;
@@ -64,7 +71,7 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
                     continue;
                 }
 
-                isByName |= how != Match.Declared;
+                isByName |= how is Match.Project or Match.HostAlone;
                 if (!targets.Contains(id))
                 {
                     targets.Add(id);
@@ -72,7 +79,10 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
 
                 reaches |= hosts.Serves(endpoint.Host, caller.Scope);
                 isSoft &= isMember || ExternalHosts.IsTelemetry(endpoint.Host) || ComponentKinds.TakesTelemetry(graph.Find(id)!);
-                graph.CountEndpoint(resolved: how != Match.HostAlone);
+                if (how != Match.Open)
+                {
+                    graph.CountEndpoint(resolved: how != Match.HostAlone);
+                }
             }
             else if (listMissing)
             {
@@ -88,7 +98,7 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
     /// What a manifest calls so; else, where only the platform could answer to the name, the project of that name; else an outside host. Without
     /// any manifest each name is a host.
     /// </summary>
-    private (string Id, Match How)? Find(EndpointAddress endpoint, Caller caller, ImmutableArray<Evidence> evidence)
+    private (string Id, Match How)? Find(EndpointAddress endpoint, Caller caller, ImmutableArray<Evidence> evidence, bool isAddress)
     {
         if ((hosts.Find(endpoint.Host, caller.Scope) ?? DaprAppAt(endpoint, caller)) is { } found)
         {
@@ -106,6 +116,11 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
         if (isPlatformName && projects.Find(endpoint.Host, caller, evidence[^1].At.Path) is { } project)
         {
             return (project, Match.Project);
+        }
+
+        if (isAddress && graph.Ends?.Need(endpoint, caller, evidence[^1]) is { } open)
+        {
+            return (open, Match.Open);
         }
 
         return isPlatformName && graph.Declaration.Kind != TargetKind.Code ? null

@@ -134,6 +134,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             Phase = phase,
             IsOfOwnEndpoints = dependency.IsOfOwnEndpoints,
             Reaches = linked.Reaches,
+            BasePath = graph.Ends is not null && linked.Targets.Any(OpenEnds.IsHost) ? endpoints[0].Path : null,
             Client = StoreLimits.LimitsFromSettings(dependency, setting),
             Evidence = chain,
             Unknowns = strength == Strength.Unknown ? dependency.Unknowns : [],

@@ -109,7 +109,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         else
         {
             var host = SettingFactory.Create("Url", name.Contains("://", StringComparison.Ordinal) ? name : "http://" + name, []);
-            AddAddress(call with { Technology = Technology.Http }, graph.DaprApps.Count == 0 || name.Contains(':') ? host : SettingFactory.Missing(name, $"no program of this target has the app id '{name}'", []));
+            AddAddress(call with { Technology = Technology.Http }, graph.DaprApps.Count == 0 || graph.Ends is not null || name.Contains(':') ? host : SettingFactory.Missing(name, $"no program of this target has the app id '{name}'", []));
         }
     }
 

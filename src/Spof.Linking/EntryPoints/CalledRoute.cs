@@ -6,9 +6,12 @@ internal static class CalledRoute
     /// <summary>The groups that hold the routes which fit a call best; none where no route fits.</summary>
     /// <param name="groups">All routes of the called program.</param>
     /// <param name="called">Method and path as the caller writes them; null where its code does not show them.</param>
-    public static ImmutableArray<RouteGroup> GroupsFor(IEnumerable<RouteGroup> groups, string? called)
+    public static ImmutableArray<RouteGroup> GroupsFor(IEnumerable<RouteGroup> groups, string? called) => GroupsFor(groups, g => g.Routes, called);
+
+    /// <summary>The same for any groups of routes.</summary>
+    public static ImmutableArray<T> GroupsFor<T>(IEnumerable<T> groups, Func<T, ImmutableArray<string>> routesOf, string? called)
     {
-        var fitting = called is null ? [] : groups.SelectMany(g => g.Routes, (g, r) => (Group: g, Fit: FitOf(called, r))).Where(f => f.Fit > 0).ToArray();
+        var fitting = called is null ? [] : groups.SelectMany(g => routesOf(g), (g, r) => (Group: g, Fit: FitOf(called, r))).Where(f => f.Fit > 0).ToArray();
         return [.. fitting.Where(f => f.Fit == fitting.Max(o => o.Fit)).Select(f => f.Group).Distinct()];
     }
 

@@ -12,7 +12,8 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
     /// <summary>A program with more groups is judged as a whole: nobody would read them.</summary>
     private const int MaxGroups = 40;
 
-    private const string AnyRoute = "#any route";
+    /// <summary>What follows the id of a program in that of all its routes together.</summary>
+    public const string AnyRoute = "#any route";
 
     /// <summary>By the id of a program; empty for one that stays whole.</summary>
     private readonly Dictionary<string, IReadOnlyList<RouteGroup>> _groups = new(StringComparer.Ordinal);
@@ -32,10 +33,13 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 
         var working = WorkBesideRequests.Find(graph, entryPoints).ToList();
         working.ForEach(w => _work.Add(w.Program.Id, w.Entries));
-        foreach (var program in answering.OfType<Component>().Concat(working.Select(w => w.Program)))
+        foreach (var program in answering.OfType<Component>().Concat(working.Select(w => w.Program)).Concat(graph.Ends is null ? [] : graph.Components.ToArray()))
         {
             Divide(program);
         }
+
+        // Other repositories may call any program.
+        graph.Ends?.Parts.AddRange(_groups.SelectMany(p => p.Value, (p, g) => new ServedPart(p.Key + AnyRoute, IdOf(p.Key, g), g.Routes)));
 
         return
         [
@@ -77,9 +81,9 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             _groups[program.Id] = groups;
             TakeApart(program, asked, groups, []);
         }
-        else if (work.Length > 0 && asked.Length > 0)
+        else if ((work.Length > 0 && asked.Length > 0) || (groups is [var all] && all.Needs.Any(n => n.Route is not null)))
         {
-            // Its routes stay one entry point, and its work does not stop with what they alone need.
+            // Its routes stay one entry point, and its work does not stop with what they alone need, nor they with other routes of what they call.
             TakeApart(program, asked, [], groups is [var only] ? only.Needs : asked.Select(d => d with { Phase = Phase.Request }));
         }
 
@@ -112,12 +116,16 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         var component => component,
     };
 
-    private RouteGroup[] GroupsOf(Component program, ProgramEntry[] routes, Dependency[] edges)
+    /// <summary>Routes that call different routes of another repository are kept apart, as long as that makes few groups.</summary>
+    private RouteGroup[] GroupsOf(Component program, ProgramEntry[] routes, Dependency[] edges) =>
+        GroupsOf(program, routes, edges, KeyOf) is var fine && (fine.Length <= MaxGroups || graph.Ends is null) ? fine : GroupsOf(program, routes, edges, need => KeyOf(need with { Route = null }));
+
+    private RouteGroup[] GroupsOf(Component program, ProgramEntry[] routes, Dependency[] edges, Func<Dependency, string> keyOf)
     {
         var groups = routes.Select(r => (Route: r, Needs: edges.SelectMany(e => NeedsOf(r, e)).ToArray()))
             .GroupBy(r => (
                 Stated: _stated.Find(s => s.Program == program.Id && IsMeant(s.Setting, r.Route.Name)).Setting,
-                Needs: string.Join(',', r.Needs.Where(n => n.Strength != Strength.Soft).Select(KeyOf))))
+                Needs: string.Join(',', r.Needs.Where(n => n.Strength != Strength.Soft).Select(keyOf))))
             .Select(g => new RouteGroup(g.First().Route.Name, [.. g.Select(r => r.Route.Name)], [.. g.SelectMany(r => r.Needs).DistinctBy(Text)], g.Key.Stated))
             .ToArray();
         // Two routes may be shown alike, where a part of their path is hidden.
@@ -148,7 +156,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 
     private static string KeyOf(Dependency need) => (int)need.Strength + Text(need);
 
-    private static string Text(Dependency need) => string.Join('|', need.Code) + ">" + string.Join('|', need.Targets);
+    private static string Text(Dependency need) => string.Join('|', need.Code) + ">" + string.Join('|', need.Targets) + need.Route;
 
     /// <summary>The edge as one route has it: none where the route does not ask, several where it calls several routes of another program.</summary>
     private IEnumerable<Dependency> NeedsOf(ProgramEntry route, Dependency edge)
@@ -169,7 +177,9 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             }
         }
 
-        return [NeedOf(needs.MaxBy(n => n.Level)!, edge)];
+        return edge.Targets is [var host] && graph.Ends is not null && OpenEnds.MayBeOurs(host)
+            ? needs.GroupBy(n => n.Route).Select(same => NeedOf(same.MaxBy(n => n.Level)!, edge) with { Route = same.Key })
+            : [NeedOf(needs.MaxBy(n => n.Level)!, edge)];
     }
 
     private static Dependency NeedOf(EntryNeed need, Dependency edge)

@@ -66,7 +66,7 @@ internal static class ExternalHosts
         _ => null,
     };
 
-    private static ComponentKind KindOf(EndpointAddress address, string? technology) =>
+    public static ComponentKind KindOf(EndpointAddress address, string? technology) =>
         technology is { } t && ComponentKinds.OfClient(t) is { } byClient ? byClient.Kind
         : address.Port is { } port && ComponentKinds.OfPort(port) is { } byPort ? byPort.Kind
         : ComponentKind.Workload;

@@ -5,8 +5,6 @@ namespace Spof.Linking;
 /// <summary>Finds the component that answers to a host name inside one target.</summary>
 internal sealed class HostResolver
 {
-    private const string ClusterSuffix = ".svc.cluster.local";
-
     private readonly TargetGraph _graph;
     private readonly Dictionary<(string Scope, string Name), string> _byName = [];
     private readonly Dictionary<string, string> _absolute = new(StringComparer.OrdinalIgnoreCase);
@@ -60,8 +58,7 @@ internal sealed class HostResolver
             return null;
         }
 
-        var name = Strip(Strip(Strip(host, ClusterSuffix), ".svc.cluster"), ".svc");
-        var parts = name.Split('.');
+        var parts = WithoutClusterDomain(host).Split('.');
         return parts.Length switch
         {
             1 => Lookup(scope, parts[0]),
@@ -70,6 +67,9 @@ internal sealed class HostResolver
             _ => null,
         };
     }
+
+    /// <summary><c>orders.shop</c> of <c>orders.shop.svc.cluster.local</c>.</summary>
+    public static string WithoutClusterDomain(string host) => Strip(Strip(Strip(host, ".svc.cluster.local"), ".svc.cluster"), ".svc");
 
     /// <summary>True when the text could be a name in this target: a name without dots, or of the platform's DNS.</summary>
     public bool IsPlatformName(string host) =>
@@ -145,7 +145,8 @@ internal sealed class HostResolver
 
         // An alias is taken out before it is followed, so one that leads back to itself leads nowhere.
         if (!_aliases.Remove(key, out var alias)
-            || (Find(alias.External!.Host, alias.Scope) ?? ExternalHosts.GetOrAdd(_graph, alias.External, null, alias.At)) is not { } target)
+            || (Find(alias.External!.Host, alias.Scope) ?? _graph.Ends?.Need(alias.External, new(alias.Id, alias.Scope), alias.At)
+                ?? ExternalHosts.GetOrAdd(_graph, alias.External, null, alias.At)) is not { } target)
         {
             return null;
         }

@@ -57,6 +57,9 @@ public sealed record CodeProject
     /// <summary>Paths of the projects that it references directly, relative to the scanned root.</summary>
     public ImmutableArray<string> References { get; init; } = [];
 
+    /// <summary>Ids of the packages that its project file references.</summary>
+    public ImmutableArray<string> Packages { get; init; } = [];
+
     /// <summary>Paths of the solutions that list it, relative to the scanned root.</summary>
     public ImmutableArray<string> Solutions { get; init; } = [];
 

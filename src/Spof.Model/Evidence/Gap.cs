@@ -29,6 +29,9 @@ public enum GapSubject
 
     /// <summary>What it takes to render a chart or an overlay: values, or parts from elsewhere.</summary>
     Rendering,
+
+    /// <summary>A whole repository of a merged system.</summary>
+    Repository,
 }
 
 /// <summary>An input, or a part of one, that was not read. Nothing is skipped without one.</summary>

@@ -12,6 +12,9 @@ internal sealed record SpofDocument
 
     public required string Environment { get; init; }
 
+    /// <summary>What a merged system is made of; absent after the scan of one repository.</summary>
+    public ImmutableArray<SourceRepository>? Repositories { get; init; }
+
     public ImmutableArray<InputFile> Inputs { get; init; } = [];
 
     public ImmutableArray<Gap> Gaps { get; init; } = [];

@@ -13,7 +13,10 @@ public static class SpofJson
     /// <summary>Version of the layout. A reader refuses another major version; a minor version only adds.</summary>
     public const string SchemaVersion = "1.0";
 
-    internal static readonly JsonSerializerOptions Options = CreateOptions();
+    /// <summary>For one line.</summary>
+    internal static readonly JsonSerializerOptions Compact = CreateCompact();
+
+    internal static readonly JsonSerializerOptions Options = CreateIndented(Compact);
 
     private static readonly JsonWriterOptions WriterOptions = new()
     {
@@ -55,7 +58,7 @@ public static class SpofJson
         return FromDocument(document);
     }
 
-    private static JsonSerializerOptions CreateOptions()
+    private static JsonSerializerOptions CreateCompact()
     {
         var compact = new JsonSerializerOptions
         {
@@ -72,6 +75,11 @@ public static class SpofJson
         }
 
         compact.MakeReadOnly();
+        return compact;
+    }
+
+    private static JsonSerializerOptions CreateIndented(JsonSerializerOptions compact)
+    {
         return new JsonSerializerOptions(compact)
         {
             WriteIndented = true,
@@ -98,6 +106,7 @@ public static class SpofJson
                 new OneLineConverter<LeftOut>(compact),
                 new OneLineConverter<Overload>(compact),
                 new OneLineConverter<Remark>(compact),
+                new OneLineConverter<SourceRepository>(compact),
                 new OneLineConverter<SurvivorLoad>(compact),
                 new OneLineConverter<Unknown>(compact),
             },
@@ -124,6 +133,7 @@ public static class SpofJson
             Tool = new ToolDocument("spof", ToolVersion()),
             System = system.Name,
             Environment = system.Environment,
+            Repositories = system.Repositories.IsEmpty ? null : system.Repositories,
             Inputs = system.Inputs,
             Gaps = system.Gaps,
             Remarks = system.Remarks,
@@ -172,6 +182,7 @@ public static class SpofJson
         {
             Name = document.System,
             Environment = document.Environment,
+            Repositories = document.Repositories ?? [],
             Inputs = document.Inputs,
             Gaps = document.Gaps,
             Remarks = document.Remarks,

@@ -10,6 +10,8 @@ namespace Spof.Model.Json;
 [JsonSerializable(typeof(BaselineDocument))]
 [JsonSerializable(typeof(CodeModel))]
 [JsonSerializable(typeof(ProgramWork))]
+[JsonSerializable(typeof(FragmentHead))]
+[JsonSerializable(typeof(FragmentBody))]
 internal sealed partial class SpofJsonTypes : JsonSerializerContext
 {
     /// <summary>Every enumeration is written by name.</summary>
@@ -18,7 +20,7 @@ internal sealed partial class SpofJsonTypes : JsonSerializerContext
         Names<Access>(), Names<AcceptanceState>(), Names<AddressOrigin>(), Names<AnswerBasis>(), Names<AnswerPart>(), Names<Certainty>(),
         Names<ComponentKind>(), Names<Confidence>(), Names<DomainKind>(), Names<EntryKind>(), Names<EntryPointKind>(), Names<EvidenceLayer>(), Names<ExposureKind>(),
         Names<FailoverKind>(), Names<FailureClass>(), Names<FallbackKind>(), Names<FigureGrade>(), Names<FindingLevel>(), Names<FixKind>(),
-        Names<GapKind>(), Names<GapSubject>(), Names<JointCause>(), Names<LoadSource>(), Names<LoadVerdict>(), Names<Mode>(), Names<NeedLevel>(), Names<Phase>(), Names<ProjectKind>(),
+        Names<GapKind>(), Names<GapSubject>(), Names<JointCause>(), Names<LoadSource>(), Names<LoadVerdict>(), Names<Mode>(), Names<NameKind>(), Names<NeedLevel>(), Names<Phase>(), Names<ProjectKind>(),
         Names<Relocation>(), Names<ReplicationStyle>(), Names<SelfRepair>(), Names<SharedPartKind>(), Names<Strength>(),
         Names<TargetKind>(), Names<TargetRole>(), Names<UpdateStyle>(), Names<Verdict>(), Names<WeaknessKind>(),
     ];

@@ -8,6 +8,9 @@ public sealed record SpofSettings
     /// <summary>Name of the system in reports.</summary>
     public string? System { get; init; }
 
+    /// <summary>Who answers for the repository in a merged system; null to ask Backstage and CODEOWNERS.</summary>
+    public string? Owner { get; init; }
+
     /// <summary>Environment that chooses overlays; null for each workload's own, or Production.</summary>
     public string? Environment { get; init; }
 

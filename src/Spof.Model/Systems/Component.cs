@@ -153,6 +153,9 @@ public sealed record Component
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? PartOf { get; init; }
 
+    /// <summary>In a merged system: name of the repository that declares it; null for an outside host.</summary>
+    public string? Repository { get; init; }
+
     /// <summary>Ids of the projects whose code runs in it.</summary>
     public ImmutableArray<string> Projects { get; init; } = [];
 

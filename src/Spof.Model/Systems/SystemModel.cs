@@ -18,6 +18,9 @@ public sealed record SystemModel
     /// <summary>Other values and overlays of what is judged.</summary>
     public ImmutableArray<Variant> Variants { get; init; } = [];
 
+    /// <summary>What a merged system is made of, in the order of the names; empty after the scan of one repository.</summary>
+    public ImmutableArray<SourceRepository> Repositories { get; init; } = [];
+
     public ImmutableArray<InputFile> Inputs { get; init; } = [];
 
     /// <summary>Inputs that are no C# project.</summary>
@@ -158,6 +161,12 @@ public sealed record Dependency
     public Access Reaches { get; init; } = Access.Both;
 
     public Resilience? Client { get; init; }
+
+    /// <summary>In a fragment, of a call that another repository may answer: the path of its address; null where that has none.</summary>
+    public string? BasePath { get; init; }
+
+    /// <summary>The same: the route that it asks for, such as <c>GET /orders/{id}</c>; null where the code does not show it.</summary>
+    public string? Route { get; init; }
 
     /// <summary>How a start does without it, where that is no matter of the caller's code; else null.</summary>
     public Remedy? StartFix { get; init; }

@@ -16,6 +16,8 @@ internal sealed class PageContent(Assessment assessment, string version)
         .. assessment.System.JudgedTargets.DefaultIfEmpty(new() { Id = "", Name = "", Kind = TargetKind.Code }).Select(t => (t, new ComponentMap(t))),
     ];
 
+    private readonly Ownership _ownership = new(assessment.System);
+
     public PageTarget[] Overview() => Array.ConvertAll(_judged, one => Overview(one.Target, one.Map));
 
     public PageDetails[] Details() => Array.ConvertAll(_judged, one => Details(one.Target, one.Map));
@@ -23,7 +25,7 @@ internal sealed class PageContent(Assessment assessment, string version)
     private PageFinding Describe(Finding finding) => new(
         Words.HowToAccept(finding), finding.RuleId, Words.Describe<FindingLevel>(finding.Level), Words.StateOf(finding, assessment), finding.NodeId, finding.NodeName, finding.Message, finding.Fix,
         string.Join("; ", finding.Unknowns.Take(3).Select(unknown => "not known is " + Words.Describe(unknown)).Prepend(finding.LevelReason)),
-        [.. finding.Chain.Select(hop => new PageHop(Words.Describe(hop.Layer), $"{hop.At}", hop.Text, hop.How == Certainty.Inferred))]);
+        [.. finding.Chain.Select(hop => new PageHop(Words.Describe(hop.Layer), $"{hop.At}", hop.Text, hop.How == Certainty.Inferred, Words.Describe(_ownership.At(hop.At))))]);
 
     private List<Finding> FindingsOf(DeploymentTarget target) => [.. assessment.JudgedFindings.Where(f => (f.TargetId ?? target.Id) == target.Id)];
 
@@ -52,7 +54,7 @@ internal sealed class PageContent(Assessment assessment, string version)
                 new("Known", known, "coverage"),
             ],
             Array.ConvertAll(map.Parts, part => new PagePart(part.Id, part.Name, Words.Describe(part.Kind), Words.Describe(part), part.CanFail ? part.Instances.Min : null, levels.GetValueOrDefault(part.Id),
-                [.. part.Placements.Where(p => !p.Shares.IsEmpty).MinBy(p => p.Kind)?.Shares ?? []])),
+                [.. part.Placements.Where(p => !p.Shares.IsEmpty).MinBy(p => p.Kind)?.Shares ?? []], Words.Describe(_ownership.OfComponent(part)))),
             [.. map.Edges.SelectMany(edge => new[] { edge.From, edge.To, (int)edge.Strength })],
             [.. target.Domains.Select(domain => new PageDomain(domain.Id, domain.Name, Words.Describe(domain.Kind), domain.ParentId, levels.GetValueOrDefault(domain.Id)))],
             [.. target.EntryPoints.Select(entry => new PageEntryPoint(entry.Name, entry.Tier))]);

@@ -11,7 +11,7 @@ internal sealed record PageTarget(string Name, string Headline, string Lead, Pag
 internal sealed record PageFigure(string Label, string Value, string Tab);
 
 /// <summary>A box of the map, with the worst level of the findings that it stops something alone, and the narrowest named domains that it runs in.</summary>
-internal sealed record PagePart(string Id, string Name, string Kind, string What, int? Instances, string? Level, DomainShare[] Shares);
+internal sealed record PagePart(string Id, string Name, string Kind, string What, int? Instances, string? Level, DomainShare[] Shares, string? Whose);
 
 internal sealed record PageDomain(string Id, string Name, string Kind, string? Parent, string? Level);
 
@@ -22,7 +22,7 @@ internal sealed record PageDetails(LossModel Model, Dictionary<string, int> Owne
 
 internal sealed record PageFinding(string Accept, string Rule, string Level, string? State, string Node, string Name, string Message, string Fix, string Basis, PageHop[] Chain);
 
-internal sealed record PageHop(string Layer, string At, string Text, bool IsInferred);
+internal sealed record PageHop(string Layer, string At, string Text, bool IsInferred, string? Whose);
 
 /// <summary>A change; with a model where it can be tried out in the page.</summary>
 internal sealed record PageFix(string Id, string Node, string Text, string Caution, string Effect, LossModel? Model);

@@ -3,8 +3,10 @@ using Spof.Analysis;
 namespace Spof.Reporting;
 
 /// <summary>The answer to "if this disappears, what stops?" for one target.</summary>
-public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatIfResult result)
+public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatIfResult result, Ownership? ownership = null)
 {
+    private readonly ILookup<string, Component> _components = target.Components.ToLookup(c => c.Id, StringComparer.Ordinal);
+
     private readonly Dictionary<string, string> _names = target.Components.Select(c => (c.Id, c.Name))
         .Concat(target.Domains.Select(d => (d.Id, d.Name)))
         .DistinctBy(n => n.Id)
@@ -14,12 +16,12 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
     {
         var entries = EntryPoints();
         output.WriteLine($"Target {SafeText.MakeSafe(target.Id)}{Words.Describe(target.Role)}");
-        output.WriteLine($"Gone: {string.Join(", ", result.Lost.Select(Gone))}");
+        output.WriteLine($"Gone: {string.Join(", ", result.Lost.Select(id => Gone(id) + Whose(id)))}");
         output.WriteLine(Summary(entries));
         output.WriteLine();
         foreach (var entry in entries)
         {
-            output.WriteLine($"  {Mark(entry.Now)} {Word(entry.Now),-17} {entry.Name}{entry.Detail}");
+            output.WriteLine($"  {Mark(entry.Now)} {Word(entry.Now),-17} {entry.Name}{entry.Detail}{Words.Whose(ownership?.At(entry.At))}");
         }
 
         WriteNotKnown();
@@ -35,7 +37,7 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
             foreach (var step in fallen)
             {
                 var cause = step.BecauseOf is { } id ? $"needs {Name(id)}" : "";
-                output.WriteLine($"  {step.Round}  {Name(step.ComponentId),-28} {Word(step.State),-17} {cause}");
+                output.WriteLine($"  {step.Round}  {Name(step.ComponentId),-28} {Word(step.State),-17} {cause}{Whose(step.ComponentId)}");
             }
         }
 
@@ -43,7 +45,7 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
     }
 
     /// <summary>How an entry point stands, and whether it could start again.</summary>
-    private sealed record Entry(string Name, EntryPointState Now, EntryPointState AtStart, string Detail)
+    private sealed record Entry(string Name, EntryPointState Now, EntryPointState AtStart, string Detail, SourcePosition? At)
     {
         /// <summary>True where it goes on, and would not come back after a restart.</summary>
         public bool IsOnlyHitAtStart => Now < EntryPointState.NotKnown && AtStart >= EntryPointState.PossiblyStopped;
@@ -57,7 +59,7 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
         static Entry Of(EntryPoint entryPoint, EntryPointOutcome[] outcomes)
         {
             var now = outcomes.Where(o => o.Mode != Mode.Start).Max(o => o.State);
-            var entry = new Entry(SafeText.MakeSafe(entryPoint.Name), now, outcomes.Where(o => o.Mode == Mode.Start).Select(o => o.State).DefaultIfEmpty().Max(), "");
+            var entry = new Entry(SafeText.MakeSafe(entryPoint.Name), now, outcomes.Where(o => o.Mode == Mode.Start).Select(o => o.State).DefaultIfEmpty().Max(), "", entryPoint.Evidence.FirstOrDefault()?.At);
             string[] modes = [.. outcomes.Where(o => o.State == now && now is not (EntryPointState.Up or EntryPointState.NotKnown)).Select(o => Words.Describe(o.Mode))];
             return entry with
             {
@@ -157,6 +159,8 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
     private string Gone(string id) => result.Partly.FirstOrDefault(p => p.ComponentId == id) is { } part
         ? $"{part.Lost} of {(part.Instances.IsUnknown ? "the" : part.Instances)} instances of {Name(id)}"
         : Name(id);
+
+    private string Whose(string id) => _components[id].FirstOrDefault() is { } component ? Words.Whose(ownership?.OfComponent(component)) : "";
 
     private string Name(string id) => SafeText.MakeSafe(_names.GetValueOrDefault(id, id));
 

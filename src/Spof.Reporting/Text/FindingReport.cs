@@ -33,7 +33,8 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
         WriteList("Not stopped", [.. finding.Survives.Select(id => Name(target, id)), .. unnamed > 0 ? new[] { $"and {unnamed} more" } : []]);
         WriteList("Not known whether they go on", finding.NotKnown.Select(id => Name(target, id)));
         WriteList("How the failure travels", finding.Witness.IsEmpty ? [] : [string.Join(" → ", finding.Witness)]);
-        WriteList("Evidence", finding.Chain.Select(e => $"{Words.Describe(e.Layer),-8} {e.At}  {e.Text}{(e.How == Certainty.Declared ? "" : $"  ({Words.Describe(e.How)})")}"));
+        var ownership = new Ownership(assessment.System);
+        WriteList("Evidence", finding.Chain.Select(e => $"{Words.Describe(e.Layer),-8} {e.At}  {e.Text}{(e.How == Certainty.Declared ? "" : $"  ({Words.Describe(e.How)})")}{Words.Whose(ownership.At(e.At))}"));
         WriteList("Unknown", finding.Unknowns.Select(Words.Describe));
         WriteList("Fix", [finding.Fix]);
         WriteList("What it wins", new FixEffects(assessment).EffectOfFix(finding) is { } effect ? [effect] : []);

@@ -17,6 +17,8 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
 
     private readonly bool _hasSeveralTargets = assessment.System.Targets.Count(t => t.Role == TargetRole.Judged) > 1;
 
+    private readonly Ownership _ownership = new(assessment.System);
+
     private readonly FixEffects _effects = new(assessment);
 
     /// <summary>In full: what stops, the chain that shows it, how to fix it and how to accept it.</summary>
@@ -51,7 +53,7 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
         foreach (var (hop, place) in shown.Zip(places))
         {
             var how = hop.How == Certainty.Inferred ? "  (inferred)" : "";
-            output.WriteLine($"{WrappedText.Indent}{Words.Describe(hop.Layer),-8}  {SafeText.MakeSafe(place).PadRight(width)}  {SafeText.MakeSafe(hop.Text, 100)}{how}");
+            output.WriteLine($"{WrappedText.Indent}{Words.Describe(hop.Layer),-8}  {SafeText.MakeSafe(place).PadRight(width)}  {SafeText.MakeSafe(hop.Text, 100)}{how}{Words.Whose(_ownership.At(hop.At))}");
         }
 
         if (shown.Length < finding.Chain.Length)

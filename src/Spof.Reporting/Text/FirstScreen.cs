@@ -51,6 +51,7 @@ public sealed class FirstScreen(TextWriter output, Assessment assessment, Screen
         var first = open.FirstOrDefault(f => f.Class is FailureClass.Instance or FailureClass.ThirdParty) ?? open.FirstOrDefault();
         string[] next =
         [
+            .. commands.KeepResult is { } keep ? new[] { keep } : [],
             .. first is null ? [] : new[] { commands.Explain(first.Class is null ? first.Fingerprint[..8] : first.NodeName) },
             .. first?.Class is null ? [] : new[] { commands.Fail(first.NodeName) },
             .. assessment.System.Targets.IsEmpty ? [] : new[] { commands.Scan("-v", open.Length > 0 ? "normal" : "detailed") },

@@ -6,8 +6,16 @@ namespace Spof.Reporting;
 /// <param name="Options">Options of the scan that decided its answer; a flag has no value.</param>
 public sealed record NextCommands(string? Path, string? ResultFile, ImmutableArray<(string Name, string? Value)> Options)
 {
+    private const string UsualResult = "spof.json";
+
     /// <summary>After a scan of the current folder without options.</summary>
     public static NextCommands Default { get; } = new(null, null, []);
+
+    /// <summary>The arguments of the merge that the answer comes from; null after a scan.</summary>
+    public ImmutableArray<string>? Merge { get; init; }
+
+    /// <summary>After a merge that has kept no result, the command that keeps one: further questions need it. Else null.</summary>
+    public string? KeepResult => Merge is not null && ResultFile is null ? Scan("-o", UsualResult) : null;
 
     /// <summary>Explains a finding or what was found about a node, from the result file where there is one.</summary>
     /// <param name="what">Fingerprint, or name of the node.</param>
@@ -26,14 +34,15 @@ public sealed record NextCommands(string? Path, string? ResultFile, ImmutableArr
     public string Fail(string node, string fix) => Join(["spof", "fail", node, "--with-fix", fix, .. Source()]);
 
     /// <summary>The same scan with one more option.</summary>
-    public string Scan(string option, string value) =>
-        Join(["spof", "scan", .. Path is null ? [] : new[] { Path }, .. Carried(option), option, value]);
+    public string Scan(string option, string value) => Join([.. Same(), .. Carried(option), option, value]);
 
     /// <summary>The same scan with one more flag.</summary>
-    public string Scan(string flag) => Join(["spof", "scan", .. Path is null ? [] : new[] { Path }, .. Carried(flag), flag]);
+    public string Scan(string flag) => Join([.. Same(), .. Carried(flag), flag]);
+
+    private string[] Same() => Merge is { } arguments ? ["spof", "merge", .. arguments] : Path is null ? ["spof", "scan"] : ["spof", "scan", Path];
 
     /// <summary>The result file where there is one, else the same scan.</summary>
-    private IEnumerable<string> Source() => ResultFile is { } file ? ["--from", file] : [.. Path is null ? [] : new[] { "--path", Path }, .. Carried(null)];
+    private IEnumerable<string> Source() => (ResultFile ?? (Merge is null ? null : UsualResult)) is { } file ? ["--from", file] : [.. Path is null ? [] : new[] { "--path", Path }, .. Carried(null)];
 
     private IEnumerable<string> Carried(string? replaced) => Options
         .Where(o => o.Name != replaced)

@@ -29,10 +29,11 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
     {
         var projects = Words.Count(_system.Projects.Length, "project", "projects");
         var share = Math.Floor((_system.Coverage.Share ?? 0) * 100);
-        string[] sources = [.. _judged.Select(DeployedBy).Distinct()];
+        var repositories = Words.Count(_system.Repositories.Length, "repository", "repositories");
+        string[] sources = [.. _system.Repositories.IsEmpty ? _judged.Select(DeployedBy).Distinct() : [repositories]];
         var (judged, known) = assessment.Basis switch
         {
-            AnswerBasis.Deployment => ($", as {Words.List(sources, 3)} {(sources.Length > 1 ? "deploy" : "deploys")} it", share == 100 ? "all read and linked" : $"{share} % known"),
+            AnswerBasis.Deployment => ($", as {Words.List(sources, 3)} {(sources.Length > 1 || _system.Repositories.Length > 1 ? "deploy" : "deploys")} it", share == 100 ? "all read and linked" : $"{share} % known"),
             AnswerBasis.CodeAlone => (", from its code alone", "nothing here deploys it"),
             _ => (!_system.Projects.IsEmpty && _judged.All(t => t.Kind == TargetKind.Code) ? ", from its code alone" : "", $"{share} % known: no verdict"),
         };
@@ -76,7 +77,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
     /// <summary>What the answer lacks comes before what it says.</summary>
     private void WriteMissing()
     {
-        string[] lines = [.. Unread(), .. NotRendered(), .. StandIns(), .. NotLinked(), .. Unreached(), .. Broken()];
+        string[] lines = [.. Repositories(), .. Unread(), .. NotRendered(), .. StandIns(), .. NotLinked(), .. Unreached(), .. Broken()];
         foreach (var line in lines)
         {
             output.WriteFilled("  ", line, screen.Width);
@@ -88,6 +89,9 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
             output.WriteLine();
         }
     }
+
+    private IEnumerable<string> Repositories() => _system.Gaps.Where(g => g.Subject == GapSubject.Repository).Select(g => g.At.Path).ToArray() is [_, ..] missing
+        ? [$"{missing.Length} of {_system.Repositories.Length} repositories {(missing.Length == 1 ? "was" : "were")} not read: {Words.List(missing, 4)}."] : [];
 
     private IEnumerable<string> Unread()
     {
@@ -120,7 +124,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
 
     private IEnumerable<string> Broken()
     {
-        Gap[] errors = [.. _system.Gaps.Where(g => g.IsError)];
+        Gap[] errors = [.. _system.Gaps.Where(g => g is { IsError: true, Subject: not GapSubject.Repository })];
         if (errors.Length > 0)
         {
             yield return $"{(errors.Length == 1 ? "1 input is" : $"{errors.Length} inputs are")} broken: {errors[0].At}: {errors[0].Reason.TrimEnd('.')}.{(errors.Length == 1 ? "" : $" And {errors.Length - 1} more.")}";

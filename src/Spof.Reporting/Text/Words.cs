@@ -125,4 +125,11 @@ internal static class Words
 
         return string.Join(", ", parts);
     }
+
+    /// <summary>Such as "payments, @acme/payments"; null for what lies in no repository of a merged system.</summary>
+    public static string? Describe((string Repository, string? Owner)? whose) =>
+        whose is var (repository, owner) ? SafeText.MakeSafe($"{repository}, {owner ?? "no owner"}") : null;
+
+    /// <summary>The same as it stands at the end of a line; else empty.</summary>
+    public static string Whose((string Repository, string? Owner)? whose) => Describe(whose) is { } text ? $"  [{text}]" : "";
 }

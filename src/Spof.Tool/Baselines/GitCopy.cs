@@ -1,8 +1,8 @@
-using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using Spof.Files;
+using static Spof.Tool.Git;
 
 namespace Spof.Tool.Baselines;
 
@@ -66,37 +66,6 @@ internal sealed class GitCopy : IDisposable
     }
 
     public void Dispose() => _temporary.Delete(recursive: true);
-
-    private static Process Start(string folder, params string[] arguments)
-    {
-        var start = new ProcessStartInfo("git", ["-C", folder, "-c", "core.fsmonitor=false", .. arguments])
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            StandardOutputEncoding = Encoding.UTF8,
-            Environment = { ["GIT_NO_LAZY_FETCH"] = "1", ["GIT_ALLOW_PROTOCOL"] = "none", ["GIT_OPTIONAL_LOCKS"] = "0" },
-        };
-        try
-        {
-            var git = Process.Start(start)!;
-            git.BeginErrorReadLine();
-            return git;
-        }
-        catch (Win32Exception)
-        {
-            throw new UserError("git is not installed; compare with the result of an earlier scan instead");
-        }
-    }
-
-    /// <summary>Null where git fails.</summary>
-    private static string? Ask(string folder, params string[] arguments)
-    {
-        using var git = Start(folder, arguments);
-        var answer = git.StandardOutput.ReadToEnd();
-        git.WaitForExit();
-        return git.ExitCode == 0 ? answer : null;
-    }
 
     /// <summary>Null where git does not have it.</summary>
     private static byte[]? ReadObject(Process git, string name)

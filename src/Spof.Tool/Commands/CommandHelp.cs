@@ -39,6 +39,13 @@ internal static class CommandHelp
         ["init"] = [("spof init --ci github", "a gate that is green today, and red for what gets worse")],
         ["config"] = [("spof config show --origin", "each setting, and who says so")],
         ["completions"] = [("spof completions bash", "its first line says where it goes")],
+        ["fragment"] = [("spof fragment -o payments.spof.gz", "this repository, in its own pipeline")],
+        ["merge"] =
+        [
+            ("spof merge work -o org.json -o org.html", "all repositories of a fleet as one system"),
+            ("spof merge work --changed payments.spof.gz", "what one repository's change can reach"),
+        ],
+        ["fleet"] = [("spof fleet scan --repos repos.txt --work work --shard auto --resume", ""), ("spof fleet status work", "")],
         ["mcp"] = [("spof mcp src/Shop.slnx", "the command that an assistant starts")],
         ["faulttree"] = [("spof faulttree plant.xml --order 2", "single events and pairs that cause the top event")],
     };

@@ -72,7 +72,7 @@ internal static class FailCommand
 
             foreach (var (target, result) in answers)
             {
-                new FailReport(stdout, target, result).Write();
+                new FailReport(stdout, target, result, new(assessment.System)).Write();
             }
 
             foreach (var (target, problem) in problems)

@@ -6,6 +6,9 @@ namespace Spof.Tool.Output;
 /// </summary>
 internal static class OutputFile
 {
+    /// <summary>How the name of a file ends while it is written.</summary>
+    public const string Unfinished = ".partial";
+
     /// <exception cref="IOException">The path cannot be written.</exception>
     public static void Write(string path, Action<Stream> write)
     {
@@ -23,7 +26,9 @@ internal static class OutputFile
         }
 
         Directory.CreateDirectory(Path.GetDirectoryName(target)!);
-        var partial = $"{target}.{Environment.ProcessId}.partial";
+
+        // Not by the id of the process: on a shared disk, those of two machines or containers may be the same.
+        var partial = $"{target}.{Guid.NewGuid():N}{Unfinished}";
         try
         {
             using (var file = File.Create(partial))

@@ -10,13 +10,18 @@ internal static class Scan
 {
     public static async Task<Assessment> RunAsync(ScanRequest request, IProgress<CodeProgress>? progress, CancellationToken cancellationToken)
     {
-        var system = await ReadAsync(request, progress, cancellationToken);
+        var system = await ReadAsync(request, progress, Linker.Link, linked => linked, cancellationToken);
         var assessment = SystemAnalyzer.Analyse(system, new AnalysisOptions { MaxOrder = request.MaxOrder, LoadFactor = request.LoadFactor }, cancellationToken);
         return SystemAnalyzer.JudgeBySettings(assessment, request.Settings, request.Risks, request.Today);
     }
 
+    /// <summary>Reads a repository, and links it as one part of a larger system.</summary>
+    public static Task<OpenSystem> ReadOpenAsync(ScanRequest request, IProgress<CodeProgress>? progress, CancellationToken cancellationToken) =>
+        ReadAsync(request, progress, Linker.LinkOpen, linked => linked.System, cancellationToken);
+
     /// <summary>Reads and links. What was read stays behind here: of a large system it would fill the memory beside the answer.</summary>
-    private static async Task<SystemModel> ReadAsync(ScanRequest request, IProgress<CodeProgress>? progress, CancellationToken cancellationToken)
+    private static async Task<T> ReadAsync<T>(
+        ScanRequest request, IProgress<CodeProgress>? progress, Func<CodeModel, ManifestModel, LinkOptions, T> link, Func<T, SystemModel> systemOf, CancellationToken cancellationToken)
     {
         var manifests = Task.Run(() => ManifestReader.Read(ManifestOptions(request), cancellationToken), cancellationToken);
         var code = await ReadCodeAsync(request, progress, cancellationToken);
@@ -28,16 +33,17 @@ internal static class Scan
 
         RefuseUnknownEnvironment(request, code, declared);
         CollectWhatWasRead();
-        var system = Linker.Link(code, declared, new LinkOptions
+        var linked = link(code, declared, new LinkOptions
         {
             SystemName = SystemName(request, code),
             Settings = request.Settings,
             Environment = request.Environment,
             JudgedTarget = request.Target,
         });
+        var system = systemOf(linked);
         return request.Target is { } target && system.Targets.All(t => t.Role != TargetRole.Judged)
             ? throw new UserError($"there is no target '{target}'; found: {string.Join(", ", system.Targets.Select(t => t.Id).Concat(system.Variants.Select(v => v.Id)))}")
-            : system;
+            : linked;
     }
 
     /// <summary>Where there is a choice, the default would be judged in place of an environment that is misspelt.</summary>

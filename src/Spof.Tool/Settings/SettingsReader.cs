@@ -15,7 +15,7 @@ internal static class SettingsReader
             return SpofSettings.Default;
         }
 
-        CheckKeys(root, "the file", "version", "system", "inputs", "entryPoints", "nodes", "links", "rules", "gate");
+        CheckKeys(root, "the file", "version", "system", "owner", "inputs", "entryPoints", "nodes", "links", "rules", "gate");
         if (root["version"] is { } version && version.Integer != 1)
         {
             throw new SettingsException(version.At, "this version of the tool reads 'version: 1'");
@@ -27,6 +27,7 @@ internal static class SettingsReader
         var settings = new SpofSettings
         {
             System = OptionalText(root, "system"),
+            Owner = OptionalText(root, "owner"),
             Environment = OptionalText(inputs, "environment"),
             Include = Texts(manifests, "include"),
             Exclude = Texts(manifests, "exclude"),

@@ -55,14 +55,11 @@ internal sealed class SmallSystem
     /// <summary>The entry of a container that sets one variable.</summary>
     public static string Variable(string name, string value) => $"env: [{{ name: {name}, value: {JsonSerializer.Serialize(value)} }}]";
 
+    public TemporaryFolder WriteTo(TemporaryFolder folder, string below) => _files.Aggregate(folder, (all, file) => all.With(Path.Join(below, file.Key), file.Value));
+
     public async Task<Assessment> ScanAsync()
     {
-        using var folder = new TemporaryFolder();
-        foreach (var (path, text) in _files)
-        {
-            folder.With(path, text);
-        }
-
+        using var folder = WriteTo(new TemporaryFolder(), "");
         var assessment = await Scan.RunAsync(new ScanRequest { Folder = folder.Root, Root = folder.Root, Settings = SpofSettings.Default }, null, TestContext.Current.CancellationToken);
         Assert.DoesNotContain(assessment.System.Gaps, g => g is { Kind: GapKind.Error, Deploys: null });
         return assessment;

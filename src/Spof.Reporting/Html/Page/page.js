@@ -108,7 +108,7 @@ function selection() {
   connect(target);
   const lost = losses.get(node.id), fixes = (target.fixes ?? []).filter(one => one.node === node.id && one.model);
   const links = (title, edges, end) => edges?.length > 0 && [h('h3', title), pagedList('div.row', edges, edge => button(undefined, edge[end].name, () => go({ part: edge[end].id }), { class: 'link' }), 6)];
-  return h('section.sheet.selection', h('h2', node.name), h('p.faint', node.what ?? node.kind), outcome && h('p.verdict', verdict()),
+  return h('section.sheet.selection', h('h2', node.name), h('p.faint', node.what ?? node.kind, node.whose && ` · ${node.whose}`), outcome && h('p.verdict', verdict()),
     h('div.row.actions',
       button('lose', lost === 0 ? 'Bring it back' : 'Make it disappear', () => (lost === 0 ? restore : lose)(node.id), { class: lost === 0 ? undefined : 'primary' }),
       lost !== 0 && node.instances > (lost ?? 0) + 1 && button('one', 'Lose one instance', () => go({ one: [...state.getAll('one'), node.id] }))),
@@ -151,7 +151,7 @@ function onMapKey(event) {
 const findingRow = (finding, isOpen) => h('details', { open: isOpen ? '' : undefined },
   h('summary', mark(finding.level, finding.level), h('b', finding.name), h('span', finding.state && h('em', finding.state), finding.message)),
   h('div.evidence',
-    h('ol.chain', finding.chain.map(hop => h(hop.isInferred ? 'li.inferred' : 'li', h('small', `${hop.layer} · ${hop.at}${hop.isInferred ? ' · inferred' : ''}`), h('code', hop.text)))),
+    h('ol.chain', finding.chain.map(hop => h(hop.isInferred ? 'li.inferred' : 'li', h('small', `${hop.layer} · ${hop.at}${hop.isInferred ? ' · inferred' : ''}${hop.whose ? ` · ${hop.whose}` : ''}`), h('code', hop.text)))),
     h('div', h('h3', 'What to do'), h('p', finding.fix), h('h3', `${finding.rule}, and why it has this level`), h('p.faint', finding.basis),
       h('h3', 'To accept it'), h('code', finding.accept),
       target.nodes.has(finding.node) && h('div.row.actions.controls', button(undefined, 'Make it disappear', () => lose(finding.node), { class: 'primary' })))));

@@ -1,0 +1,34 @@
+using Spof.Analysis.Findings;
+
+namespace Spof.Analysis.Acceptances;
+
+/// <summary>
+/// What the owners of one repository have decided, in a system of many. It holds for what stops their own entry points: they could not know what stops those of others.
+/// </summary>
+internal static class RepositoryDecisions
+{
+    public static Assessment Apply(Assessment assessment, IReadOnlyCollection<Fragment> fragments, DateOnly today)
+    {
+        var ownership = new Ownership(assessment.System);
+        var entryPoints = assessment.System.Targets.SelectMany(t => t.EntryPoints).ToDictionary(e => e.Id, e => ownership.At(e.Evidence.FirstOrDefault()?.At)?.Repository);
+        var own = entryPoints.ToLookup(e => e.Value, e => e.Key);
+        var rules = fragments.ToDictionary(f => f.Head.Repository, f => f.Body.Rules);
+        var found = assessment.Findings.Select(f => (f.RuleId, f.NodeId)).ToHashSet();
+        ImmutableArray<RiskEntry> risks =
+        [
+            .. from fragment in fragments.OrderBy(f => f.Head.Repository, StringComparer.Ordinal)
+               from risk in fragment.Body.Risks
+               where found.Contains((risk.RuleId, risk.NodeId))
+               select new RiskEntry
+               {
+                   Rule = risk.RuleId, Node = risk.NodeId, EntryPoints = [.. own[fragment.Head.Repository].DefaultIfEmpty(fragment.Head.Repository)],
+                   Owner = risk.Owner, Reason = risk.Reason, Until = risk.Until, Ticket = risk.Ticket, At = risk.At,
+               },
+        ];
+        return RiskAcceptance.Apply(assessment with { Findings = [.. assessment.Findings.Select(WithStatedLevel)] }, new(risks, []), today);
+
+        Finding WithStatedLevel(Finding finding) =>
+            ownership.At(finding.Place?.At) is var (repository, _) && rules[repository] is { IsEmpty: false } stated && finding.Stops.All(id => entryPoints[id] == repository)
+                ? StatedLevels.Apply(finding, stated) : finding;
+    }
+}

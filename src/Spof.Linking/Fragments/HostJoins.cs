@@ -1,0 +1,167 @@
+namespace Spof.Linking;
+
+/// <summary>Lets the edges to hosts lead to what answers in other repositories. What no repository, or several, provide is listed as a call that leads nobody knows where.</summary>
+/// <param name="graph">The merged system, with the components of all repositories.</param>
+/// <param name="providers">Who provides what.</param>
+/// <param name="fragments">The repositories.</param>
+internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IReadOnlyList<Fragment> fragments)
+{
+    /// <summary>Names that stand for other names; more than people write.</summary>
+    private const int MostAliases = 4;
+
+    private const int MostNamed = 5;
+
+    private readonly Dictionary<(string Repository, string Id), SharedName> _needs = fragments
+        .SelectMany(f => f.Head.Needs.Where(n => OpenEnds.IsHost(n.NodeId)), (f, n) => (Key: (f.Head.Repository, n.NodeId), Need: n)).DistinctBy(n => n.Key).ToDictionary(n => n.Key, n => n.Need);
+
+    /// <summary>Of the repositories that name one host, the one that says most about it.</summary>
+    private readonly Dictionary<string, Component> _outside = fragments.SelectMany(f => f.Body.System.Targets).SelectMany(t => t.Components).Where(c => OpenEnds.IsHost(c.Id))
+        .GroupBy(c => c.Id, StringComparer.Ordinal).ToDictionary(same => same.Key, same => same.MaxBy(c => c.Evidence.Length)!, StringComparer.Ordinal);
+
+    private readonly ILookup<string, ServedPart> _parts = fragments.SelectMany(f => f.Body.Parts).ToLookup(p => p.NodeId, StringComparer.Ordinal);
+    private readonly HashSet<(string Caller, string Host)> _counted = [];
+
+    /// <summary>Adds an edge of a repository's own graph.</summary>
+    public void Add(string repository, Dependency edge) => Add(repository, edge, id => _needs.GetValueOrDefault((repository, id)), isLookedUp: true);
+
+    /// <summary>Adds an edge of code that runs in a workload of that repository, and came there from another.</summary>
+    public void Add(string repository, Dependency edge, ImmutableArray<EndpointAddress> endpoints, string? space, string technology)
+    {
+        var needs = new Dictionary<string, SharedName>(StringComparer.Ordinal);
+        var scratch = new TargetGraph(new() { Id = "", Name = "", Kind = TargetKind.Kubernetes });
+        foreach (var endpoint in endpoints)
+        {
+            var name = OpenEnds.PlatformName(endpoint.Host, space);
+            var outside = name is null ? ExternalHosts.GetOrAdd(scratch, endpoint, technology, edge.Evidence[^1]) : null;
+            var id = outside ?? "host:" + (name ?? endpoint.Host);
+            _outside.TryAdd(id, scratch.Find(id) ?? ComponentFactory.External(endpoint, ExternalHosts.KindOf(endpoint, technology), null, "", edge.Evidence[^1]));
+            needs[id] = new(NameKind.Host, name ?? endpoint.Host, id, edge.Evidence[^1]) { MayBeOutside = outside is not null, FindsMembers = ComponentKinds.FindsOtherMembers(technology) };
+        }
+
+        Add(repository, edge with { Targets = [.. needs.Keys], BasePath = endpoints[0].Path }, needs.GetValueOrDefault, isLookedUp: false);
+    }
+
+    /// <summary>Lists a name that leads to none or to several.</summary>
+    public void Leave(string caller, SharedName need, string name, Provider[] possible, ImmutableArray<Evidence> evidence, bool isSoft)
+    {
+        string[] repositories = [.. possible.Select(p => p.Repository).Distinct()];
+        var candidates = possible.Length > 0 || ProviderIndex.FamilyOf(need.Kind) != NameKind.Host ? possible : providers.Namesakes(name);
+        var reason = possible.Length == 0 ? "no repository provides it"
+            : repositories is [var only] ? $"it is ambiguous: {possible.Length} things of '{only}' answer to it"
+            : $"it is ambiguous: {string.Join(", ", repositories.Take(MostNamed))}{(repositories.Length > MostNamed ? $" and {repositories.Length - MostNamed} more" : "")} provide it";
+        graph.AddUnlinked(new(name, reason + "; 'joins' in org.yml can say what is meant", caller, [.. candidates.Select(p => p.Name.NodeId).Distinct().Take(MostNamed)], evidence)
+        {
+            Kind = _outside.GetValueOrDefault(need.NodeId)?.Kind is { } kind && kind != ComponentKind.ThirdParty ? kind : null,
+            IsSoft = isSoft,
+        });
+    }
+
+    /// <param name="repository">Where the caller runs.</param>
+    /// <param name="edge">The edge.</param>
+    /// <param name="needOf">The need that the id of a target stands for; null for a component of the repository.</param>
+    /// <param name="isLookedUp">True where the repository's own names were tried already.</param>
+    private void Add(string repository, Dependency edge, Func<string, SharedName?> needOf, bool isLookedUp)
+    {
+        var (targets, joined, findsMembers) = (new List<string>(), new List<Provider>(), edge.Targets.Length > 1);
+        foreach (var target in edge.Targets)
+        {
+            if (needOf(target) is not { } need)
+            {
+                targets.Add(target);
+            }
+            else if (Resolve(repository, need, edge, isLookedUp, joined, MostAliases) is { } id)
+            {
+                targets.Add(id);
+                findsMembers |= need.FindsMembers;
+            }
+        }
+
+        if (targets.Count == 0)
+        {
+            return;
+        }
+
+        var cluster = findsMembers && joined.Count == targets.Count && joined.Select(p => p.Name.Cluster).Distinct().ToArray() is [{ } one] ? one : null;
+        ImmutableArray<string> ids = cluster is null ? [.. targets.Distinct()] : [cluster];
+        var call = edge with
+        {
+            Targets = ids,
+            Needed = Math.Min(edge.Needed, ids.Length),
+            Reaches = joined is [{ Name.Serves: { } serves }] ? serves : edge.Reaches,
+            Evidence = joined.Count == 0 ? edge.Evidence : [.. edge.Evidence, .. joined[0].Evidence],
+            BasePath = null,
+            Route = null,
+        };
+        var behind = joined.Count > 0 && ids is [var only] ? _parts[only] : [];
+        var groups = CalledRoute.GroupsFor(behind, part => part.Routes, edge.Route);
+        foreach (var need in groups.IsEmpty ? [call] : groups.Select(group => call with { Targets = [group.PartId] }))
+        {
+            graph.AddDependency(need);
+        }
+
+        foreach (var way in behind.Where(part => part.Routes.IsEmpty && call.Strength != Strength.Soft))
+        {
+            graph.AddDependency(ProxiedCalls.Along(way, call, graph.Find(way.NodeId)!.Name));
+        }
+    }
+
+    /// <summary>Id of what answers; null where that is left open.</summary>
+    private string? Resolve(string repository, SharedName need, Dependency edge, bool isLookedUp, List<Provider> joined, int aliases)
+    {
+        var name = providers.Spelled(repository, need.Kind, need.Name);
+        var path = edge.BasePath?.TrimEnd('/') + edge.Route?.Split(' ', 2)[^1];
+        var found = providers.Find(repository, need.Kind, need.Name, all => ForPath(OfOthers(all, repository, isLookedUp && need.MayBeOutside), path));
+        if (found is [{ Name.NodeId: var alias } by] && OpenEnds.IsHost(alias))
+        {
+            if (aliases > 0 && _needs.TryGetValue((by.Repository, alias), out var further))
+            {
+                return Resolve(by.Repository, further, edge, isLookedUp: true, joined, aliases - 1);
+            }
+
+            found = [];
+        }
+
+        var isOutside = found.Length == 0 && need.MayBeOutside && !providers.IsInCluster(name);
+        var caller = graph.Find(edge.From)?.PartOf ?? edge.From;
+        if (_counted.Add((caller, name)) && (!isLookedUp || !need.MayBeOutside || (found.Length != 1 && !isOutside)))
+        {
+            graph.CountEndpoint(resolved: found.Length == 1 || isOutside);
+        }
+
+        if (found is [var provider])
+        {
+            joined.Add(provider);
+            return provider.Name.NodeId;
+        }
+
+        if (!isOutside)
+        {
+            Leave(edge.From, need, name, found, edge.Evidence, edge.Strength == Strength.Soft || edge.Phase == Phase.Startup);
+            return null;
+        }
+
+        if (graph.Find(need.NodeId) is null)
+        {
+            graph.AddComponent(_outside[need.NodeId]);
+        }
+
+        return need.NodeId;
+    }
+
+    /// <summary>A repository's own name comes before that of any other; its own public address, which its scan has passed over, is none.</summary>
+    private static Provider[] OfOthers(Provider[] all, string repository, bool skipsOwn) =>
+        Array.FindAll(all, p => p.Repository == repository) is not [_, ..] own ? all : skipsOwn ? Array.FindAll(all, p => p.Repository != repository) : own;
+
+    /// <summary>Of the routes of a host, those with the longest path that the call falls under; all of them where its path is not known.</summary>
+    private static Provider[] ForPath(Provider[] all, string path)
+    {
+        if (all.Length < 2 || path.Length == 0 || Array.Exists(all, p => p.Name.Kind != NameKind.Route))
+        {
+            return all;
+        }
+
+        var fitting = Array.FindAll(all, p => RequestPath.FromPattern(p.Name.Path).Covers(RequestPath.FromPattern(path)));
+        var longest = fitting.Select(p => RequestPath.FromPattern(p.Name.Path).Start.Length).DefaultIfEmpty().Max();
+        return fitting.Length == 0 ? all : Array.FindAll(fitting, p => RequestPath.FromPattern(p.Name.Path).Start.Length == longest);
+    }
+}

@@ -1,0 +1,136 @@
+namespace Spof.Linking;
+
+/// <summary>The one graph of a merged system while it is put together.</summary>
+internal sealed class MergedGraph
+{
+    private readonly IReadOnlyList<Fragment> _fragments;
+    private readonly (string Repository, DeploymentTarget Target)[] _targets;
+    private readonly ProviderIndex _providers;
+    private readonly TargetGraph _graph;
+    private readonly CodeJoins _code;
+    private readonly HostJoins _hosts;
+
+    /// <summary>What stood for a program that another repository runs, or for a part of it; and the workload that does.</summary>
+    private readonly Dictionary<string, string> _moved = new(StringComparer.Ordinal);
+
+    /// <param name="fragments">In the order of their names; at least one has a target.</param>
+    /// <param name="providers">Who provides what.</param>
+    public MergedGraph(IReadOnlyList<Fragment> fragments, ProviderIndex providers)
+    {
+        (_fragments, _providers) = (fragments, providers);
+        _targets = [.. fragments.SelectMany(f => f.Body.System.Targets, (f, t) => (f.Head.Repository, t))];
+        _graph = new(new()
+        {
+            Id = FragmentMerge.Target,
+            Name = FragmentMerge.Target,
+            Kind = _targets.CountBy(t => t.Target.RunsAs).OrderBy(k => k.Key == TargetKind.Code).ThenByDescending(k => k.Value).ThenBy(k => k.Key).First().Key,
+            Unknowns = [.. _targets.SelectMany(t => t.Target.Unknowns)],
+        });
+        _code = new(providers, fragments);
+        _hosts = new(_graph, providers, fragments);
+    }
+
+    /// <param name="asked">The repositories whose entry points are asked about; null for all.</param>
+    public DeploymentTarget Join(IReadOnlySet<string>? asked)
+    {
+        AddComponents();
+        foreach (var (repository, target) in _targets)
+        {
+            AddEdges(repository, target);
+        }
+
+        _code.AddEdges(_graph, _hosts);
+        AddCatalogEdges();
+        var entryPoints = EntryPoints(asked);
+        var reached = new ReachedComponents(_graph).From(entryPoints.Select(e => e.ComponentId));
+        var messages = _fragments.SelectMany(f => f.Body.Hosts).DistinctBy(h => h.NodeId).ToDictionary(h => h.NodeId, h => h.Messages, StringComparer.Ordinal);
+        var brokers = _graph.Dependencies.SelectMany(d => d.Targets.Select(_graph.Find).Where(c => c is { Kind: ComponentKind.Broker } or { StoreBehind: ComponentKind.Broker }),
+            (d, broker) => (Client: ProgramOf(d.From), Broker: broker!.LivesOn ?? broker.Id)).ToLookup(b => b.Client, b => b.Broker, StringComparer.Ordinal);
+        EventEdges.AddEventEdges(_graph, entryPoints, c => messages.GetValueOrDefault(c.Id, []), (one, other) =>
+            _graph.Find(one)!.Repository == _graph.Find(other)!.Repository || !brokers.Contains(one) || !brokers.Contains(other) || brokers[one].Intersect(brokers[other]).Any());
+        return _graph.ToTarget(TargetRole.Judged, entryPoints,
+            [.. _targets.Where(t => asked?.Contains(t.Repository) != false).SelectMany(t => t.Target.Unreached).Where(id => !reached.Contains(id) && !_moved.ContainsKey(id))]);
+    }
+
+    private string ProgramOf(string id) => _graph.Find(id)?.PartOf ?? id;
+
+    private void AddComponents()
+    {
+        var checks = _fragments.SelectMany(f => f.Body.Checks).DistinctBy(c => c.NodeId).ToDictionary(c => c.NodeId, c => c.Checks, StringComparer.Ordinal);
+        foreach (var (_, target) in _targets)
+        {
+            // A program comes before its parts.
+            foreach (var component in target.Components.Where(c => !OpenEnds.IsHost(c.Id)).OrderBy(c => c.PartOf is not null))
+            {
+                if ((component.PartOf is { } program ? _moved.GetValueOrDefault(program) : _code.RunnerOf(component)) is { } runner)
+                {
+                    _moved[component.Id] = runner;
+                }
+                else if (_graph.Find(component.Id) is null)
+                {
+                    _graph.AddComponent(_code.WithPrograms(checks.TryGetValue(component.Id, out var failed) ? component with { Checks = failed } : component));
+                }
+            }
+
+            foreach (var domain in target.Domains)
+            {
+                _graph.AddDomain(domain);
+            }
+        }
+    }
+
+    private void AddEdges(string repository, DeploymentTarget target)
+    {
+        foreach (var edge in target.Dependencies.Where(d => !_moved.ContainsKey(d.From) && !_code.IsReplaced(d)))
+        {
+            _hosts.Add(repository, edge.Targets.Any(_moved.ContainsKey) ? edge with { Targets = [.. edge.Targets.Select(t => _moved.GetValueOrDefault(t, t))] } : edge);
+        }
+
+        // What a program lacked where nothing deployed it is asked anew where it runs.
+        var open = target.Unlinked.ToLookup(u => u.IsProject ? _code.RunnerOf($"{repository}/{u.From}") is null : !_moved.ContainsKey(u.From));
+        _graph.CountEndpoints(target.Coverage with { Endpoints = Math.Max(target.Coverage.EndpointsResolved, target.Coverage.Endpoints - open[false].Count(u => !u.IsProject)) });
+        foreach (var call in open[true])
+        {
+            _graph.AddUnlinked(call);
+        }
+    }
+
+    /// <summary>A catalog says that one uses another, and not whether it goes on without it; where an address shows the same, that stands.</summary>
+    private void AddCatalogEdges()
+    {
+        var called = new Lazy<HashSet<(string, string)>>(() => [.. _graph.Dependencies.SelectMany(d => d.Targets, (d, to) => (ProgramOf(d.From), ProgramOf(to)))]);
+        foreach (var (repository, need) in _fragments.SelectMany(f => f.Head.Needs.Where(n => n.Kind == NameKind.Api), (f, n) => (f.Head.Repository, n)))
+        {
+            var from = _moved.GetValueOrDefault(need.NodeId, need.NodeId);
+            var found = _providers.Find(repository, need.Kind, need.Name, all => all);
+            _graph.CountEndpoint(resolved: found.Length == 1);
+            if (found is not [var provider])
+            {
+                _hosts.Leave(from, need, need.Name, found, [need.At], isSoft: found.Length == 0);
+            }
+            else if (_moved.GetValueOrDefault(provider.Name.NodeId, provider.Name.NodeId) is var to && called.Value.Add((ProgramOf(from), ProgramOf(to))))
+            {
+                _graph.AddDependency(new()
+                {
+                    From = from,
+                    Targets = [to],
+                    Strength = Strength.Unknown,
+                    Evidence = [need.At, .. provider.Evidence],
+                    Unknowns = [new(Unknown.Strength, $"the catalog says that it uses '{need.Name}', and no address shows how", need.At.At)],
+                });
+            }
+        }
+    }
+
+    /// <summary>What was taken for an entry point only because nothing in its repository calls it is none where another entry point leads to it.</summary>
+    private ImmutableArray<EntryPoint> EntryPoints(IReadOnlySet<string>? asked)
+    {
+        var called = _graph.Dependencies.SelectMany(d => d.Targets.Where(to => _graph.Find(to)?.Repository != _graph.Find(d.From)?.Repository)).Select(ProgramOf).ToHashSet(StringComparer.Ordinal);
+        var all = _targets.Where(t => asked?.Contains(t.Repository) != false).SelectMany(t => t.Target.EntryPoints)
+            .Where(e => !OpenEnds.IsHost(e.ComponentId) && !(e.Kind == EntryPointKind.Root && _moved.ContainsKey(e.ComponentId)))
+            .Select(e => e with { ComponentId = _moved.GetValueOrDefault(e.ComponentId, e.ComponentId) })
+            .ToLookup(e => e.Kind == EntryPointKind.Root && called.Contains(ProgramOf(e.ComponentId)));
+        var reached = new ReachedComponents(_graph).From(all[false].Select(e => e.ComponentId));
+        return [.. all[false].Concat(all[true].Where(e => !reached.Contains(ProgramOf(e.ComponentId)))).DistinctBy(e => e.Id).OrderBy(e => e.Tier).ThenBy(e => e.Id, StringComparer.Ordinal)];
+    }
+}

@@ -1,0 +1,108 @@
+namespace Spof.Linking;
+
+/// <summary>A name with the repository that provides it.</summary>
+internal sealed record Provider(string Repository, SharedName Name)
+{
+    /// <summary>The rule of <c>org.yml</c> by which it answers; null where the names are the same.</summary>
+    public JoinRule? Rule { get; init; }
+
+    /// <summary>What shows that it answers.</summary>
+    public Evidence[] Evidence => [.. Rule is null ? (Evidence[])[] : [new(EvidenceLayer.Config, Rule.At, $"joins: {Rule.Need} → {Rule.Provider}")], Name.At with { How = Certainty.Resolved }];
+}
+
+/// <summary>Finds who provides a name: by the same name, and where that gives none or several, by the rules of <c>org.yml</c>. Nothing is guessed.</summary>
+internal sealed class ProviderIndex
+{
+    private const string NoNamespace = ".default";
+
+    private readonly OrganizationSettings _settings;
+    private readonly Dictionary<string, string?> _namespaces;
+    private readonly Dictionary<string, Provider[]> _byRepository;
+    private readonly ILookup<(NameKind, string), Provider> _byName;
+    private readonly ILookup<string, Provider> _hostsByFirstLabel;
+    private readonly HashSet<string> _spaces;
+    private readonly HashSet<JoinRule> _used = [];
+
+    public ProviderIndex(IReadOnlyCollection<FragmentHead> heads, OrganizationSettings settings)
+    {
+        _settings = settings;
+        _namespaces = heads.DistinctBy(h => h.Repository).ToDictionary(h => h.Repository, h => settings.Namespaces.FirstOrDefault(r => IdPattern.Matches(r.Match, h.Repository))?.Namespace, StringComparer.Ordinal);
+        Provider[] all = [.. heads.SelectMany(h => h.Provides, (h, name) => new Provider(h.Repository, name with { Name = Spelled(h.Repository, name.Kind, name.Name) }))];
+        _byRepository = all.GroupBy(p => p.Repository).ToDictionary(g => g.Key, g => g.ToArray(), StringComparer.Ordinal);
+        _byName = all.ToLookup(p => (FamilyOf(p.Name.Kind), p.Name.Name));
+        _hostsByFirstLabel = all.Where(p => FamilyOf(p.Name.Kind) == NameKind.Host).ToLookup(p => FirstLabel(p.Name.Name), StringComparer.Ordinal);
+        _spaces = [.. all.Where(p => p.Name.Kind is NameKind.Host or NameKind.Database).Select(p => p.Name.Name.Split('.') is [_, var space] ? space : null).OfType<string>()];
+    }
+
+    /// <summary>Statements of <c>org.yml</c> that apply to nothing; asked when all is joined.</summary>
+    public IEnumerable<Remark> Unmatched =>
+        _settings.Joins.Except(_used).Select(rule => new Remark(rule.At, !_namespaces.ContainsKey(rule.Provider) ? $"there is no repository '{rule.Provider}'"
+            : $"the join of '{rule.Need}' applies to nothing: nobody needs it, one repository provides it already, or '{rule.Provider}' provides nothing that fits"))
+        .Concat(_settings.Namespaces.Where(rule => !_namespaces.Keys.Any(name => IdPattern.Matches(rule.Match, name))).Select(rule => new Remark(rule.At, $"no repository is called '{rule.Match}'")));
+
+    /// <summary>A name of DNS is one name, whatever answers to it.</summary>
+    public static NameKind FamilyOf(NameKind kind) => kind is NameKind.Database or NameKind.Route ? NameKind.Host : kind;
+
+    /// <summary>The name with the namespace that <c>org.yml</c> gives the manifests of the repository that name none.</summary>
+    public string Spelled(string repository, NameKind kind, string name) =>
+        FamilyOf(kind) == NameKind.Host && name.EndsWith(NoNamespace, StringComparison.Ordinal) && _namespaces[repository] is { } space ? $"{name[..^NoNamespace.Length]}.{space}" : name;
+
+    /// <summary>True for <c>name.namespace</c> in a namespace in which some repository has a Service.</summary>
+    public bool IsInCluster(string host) => host.Split('.') is [_, var space] && _spaces.Contains(space);
+
+    /// <summary>The hosts whose first label is that of this one: the same name in other namespaces.</summary>
+    public IEnumerable<Provider> Namesakes(string host) => _hostsByFirstLabel[FirstLabel(host)];
+
+    /// <summary>All that may be meant; one, where the join is certain.</summary>
+    /// <param name="repository">Who needs it.</param>
+    /// <param name="kind">What is needed.</param>
+    /// <param name="name">Its name, as that repository spells it.</param>
+    /// <param name="choose">Leaves out those that cannot be meant.</param>
+    public Provider[] Find(string repository, NameKind kind, string name, Func<Provider[], Provider[]> choose)
+    {
+        name = Spelled(repository, kind, name);
+        var named = choose(Named(FamilyOf(kind), name));
+        if (named.Length == 1)
+        {
+            return named;
+        }
+
+        foreach (var rule in RulesFor(repository, kind, name))
+        {
+            var offered = Array.FindAll(_byRepository.GetValueOrDefault(rule.Provider, []), p => FamilyOf(p.Name.Kind) == FamilyOf(kind));
+            var alike = Array.FindAll(offered, p => Fits(rule.Name ?? name, kind, p.Name.Name) || FirstLabel(p.Name.Name) == (rule.Name ?? FirstLabel(name)));
+            var meant = choose([.. (alike.Length > 0 || rule.Name is not null ? alike : offered).DistinctBy(p => p.Name.NodeId)]);
+            if (meant.Length > 0)
+            {
+                _used.Add(rule);
+                return Array.ConvertAll(meant, p => p with { Rule = rule });
+            }
+        }
+
+        return named;
+    }
+
+    /// <summary>All that <see cref="Find"/> could answer, whatever is left out.</summary>
+    public IEnumerable<Provider> Possible(string repository, SharedName need)
+    {
+        var name = Spelled(repository, need.Kind, need.Name);
+        return Named(FamilyOf(need.Kind), name).Concat(RulesFor(repository, need.Kind, name).SelectMany(rule => _byRepository.GetValueOrDefault(rule.Provider, []).Take(1)));
+    }
+
+    private IEnumerable<JoinRule> RulesFor(string repository, NameKind kind, string name) => _settings.Joins.Where(r => (r.In is null || IdPattern.Matches(r.In, repository)) && Fits(r.Need, kind, name));
+
+    private static string FirstLabel(string host) => host.IndexOf('.') is > 0 and var dot ? host[..dot] : host;
+
+    /// <summary>People write a host with the domain of the cluster, and an image with its punctuation.</summary>
+    private static bool Fits(string pattern, NameKind kind, string name) => IdPattern.Matches(
+        kind == NameKind.Image ? string.Join('*', ImageName.Last(pattern).Split('*').Select(NameLikeness.Normalise)) : HostResolver.WithoutClusterDomain(pattern.ToLowerInvariant()), name);
+
+    /// <summary>A cloud chooses a part of the hosts that it makes, and an Ingress may be for all hosts of a domain.</summary>
+    private Provider[] Named(NameKind family, string name)
+    {
+        var same = _byName[(family, name)];
+        var found = family != NameKind.Host || same.Any() ? same
+            : _hostsByFirstLabel[FirstLabel(name)].Concat(_hostsByFirstLabel["*"]).Where(p => IdPattern.IsPattern(p.Name.Name) && IdPattern.Matches(p.Name.Name, name));
+        return [.. found.DistinctBy(p => (p.Repository, p.Name.NodeId))];
+    }
+}

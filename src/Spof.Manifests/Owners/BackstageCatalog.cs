@@ -1,0 +1,38 @@
+using Spof.Manifests.Yaml;
+
+namespace Spof.Manifests.Owners;
+
+/// <summary>Reads the files <c>catalog-info.yaml</c> of Backstage (<c>backstage.io/v1alpha1</c>).</summary>
+public static class BackstageCatalog
+{
+    public static bool IsFile(string path) => Path.GetFileName(path) is "catalog-info.yaml" or "catalog-info.yml";
+
+    /// <returns>Its entities, and a gap for what is broken.</returns>
+    public static (IReadOnlyList<CatalogEntity> Entities, IReadOnlyList<Gap> Gaps) Read(string path, string text)
+    {
+        var file = YamlReader.Read(path, text);
+        var entities = from document in file.Documents
+                       where document["apiVersion"]?.Text?.StartsWith("backstage.io/", StringComparison.Ordinal) == true
+                       let kind = document["kind"]?.Text?.ToLowerInvariant()
+                       let name = document.Find("metadata", "name")
+                       where kind is not null && name?.Text is not null
+                       let space = document.Find("metadata", "namespace")?.Text ?? "default"
+                       let spec = document["spec"]
+                       select new CatalogEntity(
+                           kind, name.Text!, spec?["owner"]?.Text,
+                           [Reference(name.Text!, kind, space), .. References(spec?["providesApis"], "api", space)],
+                           [.. References(spec?["consumesApis"], "api", space), .. References(spec?["dependsOn"], "component", space)],
+                           name.At);
+        return ([.. entities], [.. file.Errors.Select(e => e.ToGap())]);
+    }
+
+    private static IEnumerable<string> References(YamlNode? list, string kind, string space) => (list?.Items ?? []).Select(item => item.Text).OfType<string>().Select(text => Reference(text, kind, space));
+
+    /// <summary>Of <c>[kind:][namespace/]name</c>, what is left out is that of its place.</summary>
+    private static string Reference(string text, string kind, string space)
+    {
+        var parts = text.Split(':', 2);
+        var name = parts[^1].Contains('/') ? parts[^1] : $"{space}/{parts[^1]}";
+        return $"{(parts.Length == 2 ? parts[0] : kind)}:{(name.StartsWith("default/", StringComparison.OrdinalIgnoreCase) ? name["default/".Length..] : name)}".ToLowerInvariant();
+    }
+}

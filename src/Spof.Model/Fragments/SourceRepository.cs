@@ -1,0 +1,37 @@
+namespace Spof.Model;
+
+/// <summary>One of the repositories that a merged system is made of. The paths of its files begin with its name.</summary>
+/// <param name="Name">Its name.</param>
+public sealed record SourceRepository(string Name)
+{
+    public string? Commit { get; init; }
+
+    /// <summary>Who answers for most of it; null where nothing says so.</summary>
+    public string? Owner { get; init; }
+
+    /// <summary>The files that have another owner, by their paths inside of it; an empty text for nobody.</summary>
+    public ImmutableSortedDictionary<string, string> FileOwners { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+}
+
+/// <summary>Tells the repository and the owner of a place in a merged system.</summary>
+public sealed class Ownership(SystemModel system)
+{
+    private readonly Dictionary<string, SourceRepository> _byName = system.Repositories.DistinctBy(r => r.Name).ToDictionary(r => r.Name, StringComparer.Ordinal);
+
+    /// <summary>Null for a place in no repository, as all are after the scan of a single one.</summary>
+    public (string Repository, string? Owner)? At(SourcePosition? place)
+    {
+        for (var end = _byName.Count == 0 || place is null ? -1 : place.Path.LastIndexOf('/'); end > 0; end = place!.Path.LastIndexOf('/', end - 1))
+        {
+            if (_byName.TryGetValue(place!.Path[..end], out var found))
+            {
+                return (found.Name, found.FileOwners.TryGetValue(place.Path[(end + 1)..], out var own) ? own.Length == 0 ? null : own : found.Owner);
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Those of the line that declares a component; null for an outside host.</summary>
+    public (string Repository, string? Owner)? OfComponent(Component component) => component.Repository is null ? null : At(component.Evidence.FirstOrDefault()?.At);
+}

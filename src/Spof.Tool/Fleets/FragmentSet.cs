@@ -1,0 +1,70 @@
+using Spof.Model.Json;
+
+namespace Spof.Tool.Fleets;
+
+/// <summary>The fragments in some files and folders, one for each repository. The same fragment twice is one; a file that is broken is a repository that was not read.</summary>
+internal static class FragmentSet
+{
+    /// <exception cref="UserError">A path does not exist, or two fragments of one repository differ.</exception>
+    public static Dictionary<string, StoredFragment> Read(IEnumerable<string> paths)
+    {
+        var all = new Dictionary<string, StoredFragment>(StringComparer.Ordinal);
+        foreach (var same in paths.SelectMany(InPath).GroupBy(f => f.Head.Repository, StringComparer.Ordinal))
+        {
+            // An attempt that failed gives way to one that did not.
+            var read = same.Where(f => f.Head.Error is null).ToArray();
+            all.Add(same.Key, read.Length == 0 ? same.MinBy(f => f.Head.Error, StringComparer.Ordinal)!
+                : Array.TrueForAll(read, f => f.Lines.Span.SequenceEqual(read[0].Lines.Span)) ? read[0]
+                : throw new UserError($"two different fragments are called '{same.Key}': name one of them with --changed, or give each repository a name of its own"));
+        }
+
+        return all;
+    }
+
+    /// <summary>One whose body cannot be read stands for a repository that was not.</summary>
+    public static Fragment Open(StoredFragment stored)
+    {
+        try
+        {
+            return stored.Open();
+        }
+        catch (System.Text.Json.JsonException)
+        {
+            return Fragment.OfFailure(stored.Head.Repository, stored.Head.Tool, "its fragment is broken");
+        }
+    }
+
+    private static IEnumerable<StoredFragment> InPath(string path)
+    {
+        if (!Directory.Exists(path))
+        {
+            return File.Exists(path) ? InFile(path, null) : throw new UserError($"'{path}' does not exist");
+        }
+
+        // The folder of a fleet says which repositories there are to be, also where a worker has died before it came to them.
+        var work = new WorkFolder(path);
+        return work.Names() is { } names
+            ? names.SelectMany(name => File.Exists(work.FragmentOf(name)) ? InFile(work.FragmentOf(name), name) : [Failed(name, "no scan of it has ended")])
+            : Directory.EnumerateFiles(path, "*" + FragmentFile.Extension).SelectMany(file => InFile(file, null))
+                .Concat(Directory.EnumerateDirectories(path).Where(folder => new DirectoryInfo(folder).LinkTarget is null).SelectMany(InPath));
+    }
+
+    /// <param name="path">The file.</param>
+    /// <param name="name">Its repository, where its place tells that; else it is called after the file.</param>
+    private static List<StoredFragment> InFile(string path, string? name)
+    {
+        try
+        {
+            using var stream = Files.RegularFile.OpenRead(path);
+            return FragmentFile.Read(stream);
+        }
+        catch (Exception problem) when (problem is InvalidDataException or IOException or UnauthorizedAccessException)
+        {
+            name ??= Path.GetFileName(path) is var file && file.EndsWith(FragmentFile.Extension, StringComparison.Ordinal) ? file[..^FragmentFile.Extension.Length] : "";
+            return FragmentHead.IsRepositoryName(name) ? [Failed(name, problem is InvalidDataException ? $"its fragment is broken. {problem.Message}" : "its fragment cannot be opened")]
+                : throw new UserError($"'{path}' is no fragment: {problem.Message}");
+        }
+    }
+
+    private static StoredFragment Failed(string name, string reason) => FragmentFile.Store(Fragment.OfFailure(name, CommandLine.Version, reason));
+}

@@ -1,0 +1,33 @@
+using Spof.Manifests.Yaml;
+using static Spof.Tool.Settings.YamlValues;
+
+namespace Spof.Tool.Settings;
+
+/// <summary>Reads the text of <c>org.yml</c>; as in <c>spof.yml</c>, what is not known is an error.</summary>
+internal static class OrganizationReader
+{
+    /// <exception cref="SettingsException">The text is no YAML, or a key or value is wrong.</exception>
+    public static OrganizationSettings Read(string path, string text)
+    {
+        var root = ReadOne(path, text);
+        CheckKeys(root, "the file", "version", "system", "repositories", "joins");
+        return root?["version"] is { Integer: not 1 } version ? throw new SettingsException(version.At, "this version of the tool reads 'version: 1'") : new()
+        {
+            System = OptionalText(root, "system"),
+            Namespaces = [.. Items(root, "repositories").Select(Repository)],
+            Joins = [.. Items(root, "joins").Select(Join)],
+        };
+    }
+
+    private static NamespaceRule Repository(YamlNode node)
+    {
+        CheckKeys(node, "each of 'repositories'", "match", "namespace");
+        return new(Required(node, "match"), Required(node, "namespace").ToLowerInvariant(), node.At);
+    }
+
+    private static JoinRule Join(YamlNode node)
+    {
+        CheckKeys(node, "each of 'joins'", "need", "in", "provider", "name");
+        return new(Required(node, "need"), OptionalText(node, "in"), Required(node, "provider"), OptionalText(node, "name"), node.At);
+    }
+}

@@ -1,0 +1,89 @@
+using Spof.Tool.Tests.Commands;
+
+namespace Spof.Tool.Tests.Fleets;
+
+/// <summary>A fleet scans what is not done, and whatever fails or is lost shows in the merge.</summary>
+public sealed class FleetTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new TemporaryFolder().With("shop/app.yaml", Shop.Manifest).With("org.yml", "");
+
+    public void Dispose() => _folder.Dispose();
+
+    /// <returns>The exit code, and what became of each repository.</returns>
+    private async Task<string> ScanAsync(string list, params string[] options)
+    {
+        var (code, output, error) = await Shop.RunAsync(["fleet", "scan", "--repos", _folder.With("repos.txt", list)["repos.txt"], "--work", _folder["work"], "--resume", .. options]);
+        var lines = output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)[..2]));
+        return $"{code}: {(output.Length > 0 ? string.Join(", ", lines.Order(StringComparer.Ordinal)) : error)}";
+    }
+
+    private async Task<string> MergeAsync() => (await Shop.RunAsync("merge", _folder["work"], "--org", _folder["org.yml"], "--format", "json")).Out;
+
+    [Fact]
+    public async Task Only_what_has_changed_or_was_lost_is_scanned_again()
+    {
+        Assert.Equal("0: scanned shop", await ScanAsync("shop"));
+        File.SetLastWriteTimeUtc(_folder["shop/app.yaml"], DateTime.UtcNow.AddDays(-1));
+        Assert.Equal("0: unchanged shop", await ScanAsync("shop"));
+
+        _folder.With("shop/app.yaml", Shop.Manifest.Replace("replicas: 1", "replicas: 2"));
+        Assert.Equal("0: scanned shop", await ScanAsync("shop"));
+        var result = await MergeAsync();
+
+        _folder.With("work/shop/fragment.spof.gz", "");
+        Assert.Equal("0: scanned shop", await ScanAsync("shop"));
+        Assert.Equal(result, await MergeAsync());
+    }
+
+    [Fact]
+    public async Task A_repository_that_fails_or_that_no_shard_came_to_is_a_gap_and_one_that_left_the_list_is_gone()
+    {
+        _folder.With("wrong/spof.yml", "nodse: []");
+        Assert.Equal("0: failed gone, failed wrong, scanned shop", await ScanAsync("source,name,size\n# three\nshop\ngone\nwrong"));
+        Assert.Contains("unknown key 'nodse'", await File.ReadAllTextAsync(_folder["work/wrong/log"], TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        Assert.Equal("0: unchanged shop", await ScanAsync("shop,,9\ngone\nshop,later,1", "--shard", "1/2"));
+
+        var (status, merged) = (await Shop.RunAsync("fleet", "status", _folder["work"]), await MergeAsync());
+
+        Assert.Equal(1, status.Code);
+        Assert.StartsWith("1 of 3 done, 1 failed, 1 not scanned", status.Out, StringComparison.Ordinal);
+        Assert.Matches(@"(?s)""gone"".*it is no folder that can be read.*""later"".*no scan of it has ended", merged);
+        Assert.DoesNotContain("wrong", merged, StringComparison.Ordinal);
+        Assert.DoesNotContain(_folder.Root, merged, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_result_that_cannot_be_written_fails_the_shard_and_no_other_repository()
+    {
+        _folder.With("work/blocked", "a file where its folder would be");
+
+        Assert.Equal("2: lost blocked, scanned shop", await ScanAsync("shop\nshop,blocked"));
+    }
+
+    [Fact]
+    public async Task An_address_is_cloned_once_for_each_commit()
+    {
+        var (address, commit) = (new Uri(_folder["shop"]).AbsoluteUri + ",acme/shop", await Programs.CommitAsync(_folder["shop"]));
+
+        Assert.Equal("0: scanned acme/shop", await ScanAsync(address));
+        Assert.Equal("0: unchanged acme/shop", await ScanAsync(address));
+        Assert.Contains(commit.Trim(), await MergeAsync(), StringComparison.Ordinal);
+        await Programs.CommitAsync(_folder["shop"]);
+        Assert.Equal("0: scanned acme/shop", await ScanAsync(address));
+    }
+
+    [Theory]
+    [InlineData("shop\nother/Shop", "repos.txt:2: another repository is called 'Shop' too")]
+    [InlineData("shop,../up", "repos.txt:1: the name may hold")]
+    [InlineData("shop,shop,large", "repos.txt:1: a line is")]
+    [InlineData("https://ann:hunter2@git.example.com/shop.git", "repos.txt:1: an address may hold no user")]
+    [InlineData("# none", "names no repository")]
+    public async Task A_wrong_list_is_refused_with_its_line(string list, string problem)
+    {
+        var said = await ScanAsync(list);
+
+        Assert.StartsWith("2: ", said, StringComparison.Ordinal);
+        Assert.Contains(problem, said, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", said, StringComparison.Ordinal);
+    }
+}

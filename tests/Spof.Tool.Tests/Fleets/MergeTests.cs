@@ -1,0 +1,321 @@
+using System.IO.Compression;
+using Spof.Model;
+using Spof.Tool.Tests.Commands;
+using Spof.Tool.Tests.Joins;
+using static Spof.Tool.Tests.Joins.SmallSystem;
+
+namespace Spof.Tool.Tests.Fleets;
+
+/// <summary>What one repository needs is joined with what another provides where that is certain, and is listed where it is not.</summary>
+public sealed class MergeTests
+{
+    private const string Client = """builder.Services.AddHttpClient<Till>(c => c.BaseAddress = new Uri(builder.Configuration["Till"]!));""";
+    private const string Till = """class Till(HttpClient http) { public Task<string> PayAsync() => http.GetStringAsync("pay"); }""";
+    private const string Pay = """app.MapGet("/", (Till till) => till.PayAsync());""";
+
+    /// <summary>Two instances of a public program that calls one address.</summary>
+    private static SmallSystem Desk(string address) => new SmallSystem().Program("Desk", Client, Pay, Till).Deploy("desk", 2, Variable("Till", address));
+
+    /// <summary>The same without code.</summary>
+    private static SmallSystem BareDesk(string address) => new SmallSystem().Deploy("desk", 2, Variable("TILL_URL", address));
+
+    private static SmallSystem One(string name, string container = "", string? image = null) => new SmallSystem().Deploy(name, 1, container, image: image);
+
+    private static SmallSystem Ingress(SmallSystem system, string service, string path) => system.Object("networking.k8s.io/v1", "Ingress", service,
+        $"spec: {{ rules: [{{ host: api.acme.com, http: {{ paths: [{{ path: {path}, pathType: Prefix, backend: {{ service: {{ name: {service}, port: {{ number: 80 }} }} }} }}] }} }}] }}");
+
+    [Fact]
+    public async Task The_sample_stops_one_route_across_three_repositories_and_names_the_owner_of_each_hop()
+    {
+        using var folder = new TemporaryFolder();
+        var sample = Path.Join(Repository.Root, "samples", "Company");
+        foreach (var name in await File.ReadAllLinesAsync(Path.Join(sample, "repos.txt"), TestContext.Current.CancellationToken))
+        {
+            await Shop.RunAsync("fragment", Path.Join(sample, name), "--root", Path.Join(sample, name), "-o", folder[name + ".spof.gz"]);
+        }
+
+        var (code, text, _) = await Shop.RunAsync("merge", folder.Root, "--org", Path.Join(sample, "org.yml"), "-o", folder["org.json"], "-v", "normal");
+
+        Assert.Equal(1, code);
+        Assert.Matches(@"GET /catalogue +survives the loss of any one part\n +storefront POST /checkout +stops without databases/ledger\n", text.ReplaceLineEndings("\n"));
+        Assert.Matches(@"(?s)storefront/Program\.cs:6 .*\[storefront, @company/shop\].*payments/Program\.cs:12 .*\[payments, team-payments\].*databases/ledger\.yaml:8 .*\[databases, dba\]", text);
+        Assert.Contains("Gone: databases/ledger  [databases, dba]", (await Shop.RunAsync("fail", "ledger", "--from", folder["org.json"])).Out, StringComparison.Ordinal);
+        Assert.Contains("standby to 'databases/ledger'", (await Shop.RunAsync("advise", "--from", folder["org.json"])).Out.Replace("with automatic failover ", ""), StringComparison.Ordinal);
+        Assert.Contains("[payments, team-payments]", (await Shop.RunAsync("explain", "ledger", "--from", folder["org.json"])).Out, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("http://till", "desk: pay/till")]
+    [InlineData("http://till.default.svc.cluster.local", "desk: pay/till")]
+    [InlineData("http://till.default", "desk: pay/till")]
+    [InlineData("http://till.other.svc", "desk: (till.other)\npay/till: pay/till")]
+    [InlineData("http://tills.default", "desk: (tills.default)\npay/till: pay/till")]
+    [InlineData("https://api.stripe.com", "desk: api.stripe.com\npay/till: pay/till")]
+    public async Task A_name_is_joined_where_it_is_the_same_and_what_is_called_is_no_entry_point_any_more(string address, string stops)
+    {
+        using var company = new Company().With("desk", Desk(address)).With("pay", One("till"));
+
+        Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
+    }
+
+    [Theory]
+    [InlineData("", "desk: (till.default)", "it is ambiguous: pay, shop provide it")]
+    [InlineData("joins: [{ need: till.default.svc.cluster.local, provider: shop }]", "desk: shop/till", null)]
+    [InlineData("joins: [{ need: 'till.*', in: 'd*', provider: pay }]", "desk: pay/till", null)]
+    [InlineData("joins: [{ need: 'till.*', in: other, provider: pay }]", "desk: (till.default)", "applies to nothing")]
+    [InlineData("joins: [{ need: 'till.*', provider: pey }]", "desk: (till.default)", "there is no repository 'pey'")]
+    [InlineData("repositories: [{ match: pay, namespace: money }]", "desk: shop/till", null)]
+    public async Task A_name_that_several_provide_is_listed_until_a_rule_says_which(string rules, string stops, string? said)
+    {
+        using var company = new Company().With("desk", BareDesk("http://till")).With("pay", One("till")).With("shop", One("till")).Org(rules);
+
+        var merged = await company.MergeAsync();
+
+        Assert.StartsWith(stops + "\n", Company.Stops(merged), StringComparison.Ordinal);
+        string[] texts = [.. merged.System.Remarks.Select(r => r.Text), .. merged.System.Targets[0].Unlinked.Select(u => u.Reason)];
+        Assert.True(said is null ? texts.Length == 0 : texts[0].Contains(said, StringComparison.Ordinal), string.Join('\n', texts));
+    }
+
+    [Fact]
+    public async Task A_rule_joins_a_name_that_no_manifest_makes()
+    {
+        using var company = new Company().With("desk", Desk("https://cash.acme.com")).With("pay", One("till").Deploy("audit", 1)).Org("joins: [{ need: cash.acme.com, provider: pay, name: till }]");
+
+        var merged = await company.MergeAsync();
+
+        Assert.Equal("desk: pay/till\npay/audit: pay/audit", Company.Stops(merged));
+        Assert.Contains(merged.Findings.First(f => f.NodeName == "pay/till").Chain, hop => hop.At.Path == "org.yml");
+    }
+
+    [Fact]
+    public async Task Two_repositories_with_the_same_names_keep_each_its_own_and_share_a_third_party()
+    {
+        static SmallSystem Shop() => Desk("https://api.stripe.com").Deploy("desk", 1, Variable("Till", "https://api.stripe.com"));
+        using var company = new Company().With("north", Shop()).With("south", Shop());
+
+        var merged = await company.MergeAsync();
+
+        Assert.Equal("north/desk: api.stripe.com, north/desk\nsouth/desk: api.stripe.com, south/desk", Company.Stops(merged));
+        Assert.Equal(2, merged.Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "api.stripe.com" }).Stops.Length);
+    }
+
+    [Theory]
+    [InlineData("https://api.acme.com/till/", "desk: pay/till")]
+    [InlineData("https://api.acme.com/stock/", "desk: store/stock")]
+    [InlineData("https://api.acme.com/other/", "desk: (api.acme.com)")]
+    public async Task A_public_host_is_joined_by_the_path(string address, string stops)
+    {
+        using var company = new Company().With("desk", Desk(address)).With("pay", Ingress(One("till"), "till", "/till")).With("store", Ingress(One("stock"), "stock", "/stock"));
+
+        Assert.StartsWith(stops + "\n", Company.Stops(await company.MergeAsync()), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_external_name_leads_on_into_a_third_repository()
+    {
+        using var company = new Company().With("desk", BareDesk("http://cash")).With("pay", One("till"))
+            .With("names", One("audit").Object("v1", "Service", "cash", "spec: { type: ExternalName, externalName: till.default.svc.cluster.local }"));
+
+        Assert.StartsWith("desk: pay/till\n", Company.Stops(await company.MergeAsync()), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("acme/desk:1.2", "Till", "deploy/desk: pay/till")]
+    [InlineData("acme/desk:1.2", "OTHER", "deploy/desk: (Till)\npay/till: pay/till")]
+    [InlineData("acme/bureau:1.2", "OTHER", "code/Desk: code/Desk?, (Till)\ndeploy/desk:\npay/till: pay/till")]
+    public async Task The_code_of_one_repository_runs_with_the_settings_of_another_that_deploys_its_image(string image, string key, string stops)
+    {
+        using var company = new Company().With("code", new SmallSystem().Program("Desk", Client, Pay, Till)).With("pay", One("till"))
+            .With("deploy", new SmallSystem().Deploy("desk", 2, Variable(key, key == "Till" ? "http://till" : "on"), image: image));
+
+        Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
+    }
+
+    [Theory]
+    [InlineData("Acme.Rates", "desk: api.stripe.com?")]
+    [InlineData("Acme.Other", "desk:")]
+    public async Task Who_references_a_package_perhaps_needs_what_its_code_calls(string package, string stops)
+    {
+        var library = new SmallSystem().File("Acme.Rates.csproj", """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""")
+            .File("Rates.cs", """public static class Rates { static readonly HttpClient Http = new(); public static Task<string> NowAsync() => Http.GetStringAsync("https://api.stripe.com/v1"); }""");
+        using var company = new Company().With("rates", library).With("desk", new SmallSystem().Program("Desk", "", """app.MapGet("/", () => 1);""", "", package + "@1.0.0").Deploy("desk", 2));
+
+        Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
+    }
+
+    [Theory]
+    [InlineData("Paid", "rabbit", true)]
+    [InlineData("Refunded", "rabbit", false)]
+    [InlineData("Paid", "hare", false)]
+    public async Task A_consumer_needs_who_sends_its_messages_through_the_same_broker(string taken, string broker, bool needsSender)
+    {
+        static string Bus(string host, string more = "") => $$"""builder.Services.AddMassTransit(x => { {{more}} x.UsingRabbitMq((c, bus) => bus.Host("{{host}}")); });""";
+        var sender = new SmallSystem().Program("Desk", Bus("rabbit"), """app.MapPost("/", (IPublishEndpoint bus) => bus.Publish(new Paid()));""", "record Paid;", "MassTransit.RabbitMQ@8.2.0")
+            .Imports("Desk", "MassTransit").Deploy("desk", 1);
+        var consumer = new SmallSystem()
+            .Program("Mail", Bus(broker, "x.AddConsumer<Mailer>();"), "", $$"""record {{taken}}; class Mailer : IConsumer<{{taken}}> { public Task Consume(ConsumeContext<{{taken}}> c) => Task.CompletedTask; }""", "MassTransit.RabbitMQ@8.2.0")
+            .Imports("Mail", "MassTransit").Deploy("mail", 2);
+        using var company = new Company().With("desk", sender).With("mail", consumer).With("bus", One("rabbit", image: "rabbitmq:4").Deploy("hare", 1, image: "rabbitmq:4"));
+
+        Assert.Contains($"mail: bus/{broker}{(needsSender ? ", desk" : "")}\n", Company.Stops(await company.MergeAsync()) + "\n", StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("consumesApis: [cash]", "desk: pay/till?")]
+    [InlineData("dependsOn: ['component:default/till']", "desk: pay/till?")]
+    [InlineData("consumesApis: [other/cash]", "desk:\npay/till: pay/till")]
+    public async Task What_a_catalog_says_that_one_uses_it_perhaps_needs(string uses, string stops)
+    {
+        static string Entity(string name, string spec) => $"apiVersion: backstage.io/v1alpha1\nkind: Component\nmetadata: {{ name: {name} }}\nspec: {{ {spec} }}";
+        using var company = new Company().With("desk", new SmallSystem().Deploy("desk", 2).File("catalog-info.yaml", Entity("desk", uses)))
+            .With("pay", One("till").File("catalog-info.yaml", Entity("till", "providesApis: [cash]")));
+
+        Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
+    }
+
+    [Theory]
+    [InlineData("http://till", false)]
+    [InlineData("http://other", true)]
+    public async Task What_the_owners_of_a_repository_have_accepted_holds_only_while_it_stops_nothing_of_others(string address, bool isAccepted)
+    {
+        var pay = Ingress(One("till"), "till", "/").File(".spof/risks.yml", "- { rule: SPOF7001, node: 'k8s:default/Deployment/till', owner: ann, reason: moves soon, until: 2027-03-01 }");
+        using var company = new Company().With("desk", BareDesk(address)).With("pay", pay);
+
+        var merged = await company.MergeAsync();
+
+        Assert.Equal(isAccepted, merged.Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "pay/till" }).IsAccepted);
+        Assert.Equal(!isAccepted, merged.System.Remarks.Any(r => r.Text.Contains("does not cover desk", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task A_broken_fragment_is_a_repository_that_was_not_read_and_weighs_as_much_as_another()
+    {
+        using var company = new Company().With("desk", BareDesk("http://till")).With("pay", One("till")).With("mail", One("mail"));
+        var all = await company.FragmentsAsync();
+        Array.ForEach(all[1..], file => File.WriteAllBytes(file, File.ReadAllBytes(file)[..200]));
+
+        var (code, text, _) = await Shop.RunAsync(["merge", .. all, "--org", company.Folder["org.yml"]]);
+
+        Assert.Equal(4, code);
+        Assert.Contains("2 of 3 repositories were not read: mail, pay.", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("survives", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Two_different_fragments_of_one_name_are_refused()
+    {
+        using var company = new Company().With("pay", One("till")).With("other", One("audit"));
+        await Shop.RunAsync("fragment", company.Folder["repos/other"], "--name", "pay", "-o", company.FragmentOf("other"));
+
+        var (code, _, error) = await Shop.RunAsync(["merge", .. await company.FragmentsAsync()]);
+
+        Assert.Equal(2, code);
+        Assert.Contains("two different fragments are called 'pay'", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_fragment_holds_no_secret_and_the_same_files_elsewhere_give_the_same_bytes()
+    {
+        static SmallSystem Secretive() => Desk("https://ann:hunter2secret@till.acme.com/pay?key=hunter2secret").File("Desk/appsettings.json", """{ "Mail": { "Password": "hunter2secret", "Note": "hunter2secret" } }""");
+        using Company one = new Company().With("desk", Secretive()), other = new Company().With("desk", Secretive());
+
+        var bytes = await File.ReadAllBytesAsync((await one.FragmentsAsync())[0], TestContext.Current.CancellationToken);
+
+        using var text = new StreamReader(new GZipStream(new MemoryStream(bytes), CompressionMode.Decompress));
+        var content = await text.ReadToEndAsync(TestContext.Current.CancellationToken);
+        Assert.Contains("till.acme.com", content, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", content, StringComparison.Ordinal);
+        Assert.Equal(bytes, await File.ReadAllBytesAsync((await other.FragmentsAsync())[0], TestContext.Current.CancellationToken));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public async Task Any_order_and_any_grouping_gives_the_same_bytes(int seed)
+    {
+        var random = new Random(seed);
+        using var company = Tangle(random, out _, withNamesakes: true);
+        var expected = await company.ResultAsync();
+        for (var round = 0; round < 4; round++)
+        {
+            // Groups of groups, and one fragment twice.
+            List<string> parts = [.. await company.FragmentsAsync()];
+            parts.Add(parts[random.Next(parts.Count)]);
+            while (parts.Count > round + 1)
+            {
+                random.Shuffle(System.Runtime.InteropServices.CollectionsMarshal.AsSpan(parts));
+                var (taken, bundle) = (Math.Min(parts.Count, random.Next(2, 5)), company.Folder[$"{round}-{parts.Count}.spof.gz"]);
+                Assert.Equal(0, (await Shop.RunAsync(["merge", .. parts[..taken], "--bundle", bundle])).Code);
+                parts = [.. parts[taken..], bundle];
+            }
+
+            Assert.Equal(expected, await company.ResultAsync([.. parts]));
+        }
+    }
+
+    /// <summary>The scan of all files as one repository is the judge.</summary>
+    [Theory]
+    [InlineData(4)]
+    [InlineData(5)]
+    [InlineData(6)]
+    [InlineData(7)]
+    public async Task A_system_in_many_repositories_stops_as_it_does_in_one(int seed)
+    {
+        using var company = Tangle(new Random(seed), out var whole, withNamesakes: false);
+
+        var merged = System.Text.RegularExpressions.Regex.Replace(Company.Stops(await company.MergeAsync()), @"r\d+/", "");
+
+        var expected = Company.Stops(await whole.ScanAsync()).Split('\n').Single(line => line.StartsWith("desk:", StringComparison.Ordinal));
+        Assert.Contains(',', expected);
+        Assert.Equal(expected.Split(' ', ',').Order(), merged.Split('\n').Single(line => line.StartsWith("desk:", StringComparison.Ordinal)).Split(' ', ',').Order());
+    }
+
+    [Theory]
+    [InlineData(8)]
+    [InlineData(9)]
+    public async Task A_changed_fragment_gets_the_answers_of_a_whole_merge_for_every_entry_point_that_it_changes(int seed)
+    {
+        using var company = Tangle(new Random(seed), out _, withNamesakes: false).With("apart", One("apart"));
+        var before = Company.Stops(await company.MergeAsync()).Split('\n');
+        foreach (var name in new[] { "r1", "r3", "r5" })
+        {
+            // It no longer provides what it did.
+            One("new" + name).WriteTo(company.Folder, "new/" + name);
+            var file = company.Folder[$"new/{name}.spof.gz"];
+            await Shop.RunAsync("fragment", company.Folder["new/" + name], "-o", file);
+            var all = await company.FragmentsAsync();
+
+            var around = Company.Stops(await company.MergeAsync([.. all, "--changed", file])).Split('\n').ToHashSet();
+
+            var after = Company.Stops(await company.MergeAsync([.. all.Except([company.FragmentOf(name)]), file])).Split('\n').ToHashSet();
+            Assert.Subset(after, around);
+            Assert.Superset(after.Except(before).ToHashSet(), around);
+            Assert.DoesNotContain(around, line => line.StartsWith("apart", StringComparison.Ordinal));
+        }
+    }
+
+    /// <summary>Services that each call a service and a database further down, spread over six repositories.</summary>
+    private static Company Tangle(Random random, out SmallSystem whole, bool withNamesakes)
+    {
+        const int Services = 8;
+        var repositories = Enumerable.Range(0, 6).Select(_ => new SmallSystem()).ToArray();
+        whole = new();
+        for (var i = 0; i < Services; i++)
+        {
+            var next = i + 1 < Services ? $"{{ name: NEXT_URL, value: 'http://s{random.Next(i + 1, Math.Min(Services, i + 3))}{(random.Next(2) == 0 ? "" : ".default.svc")}' }}," : "";
+            var (name, replicas, env) = (i == 0 ? "desk" : $"s{i}", random.Next(1, 3), $"env: [{next} {{ name: DB_URL, value: 'postgres://db{random.Next(3)}/main' }}]");
+            foreach (var system in new[] { whole, repositories[i % repositories.Length] }.Concat(withNamesakes && i == 4 ? [repositories[0]] : []))
+            {
+                system.Deploy(name, replicas, env);
+            }
+        }
+
+        for (var i = 0; i < 3; i++)
+        {
+            Array.ForEach([whole, repositories[random.Next(repositories.Length)]], system => system.Deploy($"db{i}", 1, image: "postgres:17"));
+        }
+
+        return repositories.Index().Aggregate(new Company(), (company, r) => company.With($"r{r.Index}", r.Item));
+    }
+}
