@@ -35,8 +35,10 @@ public static class SystemAnalyzer
     /// <summary>The same for a merged system: the levels and the risks of each repository hold for what stops no entry point of another.</summary>
     /// <param name="assessment">An assessed system.</param>
     /// <param name="fragments">What it was merged of.</param>
+    /// <param name="risks">What was accepted for the whole system, whatever it stops.</param>
     /// <param name="today">Day of the merge, for the end of acceptances.</param>
-    public static Assessment JudgeByRepositories(Assessment assessment, IReadOnlyCollection<Fragment> fragments, DateOnly today) => RepositoryDecisions.Apply(assessment, fragments, today);
+    public static Assessment JudgeByRepositories(Assessment assessment, IReadOnlyCollection<Fragment> fragments, AcceptedRisks risks, DateOnly today) =>
+        RepositoryDecisions.Apply(assessment, fragments, risks, today);
 
     /// <summary>What to change in one target, by prices and with a budget of the user.</summary>
     /// <param name="assessment">An assessed system.</param>

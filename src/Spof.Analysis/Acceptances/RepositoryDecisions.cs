@@ -7,7 +7,7 @@ namespace Spof.Analysis.Acceptances;
 /// </summary>
 internal static class RepositoryDecisions
 {
-    public static Assessment Apply(Assessment assessment, IReadOnlyCollection<Fragment> fragments, DateOnly today)
+    public static Assessment Apply(Assessment assessment, IReadOnlyCollection<Fragment> fragments, AcceptedRisks ofAll, DateOnly today)
     {
         var ownership = new Ownership(assessment.System);
         var entryPoints = assessment.System.Targets.SelectMany(t => t.EntryPoints).ToDictionary(e => e.Id, e => ownership.At(e.Evidence.FirstOrDefault()?.At)?.Repository);
@@ -25,10 +25,10 @@ internal static class RepositoryDecisions
                    Owner = risk.Owner, Reason = risk.Reason, Until = risk.Until, Ticket = risk.Ticket, At = risk.At,
                },
         ];
-        return RiskAcceptance.Apply(assessment with { Findings = [.. assessment.Findings.Select(WithStatedLevel)] }, new(risks, []), today);
+        return RiskAcceptance.Apply(assessment with { Findings = [.. assessment.Findings.Select(WithStatedLevel)] }, ofAll with { Entries = [.. ofAll.Entries, .. risks] }, today);
 
         Finding WithStatedLevel(Finding finding) =>
-            ownership.At(finding.Place?.At) is var (repository, _) && rules[repository] is { IsEmpty: false } stated && finding.Stops.All(id => entryPoints[id] == repository)
+            ownership.At(finding.Place?.At) is var (repository, _) && rules.TryGetValue(repository, out var stated) && !stated.IsEmpty && finding.Stops.All(id => entryPoints[id] == repository)
                 ? StatedLevels.Apply(finding, stated) : finding;
     }
 }

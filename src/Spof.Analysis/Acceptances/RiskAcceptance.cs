@@ -21,7 +21,7 @@ internal static class RiskAcceptance
         {
             try
             {
-                if (Note(entry, Accept(assessment, findings, taken, nodes, entry, today)) is { } note)
+                if (Note(entry, Accept(assessment, findings, taken, nodes, entry, today)) is { } note && !(note.IsStale && risks.IsAskedInPart))
                 {
                     remarks.Add(note);
                 }

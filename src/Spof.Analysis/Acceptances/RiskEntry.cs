@@ -52,6 +52,9 @@ public sealed record AcceptedRisks(ImmutableArray<RiskEntry> Entries, ImmutableA
     /// <summary>True when nothing is accepted, wherever it is written.</summary>
     public bool IsIgnored { get; init; }
 
+    /// <summary>True where only a part of the system is judged, so that an entry without a finding need not be stale.</summary>
+    public bool IsAskedInPart { get; init; }
+
     /// <summary>An entry that accepts nothing because of this.</summary>
     public static Remark Void(SettingsException problem) => new(problem.At, "the acceptance is void: " + problem.Problem);
 }

@@ -9,6 +9,9 @@ internal sealed class EvidenceChain
     private readonly TargetIndex _index;
     private readonly Dictionary<(int From, int To), List<Dependency>> _between = [];
 
+    /// <summary>Many ways pass the same hop.</summary>
+    private readonly Dictionary<(int From, int To, Mode Mode), Confidence> _confidences = [];
+
     public EvidenceChain(TargetIndex index)
     {
         _index = index;
@@ -59,12 +62,15 @@ internal sealed class EvidenceChain
             weakest = Confidences.Weakest(weakest, Confidences.WeakestHop(lost.Evidence.Take(1)));
         }
 
-        for (var i = 0; i + 1 < witness.Length; i++)
+        for (var (i, to) = (1, _index.IndexOf(witness[0])); i < witness.Length; i++)
         {
-            if (HopOf(witness[i + 1], witness[i], mode) is { } hop)
+            var from = _index.IndexOf(witness[i]);
+            if (!_confidences.TryGetValue((from, to, mode), out var ofHop))
             {
-                weakest = Confidences.Weakest(weakest, Confidences.WeakestHop(hop.Evidence));
+                _confidences[(from, to, mode)] = ofHop = Confidences.WeakestHop(HopOf(witness[i], witness[i - 1], mode)?.Evidence ?? []);
             }
+
+            (weakest, to) = (Confidences.Weakest(weakest, ofHop), from);
         }
 
         return weakest;

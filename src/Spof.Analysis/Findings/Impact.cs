@@ -86,14 +86,8 @@ internal sealed class Impacts
             var confidence = confidenceOf(i);
             return (Impact: i, Level: levelOf(i, _entryPoints[i.EntryPoint].Tier, confidence), Confidence: confidence);
         });
-        var leading = judged
-            .OrderByDescending(j => j.Level.Level)
-            .ThenByDescending(j => j.Confidence)
-            .ThenBy(j => j.Impact.Cut.Witness.Length)
-            .ThenBy(j => j.Impact.EntryPoint)
-            .ThenBy(j => j.Impact.Mode)
-            .First();
-        return Own.Select(i => i.EntryPoint).Distinct().Count() == 1 ? leading
+        var leading = judged.MinBy(j => (-(int)j.Level.Level, -(int)j.Confidence, j.Impact.Cut.Witness.Length, j.Impact.EntryPoint, (int)j.Impact.Mode));
+        return Own.All(i => i.EntryPoint == Own[0].EntryPoint) ? leading
             : leading with { Level = leading.Level with { Reason = $"{leading.Level.Reason} (judged by '{_entryPoints[leading.Impact.EntryPoint].Name}')" } };
     }
 }

@@ -22,7 +22,7 @@ internal sealed class CodeJoins
         _joins =
         [
             .. from fragment in fragments
-               from need in fragment.Head.Needs
+               from need in fragment.Body.Needs
                where need.Kind is NameKind.Image or NameKind.Package && _hosts.ContainsKey(need.NodeId)
                let found = Find(fragment.Head.Repository, need.Kind, need.Name)
                where found.Length > 0

@@ -13,7 +13,7 @@ public static class FragmentMerge
     {
         Fragment[] all = [.. fragments.OrderBy(f => f.Head.Repository, StringComparer.Ordinal)];
         SystemModel[] systems = [.. all.Select(f => f.Body.System)];
-        var providers = new ProviderIndex([.. all.Select(f => f.Head)], settings);
+        var providers = new ProviderIndex([.. all.Select(f => (f.Head.Repository, f.Body.Provides))], settings);
         var target = systems.All(s => s.Targets.IsEmpty) ? null : new MergedGraph(all, providers).Join(asked);
 
         // A repository that was not read is missed like an average one of those that were.
@@ -40,7 +40,8 @@ public static class FragmentMerge
     /// <returns>They and all that need them in turn; and these with all that they need in turn.</returns>
     public static (IReadOnlySet<string> Affected, IReadOnlySet<string> Needed) Around(IReadOnlyCollection<FragmentHead> heads, IEnumerable<string> changed, OrganizationSettings settings)
     {
-        var providers = new ProviderIndex(heads, settings);
+        var somewhere = new Evidence(EvidenceLayer.Manifest, new("", 1), "");
+        var providers = new ProviderIndex([.. heads.Select(h => (h.Repository, ImmutableArray.CreateRange(h.Provides, p => new SharedName(p.Kind, p.Name, "", somewhere))))], settings);
         var edges = new HashSet<(string From, string To)>();
         foreach (var head in heads)
         {
@@ -49,7 +50,10 @@ public static class FragmentMerge
             foreach (var need in head.Needs)
             {
                 var found = isShared && need.Kind == NameKind.Host && !need.Name.Contains('.') ? providers.Namesakes(need.Name) : [];
-                edges.UnionWith(found.Concat(providers.Possible(head.Repository, need)).Select(p => (head.Repository, p.Repository)));
+                foreach (var provider in found.Concat(providers.Possible(head.Repository, need)))
+                {
+                    edges.Add((head.Repository, provider.Repository));
+                }
             }
         }
 

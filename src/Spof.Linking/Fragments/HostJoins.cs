@@ -12,7 +12,7 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
     private const int MostNamed = 5;
 
     private readonly Dictionary<(string Repository, string Id), SharedName> _needs = fragments
-        .SelectMany(f => f.Head.Needs.Where(n => OpenEnds.IsHost(n.NodeId)), (f, n) => (Key: (f.Head.Repository, n.NodeId), Need: n)).DistinctBy(n => n.Key).ToDictionary(n => n.Key, n => n.Need);
+        .SelectMany(f => f.Body.Needs.Where(n => OpenEnds.IsHost(n.NodeId)), (f, n) => (Key: (f.Head.Repository, n.NodeId), Need: n)).DistinctBy(n => n.Key).ToDictionary(n => n.Key, n => n.Need);
 
     /// <summary>Of the repositories that name one host, the one that says most about it.</summary>
     private readonly Dictionary<string, Component> _outside = fragments.SelectMany(f => f.Body.System.Targets).SelectMany(t => t.Components).Where(c => OpenEnds.IsHost(c.Id))

@@ -99,7 +99,7 @@ internal sealed class MergedGraph
     private void AddCatalogEdges()
     {
         var called = new Lazy<HashSet<(string, string)>>(() => [.. _graph.Dependencies.SelectMany(d => d.Targets, (d, to) => (ProgramOf(d.From), ProgramOf(to)))]);
-        foreach (var (repository, need) in _fragments.SelectMany(f => f.Head.Needs.Where(n => n.Kind == NameKind.Api), (f, n) => (f.Head.Repository, n)))
+        foreach (var (repository, need) in _fragments.SelectMany(f => f.Body.Needs.Where(n => n.Kind == NameKind.Api), (f, n) => (f.Head.Repository, n)))
         {
             var from = _moved.GetValueOrDefault(need.NodeId, need.NodeId);
             var found = _providers.Find(repository, need.Kind, need.Name, all => all);

@@ -27,15 +27,15 @@ public sealed class OpenSystem
         var ids = _judged.ToDictionary(t => t.Target.Id, t => new FragmentIds(name, _judged.Length == 1 ? name : $"{name}/{t.Target.Id}", t.Target.RunsAs != TargetKind.Kubernetes));
         var entities = new CatalogNodes(catalog, [.. _judged.Select(t => t.Target)], System.Projects);
         var shared = SharedProjects().Select(p => (Project: p, Code: CodeOf(p, ofCode))).Where(s => s.Project.Kind != ProjectKind.Library || !s.Code.Calls.IsEmpty || !s.Code.Packages.IsEmpty).ToArray();
+        var provides = Sorted(OfEach((t, ends, id) => ends.Provides.Concat(entities.Names(t, e => e.Provides)).Select(id.Apply))
+            .Concat(shared.SelectMany(s => NamesOf(s.Project, name, shared.Count(o => o.Project.Kind != ProjectKind.Library) == 1, s.Code.ProjectId))));
+        var needs = Sorted(OfEach((t, ends, id) => ends.Needs.Concat(entities.Names(t, e => e.Needs)).Select(id.Apply)).Concat(shared.SelectMany(s => NeedsOf(s.Project, s.Code))));
         return new(
-            head with
-            {
-                Provides = Sorted(OfEach((t, ends, id) => ends.Provides.Concat(entities.Names(t, e => e.Provides)).Select(id.Apply))
-                    .Concat(shared.SelectMany(s => NamesOf(s.Project, name, shared.Count(o => o.Project.Kind != ProjectKind.Library) == 1, s.Code.ProjectId)))),
-                Needs = Sorted(OfEach((t, ends, id) => ends.Needs.Concat(entities.Names(t, e => e.Needs)).Select(id.Apply)).Concat(shared.SelectMany(s => NeedsOf(s.Project, s.Code)))),
-            },
+            head with { Provides = Bare(provides), Needs = Bare(needs) },
             new()
             {
+                Provides = provides,
+                Needs = needs,
                 System = System with
                 {
                     Targets = OfEach<DeploymentTarget>((t, _, id) => [id.Apply(t)]),
@@ -66,6 +66,8 @@ public sealed class OpenSystem
 
         Finding Unique(Finding finding) => (finding.TargetId is { } target ? ids[target] : ofCode).Apply(finding);
     }
+
+    private static ImmutableArray<BareName> Bare(IEnumerable<SharedName> names) => [.. names.Select(n => new BareName(n.Kind, n.Name)).Distinct()];
 
     private static ImmutableArray<SharedName> Sorted(IEnumerable<SharedName> names) =>
         [.. names.DistinctBy(n => (n.Kind, n.Name, n.NodeId)).OrderBy(n => n.Kind).ThenBy(n => n.Name, StringComparer.Ordinal).ThenBy(n => n.NodeId, StringComparer.Ordinal)];

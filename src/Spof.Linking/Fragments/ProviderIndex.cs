@@ -23,11 +23,11 @@ internal sealed class ProviderIndex
     private readonly HashSet<string> _spaces;
     private readonly HashSet<JoinRule> _used = [];
 
-    public ProviderIndex(IReadOnlyCollection<FragmentHead> heads, OrganizationSettings settings)
+    public ProviderIndex(IReadOnlyCollection<(string Repository, ImmutableArray<SharedName> Provides)> repositories, OrganizationSettings settings)
     {
         _settings = settings;
-        _namespaces = heads.DistinctBy(h => h.Repository).ToDictionary(h => h.Repository, h => settings.Namespaces.FirstOrDefault(r => IdPattern.Matches(r.Match, h.Repository))?.Namespace, StringComparer.Ordinal);
-        Provider[] all = [.. heads.SelectMany(h => h.Provides, (h, name) => new Provider(h.Repository, name with { Name = Spelled(h.Repository, name.Kind, name.Name) }))];
+        _namespaces = repositories.DistinctBy(h => h.Repository).ToDictionary(h => h.Repository, h => settings.Namespaces.FirstOrDefault(r => IdPattern.Matches(r.Match, h.Repository))?.Namespace, StringComparer.Ordinal);
+        Provider[] all = [.. repositories.SelectMany(h => h.Provides, (h, name) => new Provider(h.Repository, name with { Name = Spelled(h.Repository, name.Kind, name.Name) }))];
         _byRepository = all.GroupBy(p => p.Repository).ToDictionary(g => g.Key, g => g.ToArray(), StringComparer.Ordinal);
         _byName = all.ToLookup(p => (FamilyOf(p.Name.Kind), p.Name.Name));
         _hostsByFirstLabel = all.Where(p => FamilyOf(p.Name.Kind) == NameKind.Host).ToLookup(p => FirstLabel(p.Name.Name), StringComparer.Ordinal);
@@ -83,7 +83,7 @@ internal sealed class ProviderIndex
     }
 
     /// <summary>All that <see cref="Find"/> could answer, whatever is left out.</summary>
-    public IEnumerable<Provider> Possible(string repository, SharedName need)
+    public IEnumerable<Provider> Possible(string repository, BareName need)
     {
         var name = Spelled(repository, need.Kind, need.Name);
         return Named(FamilyOf(need.Kind), name).Concat(RulesFor(repository, need.Kind, name).SelectMany(rule => _byRepository.GetValueOrDefault(rule.Provider, []).Take(1)));

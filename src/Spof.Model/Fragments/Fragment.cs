@@ -17,6 +17,10 @@ public sealed record FragmentBody
     /// <summary>Its judged targets. Each host that it needs is a component <c>host:…</c> in them.</summary>
     public required SystemModel System { get; init; }
 
+    public ImmutableArray<SharedName> Provides { get; init; } = [];
+
+    public ImmutableArray<SharedName> Needs { get; init; } = [];
+
     /// <summary>Its warnings and errors as it stands alone, whether accepted or not.</summary>
     public ImmutableArray<Finding> Findings { get; init; } = [];
 

@@ -27,6 +27,9 @@ public enum NameKind
     Package,
 }
 
+/// <summary>A name without what stands behind it.</summary>
+public sealed record BareName(NameKind Kind, string Name);
+
 /// <summary>A name that a repository provides or needs.</summary>
 /// <param name="Kind">What is called so.</param>
 /// <param name="Name">The name.</param>
@@ -70,9 +73,11 @@ public sealed record FragmentHead(string Repository, string Key, string Tool)
     /// <summary>Why the repository could not be read; null where it could.</summary>
     public string? Error { get; init; }
 
-    public ImmutableArray<SharedName> Provides { get; init; } = [];
+    /// <summary>The names in <see cref="FragmentBody.Provides"/>, each once.</summary>
+    public ImmutableArray<BareName> Provides { get; init; } = [];
 
-    public ImmutableArray<SharedName> Needs { get; init; } = [];
+    /// <summary>The names in <see cref="FragmentBody.Needs"/>, each once.</summary>
+    public ImmutableArray<BareName> Needs { get; init; } = [];
 
     /// <summary>True for names of letters, digits, dots, dashes and underscores, with slashes between them: they become folders.</summary>
     public static bool IsRepositoryName(string name) =>

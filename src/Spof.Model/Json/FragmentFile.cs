@@ -8,13 +8,13 @@ namespace Spof.Model.Json;
 /// <summary>A fragment as it was read from a file: its head, and the bytes of all of it, which are only taken apart on request.</summary>
 public sealed class StoredFragment
 {
-    private readonly ReadOnlyMemory<byte> _body;
+    private readonly Func<ReadOnlyMemory<byte>> _lines;
+    private readonly int _headLength;
 
-    internal StoredFragment(ReadOnlyMemory<byte> lines, int headLength)
+    internal StoredFragment(ReadOnlySpan<byte> head, Func<ReadOnlyMemory<byte>> lines)
     {
-        Lines = lines;
-        _body = lines[headLength..];
-        Head = JsonSerializer.Deserialize(lines.Span[..headLength], SpofJson.Compact.TypeInfo<FragmentHead>()) ?? throw new JsonException("The head is empty.");
+        (_lines, _headLength) = (lines, head.Length);
+        Head = JsonSerializer.Deserialize(head, SpofJson.Compact.TypeInfo<FragmentHead>()) ?? throw new JsonException("The head is empty.");
         if (Head.FragmentVersion != FragmentHead.Layout || Head.Repository is null || !FragmentHead.IsRepositoryName(Head.Repository))
         {
             throw new JsonException(Head.FragmentVersion != FragmentHead.Layout
@@ -25,10 +25,10 @@ public sealed class StoredFragment
     public FragmentHead Head { get; }
 
     /// <summary>Head and body, each with its line feed.</summary>
-    public ReadOnlyMemory<byte> Lines { get; }
+    public ReadOnlyMemory<byte> Lines => _lines();
 
     /// <exception cref="JsonException">The body is not what <see cref="FragmentFile.Store"/> makes.</exception>
-    public Fragment Open() => new(Head, JsonSerializer.Deserialize(_body.Span, SpofJson.Compact.TypeInfo<FragmentBody>()) ?? throw new JsonException("The body is empty."));
+    public Fragment Open() => new(Head, JsonSerializer.Deserialize(Lines.Span[_headLength..], SpofJson.Compact.TypeInfo<FragmentBody>()) ?? throw new JsonException("The body is empty."));
 }
 
 /// <summary>
@@ -41,12 +41,17 @@ public static class FragmentFile
     /// <summary>In bytes, unpacked: many thousand repositories.</summary>
     private const int Largest = 1 << 30;
 
+    /// <summary>What the last file of this thread was unpacked into.</summary>
+    [ThreadStatic]
+    private static ArrayBufferWriter<byte>? _unpacked;
+
     /// <summary>The fragment of a repository as it goes into a file: there, the path of each place begins with the name of the repository.</summary>
     public static StoredFragment Store(Fragment fragment)
     {
         var options = new JsonSerializerOptions(SpofJson.Compact) { TypeInfoResolver = SpofJson.Compact.TypeInfoResolver!.WithAddedModifier(PutBelowRepository) };
         var head = JsonSerializer.SerializeToUtf8Bytes(fragment.Head, options.TypeInfo<FragmentHead>());
-        return new((byte[])[.. head, (byte)'\n', .. JsonSerializer.SerializeToUtf8Bytes(fragment.Body, options.TypeInfo<FragmentBody>()), (byte)'\n'], head.Length + 1);
+        byte[] lines = [.. head, (byte)'\n', .. JsonSerializer.SerializeToUtf8Bytes(fragment.Body, options.TypeInfo<FragmentBody>()), (byte)'\n'];
+        return new(head, () => lines);
 
         void PutBelowRepository(JsonTypeInfo type)
         {
@@ -69,36 +74,45 @@ public static class FragmentFile
     /// <exception cref="InvalidDataException">It is no such file, it is cut off, or it is too large.</exception>
     public static List<StoredFragment> Read(Stream stream)
     {
-        var (text, fragments) = (Unpack(stream), new List<StoredFragment>());
+        var packed = new byte[stream.Length <= Largest ? stream.Length : throw new InvalidDataException("It is larger than 1 GB.")];
+        stream.ReadExactly(packed);
+        var text = Unpack(packed);
+        var (fragments, start) = (new List<StoredFragment>(), 0);
         do
         {
-            var head = text.Span.IndexOf((byte)'\n') + 1;
-            var body = text.Span[head..].IndexOf((byte)'\n') + 1;
+            var head = text[start..].IndexOf((byte)'\n') + 1;
+            var length = head + (text[(start + head)..].IndexOf((byte)'\n') is >= 0 and var body ? body + 1 : throw new InvalidDataException("It is cut off."));
+
+            // The only fragment of a file stays packed until somebody opens it, which for one changed repository few are.
+            var lines = length == text.Length ? null : text.Slice(start, length).ToArray();
             try
             {
-                fragments.Add(body > 0 ? new(text[..(head + body)], head) : throw new InvalidDataException("It is cut off."));
+                fragments.Add(new(text.Slice(start, head), () => lines ?? Unpack(packed).ToArray()));
             }
             catch (JsonException problem)
             {
                 throw new InvalidDataException(problem.Message, problem);
             }
 
-            text = text[(head + body)..];
+            start += length;
         }
-        while (!text.IsEmpty);
+        while (start < text.Length);
 
+        _unpacked = fragments.Count > 1 ? null : _unpacked;
         return fragments;
     }
 
-    private static ReadOnlyMemory<byte> Unpack(Stream stream)
+    /// <summary>It holds until the next call.</summary>
+    private static ReadOnlySpan<byte> Unpack(byte[] packed)
     {
-        using var packed = new GZipStream(stream, CompressionMode.Decompress, leaveOpen: true);
-        var text = new ArrayBufferWriter<byte>((int)Math.Clamp(stream.Length * 16, 1024, 64 << 20));
-        while (packed.Read(text.GetSpan()) is > 0 and var count)
+        using var stream = new GZipStream(new MemoryStream(packed), CompressionMode.Decompress);
+        var text = _unpacked ??= new();
+        text.ResetWrittenCount();
+        while (stream.Read(text.GetSpan(4096)) is > 0 and var count)
         {
             text.Advance(text.WrittenCount + count <= Largest ? count : throw new InvalidDataException("It holds more than 1 GB; merge its parts."));
         }
 
-        return text.WrittenMemory;
+        return text.WrittenSpan;
     }
 }

@@ -13,6 +13,7 @@ public sealed record SystemModel
     public ImmutableArray<DeploymentTarget> Targets { get; init; } = [];
 
     /// <summary>Those whose findings count for the gate.</summary>
+    [JsonIgnore]
     public IEnumerable<DeploymentTarget> JudgedTargets => Targets.Where(t => t.Role == TargetRole.Judged);
 
     /// <summary>Other values and overlays of what is judged.</summary>
@@ -24,6 +25,7 @@ public sealed record SystemModel
     public ImmutableArray<InputFile> Inputs { get; init; } = [];
 
     /// <summary>Inputs that are no C# project.</summary>
+    [JsonIgnore]
     public IEnumerable<InputFile> Manifests => Inputs.Where(i => i.Format != "C# project");
 
     public ImmutableArray<Gap> Gaps { get; init; } = [];

@@ -100,5 +100,5 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     private string Details(Finding finding) =>
         $"<details><summary>Why, and what to do: <code>{WebUtility.HtmlEncode(SafeText.MakeSafe(finding.NodeName))}</code></summary>\n\n"
         + string.Concat(finding.Chain.Take(8).Select(hop => $"- {Code($"{hop.At.FromRoot(run.PathPrefix)}")} {(hop.Text.Length > 0 ? Code(hop.Text) : "")}{(hop.How == Certainty.Inferred ? " (inferred)" : "")}\n"))
-        + $"\n**Fix.** {Escape(finding.Fix)}\n\n**Or accept it.** {Code(Words.HowToAccept(finding))} · [{finding.RuleId}]({RuleBook.HelpLink(finding.RuleId)})\n\n</details>\n\n";
+        + $"\n**Fix.** {Escape(finding.Fix)}\n\n**Or accept it.** {Code(Words.HowToAccept(finding, assessment.System))} · [{finding.RuleId}]({RuleBook.HelpLink(finding.RuleId)})\n\n</details>\n\n";
 }

@@ -23,7 +23,7 @@ internal sealed class PageContent(Assessment assessment, string version)
     public PageDetails[] Details() => Array.ConvertAll(_judged, one => Details(one.Target, one.Map));
 
     private PageFinding Describe(Finding finding) => new(
-        Words.HowToAccept(finding), finding.RuleId, Words.Describe<FindingLevel>(finding.Level), Words.StateOf(finding, assessment), finding.NodeId, finding.NodeName, finding.Message, finding.Fix,
+        Words.HowToAccept(finding, assessment.System), finding.RuleId, Words.Describe<FindingLevel>(finding.Level), Words.StateOf(finding, assessment), finding.NodeId, finding.NodeName, finding.Message, finding.Fix,
         string.Join("; ", finding.Unknowns.Take(3).Select(unknown => "not known is " + Words.Describe(unknown)).Prepend(finding.LevelReason)),
         [.. finding.Chain.Select(hop => new PageHop(Words.Describe(hop.Layer), $"{hop.At}", hop.Text, hop.How == Certainty.Inferred, Words.Describe(_ownership.At(hop.At))))]);
 

@@ -41,7 +41,7 @@ internal sealed class FindingLines(TextWriter output, Assessment assessment, Scr
         {
             string[] rest = [.. findings.Skip(shown.Length).GroupBy(Name, StringComparer.Ordinal).Select(g => g.Count() == 1 ? g.Key : $"{g.Key} ({g.Count()})")];
             var head = $"{findings.Count - shown.Length} more";
-            var lines = Enumerable.Range(1, rest.Length).Reverse().Select(most => $"{head}: {Words.List(rest, most)}");
+            var lines = Enumerable.Range(1, Math.Min(rest.Length, screen.Width / 2)).Reverse().Select(most => $"{head}: {Words.List(rest, most)}");
             output.WriteLine($"{screen.Yellow("!")} {lines.FirstOrDefault(l => 2 + l.Length <= screen.Width) ?? head}");
         }
 

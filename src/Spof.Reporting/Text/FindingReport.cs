@@ -53,7 +53,7 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
         ? ["Accepted " + Words.Describe(taken)]
         :
         [
-            Words.HowToAccept(finding),
+            Words.HowToAccept(finding, assessment.System),
             "That writes into .spof/risks.yml, with a last day within a year:",
             $"- finding: {finding.Fingerprint}",
             "  owner: WHO ANSWERS FOR IT",

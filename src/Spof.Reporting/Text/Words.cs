@@ -52,7 +52,7 @@ internal static class Words
     public static string? StateOf(Finding finding, Assessment assessment) =>
         finding.Acceptance is not null ? (finding.IsAccepted ? "accepted" : "expired") : finding.IsInBaseline ? "known" : assessment.Changes is null ? null : "new";
 
-    public static string HowToAccept(Finding finding) => $"spof risk accept {finding.Fingerprint[..8]} --owner WHO --reason WHY --until DATE";
+    public static string HowToAccept(Finding finding, SystemModel system) => $"spof risk accept {finding.Fingerprint[..8]}{(system.Repositories.IsEmpty ? "" : " --from RESULT")} --owner WHO --reason WHY --until DATE";
 
     /// <summary>A share from 0 to 1, never rounded up: "91 %".</summary>
     public static string Known(double? share) => $"{Math.Floor((share ?? 0) * 100)} %";

@@ -42,6 +42,6 @@ internal static class FragmentCommand
         });
         return command;
 
-        static string Count(IEnumerable<SharedName> names) => names.DistinctBy(n => (n.Kind, n.Name)).Count() is var count && count == 1 ? "1 name" : $"{count} names";
+        static string Count(IReadOnlyCollection<BareName> names) => names.Count == 1 ? "1 name" : $"{names.Count} names";
     }
 }

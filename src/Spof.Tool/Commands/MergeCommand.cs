@@ -4,6 +4,7 @@ using Spof.Linking;
 using Spof.Model.Json;
 using Spof.Tool.Fleets;
 using Spof.Tool.Output;
+using Spof.Tool.Risks;
 using Spof.Tool.Scanning;
 using Spof.Tool.Settings;
 
@@ -45,7 +46,7 @@ internal static class MergeCommand
                 return (int)ExitCode.Passed;
             }
 
-            var settings = ReadSettings(parsed.GetValue(config));
+            var (settings, risks) = (ReadSettings(parsed.GetValue(config)), RisksFile.LoadOfMerge(parsed.GetValue(config), scan.Today(parsed)));
             var (drawn, gate) = await TimeLimit.RunAsync(parsed.GetValue(scan.TimeLimit), limited => Task.FromResult(Answer(limited)), cancellationToken);
             using var reports = drawn;
             reports.Write(stdout, stderr);
@@ -61,7 +62,10 @@ internal static class MergeCommand
                 var (affected, needed) = replacing.Count == 0 ? default : FragmentMerge.Around(heads, replacing.Keys, settings);
                 Fragment[] opened = [.. fragments.Values.Where(f => needed?.Contains(f.Head.Repository) != false).Select(FragmentSet.Open)];
                 fragments.Clear();
-                var assessment = SystemAnalyzer.JudgeByRepositories(SystemAnalyzer.Analyse(FragmentMerge.Merge(opened, settings, affected), AnalysisOptions.Default, limited), opened, scan.Today(parsed));
+
+                // What is the best change cannot be told from a part of the entry points.
+                var found = SystemAnalyzer.Analyse(FragmentMerge.Merge(opened, settings, affected), new() { Advice = affected is null }, limited);
+                var assessment = SystemAnalyzer.JudgeByRepositories(found, opened, risks with { IsAskedInPart = affected is not null }, scan.Today(parsed));
                 var level = parsed.GetValue(failOn) is { } text ? Enum.Parse<FindingLevel>(text, ignoreCase: true) : FindingLevel.Error;
                 var judged = Gate.JudgeAssessment(assessment, level, parsed.GetValue(strict));
                 var next = NextCommands.Default with { ResultFile = targets.FirstOrDefault(t => t.IsResultFile)?.Path, Merge = [.. ArgumentsOf(parsed)] };

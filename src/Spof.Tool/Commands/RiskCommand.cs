@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Spof.Analysis;
 using Spof.Analysis.Acceptances;
 using Spof.Tool.Output;
 using Spof.Tool.Risks;
@@ -31,7 +32,14 @@ internal static class RiskCommand
         {
             var (request, isInline, scope) = (source.Request(parsed), parsed.GetValue(where) == "inline", parsed.GetValue(entryPoints) ?? []);
             var day = LastDay(parsed.GetValue(until)!, request);
-            var finding = One(FindingSearch.Find(await source.LoadAsync(parsed, stderr, cancellationToken), parsed.GetValue(id)!, source.Next(parsed)), parsed.GetValue(id)!);
+            var assessment = await source.LoadAsync(parsed, stderr, cancellationToken);
+            var finding = One(FindingSearch.Find(assessment, parsed.GetValue(id)!, source.Next(parsed)), parsed.GetValue(id)!);
+            var isMerged = !assessment.System.Repositories.IsEmpty;
+            if (isMerged && isInline)
+            {
+                throw new UserError("a comment speaks for one repository, not for a merged system; leave out --where");
+            }
+
             if (finding.Acceptance is { } earlier)
             {
                 throw new UserError($"{earlier.Owner} has accepted it until {earlier.Until:O} ({earlier.At}); 'spof risk renew' moves that day");
@@ -39,17 +47,21 @@ internal static class RiskCommand
 
             var taken = new StatedAcceptance(Said(owner), Said(reason), $"{day:O}", new("", 1)) { Ticket = parsed.GetValue(ticket) };
             var added = !isInline ? RiskEdits.Entry(finding, taken, scope) : scope.Length == 0 ? RiskEdits.Comment(finding, taken) : throw new UserError("a comment accepts it for all entry points; leave out --where");
-            var file = isInline ? Path.GetFullPath(finding.Place!.At.Path, request.Folder) : RisksFile.Locate(parsed.GetValue(source.Scan.Config), request.Folder, request.Root);
+            var file = isInline ? Path.GetFullPath(finding.Place!.At.Path, request.Folder) : RisksFile.Locate(parsed.GetValue(source.Scan.Config), request.Folder, isMerged ? request.Folder : request.Root);
             if (!parsed.GetValue(dryRun))
             {
                 await TryOutAsync(
                     request.Root, file, text => isInline ? LineEdits.Insert(text, finding.Place!.At.Line, added) : LineEdits.Append(text, added),
-                    async () => (await Scan.RunAsync(source.Request(parsed), null, cancellationToken)).Findings.Any(f => f.Fingerprint == finding.Fingerprint && f.IsAccepted),
+                    async () => (await AgainAsync()).Findings.Any(f => f.Fingerprint == finding.Fingerprint && f.IsAccepted),
                     scope.Length > 0 ? "it stops other entry points than those named" : "a scan would not take that for an acceptance of it");
             }
 
             stdout.WriteLine($"{(parsed.GetValue(dryRun) ? "Would add" : "Added")} to {RepositoryFile.Shown(file)}:\n{added.TrimEnd()}");
             return (int)ExitCode.Passed;
+
+            async Task<Assessment> AgainAsync() => isMerged
+                ? SystemAnalyzer.JudgeByRepositories(assessment, [], RisksFile.Load(parsed.GetValue(source.Scan.Config), request.Folder, request.Folder, request.Today), request.Today)
+                : await Scan.RunAsync(source.Request(parsed), null, cancellationToken);
 
             string Said(Option<string> option) => parsed.GetValue(option)!.Trim() is { Length: > 0 } text ? text : throw new UserError($"{option.Name} is empty");
         });

@@ -14,7 +14,7 @@ internal static class FragmentSet
             // An attempt that failed gives way to one that did not.
             var read = same.Where(f => f.Head.Error is null).ToArray();
             all.Add(same.Key, read.Length == 0 ? same.MinBy(f => f.Head.Error, StringComparer.Ordinal)!
-                : Array.TrueForAll(read, f => f.Lines.Span.SequenceEqual(read[0].Lines.Span)) ? read[0]
+                : read.Skip(1).All(f => f.Lines.Span.SequenceEqual(read[0].Lines.Span)) ? read[0]
                 : throw new UserError($"two different fragments are called '{same.Key}': name one of them with --changed, or give each repository a name of its own"));
         }
 

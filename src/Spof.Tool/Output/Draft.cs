@@ -3,8 +3,8 @@ using System.Text;
 namespace Spof.Tool.Output;
 
 /// <summary>
-/// An output before it is written. A long one waits in a file that has no name and is gone with this process, however that ends: the answer
-/// about a large system would fill the memory.
+/// An output before it is written. A long one waits in a file, for the answer about a large system would fill the memory: beside the file that it is to become, so that it is
+/// written only once; else in one that has no name and is gone with this process, however that ends.
 /// </summary>
 internal sealed class Draft : IDisposable
 {
@@ -16,21 +16,39 @@ internal sealed class Draft : IDisposable
 
     private readonly Stream _content;
 
-    private Draft(Stream content) => _content = content;
+    /// <summary>The file beside its place that holds it; null for any other.</summary>
+    private readonly string? _waiting;
 
-    public static Draft WriteDraft(Action<Stream> write)
+    private Draft(Stream content, string? waiting) => (_content, _waiting) = (content, waiting);
+
+    /// <param name="write">Writes it.</param>
+    /// <param name="place">The file that it is to become; null where it goes elsewhere.</param>
+    public static Draft WriteDraft(Action<Stream> write, string? place = null)
     {
-        var content = new SpillingStream(LongestInMemory);
+        var content = new SpillingStream(LongestInMemory, place);
         try
         {
             write(content);
-            return new Draft(content.Written());
+            return new Draft(content.Written(), content.Waiting);
         }
         catch
         {
             content.Dispose();
             throw;
         }
+    }
+
+    /// <inheritdoc cref="OutputFile.Write"/>
+    public void WriteTo(string path)
+    {
+        if (_waiting is null)
+        {
+            OutputFile.Write(path, CopyTo);
+            return;
+        }
+
+        _content.Dispose();
+        File.Move(_waiting, path, overwrite: true);
     }
 
     public void CopyTo(Stream stream)
@@ -50,13 +68,25 @@ internal sealed class Draft : IDisposable
         }
     }
 
-    public void Dispose() => _content.Dispose();
+    public void Dispose() => Remove(_content, _waiting);
+
+    private static void Remove(Stream content, string? waiting)
+    {
+        if (waiting is not null)
+        {
+            File.Delete(waiting);
+        }
+
+        content.Dispose();
+    }
 
     /// <summary>Moves to a file when it grows long.</summary>
-    private sealed class SpillingStream(int longestInMemory) : Stream
+    private sealed class SpillingStream(int longestInMemory, string? place) : Stream
     {
         private long _longestInMemory = longestInMemory;
         private Stream _target = new MemoryStream();
+
+        public string? Waiting { get; private set; }
 
         public override bool CanRead => false;
 
@@ -97,7 +127,7 @@ internal sealed class Draft : IDisposable
         {
             if (disposing)
             {
-                _target.Dispose();
+                Remove(_target, Waiting);
             }
 
             base.Dispose(disposing);
@@ -107,7 +137,7 @@ internal sealed class Draft : IDisposable
         {
             try
             {
-                _target = Unnamed();
+                _target = BesideItsPlace() ?? Unnamed();
             }
             catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
             {
@@ -117,6 +147,29 @@ internal sealed class Draft : IDisposable
             }
 
             memory.WriteTo(_target);
+        }
+
+        /// <summary>Null where its place may be no regular file: those have the length 0.</summary>
+        private FileStream? BesideItsPlace()
+        {
+            if (place is null || new FileInfo(place) is not ({ Exists: false } or { Length: > 0 }) or { LinkTarget: not null } or { Directory.Exists: false } or { IsReadOnly: true, Exists: true })
+            {
+                return null;
+            }
+
+            var waiting = OutputFile.UnfinishedBeside(Path.GetFullPath(place));
+            var file = new FileStream(waiting, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.Delete, WrittenAtOnce);
+            Waiting = waiting;
+
+            // A time limit may end the process while it is written.
+            AppDomain.CurrentDomain.ProcessExit += (_, _) =>
+            {
+                if (File.Exists(waiting))
+                {
+                    File.Delete(waiting);
+                }
+            };
+            return file;
         }
 
         private static FileStream Unnamed()

@@ -9,6 +9,9 @@ internal static class OutputFile
     /// <summary>How the name of a file ends while it is written.</summary>
     public const string Unfinished = ".partial";
 
+    /// <summary>A new name for a file until it is whole. Not by the id of the process: on a shared disk, those of two machines or containers may be the same.</summary>
+    public static string UnfinishedBeside(string path) => $"{path}.{Guid.NewGuid():N}{Unfinished}";
+
     /// <exception cref="IOException">The path cannot be written.</exception>
     public static void Write(string path, Action<Stream> write)
     {
@@ -26,9 +29,7 @@ internal static class OutputFile
         }
 
         Directory.CreateDirectory(Path.GetDirectoryName(target)!);
-
-        // Not by the id of the process: on a shared disk, those of two machines or containers may be the same.
-        var partial = $"{target}.{Guid.NewGuid():N}{Unfinished}";
+        var partial = UnfinishedBeside(target);
         try
         {
             using (var file = File.Create(partial))

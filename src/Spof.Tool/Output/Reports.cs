@@ -31,7 +31,7 @@ internal sealed class Reports : IDisposable
             }
             else
             {
-                _drawn.Add((target.Path, Draft.WriteDraft(stream => Write(target.Format, stream, screenOf(target)))));
+                _drawn.Add((target.Path, Draft.WriteDraft(stream => Write(target.Format, stream, screenOf(target)), target.Path is OutputTarget.Stdout or OutputTarget.Stderr ? null : target.Path)));
             }
         }
     }
@@ -70,7 +70,7 @@ internal sealed class Reports : IDisposable
                 content.CopyTo(stderr);
                 break;
             default:
-                OutputFile.Write(path, content.CopyTo);
+                content.WriteTo(path);
                 break;
         }
     }

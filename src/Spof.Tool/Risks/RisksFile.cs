@@ -22,6 +22,15 @@ internal static class RisksFile
             : AcceptedRisks.None;
     }
 
+    /// <summary>Those of a system of many repositories: beside its <c>org.yml</c>, and in no parent, which may be a repository with risks of its own.</summary>
+    /// <param name="org">The file that the user named; null for the current folder.</param>
+    /// <param name="today">Day of the merge.</param>
+    public static AcceptedRisks LoadOfMerge(string? org, DateOnly today)
+    {
+        var folder = org is null ? Directory.GetCurrentDirectory() : Path.GetDirectoryName(Path.GetFullPath(org))!;
+        return Load(null, folder, folder, today);
+    }
+
     /// <summary>Where it lies, or would be made.</summary>
     /// <inheritdoc cref="Load" path="/param"/>
     public static string Locate(string? config, string folder, string root) =>

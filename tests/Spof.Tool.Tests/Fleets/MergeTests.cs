@@ -188,6 +188,20 @@ public sealed class MergeTests
     }
 
     [Fact]
+    public async Task What_stops_other_repositories_is_accepted_for_the_whole_system_and_is_not_stale_where_it_is_not_asked_about()
+    {
+        using var company = new Company().With("desk", BareDesk("http://till")).With("pay", One("till")).With("mail", One("mail"));
+        await company.MergeAsync();
+
+        var (code, _, error) = await Shop.RunAsync(
+            "risk", "accept", "pay/till", "--from", company.Folder["org.json"], "--path", company.Folder.Root, "--owner", "ann", "--reason", "moves soon", "--until", "2027-03-01", "--now", Company.Today);
+
+        Assert.True(code == 0, error);
+        Assert.Equal(["pay/till"], (await company.MergeAsync()).Findings.Where(f => f.IsAccepted).Select(f => f.NodeName));
+        Assert.Empty((await company.MergeAsync([.. await company.FragmentsAsync(), "--changed", company.FragmentOf("mail")])).System.Remarks.Where(r => r.IsStale).Select(r => r.Text));
+    }
+
+    [Fact]
     public async Task A_broken_fragment_is_a_repository_that_was_not_read_and_weighs_as_much_as_another()
     {
         using var company = new Company().With("desk", BareDesk("http://till")).With("pay", One("till")).With("mail", One("mail"));

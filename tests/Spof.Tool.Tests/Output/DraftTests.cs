@@ -8,13 +8,15 @@ public sealed class DraftTests
 {
     private static string[] Files() => Directory.GetFiles(Path.GetTempPath(), "spof-????????????????????????????????");
 
-    private static Draft Of(string text, int times) => Draft.WriteDraft(stream =>
-    {
-        for (var i = 0; i < times; i++)
+    private static Draft Of(string text, int times, string? place = null) => Draft.WriteDraft(
+        stream =>
         {
-            stream.Write(Encoding.UTF8.GetBytes(text));
-        }
-    });
+            for (var i = 0; i < times; i++)
+            {
+                stream.Write(Encoding.UTF8.GetBytes(text));
+            }
+        },
+        place);
 
     [Theory]
     [InlineData(0)]
@@ -45,6 +47,28 @@ public sealed class DraftTests
 
         // Another process may be making one just now.
         Assert.True(SpinWait.SpinUntil(() => !Files().Except(before).Any(), TimeSpan.FromSeconds(10)));
+    }
+
+    [Theory]
+    [InlineData(true, 16_000_000)]
+    [InlineData(false, 3)]
+    public void A_long_one_replaces_its_file_only_when_it_is_written(bool isWritten, int length)
+    {
+        var folder = Directory.CreateTempSubdirectory();
+        var place = Path.Join(folder.FullName, "org.json");
+        File.WriteAllText(place, "old");
+
+        using (var draft = Of("0123456789abcdef", 1_000_000, place))
+        {
+            Assert.Equal((2, "old"), (folder.GetFiles().Length, File.ReadAllText(place)));
+            if (isWritten)
+            {
+                draft.WriteTo(place);
+            }
+        }
+
+        Assert.Equal(length, Assert.Single(folder.GetFiles()).Length);
+        folder.Delete(recursive: true);
     }
 
     [Fact]
