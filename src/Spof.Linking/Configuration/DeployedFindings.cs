@@ -22,9 +22,15 @@ internal static class DeployedFindings
         var open = code.OpenFindings.Where(o => runs.Contains(o.Finding.ProjectId)).ToLookup(o => PlaceOf(o.Finding));
         var said = code.Findings.ToLookup(PlaceOf);
         var decided = open.SelectMany(same => same).SelectMany(o => runs[o.Finding.ProjectId].Select(run => Decide(o, said[PlaceOf(o.Finding)].FirstOrDefault(), run))).OfType<CodeFinding>();
-        return code.Findings.Where(f => !open.Contains(PlaceOf(f))).Select(f => Unprobed(f, runs[f.ProjectId]))
+        return code.Findings.Where(f => !open.Contains(PlaceOf(f)) && !IsReplicatedQueue(f, runs[f.ProjectId])).Select(f => Unprobed(f, runs[f.ProjectId]))
             .Concat(decided.OrderByDescending(f => f.IsReplicated).ThenByDescending(f => f.Level).DistinctBy(PlaceOf));
     }
+
+    /// <summary>True for a queue whose code names no type, where each broker that it can meet gives it copies.</summary>
+    private static bool IsReplicatedQueue(CodeFinding finding, IEnumerable<RunningProgram> runs) =>
+        finding.RuleId == "SPOF2015" && !finding.Properties.ContainsKey("queueType")
+        && runs.SelectMany(run => run.Graph.Declaration.Workloads.Where(w => run.Graph.Find(w.Id)?.Technology == Spof.Libraries.Server.RabbitMq.Product)).ToList() is [_, ..] brokers
+        && brokers.TrueForAll(broker => broker.Replication?.Destinations.Where(d => d.Name is null || d.Name == finding.Properties["destination"]).MinBy(d => d.Name is null)?.Copies > 1);
 
     private static CodeFinding Unprobed(CodeFinding finding, IEnumerable<RunningProgram> runs) =>
         finding with { IsUnprobedAppHost = runs.Any() && runs.All(run => run.Graph.Declaration.Kind == TargetKind.Aspire && run.Workload.Containers.All(c => c.Probes.IsEmpty)) };

@@ -27,6 +27,12 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
                 DoubtQueues(broker, [.. clients[broker.Id].Where(e => e.Strength != Strength.Soft)]);
             }
 
+            if (broker.Technology == Server.RabbitMq.Product)
+            {
+                var named = clients[broker.Id].SelectMany(e => UsedBy(e.From, singleCopies[e.From], broker).Keys).ToHashSet();
+                DoubtUsers(broker, workload.Replication!.Destinations.Where(d => d is { Name: { } name, Copies: 1 } && !named.Contains(name)), clients[broker.Id]);
+            }
+
             // Code that makes its topics says how many copies they have.
             var isDecidedInCode = clients[broker.Id].Any(e => graph.ProgramOf(graph.Find(e.From)!) is { AsksForQuorumQueues: true });
             var stated = workload.Replication!.Destinations.RemoveAll(d => isDecidedInCode && d is { Name: null, Copies: 1 });
@@ -61,6 +67,16 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
             var consumer = graph.ProgramOf(graph.Find(edge.From)!)?.Messages.FirstOrDefault(m => m.IsDeclaredByBus);
             var need = edge with { Targets = [ComponentOf(broker, new("a queue", 1, null, broker.Evidence[0] with { How = Certainty.Inferred }))], Weakness = weakness };
             graph.AddDependency(consumer is null ? need with { Strength = Strength.Unknown, Unknowns = [doubt] } : need);
+        }
+    }
+
+    /// <summary>A declared queue that no code names is reached through an exchange, or by a name that was not read.</summary>
+    private void DoubtUsers(Component broker, IEnumerable<DestinationCopies> queues, IEnumerable<Dependency> clients)
+    {
+        foreach (var (queue, edge) in queues.SelectMany(_ => clients.Where(e => e.Strength != Strength.Soft), (queue, edge) => (queue, edge)))
+        {
+            var doubt = new Unknown(Unknown.Strength, $"nothing shows who uses the queue '{queue.Name}'", queue.At.At);
+            graph.AddDependency(edge with { Targets = [ComponentOf(broker, queue)], Weakness = ClassicQueue(broker), Strength = Strength.Unknown, Unknowns = [doubt] });
         }
     }
 

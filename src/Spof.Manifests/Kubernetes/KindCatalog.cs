@@ -40,6 +40,7 @@ internal static class KindCatalog
         ["StorageClass"] = ["storage.k8s.io"],
         ["KafkaNodePool"] = ["kafka.strimzi.io"],
         ["Queue"] = ["rabbitmq.com"],
+        ["Vhost"] = ["rabbitmq.com"],
         ["KafkaTopic"] = ["kafka.strimzi.io"],
     };
 

@@ -110,12 +110,26 @@ internal sealed class OperatorReader(ObjectSet objects)
     [
         .. objects.OfKind("KafkaTopic").Where(topic => IsPartOf(topic, broker)).Select(topic => new DestinationCopies(
             topic.Spec?["topicName"]?.Text ?? topic.Name, topic.Spec?["replicas"]?.Integer, topic.Spec?.Find("config", "min.insync.replicas")?.Integer, topic.ToEvidence())),
-        .. objects.OfKind("Queue").Where(q => q.Spec?.Find("rabbitmqClusterReference", "name")?.Text == broker.Name && q.Spec["type"] is not null).Select(queue => new DestinationCopies(
-            queue.Spec!["name"]?.Text ?? queue.Name, queue.Spec["type"]!.Text == "classic" ? 1 : BrokerDefaults.QuorumSize, null, queue.ToEvidence())),
+        .. TopologyOf(broker, "Queue").Select(queue => CopiesOf(queue, broker)),
         .. BrokerDefaults.OfKafka(key =>
             broker.Spec?.Find("kafka", "config", key) is { Text: { } text } set ? (text, new Evidence(EvidenceLayer.Manifest, set.At, $"{key}: {text}")) : null),
-        .. BrokerDefaults.OfRabbit(broker.Spec?.Find("rabbitmq", "additionalConfig")?.Text ?? "", broker.At),
+        .. QueueDefaultsOf(broker),
     ];
+
+    private IEnumerable<KubernetesObject> TopologyOf(KubernetesObject broker, string kind) =>
+        objects.OfKind(kind).Where(part => part.Spec?.Find("rabbitmqClusterReference", "name")?.Text == broker.Name);
+
+    private IEnumerable<DestinationCopies> QueueDefaultsOf(KubernetesObject broker) =>
+        BrokerDefaults.OfRabbit(broker.Spec?.Find("rabbitmq", "additionalConfig")?.Text ?? "", broker.At).Concat(
+            TopologyOf(broker, "Vhost").Where(host => host.Spec!["defaultQueueType"]?.Text == "quorum").Select(host => new DestinationCopies(null, BrokerDefaults.QuorumSize, null, host.ToEvidence())));
+
+    /// <summary>A queue that names no type has that of its broker, and is a classic one where that names none either.</summary>
+    private DestinationCopies CopiesOf(KubernetesObject queue, KubernetesObject broker)
+    {
+        var type = (queue.Spec!["type"] ?? queue.Spec.Find("arguments", "x-queue-type"))?.Text;
+        var isClassic = type is null ? !QueueDefaultsOf(broker).Any() : type == "classic";
+        return new(queue.Spec["name"]?.Text ?? queue.Name, isClassic ? 1 : BrokerDefaults.QuorumSize, null, type is null ? queue.ToEvidence(Certainty.Inferred) : queue.ToEvidence());
+    }
 
     private static bool IsPartOf(KubernetesObject part, KubernetesObject kafka) =>
         part.Namespace == kafka.Namespace && part.Node.Find("metadata", "labels", "strimzi.io/cluster")?.Text == kafka.Name;

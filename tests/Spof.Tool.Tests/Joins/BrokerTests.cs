@@ -153,4 +153,37 @@ public sealed class BrokerTests
 
         Assert.Equal(points, Names(await system.SinglePointsAsync()));
     }
+
+    private static SmallSystem Publisher(string calls, string cluster = "") => new SmallSystem().Imports("desk", "RabbitMQ.Client").Deploy("desk", 2)
+        .Object("rabbitmq.com/v1beta1", "RabbitmqCluster", "post", $"spec: {{ replicas: 3, rabbitmq: {{ additionalConfig: '{cluster}' }} }}").Program("desk", "", $$"""
+            app.MapPost("/", async () =>
+            {
+                var channel = await (await new ConnectionFactory { HostName = "post" }.CreateConnectionAsync()).CreateChannelAsync();
+                {{calls}}
+            });
+            """, "", "RabbitMQ.Client");
+
+    [Theory]
+    [InlineData("", "", "classic", Verdict.Certain)]
+    [InlineData("", "", "quorum", null)]
+    [InlineData("", "type: quorum", "classic", null)]
+    [InlineData("all", "", "classic", Verdict.Possible)]
+    public async Task A_declared_queue_without_a_type_has_that_of_its_broker(string exchange, string type, string standard, Verdict? verdict)
+    {
+        const string Of = "rabbitmqClusterReference: { name: post }";
+        var system = Publisher($"""await channel.BasicPublishAsync("{exchange}", "returns", new byte[1]);""")
+            .Object("rabbitmq.com/v1beta1", "Queue", "returns", $"spec: {{ {Of}, {type} }}").Object("rabbitmq.com/v1beta1", "Vhost", "main", $"spec: {{ {Of}, defaultQueueType: {standard} }}");
+        var found = await system.FindingAsync("SPOF7001");
+        Assert.Equal((verdict is null ? null : "returns on post", verdict), (found?.NodeName, found?.Verdict));
+    }
+
+    [Theory]
+    [InlineData("true", "")]
+    [InlineData("false", "SPOF7001")]
+    public async Task The_default_type_of_a_broker_holds_for_durable_queues(string isDurable, string rules)
+    {
+        var scan = await Publisher(
+            $"""await channel.QueueDeclareAsync("returns", {isDurable}, false, false); await channel.BasicPublishAsync("", "returns", new byte[1]);""", "default_queue_type = quorum").ScanAsync();
+        Assert.Equal(rules, string.Join(' ', scan.Findings.Select(f => f.RuleId).Intersect(["SPOF2015", "SPOF7001"]).Order()));
+    }
 }

@@ -40,10 +40,12 @@ internal sealed class Spof2015() : OperationRule(Rule)
             true when insists || IsClassic(call, cancellationToken) => ("a classic queue on one node", "not there while that node is away, and lost with its disk"),
             _ => default,
         };
+
+        // The default type of a broker holds for durable queues only.
         return state is null || DevelopmentOnly.Covers(call)
             ? null
             : Finding(call.NameLocation(), Fix, queue, state, loss!).With("dependencyKind", "queue").With("destination", queue).With("server", Server.RabbitMq.Name)
-                .With("queueType", insists ? "classic" : null);
+                .With("queueType", insists || Flag(call, "durable") == false ? "classic" : null);
     }
 
     /// <summary>The constant that the call gives or leaves to the default; null for one that is not known.</summary>
