@@ -8,8 +8,11 @@ internal sealed class ProcessState(IEnumerable<CodeProject> projects)
     private readonly ILookup<string, CodeProject> _byId = projects.ToLookup(p => p.Id, StringComparer.Ordinal);
     private readonly ProjectClosure _closure = new([.. projects]);
 
-    public StateHolder[] HoldersIn(Component component) => component.Projects.IsEmpty ? []
-        : [.. component.Projects.SelectMany(id => _byId[id]).SelectMany(_closure.WithReferences).SelectMany(p => p.State).Where(s => s.IsCritical).DistinctBy(s => s.Id)];
+    public StateHolder[] HoldersIn(Component component)
+    {
+        CodeProject[] parts = [.. component.Projects.SelectMany(id => _byId[id]).SelectMany(_closure.WithReferences)];
+        return [.. parts.SelectMany(p => p.State).Where(s => s.IsCritical && (s.RegisteredBy.IsEmpty || parts.Any(p => s.RegisteredBy.Contains(p.AssemblyName)))).DistinctBy(s => s.Id)];
+    }
 
     /// <summary>Names, such as "SeatMap._holds"; null where none is known.</summary>
     public string? StateNames(Component component)

@@ -22,7 +22,10 @@ internal static class FactMap
                 s.Member.ContainingType.Name + "." + s.Member.Name,
                 s.Description,
                 s.Tier == StateTier.A,
-                EvidenceMap.ToEvidence(s.Location, s.Insertion, s.Removal)))
+                EvidenceMap.ToEvidence(s.Location, s.Insertion, s.Removal))
+            {
+                RegisteredBy = [.. s.RegisteredBy],
+            })
             .OrderBy(s => s.Name, StringComparer.Ordinal)
             .ThenBy(s => s.Evidence.Length > 0 ? s.Evidence[0].At : null),
     ];

@@ -61,8 +61,8 @@ internal static class DeployedFindings
         }
 
         return open.WithSeveralInstances is { } consequence && (open.Connection is null ? open.Finding : said) is { } finding
-            && run.Graph.Find(run.Workload.Id) is { } component && InstancesOf(component, run, finding) is > 1 and var instances
-            && !(path is not null && MayShare(path, run.Workload))
+            && run.Graph.Find(run.Workload.Id) is { } component && PeersOf(component, run, finding) is var peers
+            && peers.Sum(c => (long)(c.Instances.Min ?? 0)) is > 1 and var instances && !(path is not null && MayShare(path, peers, run))
                 ? finding with
                 {
                     IsReplicated = true,
@@ -72,20 +72,28 @@ internal static class DeployedFindings
                 : said;
     }
 
-    /// <summary>False where no volume that all instances see can hold the path. The home folder is that of root or of the user of the .NET images.</summary>
-    private static bool MayShare(string path, WorkloadDeclaration workload)
+    /// <summary>False where no volume that all instances see can hold the path.</summary>
+    private static bool MayShare(string path, Component[] peers, RunningProgram run) =>
+        run.Graph.Declaration.Workloads.Where(w => peers.Any(peer => peer.Id == run.Graph.Find(w.Id)?.Id))
+            .Aggregate(VolumesAt(path, run.Workload), (common, peer) => common.Intersect(VolumesAt(path, peer))).Any();
+
+    /// <summary>Names of the volumes that the instances of a workload share and that may hold the path. The home folder is that of root or of the user of the .NET images.</summary>
+    private static IEnumerable<string> VolumesAt(string path, WorkloadDeclaration workload)
     {
         string[] meant = path.StartsWith('~') ? ["/root" + path[1..], "/home/app" + path[1..]] : [path];
         return workload.Volumes
             .Where(v => v is { Kind: VolumeKind.Claim or VolumeKind.Host, MountPath: not "" } && (!v.IsPerInstance || (v.Kind == VolumeKind.Host && workload.Placement.Host is not null)))
-            .Any(v => v.MountPath is not { } mount || meant.Any(p => !p.StartsWith('/') || $"{p}/".StartsWith(mount.TrimEnd('/') + "/", StringComparison.Ordinal)));
+            .Where(v => v.MountPath is not { } mount || meant.Any(p => !p.StartsWith('/') || $"{p}/".StartsWith(mount.TrimEnd('/') + "/", StringComparison.Ordinal)))
+            .Select(v => v.Name);
     }
 
-    /// <summary>Its own, and those of workloads that run the same program behind the same proxy or name. A round by the clock needs no request, so that each copy does it.</summary>
-    private static long InstancesOf(Component component, RunningProgram run, CodeFinding finding) =>
-        run.Graph.Dependencies.Where(d => d.Targets.Contains(component.Id)).SelectMany(d => d.Targets)
+    /// <summary>Itself, and the workloads that run the same program behind the same proxy or name. A round by the clock needs no request, so that each copy does it.</summary>
+    private static Component[] PeersOf(Component component, RunningProgram run, CodeFinding finding) =>
+    [
+        .. run.Graph.Dependencies.Where(d => d.Targets.Contains(component.Id)).SelectMany(d => d.Targets)
             .Concat(run.Graph.Declaration.Workloads.Where(w => finding.RuleId == "SPOF4009" && AreCopies(w, run.Workload)).Select(w => w.Id)).Append(component.Id)
-            .Select(run.Graph.Find).Where(c => c?.Projects.SequenceEqual(component.Projects) == true).DistinctBy(c => c!.Id).Sum(c => (long)(c!.Instances.Min ?? 0));
+            .Select(run.Graph.Find).OfType<Component>().Where(c => c.Projects.SequenceEqual(component.Projects)).DistinctBy(c => c.Id),
+    ];
 
     /// <summary>A role or a tenant of its own shows in the arguments or variables; where one of them is not known, it may lie there.</summary>
     private static bool AreCopies(WorkloadDeclaration one, WorkloadDeclaration other) =>

@@ -41,7 +41,7 @@ internal static class ComposeWorkload
             Repair = Repair(service.Node, isSwarm),
             // A swarm starts a task elsewhere, but a volume of the lost host stays there.
             Relocation = isSwarm && !service.Mounts.Any(m => m.Volume.Kind == VolumeKind.Host) ? Relocation.Elsewhere : Relocation.None,
-            Volumes = [.. service.Mounts.Select(m => m.Volume)],
+            Volumes = [.. service.Mounts.Select(m => m.Volume with { IsPerInstance = m.Volume.Kind == VolumeKind.Host && isSwarm && !IsHeldToOneNode(service.Node) })],
             Configuration = [.. service.Environment.Files],
             DependsOn = [.. service.DependsOn],
             At = ComposeContext.At(service.At, $"{service.Name}:"),
@@ -53,6 +53,9 @@ internal static class ComposeWorkload
     /// <summary>True when the file asks for something that only a swarm gives.</summary>
     public static bool IsForSwarm(YamlNode service) =>
         service.Find("deploy", "placement") is { IsNull: false } || service.Find("deploy", "mode")?.Text is "global" or "global-job";
+
+    private static bool IsHeldToOneNode(YamlNode service) =>
+        (service.Find("deploy", "placement", "constraints")?.Items ?? []).Any(rule => rule.Text?.Split("==", StringSplitOptions.TrimEntries) is ["node.hostname" or "node.id", _]);
 
     private static ContainerDeclaration Container(ComposeService service, ComposeContext context)
     {

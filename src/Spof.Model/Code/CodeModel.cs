@@ -313,7 +313,11 @@ public enum Phase
 /// <param name="Description">What it holds, such as "Dictionary&lt;string, Cart&gt;".</param>
 /// <param name="IsCritical">True for tier A of the definition in <c>docs/rules/SPOF4001.md</c>.</param>
 /// <param name="Evidence">Declaration, one insertion, one removal.</param>
-public sealed record StateHolder(string Id, string Name, string Description, bool IsCritical, ImmutableArray<Evidence> Evidence);
+public sealed record StateHolder(string Id, string Name, string Description, bool IsCritical, ImmutableArray<Evidence> Evidence)
+{
+    /// <summary>Assemblies of which a program must run one to hold it; empty where each program with its project does.</summary>
+    public ImmutableArray<string> RegisteredBy { get; init; } = [];
+}
 
 /// <summary>A finding of a code rule (SPOF1xxx to 5xxx) as the tool carries it on.</summary>
 /// <param name="RuleId">Rule id.</param>

@@ -48,6 +48,9 @@ internal sealed record StateFact
 
     public string RemovedIn { get; init; } = "";
 
+    /// <summary>Assemblies of the other projects that alone make its owner a singleton; empty where its own project does, and for a static member.</summary>
+    public IReadOnlyList<string> RegisteredBy { get; init; } = [];
+
     /// <summary>A hosted service of the same compilation takes the items out: accepted work on its way.</summary>
     public bool IsDrainedByHostedService { get; init; }
 

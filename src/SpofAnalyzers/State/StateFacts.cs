@@ -38,7 +38,7 @@ internal static class StateFacts
 
     /// <summary>
     /// False for programs whose memory is nobody else's business: client applications, and programs without a host, a container
-    /// or a web server.
+    /// or a web server. A library needs none of them where a server is known to run it.
     /// </summary>
     public static bool Applies(FactContext context) =>
         context.Options.ApplicationKind switch
@@ -46,6 +46,7 @@ internal static class StateFacts
             ApplicationKind.Client => false,
             ApplicationKind.Tool => context.Type("Microsoft.Extensions.Hosting.IHost") is not null,
             _ => context.Type("Microsoft.Extensions.DependencyInjection.IServiceCollection") is not null
+                || (context.Options.ApplicationKind == ApplicationKind.Server && context.Sources.Users.Count > 0)
                 || context.Type("Microsoft.Extensions.Hosting.IHost") is not null
                 || context.Type("Microsoft.AspNetCore.Http.HttpContext") is not null,
         };
@@ -99,7 +100,7 @@ internal static class StateFacts
         }
 
         return candidates.Select(c => judgement.StateFromUses(c, bodies)).OfType<StateFact>()
-            .GroupBy(f => f.Member, SymbolEqualityComparer.Default).Select(g => g.First());
+            .GroupBy(f => f.Member, SymbolEqualityComparer.Default).Select(g => g.First() with { RegisteredBy = g.Key!.IsStatic ? [] : index.RegisteredOnlyBy(type, cancellationToken) });
     }
 
     private static HashSet<string> NamesOf(IEnumerable<StateMember> members) => NamesOf(members.Select(m => m.Symbol));

@@ -9,7 +9,7 @@ namespace SpofAnalyzers.State;
 internal sealed class StateIndex
 {
     private readonly object _gate = new();
-    private Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>>? _singletons;
+    private readonly Dictionary<Compilation, Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>>> _singletons = [];
 
     private StateIndex(FactContext context)
     {
@@ -31,8 +31,18 @@ internal sealed class StateIndex
             return [type];
         }
 
-        return Singletons(cancellationToken).TryGetValue(type.OriginalDefinition, out var forms) ? forms : [];
+        return Singletons(Context.Compilation, cancellationToken).TryGetValue(type.OriginalDefinition, out var forms) ? forms
+            : RegisteredOnlyBy(type, cancellationToken).Count > 0 ? [type] : [];
     }
+
+    /// <summary>Assemblies that make a singleton of a library's type which the library itself does not register.</summary>
+    public IReadOnlyList<string> RegisteredOnlyBy(INamedTypeSymbol type, CancellationToken cancellationToken) =>
+        IsMarkedSingleton(type) || Singletons(Context.Compilation, cancellationToken).ContainsKey(type.OriginalDefinition) ? [] :
+        [
+            .. Context.Sources.Users
+                .Where(user => user.SyntaxTrees.Any(t => TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(type.Name)) && Singletons(user, cancellationToken).ContainsKey(type.OriginalDefinition))
+                .Select(user => user.Assembly.Name),
+        ];
 
     /// <summary>Those of the names that syntax shows as the possible target of an insertion, in the type or, where reachable, elsewhere.</summary>
     public HashSet<string> InsertedNames(INamedTypeSymbol type, ISet<string> names, ISet<string> reachable, CancellationToken cancellationToken)
@@ -167,24 +177,19 @@ internal sealed class StateIndex
         }
     }
 
-    private Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>> Singletons(CancellationToken cancellationToken)
+    private Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>> Singletons(Compilation compilation, CancellationToken cancellationToken)
     {
-        if (Volatile.Read(ref _singletons) is { } ready)
-        {
-            return ready;
-        }
-
         // A lock and no lazy value: a cancelled first caller must not poison the index.
         lock (_gate)
         {
-            return _singletons ??= FindSingletons(cancellationToken);
+            return _singletons.TryGetValue(compilation, out var known) ? known : _singletons[compilation] = FindSingletons(compilation, cancellationToken);
         }
     }
 
-    private Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>> FindSingletons(CancellationToken cancellationToken)
+    private Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>> FindSingletons(Compilation compilation, CancellationToken cancellationToken)
     {
         var registrations = new List<ServiceRegistration>();
-        foreach (var tree in Context.Compilation.SyntaxTrees)
+        foreach (var tree in compilation.SyntaxTrees)
         {
             foreach (var position in TreeSummary.SummaryOfFile(tree, cancellationToken).Registrations)
             {
@@ -197,7 +202,7 @@ internal sealed class StateIndex
 
         var alternatives = registrations.Where(r => r.Service is not null)
             .ToLookup(r => r.Service!, r => r.Implementation, (IEqualityComparer<INamedTypeSymbol>)SymbolEqualityComparer.Default);
-        var singletons = new Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>>(SymbolEqualityComparer.Default);
+        var singletons = new Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>>(SymbolsAcross.Comparer);
         foreach (var registration in registrations)
         {
             // An arm of a choice, or a default that another registration replaces, is an option and no decision.

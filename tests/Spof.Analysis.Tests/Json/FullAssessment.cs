@@ -143,7 +143,7 @@ internal static class FullAssessment
                                 Evidence = [evidence],
                             },
                         ],
-                        State = [new StateHolder("code:Orders/Carts", "Carts._all", "Dictionary<string, Cart>", true, [evidence])],
+                        State = [new StateHolder("code:Orders/Carts", "Carts._all", "Dictionary<string, Cart>", true, [evidence]) { RegisteredBy = ["Orders"] }],
                         Configuration =
                         [
                             new ConfigurationFile(

@@ -231,4 +231,60 @@ public sealed class InstanceTests
             .Program("desk", """if (builder.Configuration.GetValue<bool>("Remind")) builder.Services.AddHostedService<Reminders>();""", Page, Reminders);
         Assert.Equal(level, (await system.FindingAsync("SPOF4009"))?.Level);
     }
+
+    [Theory]
+    [InlineData("keys", "", FindingLevel.Note)]
+    [InlineData("others", "", FindingLevel.Warning)]
+    [InlineData("keys", "node.role == worker", FindingLevel.Warning)]
+    [InlineData("keys", "node.hostname == big", FindingLevel.Note)]
+    public async Task Services_share_keys_only_in_one_volume_of_one_host(string second, string constraint, FindingLevel level)
+    {
+        var swarm = constraint == "" ? "" : $"deploy: {{ placement: {{ constraints: [{constraint}] }} }}";
+        var system = new SmallSystem().Program("desk", KeyFolder, Page).Imports("desk", "Microsoft.AspNetCore.DataProtection")
+            .File("site.conf", "upstream all { server a; server b; }\nserver { location / { proxy_pass http://all; } }").File("compose.yaml", $$"""
+            services:
+              door: { image: nginx, ports: ['80:80'], volumes: ['./site.conf:/etc/nginx/conf.d/site.conf'] }
+              a: { image: desk, volumes: ['keys:/keys'], {{swarm}} }
+              b: { image: desk, volumes: ['{{second}}:/keys'], {{swarm}} }
+            """);
+        Assert.Equal(level, (await system.FindingAsync("SPOF4004"))?.Level);
+    }
+
+    [Theory]
+    [InlineData("Random.Shared.Next(9999).ToString()", "cache.Get<string>(card)", FindingLevel.Warning)]
+    [InlineData("Draw()", "var pin = cache.Get<string>(card); cache.Remove(card)", FindingLevel.Warning)]
+    [InlineData("Draw()", "cache.Remove(card)", null)]
+    public async Task A_code_that_is_drawn_or_read_once_is_no_copy(string value, string later, FindingLevel? level) => Assert.Equal(level, (await new SmallSystem()
+        .Program("desk", "builder.Services.AddMemoryCache();", Page, $$"""
+            class Pins(IMemoryCache cache)
+            {
+                public void Issue(string card) { cache.Set(card, {{value}}); }
+                public void Check(string card) { {{later}}; }
+                static string Draw() => Console.ReadLine();
+            }
+            """)
+        .Imports("desk", "Microsoft.Extensions.Caching.Memory").Deploy("desk", 2).FindingAsync("SPOF4001"))?.Level);
+
+    [Theory]
+    [InlineData("AddSingleton", "", "desk")]
+    [InlineData("AddScoped", "", "")]
+    [InlineData("AddScoped", "static", "desk post")]
+    public async Task State_in_a_plain_library_belongs_to_the_program_that_keeps_it(string registration, string modifier, string holders)
+    {
+        const string Project = """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>"""
+            + """<ItemGroup><ProjectReference Include="../core/core.csproj" /></ItemGroup></Project>""";
+        var scan = await new SmallSystem().Deploy("desk", 2).Deploy("post", 2).Program("desk", $"builder.Services.{registration}<Shelf>();", Page).Program("post", "", Page)
+            .File("desk/desk.csproj", Project).File("post/post.csproj", Project)
+            .File("core/core.csproj", """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""")
+            .File("core/Shelf.cs", $$"""
+                public record Loan(string Reader);
+                public class Shelf
+                {
+                    private {{modifier}} readonly System.Collections.Generic.Dictionary<int, Loan> _lent = new();
+                    public void Lend(int book, string reader) => _lent[book] = new Loan(reader);
+                    public void Return(int book) => _lent.Remove(book);
+                }
+                """).ScanAsync();
+        Assert.Equal(holders, string.Join(' ', scan.Findings.Where(f => f.RuleId == "SPOF7060").Select(f => f.NodeName).Order()));
+    }
 }

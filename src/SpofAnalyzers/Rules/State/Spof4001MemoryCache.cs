@@ -18,7 +18,7 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (operation is not IInvocationOperation call || !IsCache(call) || context.Options.StateMinTier == StateTier.A
-            || (HasNewKey(call, context, cancellationToken) is var isHandedOver && isHandedOver ? call.Arguments.Argument("value")?.Core() : Brought(call)) is not { Type: { } type }
+            || (IsHandedOver(call, context, cancellationToken) is var isHandedOver && isHandedOver ? call.Arguments.Argument("value")?.Core() : Brought(call)) is not { Type: { } type }
             || (StateIndex.StateInCompilation(context).Content.Find(type) ?? (isHandedOver ? type : null)) is not { } item
             || context.Options.StateTypesIgnored.Contains(item.Name)
             || !(isHandedOver || ServedCode.Contains(operation, context)) || DevelopmentOnly.Covers(operation)
@@ -38,11 +38,31 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
     private static bool IsCache(IInvocationOperation call) =>
         call.TargetMethod is { Name: "Set", ContainingType: { Name: "CacheExtensions" } type } && type.IsInNamespace("Microsoft");
 
-    /// <summary>What lies under a key that was just drawn can be read again from nowhere.</summary>
-    private static bool HasNewKey(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        call.Arguments.Argument("key").DescendantsAndSelf().OfType<ILocalReferenceOperation>()
-            .SelectMany(local => SourceBodies.BodiesInCompilation(context).Initializer(local.Local, cancellationToken).DescendantsAndSelf())
-            .Any(made => made is IInvocationOperation { TargetMethod: { Name: "NewGuid" } or { ContainingType.Name: "RandomNumberGenerator" } });
+    /// <summary>What lies under a key that was just drawn can be read again from nowhere, nor can a code that was drawn for a key, or what is good for one reading.</summary>
+    private static bool IsHandedOver(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        var (key, value) = (call.Arguments.Argument("key"), call.Arguments.Argument("value")?.Core());
+        return MakingOf(key).Any(IsDrawn)
+            || (key?.Core() is { ConstantValue.HasValue: false } && !Reads(RuntimeCode.ScopeOf(call))
+                && ((value?.Type is { SpecialType: SpecialType.System_String or SpecialType.System_Int32 } && MakingOf(value).Concat(value.DescendantsAndSelf()).Any(IsDrawn))
+                    || IsTakenOut(call, context, cancellationToken)));
+
+        IEnumerable<IOperation> MakingOf(IOperation? used) => used.DescendantsAndSelf().OfType<ILocalReferenceOperation>()
+            .SelectMany(local => SourceBodies.BodiesInCompilation(context).Initializer(local.Local, cancellationToken).DescendantsAndSelf());
+    }
+
+    private static bool IsDrawn(IOperation made) => made is IInvocationOperation { TargetMethod: { Name: "NewGuid" } or { ContainingType.Name: "RandomNumberGenerator" or "Random" } };
+
+    /// <summary>True where other code of the same class reads an entry and removes it, and puts none in. Who only removes one takes a copy for stale.</summary>
+    private static bool IsTakenOut(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
+        CallSearch.CallsByName("Remove", context, cancellationToken).Where(removal => IsOn(removal, "Remove") && removal.Syntax.SyntaxTree == call.Syntax.SyntaxTree
+            && removal.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>() == call.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>())
+            .Select(RuntimeCode.ScopeOf).Any(scope => Reads(scope) && !WriteThrough.IsIn(scope) && !scope.Descendants().Any(o => IsOn(o, "Set")));
+
+    private static bool Reads(IOperation scope) => scope.Descendants().Any(o => IsOn(o, "TryGetValue") || IsOn(o, "Get"));
+
+    private static bool IsOn(IOperation operation, string method) =>
+        operation is IInvocationOperation { TargetMethod: { ContainingType.Name: Cache or "CacheExtensions" } called } && called.Name == method;
 
     /// <summary>The value, where it is a parameter of the code that answers.</summary>
     private static IParameterReferenceOperation? Brought(IInvocationOperation call) => call.Arguments.Argument("value")?.Core() as IParameterReferenceOperation;
