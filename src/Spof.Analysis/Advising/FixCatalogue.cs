@@ -76,7 +76,7 @@ internal sealed class FixCatalogue
         if (_members.ClusterOf(component) is { } cluster)
         {
             yield return new(FixKind.WholeCluster, id, name,
-                $"Name all members of '{cluster.Name}' in the connection of each caller, so that another one is asked when '{name}' is away.",
+                $"Name the address of '{cluster.Name}' or all its members in the connection of each caller, so that another one is asked when '{name}' is away.",
                 component.Technology == Libraries.Server.MongoDb.Product ? "Remove 'directConnection' first: with it the driver takes one host only."
                     : cluster.Kind == ComponentKind.Cache ? Fixes.AskSentinels
                     : "A client that asks the first member at every connection waits for its time limit each time: keep that short.",

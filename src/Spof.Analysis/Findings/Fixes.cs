@@ -20,7 +20,7 @@ internal static class Fixes
     public const string AskSentinels = "Where sentinels watch them, name the sentinels instead, with 'serviceName': they know which member is the primary.";
 
     public const string OneMemberNamed =
-        "Name all members of the cluster in the connection of each caller, so that another one is asked when this one is away. A client that asks the first "
+        "Name the cluster's own address or all its members in the connection of each caller, so that another one is asked when this one is away. A client that asks the first "
         + "member at every connection waits for its time limit each time: keep that short.";
 
     public const string UnknownReplication =

@@ -1,13 +1,13 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Single pods of a StatefulSet that callers name (<c>orders-db-0.orders-db</c>). Such a caller does not see the others, so that the pod is a
-/// component of its own for it.
+/// Single pods of a StatefulSet that callers name (<c>orders-db-0.orders-db</c>), and single instances of a cloud's cluster. Such a caller does not see the others, so
+/// that the pod is a component of its own for it.
 /// </summary>
 internal sealed class NamedPods(TargetGraph graph)
 {
     private readonly Dictionary<string, string> _workloads = new(StringComparer.Ordinal);
-    private readonly ILookup<string, string> _selected = graph.Declaration.Names.Where(n => n.Pod is not null).ToLookup(n => n.Name, n => n.Pod!, StringComparer.Ordinal);
+    private readonly ILookup<string, NameDeclaration> _selecting = graph.Declaration.Names.Where(n => n.Pod is not null).ToLookup(n => n.Name, StringComparer.Ordinal);
 
     /// <summary>Id of the pod where the host names one of several; else that of the workload.</summary>
     /// <param name="workload">Id of the component that the host leads to.</param>
@@ -15,10 +15,7 @@ internal sealed class NamedPods(TargetGraph graph)
     /// <param name="caller">Who names it; a pod names its neighbours to join them.</param>
     public string Named(string workload, string host, Caller caller)
     {
-        host = _selected.Count > 0 && _selected[host.Split('.')[0]].FirstOrDefault() is { } selected ? $"{selected}.{host}" : host;
-        if (graph.Declaration.Kind != TargetKind.Kubernetes || caller.From == workload || host.Split('.') is not [var name, _, ..]
-            || graph.Find(workload) is not { CanFail: true, Instances: not { IsExact: true, Max: <= 1 } } component
-            || !name.StartsWith(component.Name + "-", StringComparison.OrdinalIgnoreCase) || !int.TryParse(name.AsSpan(component.Name.Length + 1), out _))
+        if (caller.From == workload || graph.Find(workload) is not { CanFail: true, Instances: not { IsExact: true, Max: <= 1 } } component || PodAt(host, component) is not { } name)
         {
             return workload;
         }
@@ -35,4 +32,9 @@ internal sealed class NamedPods(TargetGraph graph)
 
     /// <summary>Id of the workload that a named pod is one of; null for everything else.</summary>
     public string? WorkloadOf(string id) => _workloads.GetValueOrDefault(id);
+
+    private string? PodAt(string host, Component component) =>
+        _selecting[host.Split('.')[0]].FirstOrDefault(n => n.WorkloadIds.Any(id => graph.Find(id)?.Id == component.Id))?.Pod
+        ?? (graph.Declaration.Kind == TargetKind.Kubernetes && host.Split('.') is [var name, _, ..]
+            && name.StartsWith(component.Name + "-", StringComparison.OrdinalIgnoreCase) && int.TryParse(name.AsSpan(component.Name.Length + 1), out _) ? name : null);
 }

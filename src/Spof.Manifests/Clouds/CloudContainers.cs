@@ -8,7 +8,7 @@ namespace Spof.Manifests.Clouds;
 
 /// <summary>What runs in a resource, and its settings, with secrets followed and references turned into the hosts of components.</summary>
 /// <param name="index">The resources of the target.</param>
-/// <param name="hosts">The host that stands for each component.</param>
+/// <param name="hosts">The host that stands for each component, and for each member of one that has an address of its own.</param>
 /// <param name="evaluation">Of the target.</param>
 internal sealed partial class CloudContainers(ResourceIndex index, IReadOnlyDictionary<KnownResource, string> hosts, Evaluation evaluation)
 {
@@ -112,8 +112,8 @@ internal sealed partial class CloudContainers(ResourceIndex index, IReadOnlyDict
     {
         var withoutPorts = Port().Replace(text, port => _symbols.In(port.Value).First().Label.EndsWith("port", StringComparison.OrdinalIgnoreCase) ? "" : port.Value);
         return ResourceIndex.HostLike().Replace(withoutPorts, word =>
-            (word.Value.Contains('.') || Symbols.HasMark(word.Value)) && ComponentOf(index.WithHost(word.Value) ?? index.WithKey(_symbols.Only(word.Value)?.Resource, owner), text) is { } component
-                ? hosts[component] + suffix : _symbols.Replace(word.Value, _ => UnknownWord));
+            (word.Value.Contains('.') || Symbols.HasMark(word.Value)) && (index.WithHost(word.Value) ?? index.WithKey(_symbols.Only(word.Value)?.Resource, owner)) is { } named && ComponentOf(named, text) is { } component
+                ? hosts.GetValueOrDefault(named, hosts[component]) + suffix : _symbols.Replace(word.Value, _ => UnknownWord));
     }
 
     /// <summary>The value of the secret that a text names; of one in JSON, that of the key which the text names too.</summary>

@@ -11,6 +11,7 @@ internal sealed partial class CloudTarget
     private readonly Evaluation _evaluation;
     private readonly ResourceIndex _index;
     private readonly Dictionary<KnownResource, (string Id, string Name, string Host)> _components = [];
+    private readonly Dictionary<KnownResource, string> _members = [];
     private readonly HashSet<KnownResource> _backends = [];
     private readonly ILookup<KnownResource, ClusterPool> _pools;
     private readonly UniqueNames _ids = new("~");
@@ -25,10 +26,15 @@ internal sealed partial class CloudTarget
         foreach (var resource in _index.All.Where(r => r.Kind is not null).Union(_pools.SelectMany(pools => pools, (_, pool) => pool.Nodes)).OrderBy(r => r.Kind))
         {
             var name = names.Take(owners.TryAdd(resource.Label, resource.Kind) || owners[resource.Label] == resource.Kind ? resource.Label : $"{resource.Label}-{resource.Kind.ToString()!.ToLowerInvariant()}");
-            _components[resource] = (_ids.Take(evaluation.Symbols.Shown(resource.Resource.Id)), name, hosts.Take(NoHost().Replace(name.ToLowerInvariant(), "-").Trim('-')));
+            _components[resource] = (_ids.Take(evaluation.Symbols.Shown(resource.Resource.Id)), name, hosts.Take(HostOf(name)));
         }
 
-        Containers = new(_index, _components.ToDictionary(c => c.Key, c => c.Value.Host), evaluation);
+        foreach (var member in _index.All.Where(r => r["is_member"].Data is true && r.Components().Count() == 1))
+        {
+            _members[member] = hosts.Take(HostOf(member.Label));
+        }
+
+        Containers = new(_index, _components.Select(c => KeyValuePair.Create(c.Key, c.Value.Host)).Concat(_members).ToDictionary(), evaluation);
         foreach (var unknown in resources.Where(r => !ResourceCatalogue.Rows.ContainsKey(r.Type)).DistinctBy(r => r.Type).Where(r => MayRun().IsMatch(r.Type)))
         {
             evaluation.AddGap(unknown.At, $"resources of the type '{unknown.Type}' are not understood", deploys: true);
@@ -51,7 +57,16 @@ internal sealed partial class CloudTarget
         return head with
         {
             Workloads = [.. _components.Keys.Select(Workload).OrderBy(w => w.Id, StringComparer.Ordinal)],
-            Names = [.. _components.Select(c => new NameDeclaration { Id = c.Value.Id, Name = c.Value.Host, Scope = Scope, OtherNames = [.. aliases[c.Key], c.Value.Host + CloudContainers.ClusterSuffix], WorkloadIds = [c.Value.Id], At = At(c.Key) })],
+            Names =
+            [
+                .. _components.Select(c => new NameDeclaration { Id = c.Value.Id, Name = c.Value.Host, Scope = Scope, OtherNames = [.. aliases[c.Key], c.Value.Host + CloudContainers.ClusterSuffix], WorkloadIds = [c.Value.Id], At = At(c.Key) }),
+                .. from member in _members
+                   let cluster = _components[member.Key.Components().First()].Id
+                   select new NameDeclaration
+                   {
+                       Id = $"{cluster}#{member.Value}", Name = member.Value, Scope = Scope, OtherNames = [member.Value + CloudContainers.ClusterSuffix], WorkloadIds = [cluster], Pod = member.Value, At = At(member.Key),
+                   },
+            ],
             Routes = [.. routes.SelectMany(own => own)],
             Exposures =
             [
@@ -70,6 +85,8 @@ internal sealed partial class CloudTarget
             Unknowns = [.. _unknowns],
         };
     }
+
+    private static string HostOf(string name) => NoHost().Replace(name.ToLowerInvariant(), "-").Trim('-');
 
     [GeneratedRegex("[^a-z0-9]+")]
     private static partial Regex NoHost();

@@ -16,7 +16,7 @@ public sealed record NameDeclaration
     /// <summary>Workloads behind it (by selector, by operator, or the service itself). Several: any of them answers.</summary>
     public ImmutableArray<string> WorkloadIds { get; init; } = [];
 
-    /// <summary>The one pod of a StatefulSet that it selects; null where it selects all.</summary>
+    /// <summary>The one pod of a StatefulSet, or instance of a cloud's cluster, that it leads to; null where it leads to all.</summary>
     public string? Pod { get; init; }
 
     /// <summary>Host that the name stands for (ExternalName, manual Endpoints).</summary>

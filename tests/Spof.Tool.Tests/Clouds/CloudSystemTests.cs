@@ -236,4 +236,29 @@ public sealed class CloudSystemTests
         Assert.DoesNotContain(scan.Findings.SelectMany(f => f.Chain), e => e.Text.Contains("kN7pw2Lq", StringComparison.Ordinal));
         return string.Join(", ", scan.Findings.Where(f => f is { Level: > FindingLevel.Note, RuleId: [_, _, _, _, '6' or '7', ..] }).Select(f => $"{f.Level} {f.RuleId} {f.NodeName}"));
     }
+
+    [Theory]
+    [InlineData("${aws_rds_cluster_instance.loans[0].endpoint}", "loans-0")]
+    [InlineData("loans-1.c7x.eu-west-1.rds.amazonaws.com", "loans-1")]
+    [InlineData("${join(\",\", aws_rds_cluster_instance.loans[*].endpoint)}", "")]
+    [InlineData("${aws_rds_cluster.loans.endpoint}", "")]
+    public async Task The_address_of_one_instance_of_a_cluster_follows_no_failover(string host, string needed)
+    {
+        var found = await new SmallSystem().File("main.tf", $$"""
+            resource "aws_rds_cluster" "loans" { engine = "aurora-postgresql" }
+            resource "aws_rds_cluster_instance" "loans" {
+              count              = 2
+              identifier         = "loans-${count.index}"
+              cluster_identifier = aws_rds_cluster.loans.id
+            }
+            resource "aws_ecs_task_definition" "desk" {
+              container_definitions = jsonencode([{ image = "acme/desk", environment = [{ name = "ConnectionStrings__Loans", value = "Host={{host}};Database=loans" }] }])
+            }
+            resource "aws_ecs_service" "desk" {
+              desired_count   = 2
+              task_definition = aws_ecs_task_definition.desk.arn
+            }
+            """).SinglePointsAsync();
+        Assert.Equal(needed, string.Join(' ', found.Select(f => f.NodeName)));
+    }
 }

@@ -269,6 +269,7 @@ service "RDS instance" {
   name          = identifier ?? db_instance_identifier
   cluster       = find(db_cluster_identifier, "RDS cluster")
   stands_for    = db_cluster_identifier == null ? null : this.cluster
+  is_member     = db_cluster_identifier != null
   kind          = db_cluster_identifier == null ? "Database" : null
   published     = "*.rds.amazonaws.com"
   technology    = product(engine) ?? first(known(find(replicate_source_db ?? source_db_instance_identifier, "RDS instance"))).technology
@@ -301,8 +302,11 @@ service "RDS cluster" {
 
 service "cluster instance" {
   type "aws_rds_cluster_instance" "aws_docdb_cluster_instance" "aws_neptune_cluster_instance" "AWS::DocDB::DBInstance" "AWS::Neptune::DBInstance" {}
+  name       = identifier ?? db_instance_identifier
   cluster    = find(cluster_identifier ?? db_cluster_identifier, "RDS cluster")
   stands_for = this.cluster
+  is_member  = true
+  hosts      = all(endpoint, "${this.name ?? ""}.*.amazonaws.com")
   zone       = availability_zone
 }
 

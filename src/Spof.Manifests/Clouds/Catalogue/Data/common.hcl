@@ -23,6 +23,7 @@ defaults {
   # Addresses and needs
   hosts      = null
   stands_for = null                                 # What a reference to it means, where that is not itself.
+  is_member  = false                                # Its address leads to one instance of what it stands for, and follows no failover.
   value      = null                                 # Of a secret.
   settings   = null                                 # What a program reads from it as configuration: name, value.
   needs      = null                                 # One of these must be up.
