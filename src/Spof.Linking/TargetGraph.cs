@@ -12,6 +12,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     private readonly SimilarNames _names = new();
     private readonly Dictionary<string, CodeProject> _programs = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<Dependency>> _dependenciesOf = new(StringComparer.Ordinal);
+    private readonly List<Unknown> _unknowns = [.. declaration.Unknowns];
     private List<Dependency> _dependencies = [];
     private int _endpoints;
     private int _endpointsResolved;
@@ -86,6 +87,8 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     /// <summary>Ids of the components, routes aside, that a host name may have been meant for, best first.</summary>
     public ImmutableArray<string> NamesSimilarTo(string host) => _names.To(host);
 
+    public void AddUnknown(Unknown unknown) => _unknowns.Add(unknown);
+
     public void AddDomain(Domain domain) => _domains.TryAdd(domain.Id, domain);
 
     /// <summary>Adds a dependency; a component's dependency on itself is none.</summary>
@@ -156,7 +159,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             Domains = [.. _domains.Values.OrderBy(d => d.Id, StringComparer.Ordinal)],
             EntryPoints = entryPoints,
             Unlinked = [.. _unlinked.Values.OrderBy(u => u.From, StringComparer.Ordinal).ThenBy(u => u.Text, StringComparer.Ordinal)],
-            Unknowns = Declaration.Unknowns,
+            Unknowns = [.. _unknowns],
             Unreached = unreached,
             Coverage = Cover(components, unreached.Length),
         };
@@ -173,7 +176,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 
     private Coverage Cover(ImmutableArray<Component> components, int unreached)
     {
-        var values = Declaration.Unknowns.Length + unreached + _dependencies.Where(IsOpen).Select(d => d.From).Distinct(StringComparer.Ordinal).Count();
+        var values = _unknowns.Count + unreached + _dependencies.Where(IsOpen).Select(d => d.From).Distinct(StringComparer.Ordinal).Count();
         var known = 0;
         foreach (var component in components.Where(c => c.CanFail && c.Kind != ComponentKind.ThirdParty))
         {

@@ -18,10 +18,14 @@ internal static class ProbeEdges
         }
 
         var routes = program.Entries.Where(RouteGroups.AnswersRequests).ToArray();
+        if (container.Probes.FirstOrDefault(probe => !PagesOf(probe, program).Any()) is { } lost && graph.DependenciesOf(component.Id).Any(d => !d.Code.IsEmpty))
+        {
+            graph.AddUnknown(new($"what the probe of '{component.Name}' asks", $"no page {lost.Path} was found in its code", lost.At.At));
+        }
+
         var probed =
             from probe in container.Probes
-            from page in program.Entries
-            where page.Name.Split(' ', 2) is ["GET" or "ANY", var path] && path.Equals(probe.Path, StringComparison.OrdinalIgnoreCase)
+            from page in PagesOf(probe, program)
             from need in page.Needs
             where need.Level >= NeedLevel.Unknown
             let needing = routes.Count(r => r.Needs.Any(n => n.Dependency == need.Dependency && n.Level >= NeedLevel.Unknown))
@@ -40,6 +44,23 @@ internal static class ProbeEdges
             };
         probed.DistinctBy(d => d.Targets[0]).ToList().ForEach(graph.AddDependency);
     }
+
+    /// <summary>The page of that path; else a health page below a path base; else, in doubt, those whose path the code does not show.</summary>
+    private static IEnumerable<ProgramEntry> PagesOf(ProbeDeclaration probe, CodeProject program)
+    {
+        var health = program.Entries.Where(page => page.Kind == EntryKind.Health);
+        IEnumerable<ProgramEntry>[] ways =
+        [
+            program.Entries.Where(page => probe.Path.Equals(PathOf(page), StringComparison.OrdinalIgnoreCase)),
+            health.Where(page => PathOf(page) is { Length: > 1 } path && probe.Path.EndsWith(path, StringComparison.OrdinalIgnoreCase)).OrderBy(page => page.Name.Length).TakeLast(1)
+                .Select(page => page with { Needs = [.. page.Needs.Select(n => n with { Chain = [.. n.Chain.Select((hop, i) => i == 0 ? hop with { How = Certainty.Inferred } : hop)] })] }),
+            health.Where(page => page.Name.Contains('{'))
+                .Select(page => page with { Needs = [.. page.Needs.Select(n => n.Level == NeedLevel.Hard ? n with { Level = NeedLevel.Unknown, Reason = "the code does not show the path of its health page" } : n)] }),
+        ];
+        return Array.Find(ways, pages => pages.Any()) ?? [];
+    }
+
+    private static string? PathOf(ProgramEntry page) => page.Name.Split(' ', 2) is ["GET" or "ANY", var path] ? path : null;
 
     private static Weakness WeaknessOf(ProbeDeclaration probe, string program, string asked, bool isOptional) => probe.IsLiveness
         ? new(

@@ -12,7 +12,8 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
         foreach (var call in HealthMappings.Names.SelectMany(code.Declared.CallsNamed).Where(c => c.ArgumentList.Arguments.Count > 0))
         {
             var frame = work.FrameOf(call);
-            if (RouteText.TextOf(call.ArgumentList.Arguments[0].Expression, frame, code) is { } path && new Reachability(code, frame).MayRun(call))
+            var path = RouteText.TextOf(call.ArgumentList.Arguments[0].Expression, frame, code) ?? (code.Calls.Find(call, frame).Bodies.Count == 0 ? "{path}" : null);
+            if (path is not null && new Reachability(code, frame).MayRun(call))
             {
                 var filter = new HealthFilter(call, code, work);
                 var checks = Checks().Where(c => filter.CanFailBy(c) != false).ToArray();

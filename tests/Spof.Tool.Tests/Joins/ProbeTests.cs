@@ -12,7 +12,7 @@ public sealed class ProbeTests
     private const string Needed = "(Covers covers) => covers.GetAsync()";
     private const string Optional = """async (Covers covers) => { try { return await covers.GetAsync(); } catch (Exception) { return "plain"; } }""";
 
-    private static SmallSystem Desk(string probe, string check, string options, string route) => new SmallSystem()
+    private static SmallSystem Desk(string probe, string check, string options, string route, string path = "\"/well\"") => new SmallSystem()
         .Imports("desk", "Microsoft.Extensions.Diagnostics.HealthChecks").Deploy("desk", 2, Variable("Covers", "http://covers") + ", " + probe).Deploy("covers", 1)
         .Program(
             "desk",
@@ -21,7 +21,7 @@ public sealed class ProbeTests
             builder.Services.AddHealthChecks().{check};
             """,
             $"""
-            app.MapHealthChecks("/well"{options});
+            app.MapHealthChecks({path}{options});
             app.MapGroup("/inner").MapHealthChecks("/all");
             app.MapGet("/hours", () => "9 to 5");
             app.MapGet("/cover", {route});
@@ -49,6 +49,7 @@ public sealed class ProbeTests
     [InlineData("livenessProbe: { httpGet: { path: /hours, port: 80 } }", Tagged, "", Needed, null)]
     [InlineData("livenessProbe: { httpGet: { path: /cover, port: 80 } }", Tagged, "", Needed, FindingLevel.Warning)]
     [InlineData("livenessProbe: { httpGet: { path: /inner/all, port: 80 } }", Tagged, "", Needed, FindingLevel.Warning)]
+    [InlineData("livenessProbe: { httpGet: { path: /base/well, port: 80 } }", Tagged, "", Needed, FindingLevel.Warning)]
     [InlineData(Ready, Tagged, "", Optional, FindingLevel.Warning)]
     [InlineData(Ready, Tagged, "", Needed, FindingLevel.Note)]
     [InlineData(Ready, """AddUrlGroup(new Uri(builder.Configuration["Covers"]!))""", "", Optional, FindingLevel.Warning)]
@@ -62,4 +63,14 @@ public sealed class ProbeTests
     [InlineData(Ready, 2)]
     public async Task What_a_probe_asks_stops_the_routes_that_do_not_ask_it_too(string probe, int stopped) =>
         Assert.Equal(stopped, Assert.Single(await Desk(probe, Tagged, "", Needed).SinglePointsAsync()).Stops.Length);
+
+    [Theory]
+    [InlineData("\"/well\"", "")]
+    [InlineData("\"/other\"", "no page /well was found in its code")]
+    [InlineData("""app.Configuration["Page"]!""", "a probe asks /well, and the code does not show the path of its health page")]
+    public async Task A_probe_whose_page_is_not_found_is_not_known_to_ask_nothing(string path, string reason)
+    {
+        var target = (await Desk(Live, Tagged, "", Needed, path).ScanAsync()).System.Targets[0];
+        Assert.Equal(reason, string.Concat(target.Unknowns.Concat(target.Dependencies.SelectMany(d => d.Unknowns)).Select(u => u.Reason)));
+    }
 }
