@@ -45,7 +45,7 @@ internal static class RouteEdges
                 Needed = route.IsSplit ? clustered.Length : 1,
                 Strength = Strength.Hard,
                 Client = route.Client ?? new Resilience(),
-                Weakness = route.Weakness,
+                Weakness = route is { Backends.Length: 1, Weakness.Kind: WeaknessKind.PartialFailover } && !AreReplicas(graph, targets) ? null : route.Weakness,
                 Evidence = evidence,
             });
         }
@@ -63,6 +63,9 @@ internal static class RouteEdges
             }
         }
     }
+
+    /// <summary>Behind the one name of a service of Compose the proxy chooses among its containers. In a cluster the platform does.</summary>
+    private static bool AreReplicas(TargetGraph graph, ImmutableArray<string> targets) => graph.Declaration.Kind == TargetKind.Compose && graph.Find(targets[0])?.Instances.Min > 1;
 
     private static Evidence Resolved(Evidence at) => at.How == Certainty.Inferred ? at : at with { How = Certainty.Resolved };
 

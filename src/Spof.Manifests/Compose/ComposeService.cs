@@ -61,6 +61,7 @@ internal sealed record ComposeService
         Arguments = [.. Words.Select(w => new CommandArgument(w, WordsAt))],
         Variable = Environment.Find,
         Files = Files.All,
+        HasHealthCheck = Node["healthcheck"] is { IsNull: false } check && check["disable"]?.Boolean != true && check["test"]?.Items is not [{ Text: "NONE" }],
         Labels = new[] { Node["labels"], Node.Find("deploy", "labels") }.OfType<YamlNode>().SelectMany(l => ComposeMerge.KeyedList(l).Entries)
             .Select(label => (label.Key, context.Expand(label.Value).Text, label.KeyAt)),
     };

@@ -31,6 +31,9 @@ internal sealed record ContainerView
     /// <summary>Configuration files that it sees.</summary>
     public IReadOnlyList<IncludedConfig> Files { get; init; } = [];
 
+    /// <summary>True where its service of Compose has the engine ask for its health.</summary>
+    public bool HasHealthCheck { get; init; }
+
     /// <summary>Labels of the container itself, which Kubernetes has none of.</summary>
     public IEnumerable<(string Key, string Value, SourcePosition At)> Labels { get; init; } = [];
 

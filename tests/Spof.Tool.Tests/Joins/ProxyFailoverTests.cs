@@ -173,4 +173,29 @@ public sealed class ProxyFailoverTests
         .File("compose.yaml", "services: { door: { build: door, ports: ['80:80'] }, desk: { image: acme/desk } }")
         .File("door/Dockerfile", "FROM node AS pages\nWORKDIR /src\nCOPY . .\nFROM nginx\nCOPY --from=pages /src/site.conf /etc/nginx/conf.d/")
         .File("door/site.conf", "server { listen 80; location / { proxy_pass http://desk; } }").SinglePointsAsync(), f => f.NodeName == "desk");
+
+    [Theory]
+    [InlineData(2, "", Partly)]
+    [InlineData(2, "healthcheck: { test: [CMD, well] }", "")]
+    [InlineData(1, "", "a")]
+    public async Task Traefik_chooses_among_the_replicas_of_one_service(int replicas, string check, string verdict)
+    {
+        var scan = await new SmallSystem().File("compose.yaml", $$"""
+            services:
+              door: { image: traefik, ports: ['80:80'], command: [--providers.docker] }
+              a: { image: acme/a, deploy: { replicas: {{replicas}} }, labels: ['traefik.http.routers.shop.rule=Host(`shop.test`)'], {{check}} }
+            """).ScanAsync();
+        Assert.Equal(verdict, string.Concat(scan.Findings.Select(f => f.RuleId == "SPOF7012" ? Partly : f is { RuleId: "SPOF7001", NodeName: "a" } ? "a" : "")));
+    }
+
+    [Theory]
+    [InlineData("", Partly)]
+    [InlineData("health_checks: [{}],", "")]
+    public async Task Envoy_chooses_among_the_replicas_of_one_service(string check, string verdict) => Assert.Equal(verdict, await VerdictAsync(new SmallSystem()
+        .File("compose.yaml", "services:\n  door: { image: envoyproxy/envoy, ports: ['80:80'], volumes: ['./proxy.conf:/etc/envoy/envoy.yaml'] }\n  a: { image: acme/a, deploy: { replicas: 2 } }")
+        .File("proxy.conf", $$"""
+        static_resources:
+          listeners: [{ address: { socket_address: { port_value: 80 } }, filter_chains: [{ filters: [{ typed_config: { cluster: all } }] }] }]
+          clusters: [{ name: all, {{check}} load_assignment: { endpoints: [{ lb_endpoints: [{ endpoint: { address: { socket_address: { address: a } } } }] }] } }]
+        """)));
 }

@@ -125,7 +125,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                 }
             }
 
-            var weakness = reason is null && backends.Count > 1 && names is [var only] ? FailoverOf(_clusters[only], action, client, backends) : null;
+            var weakness = reason is null && backends.Count > 0 && names is [var only] ? FailoverOf(_clusters[only], action, client, backends) : null;
             collector.AddRoute(
                 port, host, path, backends, reason, at, path is null ? $"cluster {string.Join(", ", names)}" : $"route {path}", client, action["prefix_rewrite"]?.Text,
                 isSplit: names.Count > 1 && names.Count == backends.Count, weakness: weakness);
@@ -136,7 +136,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
         {
             var fix = BackendFailover.HealthCheck("Give the cluster 'health_checks' or 'outlier_detection'.");
             return cluster["health_checks"] is not null || cluster["outlier_detection"] is not null ? null
-                : (client?.HasRetry == true || action["max_connect_attempts"]?.Integer > 1) && backends.Count(b => !b.IsBackup) > 1
+                : backends.Count == 1 || ((client?.HasRetry == true || action["max_connect_attempts"]?.Integer > 1) && backends.Count(b => !b.IsBackup) > 1)
                     ? BackendFailover.Partial("Envoy", noticesFrozen: false, noticesErrors: false, fix)
                 : BackendFailover.None("Envoy", fix);
         }

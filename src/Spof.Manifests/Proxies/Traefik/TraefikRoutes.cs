@@ -82,6 +82,10 @@ internal sealed class TraefikRoutes
             {
                 var port = own[$"{balancer}.server.port"];
                 _settings.Set($"{balancer}.servers.{key}.container", port is null ? host : $"{host}:{port.Text}", (port ?? own[protocol]!).At);
+                if (container.HasHealthCheck)
+                {
+                    _settings.Set($"{balancer}.servers.{key}.checked", null, own[protocol]!.At);
+                }
             }
 
             foreach (var (name, router) in own.PartsOf($"{protocol}.routers").Where(r => r.Value["service"] is null))
@@ -112,20 +116,21 @@ internal sealed class TraefikRoutes
             _collector.AddRoute(
                 port, Matched(rule, "Host"), path, backends.OfType<BackendDeclaration>(), reason, router.At, $"router {name}",
                 sentPath: stripped is null ? null : "/" + path![stripped.Length..].TrimStart('/'),
-                weakness: reason is null && backends.Count > 1 ? FailoverOf(service!, main is null ? [.. parts.OfType<TraefikSettings>()] : [main], steps.Exists(s => s["retry"] is not null)) : null);
+                weakness: reason is null ? FailoverOf(service!, main is null ? [.. parts.OfType<TraefikSettings>()] : [main], steps.Exists(s => s["retry"] is not null)) : null);
         }
 
         TraefikSettings? Named(TraefikSettings? name) => services.GetValueOrDefault(name?.Names.FirstOrDefault() ?? "");
     }
 
-    /// <summary>A weighted service learns of its parts only where it has a check of its own. A container that has ended is taken out by the engine.</summary>
+    /// <summary>A weighted service learns of its parts only where it has a check of its own. A container that has ended, or fails its own check, is taken out by the engine.</summary>
     private static Weakness? FailoverOf(TraefikSettings service, TraefikSettings[] parts, bool retries)
     {
         var isBlind = parts.Length > 1 && service["weighted.healthCheck"] is null && parts.Any(p => p.PartsOf("loadBalancer.servers").Count == 1);
         var fix = BackendFailover.HealthCheck($"Give the load balancer a 'healthCheck'{(isBlind ? ", and the weighted service 'healthCheck: {}'" : "")}.");
+        var servers = service.PartsOf("loadBalancer.servers").Values;
         var passesOverRefusal = (retries && service["failover"] is null && parts.All(p => p["loadBalancer.sticky"] is null))
-            || service["loadBalancer.passiveHealthCheck"] is not null || service.PartsOf("loadBalancer.servers").Values.Any(s => s["container"] is not null);
-        return !isBlind && parts.All(p => p["loadBalancer.healthCheck"] is not null) ? null
+            || service["loadBalancer.passiveHealthCheck"] is not null || servers.Any(s => s["container"] is not null) || (service["failover"] is null && parts.Sum(p => p.PartsOf("loadBalancer.servers").Count) == 1);
+        return (!isBlind && parts.All(p => p["loadBalancer.healthCheck"] is not null)) || (servers.Count > 0 && servers.All(s => s["checked"] is not null)) ? null
             : passesOverRefusal ? BackendFailover.Partial("Traefik", noticesFrozen: false, noticesErrors: false, fix)
             : BackendFailover.None("Traefik", fix);
     }
