@@ -22,15 +22,16 @@ internal static class ProgramEntries
             code = new ProgramCode(trees, [.. dependencies.Where(d => !sidecarClients.Contains(d.Id)), .. dapr.Called], cancellationToken);
         }
 
-        // A worker that starts no server answers none of the routes that its libraries declare.
-        var serves = source.Kind != ProjectKind.Worker
-            || Servers.Any(name => trees.Any(t => NameMentions.MentionsOfName(name, t, cancellationToken).Any(n => n.Parent is ExpressionSyntax or AttributeSyntax)));
+        // A worker or console program that starts no server answers none of the routes that the projects it references declare.
+        var serves = source.Kind is not (ProjectKind.Worker or ProjectKind.Console)
+            || Servers.Any(name => trees.Any(t => NameMentions.MentionsOfName(name, t, cancellationToken).Any(n => StartsServer(n) && !StartsOtherProgram(n, source))));
         var facts = EntryFacts.Extract(code, source.Own);
         ImmutableArray<Gap> gaps = serves && facts.Select(f => f.Entry).FirstOrDefault(DaprCalls.ListsSubscriptions) is { } page
             && !(dapr ??= new(code, source.Name)).AddSubscriptions(page, [.. facts.Select(f => f.Entry)])
             ? [new(EvidenceMap.ToEvidence(page.At.GetLocation())!.At, "Not all subscriptions at '/dapr/subscribe' could be read: which routes take messages is not known.")]
             : [];
-        var entries = facts.Select(e => dapr?.Complete(e) ?? e).Where(e => serves || e.Entry.Form != EntryForm.Route);
+        var entries = facts.Select(e => dapr?.Complete(e) ?? e)
+            .Where(e => e.Entry.Form is not (EntryForm.Route or EntryForm.Health) || source.Own.Contains(e.Entry.At.SyntaxTree) || (serves && !IsTopLevel(e.Entry.At)));
         var messages = new MessageFacts(code);
         return new ProgramWork
         {
@@ -42,6 +43,16 @@ internal static class ProgramEntries
             Messages = [.. dapr?.Messages ?? [], .. messages.Find().Select(Map)],
         };
     }
+
+    /// <summary><c>builder.WebHost</c> sets up a server that somebody else starts.</summary>
+    private static bool StartsServer(SyntaxNode name) => name.Parent is ExpressionSyntax or AttributeSyntax
+        && !(name is IdentifierNameSyntax { Identifier.ValueText: "WebHost", Parent: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax } access } && access.Name == name);
+
+    /// <summary>A program that is referenced does not start.</summary>
+    private static bool StartsOtherProgram(SyntaxNode node, ProgramSource source) =>
+        !source.Own.Contains(node.SyntaxTree) && (IsTopLevel(node) || node.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText == "Program");
+
+    private static bool IsTopLevel(SyntaxNode node) => node.FirstAncestorOrSelf<GlobalStatementSyntax>() is not null;
 
     private static MessageUse Map(MessageFact message) =>
         new(message.IsSent, [.. message.Names.Where(n => ShownText.TextToShow(n, true) == n)], EvidenceMap.ToEvidence(message.At.GetLocation())!)

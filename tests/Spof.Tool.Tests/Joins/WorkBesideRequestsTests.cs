@@ -29,4 +29,21 @@ public sealed class WorkBesideRequestsTests
                                               orderby finding.NodeName
                                               select $"{finding.NodeName}: {entry.Name} {entry.Tier}"));
     }
+
+    [Theory]
+    [InlineData("Microsoft.NET.Sdk.Worker", "Host.CreateApplicationBuilder().Build().Run();", "")]
+    [InlineData("Microsoft.NET.Sdk", "System.Console.ReadLine();", "")]
+    [InlineData("Microsoft.NET.Sdk", "WebApplication.Create().Run();", "GET /loans")]
+    public async Task A_program_answers_the_controllers_of_one_that_it_references_only_with_a_server_of_its_own(string sdk, string start, string routes)
+    {
+        var scan = await new SmallSystem().Imports("desk", "Microsoft.AspNetCore.Mvc")
+            .Program("desk", "", """app.MapGet("/hours", () => 1);""", """public class LoansController : ControllerBase { [HttpGet("/loans")] public int Get() => 1; }""")
+            .File("night/Program.cs", start).File("night/night.csproj", $"""
+                <Project Sdk="{sdk}">
+                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><OutputType>Exe</OutputType></PropertyGroup>
+                  <ItemGroup><ProjectReference Include="../desk/desk.csproj" /></ItemGroup>
+                </Project>
+                """).ScanAsync();
+        Assert.Equal(routes, string.Join(", ", scan.System.Projects.Single(p => p.AssemblyName == "night").Entries.Where(e => e.Kind == EntryKind.Route).Select(e => e.Name)));
+    }
 }
