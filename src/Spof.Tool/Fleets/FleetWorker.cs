@@ -27,6 +27,9 @@ internal enum Outcome
 /// <param name="resumes">True to leave what is done as it is.</param>
 internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds, bool resumes)
 {
+    /// <summary>In bytes; a disk with less counts as full.</summary>
+    private const int LeastSpace = 1024 * 1024;
+
     /// <summary>This tool. The portable package has no executable of its own.</summary>
     private static readonly string[] Tool = Path.Join(AppContext.BaseDirectory, OperatingSystem.IsWindows() ? "spof.exe" : "spof") is var own && File.Exists(own) ? [own]
         : Path.Join(AppContext.BaseDirectory, "spof.dll") is var assembly && File.Exists(assembly) ? [Environment.ProcessPath!, assembly] : [Environment.ProcessPath!];
@@ -99,6 +102,11 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
             var file = Path.Join(temporary.FullName, "fragment" + FragmentFile.Extension);
             await RunAsync([.. Tool, "fragment", folder, "--root", folder, "--name", repository.Name, "--output", file, "--no-cache", "--nologo", .. options], "its scan failed", log, cancellationToken);
             return await File.ReadAllBytesAsync(file, cancellationToken);
+        }
+        catch (UserError problem) when (new DriveInfo(temporary.FullName).AvailableFreeSpace < LeastSpace)
+        {
+            // No fault of the repository: else this machine would fail each that it is given, and end well.
+            throw new IOException($"the disk of '{Path.GetTempPath()}' is full", problem);
         }
         finally
         {
