@@ -1,0 +1,51 @@
+# Many repositories on GitHub Actions, from one that holds repos.txt, perhaps org.yml, and the tool manifest that 'spof init' writes.
+# The token of a workflow reads no other private repository: put one that does into the secret FLEET_TOKEN.
+name: spof fleet
+on:
+  schedule: [{ cron: "17 3 * * 1" }]
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  scan:
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix: { shard: [1, 2, 3, 4] }
+    steps:
+      - uses: actions/checkout@v5
+        with: { persist-credentials: false }
+      - uses: actions/setup-dotnet@v5
+        with: { dotnet-version: 10.x }
+      - env:
+          SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
+          GH_TOKEN: ${{ secrets.FLEET_TOKEN || github.token }}
+          GIT_CONFIG_COUNT: "1"
+          GIT_CONFIG_KEY_0: credential.${{ github.server_url }}.helper
+          GIT_CONFIG_VALUE_0: "!gh auth git-credential"
+        run: |
+          dotnet tool restore
+          dotnet spof fleet scan --repos repos.txt --work work --shard "$SHARD"
+      - uses: actions/upload-artifact@v4
+        with:
+          name: shard-${{ matrix.shard }}
+          path: work
+          overwrite: true
+          # The name of a repository may begin with a dot.
+          include-hidden-files: true
+  merge:
+    needs: scan
+    # The repositories of a shard that failed are gaps in the report.
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-dotnet@v5
+        with: { dotnet-version: 10.x }
+      - uses: actions/download-artifact@v5
+        with: { pattern: shard-*, path: work, merge-multiple: true }
+      - run: |
+          dotnet tool restore
+          dotnet spof merge work -o spof-report/org.json -o spof-report/org.html -o text=- --fail-on none
+      - uses: actions/upload-artifact@v4
+        with: { name: spof-report, path: spof-report, overwrite: true }
