@@ -30,7 +30,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                 linked.Add(new LinkedDependency(dependency, Link(component, scope, deployed.Evidence, dependency, setting, configuration, read)) { Setting = setting });
             }
 
-            foreach (var edge in AlternativeEdges.Join(linked).Concat(linked.SelectMany(HostLists.HostsNotPassedOver)))
+            foreach (var edge in AlternativeEdges.Join([.. linked.Select(HostLists.InTurnWithoutRetry)]).Concat(linked.SelectMany(HostLists.HostsNotPassedOver)))
             {
                 graph.AddDependency(edge);
             }

@@ -36,8 +36,25 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame)
             }
         }
 
-        return (Need.Hard, null);
+        return node is InvocationExpressionSyntax call && AsksItsAnswer(call)
+            ? (Need.Unknown, "its failure stands in the answer, which the code looks at; what comes of that is not followed")
+            : (Need.Hard, null);
     }
+
+    /// <summary>True where a call throws nothing, and the code asks its answer whether it went well, without ending in an error.</summary>
+    private bool AsksItsAnswer(InvocationExpressionSyntax call) =>
+        (call.Parent as AwaitExpressionSyntax ?? (ExpressionSyntax)call).Parent is EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Parent.Parent.Parent: BlockSyntax block } answer }
+        && code.Calls.Find(call, frame).Receiver is { } client && ClientTypes.ReturnsFailure(client.Name, TreeNames.NameOf(call) ?? "")
+        && block.DescendantNodes().Where(n => n.SpanStart > call.Span.End).ToList() is var after && !after.Exists(IsError)
+        && after.Exists(n => n is MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax held, Name.Identifier.ValueText: "IsValid" or "IsValidResponse" or "IsSuccessful" or "IsSuccessStatusCode" }
+            && held.Identifier.ValueText == answer.Identifier.ValueText);
+
+    private static bool IsError(SyntaxNode node) => node switch
+    {
+        InvocationExpressionSyntax call => TreeNames.NameOf(call) is { } name && (FailureHandling.ErrorResults.Contains(name) || Ends.Contains(name)),
+        IdentifierNameSyntax { Identifier.ValueText: var name } => name is "Unhealthy" or "FailureStatus" || name.StartsWith("Status5", StringComparison.Ordinal),
+        _ => node is ThrowStatementSyntax or ThrowExpressionSyntax or LiteralExpressionSyntax { Token.Value: >= 500 and < 600 },
+    };
 
     /// <summary>Run with FusionCache 2.9.0: only with fail-safe does an entry that has expired stand in for a factory that throws. HybridCache 11.0.1 has none.</summary>
     private bool IsFailSafe(InvocationExpressionSyntax call) => TreeNames.NameOf(call) is "GetOrSet" or "GetOrSetAsync"
@@ -57,10 +74,7 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame)
     private (Need Need, string? Reason) After(TryStatementSyntax attempt, CatchClauseSyntax handler)
     {
         var inside = handler.Block.DescendantNodes(n => n is not AnonymousFunctionExpressionSyntax).ToArray();
-        if (inside.Any(n => n is ThrowStatementSyntax or ThrowExpressionSyntax
-            || (n is InvocationExpressionSyntax call && TreeNames.NameOf(call) is { } name && (FailureHandling.ErrorResults.Contains(name) || Ends.Contains(name)))
-            || n is LiteralExpressionSyntax { Token.Value: >= 500 and < 600 } or IdentifierNameSyntax { Identifier.ValueText: "Unhealthy" or "FailureStatus" }
-                || (n is IdentifierNameSyntax status && status.Identifier.ValueText.StartsWith("Status5", StringComparison.Ordinal))))
+        if (inside.Any(IsError))
         {
             return (Need.Hard, null);
         }

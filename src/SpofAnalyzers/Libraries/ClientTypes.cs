@@ -27,6 +27,8 @@ internal static class ClientTypes
 
     private static readonly List<ServerCalls> Spared = [.. LibraryTable.Rows.Select(l => l.Calls?.Spared).OfType<ServerCalls>()];
 
+    private static readonly List<ServerCalls> Returning = [.. LibraryTable.Rows.Select(l => l.ReturningFailure).OfType<ServerCalls>()];
+
     /// <summary>Simple names of the types through which code asks what a member of a library connects to.</summary>
     /// <param name="server">The server.</param>
     /// <param name="member">The method or type that makes the client, by its simple name.</param>
@@ -42,4 +44,7 @@ internal static class ClientTypes
 
     /// <summary>True for a call that goes on without its server, only slower.</summary>
     public static bool IsSpared(string type, string method) => Spared.Exists(s => s.Include(type, method));
+
+    /// <summary>True for a call whose failure stands in its answer.</summary>
+    public static bool ReturnsFailure(string type, string method) => Returning.Exists(s => s.Include(type, method));
 }

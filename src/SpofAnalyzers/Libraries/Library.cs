@@ -15,6 +15,9 @@ internal sealed record Library(Server Server, string[] Packages, string[] Namesp
     /// <summary>The calls that need the server; null where it is needed when the connection is opened, or where that is not known.</summary>
     public ServerCalls? Calls { get; init; }
 
+    /// <summary>The calls that throw nothing while the server is away: the failure stands in their answer. Null where there are none.</summary>
+    public ServerCalls? ReturningFailure { get; init; }
+
     /// <summary>The methods that connect at once, each after the full name of the type that declares it or of one that this extends.</summary>
     public string[] Opens { get; init; } = [];
 

@@ -237,6 +237,7 @@ internal static class LibraryTable
                 on   IHostApplicationBuilder        AddElasticsearchClient,AddKeyedElasticsearchClient connectionName @Elastic:Clients:Elasticsearch
                 """,
             Calls = new("ElasticsearchClient IElasticClient ElasticClient", Search),
+            ReturningFailure = new("ElasticsearchClient IElasticClient ElasticClient", Search), // Run with 9.5.3.
             Services = ["ElasticsearchClient"],
         },
         new(Server.OpenSearch, ["OpenSearch"], ["OpenSearch.Client"])
@@ -259,6 +260,7 @@ internal static class LibraryTable
                 """),
             UsedThrough = ["IConnectionMultiplexer", "IDatabase", "IDatabaseAsync", "ISubscriber", "GetDatabase", "GetSubscriber"],
             Services = ["IConnectionMultiplexer", "ConnectionMultiplexer", "IDatabase", "ISubscriber", "IDistributedCache"],
+            Askers = ["UseOrleans", "UseOrleansClient"],
         },
         new(Server.Redis, ["Redis"], ["StackExchange.Redis"])
         {
@@ -459,6 +461,7 @@ internal static class LibraryTable
         {
             Clients = "new RestSharp RestClient,RestClientOptions baseUrl,=BaseUrl +told",
             Told = "set RestSharp.RestClientOptions BaseUrl",
+            ReturningFailure = new("RestClient IRestClient", "Execute ExecuteAsync ExecuteGetAsync ExecutePostAsync ExecutePutAsync"), // 'ExecuteAsync' was run, with 114.1.
         },
         new(Server.Http, ["Flurl"], ["Flurl"])
         {

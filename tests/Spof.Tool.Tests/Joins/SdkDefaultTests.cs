@@ -1,3 +1,5 @@
+using Spof.Model;
+
 namespace Spof.Tool.Tests.Joins;
 
 /// <summary>What the library of a cloud or a vendor does by itself counts, until the program may set something else.</summary>
@@ -15,5 +17,35 @@ public sealed class SdkDefaultTests
 
         var client = scan.System.Targets[0].Dependencies.Single(d => d.Client is not null).Client!;
         Assert.Equal((retries, isUnlimited), (client.Retries, client.IsUnlimited));
+    }
+
+    [Theory]
+    [InlineData("SearchAsync<string>()", "return answer.IsValidResponse ? 1 : 0;", false)]
+    [InlineData("SearchAsync<string>()", "return answer.IsValidResponse ? 1 : throw new IOException();", true)]
+    [InlineData("SearchAsync<string>()", "return answer.Total;", true)]
+    [InlineData("ExecuteAsync(new RestRequest())", "return answer.IsSuccessful ? 1 : 0;", false)]
+    [InlineData("GetAsync(new RestRequest())", "return answer.IsSuccessful ? 1 : 0;", true)]
+    public async Task A_failure_that_stands_in_the_answer_is_handled_without_a_catch(string call, string then, bool stops)
+    {
+        var (client, package) = call.StartsWith("Search", StringComparison.Ordinal) ? ("ElasticsearchClient", "Elastic.Clients.Elasticsearch") : ("RestClient", "RestSharp");
+        var system = new SmallSystem().Deploy("desk", 2).Deploy("finder", 1).Imports("desk", package).Program(
+            "desk", $"""builder.Services.AddSingleton(new {client}(new Uri("http://finder")));""", $$"""app.MapGet("/", async ({{client}} c) => { var answer = await c.{{call}}; {{then}} });""", "", package);
+
+        Assert.Equal(stops, (await system.SinglePointsAsync()).Length > 0);
+    }
+
+    [Theory]
+    [InlineData("", Verdict.Certain)]
+    [InlineData("client.AddStandardResilienceHandler(o => o.Retry.UseBudgetedRetries());", Verdict.Possible)]
+    [InlineData("client.AddStandardResilienceHandler();", null)]
+    public async Task Only_a_retry_turns_to_another_endpoint_of_service_discovery(string handler, Verdict? verdict)
+    {
+        var scan = await new SmallSystem().Deploy("desk", 2).Deploy("north", 1).Deploy("south", 1).Imports("desk", "Microsoft.Extensions.Http.Resilience")
+            .File("desk/appsettings.json", """{ "Services": { "stock": { "http": ["http://north", "http://south"] } } }""").Program(
+                "desk", $"""var client = builder.Services.AddHttpClient("stock", c => c.BaseAddress = new("http://stock")); {handler} client.AddServiceDiscovery();""",
+                """app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("stock").GetStringAsync("/"));""", "",
+                "Microsoft.Extensions.Http.Resilience@11.0.1", "Microsoft.Extensions.ServiceDiscovery").ScanAsync();
+
+        Assert.Equal(verdict, scan.Findings.SingleOrDefault(f => f is { RuleId: "SPOF7001", NodeName: "south" })?.Verdict);
     }
 }

@@ -9,7 +9,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3012() : OperationRule(Rule)
 {
-    private const string Fix = "Set 'ServiceConfig' of the channel options with a 'MethodConfig' that has a 'RetryPolicy' or a 'HedgingPolicy'.";
+    private const string Fix = "Set 'ServiceConfig' of the channel options with a 'MethodConfig' that has a 'RetryPolicy' whose 'InitialBackoff' is a second or more, or a 'HedgingPolicy'.";
     private const string Extensions = "Microsoft.Extensions.DependencyInjection.GrpcClientServiceExtensions";
     private const string Channel = "Grpc.Net.Client.GrpcChannel";
 
