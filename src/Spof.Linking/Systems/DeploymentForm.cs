@@ -7,6 +7,7 @@ internal sealed class DeploymentForm
 
     private readonly string _stem;
     private readonly HashSet<string> _services;
+    private readonly HashSet<(string Project, int? Least)> _instances;
     private readonly bool _isTaggedForAnother;
     private readonly (Purpose Purpose, bool RunsNoService, bool IsLocal, int Standing, int Distance, bool IsVariant) _rank;
 
@@ -15,9 +16,10 @@ internal sealed class DeploymentForm
     /// <param name="environment">Environment that the scan asks about.</param>
     public DeploymentForm(TargetDeclaration target, ProjectMatcher matcher, string environment)
     {
-        var containers = target.Workloads.SelectMany(w => w.Containers.Where(c => !c.IsInit), (w, c) => (w.Name, Container: c, matcher.Match(w, c)?.Project)).ToArray();
+        var containers = target.Workloads.SelectMany(w => w.Containers.Where(c => !c.IsInit), (w, c) => (w.Name, w.Instances, Container: c, matcher.Match(w, c)?.Project)).ToArray();
         Target = target;
         Projects = [.. containers.Select(c => c.Project).OfType<CodeProject>().DistinctBy(p => p.Path)];
+        _instances = [.. containers.Where(c => c.Project is not null).Select(c => (c.Project!.Path, c.Instances.Min))];
         _services = [.. containers.Where(c => c.Project is not null || c.Container.Build is not null || !IsOffTheShelf(c.Container.Image)).Select(c => c.Name)];
         IsMostlyOffTheShelf = Projects.IsEmpty && containers.All(c => c.Container.Build is null) && _services.Count * 2 < target.Workloads.Length;
 
@@ -67,6 +69,7 @@ internal sealed class DeploymentForm
     /// <remarks>A cloud that has nothing but machines and stores may be the ground for a Compose project that does not say it is in development.</remarks>
     public bool StandsFor(DeploymentForm other) =>
         other._isTaggedForAnother && Target.Kind == TargetKind.Kubernetes && Purpose == other.Purpose ? RunsProduct && _rank.Distance <= 0 && (other.Projects.IsEmpty || Ties.Intersect(other.Ties).Any())
+        : Target.Kind == TargetKind.Kubernetes && other.Target.IsCloud && Purpose == other.Purpose ? _rank.Distance <= other._rank.Distance && Repeats(other)
         : Target.IsCloud && other.IsLocal && Purpose == other.Purpose ? other.IsInDevelopment || (RunsOnPlatform && (Projects.IsEmpty || other.Projects.IsEmpty || Ties.Intersect(other.Ties).Any()))
         : (!other.Target.IsCloud || Purpose < other.Purpose) && _rank.CompareTo(other._rank) < 0 && (IsLocal, other.IsLocal) switch
     {
@@ -93,6 +96,10 @@ internal sealed class DeploymentForm
     private bool RunsOnPlatform => Target.Workloads.Any(w => w is { Containers.IsEmpty: false, Cloud.IsMachine: false });
 
     private IEnumerable<string> Ties => Projects.SelectMany(p => p.Solutions.Append(p.Path));
+
+    /// <summary>True where this runs each program of a cloud, and as often, so that judging both would say all twice. What <c>azure.yaml</c> deploys is in use.</summary>
+    private bool Repeats(DeploymentForm cloud) =>
+        cloud._instances.Count > 0 && cloud._instances.IsSubsetOf(_instances) && cloud.Target.Workloads.All(w => w.Cloud?.AzdService is null);
 
     private bool RunsMostOf(DeploymentForm other) =>
         _stem == other._stem

@@ -302,6 +302,44 @@ public sealed class SystemChoiceTests : IDisposable
         Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF2006").Level);
     }
 
+    [Theory]
+    [InlineData("class: 2", "k8s")]
+    [InlineData("replicas: 2", "k8s k8s@south-door")]
+    public async Task Values_that_change_only_an_Ingress_are_a_variant(string changed, string judged)
+    {
+        _folder.With("deploy.sh", "helm install ferry chart -f $FILE-door.yaml").With("north-door.yaml", "class: 1").With("south-door.yaml", changed)
+            .With("chart/Chart.yaml", "apiVersion: v2\nname: ferry\nversion: 1.0.0").With("chart/values.yaml", "replicas: 1\nclass: 0").With("chart/templates/all.yaml", """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: ferry }
+            spec: { replicas: {{ .Values.replicas }}, template: { spec: { containers: [{ name: main, image: ferry }] } } }
+            ---
+            apiVersion: networking.k8s.io/v1
+            kind: Ingress
+            metadata: { name: ferry }
+            spec: { ingressClassName: "door{{ .Values.class }}" }
+            """);
+        Assert.Equal(judged, await JudgedAsync());
+    }
+
+    [Theory]
+    [InlineData("infra", 1, "k8s")]
+    [InlineData("infra", 2, "arm:infra k8s")]
+    [InlineData("production", 1, "arm:production k8s")]
+    public async Task A_cloud_that_runs_the_programs_of_a_cluster_as_often_is_not_judged_again(string folder, int replicas, string judged)
+    {
+        Project("src/Ferry");
+        Deployment("k8s/all.yaml", "ferry");
+        _folder.With(folder + "/main.bicep", $$"""
+            resource ferry 'Microsoft.App/containerApps@2024-03-01' = {
+              name: 'ferry'
+              location: 'westeurope'
+              properties: { template: { containers: [{ name: 'main', image: 'ferry' }], scale: { minReplicas: {{replicas}} } } }
+            }
+            """);
+        Assert.Equal(judged, await JudgedAsync());
+    }
+
     private async Task<FindingLevel> LevelAsync(string node) =>
         (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF7001" && f.NodeName == node).Level;
 

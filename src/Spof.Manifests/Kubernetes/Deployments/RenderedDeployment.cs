@@ -72,8 +72,11 @@ internal sealed class RenderedDeployment
             : Workloads.Names.Overlaps(other.Workloads.Names) || (!areAlike && (Format == "Helm" ? Folder == other.Folder : Workloads.Files.Overlaps(other.Workloads.Files)));
     }
 
-    public bool HasObjectsOf(RenderedDeployment other) =>
-        Objects.Count == other.Objects.Count && Objects.Zip(other.Objects).All(p => YamlConversion.Plain.ToValue(p.First).IsSameAs(YamlConversion.Plain.ToValue(p.Second)));
+    /// <param name="other">Another deployment.</param>
+    /// <param name="exceptIn">A kind of object whose content may differ.</param>
+    public bool HasObjectsOf(RenderedDeployment other, string? exceptIn = null) => Objects.Count == other.Objects.Count && Objects.Zip(other.Objects).All(p =>
+        (exceptIn is not null && p.First["kind"]?.Text == exceptIn && p.Second["kind"]?.Text == exceptIn)
+        || YamlConversion.Plain.ToValue(p.First).IsSameAs(YamlConversion.Plain.ToValue(p.Second)));
 }
 
 /// <summary>What tells whether two sets of objects deploy the same workloads.</summary>

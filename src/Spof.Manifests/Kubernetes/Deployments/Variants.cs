@@ -55,7 +55,7 @@ internal sealed class Variants
         }
 
         var rest = ordered.Except(Judged).ToLookup(IsAsLikely);
-        Others.AddRange(Clusters(rest[true]).Select(own => Named(system, LabelOf(own[0]), own)));
+        Others.AddRange(Clusters(rest[true]).Select(own => Named(system, LabelOf(own[0]), own) with { IsVariant = own.TrueForAll(IsOtherDoor) }));
         foreach (var variant in rest[false].GroupBy(d => Judged.Exists(j => j.Variant == d.Variant) ? null : d.Variant))
         {
             Others.AddRange(variant.Key is null ? variant.DistinctBy(d => d.Folder).Select(Unnamed) : Clusters(variant).Select(own => Named(system, variant.Key, own) with { IsVariant = true }));
@@ -97,6 +97,10 @@ internal sealed class Variants
         (r.Choice == own.Choice ? IsBuiltOn(own, r) || (DistanceOf(r) == distance && (distance < Default || own.Choice == Choice.Controller || own.At == r.At || AreSiblings(own, r)))
             : own.Choice == Choice.Controller && r.Choice != Choice.User)
         && !own.HasObjectsOf(r));
+
+    /// <summary>True where a command leaves open which values it takes, and these change nothing but an Ingress: the same runs behind it.</summary>
+    private bool IsOtherDoor(RenderedDeployment own) =>
+        own is { Choice: Choice.Tool, Variant: null } && Judged.FindAll(own.Excludes).TrueForAll(r => own.HasObjectsOf(r, exceptIn: "Ingress"));
 
     /// <summary>An overlay that takes in that of production, and names no other environment, is a part of production.</summary>
     private static bool IsBuiltOn(RenderedDeployment upper, RenderedDeployment lower) => lower.Choice == Choice.Convention && lower.Format == "Kustomize" && upper.Rendering.Read.Contains(lower.At.Path);
