@@ -14,8 +14,10 @@ public static class Linker
         var targets = new TargetLinker(code, matcher, options, overlay, choice.NotDeployed);
 
         // Who names the target, or wants a verdict however little is known, takes it for production.
-        var unread = options.JudgedTarget is null && options.Settings.LeastCoverage > 0 ? manifests.Gaps.Select(choice.Weigh) : [];
-        var linked = choice.Judged.Select(f => targets.Link(f.Target, TargetRole.Judged) with { StandsInFor = f.StandsInFor(unread) })
+        var isProduction = options.JudgedTarget is not null || options.Settings.LeastCoverage <= 0;
+        var unread = isProduction ? [] : manifests.Gaps.Select(choice.Weigh);
+        var linked = choice.Judged
+            .Select(f => targets.Link(f.Target, TargetRole.Judged) with { StandsInFor = f.StandsInFor(unread), IsUnpublished = !isProduction && f.Target.IsUnpublished })
             .Concat(choice.Others.Select(t => targets.Link(t, TargetRole.Development)))
             .Concat(OfCodeAlone(code, choice, targets).Select(t => options.JudgedTarget is not { } asked ? t
                 : t with { Role = t.Id == asked || t.Name == asked ? TargetRole.Judged : TargetRole.Development }))

@@ -172,7 +172,7 @@ internal sealed class TargetLinker(
         var entryPoints = overlay.ApplyEntryPoints(graph, new EntryPointFinder(graph, _projects, own).Find());
         var unreached = new ReachedComponents(graph).Missed(entryPoints);
         EventEdges.AddEventEdges(graph, entryPoints);
-        return graph.ToTarget(role, entryPoints, unreached);
+        return graph.ToTarget(role, WaitingWork.Mark(graph, entryPoints), unreached);
     }
 
     /// <summary>

@@ -26,7 +26,7 @@ internal sealed class CodeLevels(SystemModel system)
         "SPOF2006" when SideFolders.PurposeOf(finding.Evidence[0].At.Path) == Purpose.Example => "a sample does so to run without a server",
         "SPOF5002" when !system.IsProductionRead && system.Gaps.Any(g => g.Deploys is not null) =>
             "what deploys the program is not read, so nothing shows that a probe asks",
-        "SPOF5002" when finding.IsUnprobedAppHost => "the template of Aspire does so, and the app host asks for no probe",
+        "SPOF5002" when finding.IsUnprobed => "what deploys the program has no probe that asks a path",
         _ => null,
     };
 }

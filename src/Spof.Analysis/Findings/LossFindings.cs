@@ -157,8 +157,25 @@ internal sealed class LossFindings
         {
             Message = Messages.Losing(lost, impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length, until)
                 + (cause is not null ? " " + cause.Reason : component.Repair == SelfRepair.None ? " Nothing starts it again when it ends." : ""),
+            WhyMinor = WhyMinor(component, impacts),
             Properties = cause is null ? Properties(component) : Properties(component).Add(Cause, cause.Kind.ToString()),
         });
+    }
+
+    /// <summary>Why hardly anybody would run a second one, where only work of a lower tier stops and nobody has set it a target; else null.</summary>
+    private string? WhyMinor(Component lost, Impacts impacts)
+    {
+        var stopped = impacts.All.Select(i => _entryPoints[i.EntryPoint]).Distinct().ToList();
+        if (stopped.Exists(e => e.Tier <= Levels.LeastCritical || (e.TargetOf(Mode.Read) ?? e.TargetOf(Mode.Write)) is not null))
+        {
+            return null;
+        }
+
+        var isRestarted = lost.Repair is SelfRepair.OnExit or SelfRepair.OnExitOrUnhealthy || lost.Cloud is { IsMachine: false };
+        return lost.Technology == ProductImages.TestMailServer ? "a test mail server delivers nothing"
+            : isRestarted && stopped.TrueForAll(e => e.WaitsIn is not null && (_evidence.ComponentOf(e.ComponentId)!.PartOf ?? e.ComponentId) == lost.Id)
+                ? $"it is started again, and its work waits in '{stopped[0].WaitsIn}' meanwhile"
+            : null;
     }
 
     /// <summary>A service on a host that no manifest describes: how many instances it runs, and where, is decided elsewhere.</summary>
@@ -215,7 +232,7 @@ internal sealed class LossFindings
         return new FindingDraft
         {
             RuleId = draft.RuleId,
-            Level = level,
+            Level = level.Level > FindingLevel.Note && draft.WhyMinor is { } reason ? JudgedLevel.Note(reason) : level,
             Message = draft.Message + Messages.NotKnown(unknowns),
             NodeId = draft.NodeId,
             NodeName = draft.NodeName,
@@ -319,6 +336,9 @@ internal sealed class LossFindings
         public required string Message { get; init; }
 
         public Func<Impact, ImmutableArray<Evidence>> Placed { get; init; } = _ => [];
+
+        /// <summary>Why it is a note at most; null where nothing says so.</summary>
+        public string? WhyMinor { get; init; }
 
         /// <summary>The chain where it is not that of the witness.</summary>
         public ImmutableArray<Evidence>? Chain { get; init; }

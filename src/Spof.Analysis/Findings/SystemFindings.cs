@@ -40,9 +40,16 @@ internal static class SystemFindings
 
     /// <summary>Nobody runs two of anything on a developer's machine; a third party is the same in production.</summary>
     private static Finding OfStandIn(Finding finding, SystemModel system) =>
-        finding is { Level: > FindingLevel.Note, Class: not FailureClass.ThirdParty } && system.Targets.FirstOrDefault(t => t.Id == finding.TargetId)?.StandsInFor is { } format
-            ? finding with { Level = FindingLevel.Note, LevelReason = $"it is so in development; {format}, which deploys to production, is not read" }
+        finding is { Level: > FindingLevel.Note, Class: not FailureClass.ThirdParty } && WhyNotProduction(system.Targets.FirstOrDefault(t => t.Id == finding.TargetId)) is { } reason
+            ? finding with { Level = FindingLevel.Note, LevelReason = "it is so in development; " + reason }
             : finding;
+
+    private static string? WhyNotProduction(DeploymentTarget? target) => target switch
+    {
+        { StandsInFor: { } format } => $"{format}, which deploys to production, is not read",
+        { IsUnpublished: true } => "nothing shows that the app host is published",
+        _ => null,
+    };
 
     /// <summary>After a line of a template comes that of the value which was put there.</summary>
     private static Finding WithValueHops(Finding finding) => finding.Chain.All(e => e.At.ValueAt is null) ? finding

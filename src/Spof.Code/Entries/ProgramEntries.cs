@@ -39,7 +39,7 @@ internal static class ProgramEntries
             ThroughSidecar = [.. dapr?.Dependencies ?? []],
             Entries = [.. entries.Select(Map).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)],
             AsksForQuorumQueues = messages.AsksForQuorumQueues(),
-            Messages = [.. dapr?.Messages ?? [], .. messages.Find().Select(Map)],
+            Messages = [.. dapr?.Messages ?? [], .. messages.Find().Select(m => Map(m) with { IsTemporary = !m.IsSent && messages.DeclaresTemporaryQueue() })],
         };
     }
 

@@ -27,7 +27,7 @@ internal static class DeployedFindings
     }
 
     private static CodeFinding Unprobed(CodeFinding finding, IEnumerable<RunningProgram> runs) =>
-        finding with { IsUnprobedAppHost = runs.Any() && runs.All(run => run.Graph.Declaration.Kind == TargetKind.Aspire && run.Workload.Containers.All(c => c.Probes.IsEmpty)) };
+        finding with { IsUnprobed = runs.Any() && runs.All(run => run.Graph.Declaration.Kind is TargetKind.Aspire or TargetKind.Kubernetes && run.Workload.Containers.All(c => c.Probes.IsEmpty)) };
 
     private static (string RuleId, SourcePosition? At, string NodeId) PlaceOf(CodeFinding finding) => (finding.RuleId, finding.Evidence.FirstOrDefault()?.At, finding.NodeId);
 

@@ -6,6 +6,8 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
     /// <summary>Of consumers and jobs.</summary>
     public const int TierOfWork = 2;
 
+    private static readonly string[] HealthPageWords = ["status", "health", "watchdog", "monitor"];
+
     private readonly ILookup<string, NameDeclaration> _names = graph.Declaration.Names.ToLookup(n => n.Id, StringComparer.Ordinal);
     private readonly ProxyChains _chains = new(graph, own);
 
@@ -112,8 +114,17 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
     /// <summary>True for a tool of those who run the system, for the way to one, and for the program that brings a database up to date.</summary>
     private bool IsForOperators(Component component) =>
         component.Kind == ComponentKind.Route
-            ? Behind(component).Where(c => c.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer)).ToArray() is [_, ..] ends && ends.All(ComponentKinds.IsForOperators)
-            : ComponentKinds.IsForOperators(component) || (component.Projects is [var only] && Migrates(projects.GetValueOrDefault(only)));
+            ? Behind(component).Where(c => c.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer)).ToArray() is [_, ..] ends && ends.All(IsTool)
+            : IsTool(component) || (component.Projects is [var only] && Migrates(projects.GetValueOrDefault(only)));
+
+    private bool IsTool(Component component) => ComponentKinds.IsForOperators(component) || ShowsHealth(component);
+
+    /// <summary>True for a program that is called after the page of health checks which it is set up to show, and whose routes need nothing.</summary>
+    private bool ShowsHealth(Component component) =>
+        graph.ProgramOf(component) is { } program && Array.Exists(HealthPageWords, word => program.AssemblyName.Contains(word, StringComparison.OrdinalIgnoreCase))
+        && program.Entries.All(e => e.Needs.All(n => n.Level <= NeedLevel.Soft))
+        && graph.Declaration.Workloads.Where(w => graph.Find(w.Id)?.Id == component.Id).SelectMany(w => w.Containers).SelectMany(c => c.Environment)
+            .Concat(program.Configuration.SelectMany(f => f.Settings)).Any(s => s.Key.Replace("-", "").StartsWith("HealthChecksUI", StringComparison.OrdinalIgnoreCase));
 
     private static bool Migrates(CodeProject? project) =>
         project is { Kind: not ProjectKind.Web } && NameLikeness.Core(project.AssemblyName).TrimEnd('s') is var name

@@ -17,10 +17,13 @@ internal static class WorkBesideRequests
 
         // A hosted service is a consumer where its way to a broker goes through a file that takes messages.
         bool IsWork(ProgramEntry entry, EntryNeed need, Component component) => entry.Kind is EntryKind.Consumer or EntryKind.Job
-            || (entry.Kind == EntryKind.Background && graph.ProgramOf(component)!.Messages.Any(m => !m.IsSent && need.Chain.Any(step => step.At.Path == m.At.At.Path))
+            || (entry.Kind == EntryKind.Background && PassesConsumer(need, graph.ProgramOf(component)!)
                 && graph.DependenciesOf(component.Id).Where(d => d.Code.Contains(need.Dependency)).SelectMany(d => d.Targets).Any(IsBroker));
 
         bool IsBroker(string id) => graph.Find(id)?.Kind == ComponentKind.Broker
             || (graph.Find(id)?.Kind == ComponentKind.Route && graph.DependenciesOf(id).SelectMany(d => d.Targets).Any(t => graph.Find(t)?.Kind == ComponentKind.Broker));
     }
+
+    /// <summary>True where the way goes through a file that takes messages.</summary>
+    public static bool PassesConsumer(EntryNeed need, CodeProject program) => program.Messages.Any(m => !m.IsSent && need.Chain.Any(step => step.At.Path == m.At.At.Path));
 }

@@ -31,6 +31,9 @@ internal sealed partial class AppModel : Instance, ILibrary
     /// <summary>False in run mode.</summary>
     public bool IsPublished { get; }
 
+    /// <summary>True once its program has asked for the mode, or said how something is published.</summary>
+    public bool MindsPublishing { get; set; }
+
     public Interpreter Program { get; }
 
     public Evaluation Evaluation => Program.Evaluation;
@@ -97,7 +100,7 @@ internal sealed partial class AppModel : Instance, ILibrary
 
     public override Value? Invoke(MethodCall call) => call.Name switch
     {
-        nameof(ExecutionContext) => ExecutionContext,
+        nameof(ExecutionContext) => AskForMode(),
         nameof(Configuration) => Configuration.Section("", Program),
         "Environment" => Answering(asked => asked.Name switch
         {
@@ -157,6 +160,12 @@ internal sealed partial class AppModel : Instance, ILibrary
         Resources.Add(resource);
         Provisioning.Prepare(resource);
         return resource;
+    }
+
+    private Value AskForMode()
+    {
+        MindsPublishing = true;
+        return ExecutionContext;
     }
 
     [GeneratedRegex(@"\b(WithReplicas|ReplicaAnnotation|WithReference|AddProject|AddContainer|MinReplicas|Replicas)\b")]

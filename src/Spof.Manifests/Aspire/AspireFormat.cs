@@ -34,6 +34,7 @@ internal sealed class AspireFormat : IManifestFormat
         foreach (var model in new[] { isPublished, false }.Distinct().Select(mode => NewModel(host, reading, mode)))
         {
             model.Build();
+            model.MindsPublishing |= manifests.Any();
             manifests.Where(_ => model.IsPublished).ToList().ForEach(manifest => model.Evaluation.Try(manifest.Start, () => AspireManifest.Compare(manifest, model)));
             reading.TakenNames.UnionWith(model.Configuration.Asked);
             Declare(model, isVariant: model.IsPublished != isPublished, reading);

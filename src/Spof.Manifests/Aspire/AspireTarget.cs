@@ -1,6 +1,7 @@
 using Spof.Manifests.Aspire.CSharp;
 using Spof.Manifests.Clouds;
 using Spof.Manifests.Clustering;
+using Spof.Manifests.Containers;
 using Spof.Manifests.Dapr;
 using Spof.Manifests.Scanning;
 using Spof.Manifests.Values;
@@ -10,6 +11,8 @@ namespace Spof.Manifests.Aspire;
 /// <summary>Turns an app model into the declarations of what is deployed for it.</summary>
 internal sealed class AspireTarget(AppModel model, ManifestReading reading)
 {
+    private static readonly string[] PublishingCommands = ["aspire publish", "aspire deploy", "aspire do ", "aspirate", "--publisher", "azd up", "azd deploy"];
+
     private readonly List<AppResource> _environments = model.Resources.FindAll(r => model.IsPublished && r is { Kind: ResourceKind.Environment, Parent: null });
     private readonly AzureDeveloperProject? _azd = model.IsPublished ? AzureDeveloperProject.All(reading).FirstOrDefault(project => project.Deploys(model.Host.File.Path)) : null;
 
@@ -49,6 +52,7 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
         return head with
         {
             Platform = platform,
+            IsUnpublished = model.IsPublished && files.Targets.Count == 0 && !MayBePublished(),
             Workloads = [.. parts.Select(part => Complete(part.Published, part.Workload, ids)).Select(w => clusters.GetValueOrDefault(w.Id)?.Complete(w) ?? w).Concat(files.Others).DistinctBy(w => w.Id)],
             Names = [.. names, .. files.Targets.SelectMany(t => t.Names)],
             Routes = routes,
@@ -64,6 +68,13 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
             Unknowns = [.. proxies.SelectMany(proxy => proxy.Unknowns), .. files.Targets.SelectMany(t => t.Unknowns)],
         };
     }
+
+    /// <summary>External endpoints and replicas are written for a deployment. What was not understood may hide any of it.</summary>
+    private bool MayBePublished() =>
+        model.MindsPublishing || _environments.Count > 0 || _azd is not null || model.Resources.Exists(r => !r.IsPublic.IsNull || !r.Replicas.IsNull)
+        || model.Evaluation.Gaps.Any(gap => gap.Kind != GapKind.Note)
+        || reading.Files.In(model.Host.Folder).Any(path => RootedPath.FileName(path).StartsWith("aspirate", StringComparison.Ordinal))
+        || Kubernetes.Deployments.Script.With(reading.Files, PublishingCommands).Any();
 
     /// <summary>The hosts in some settings and in those of the components of Dapr.</summary>
     private HashSet<string?> NamedBy(IEnumerable<Setting> settings) =>

@@ -61,6 +61,7 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
 
     private Value Change()
     {
+        model.MindsPublishing |= Starts("Publish");
         if (!Connect() && !Shape() && !Publish())
         {
             model.Miss(Self, call);

@@ -16,6 +16,9 @@ internal static partial class DaprComponents
     /// <summary>Types that have no server of their own.</summary>
     private static readonly string[] Local = ["in-memory", "sqlite", "localstorage", "cron", "local", "kubernetes", "middleware"];
 
+    /// <summary>Types of pub/sub whose messages wait for a subscriber. The queue of RabbitMQ goes with its last one, unless it is told to stay.</summary>
+    private static readonly string[] Keeping = ["redis", "kafka", "servicebus", "eventhubs", "snssqs", "pulsar"];
+
     /// <summary>By a word of the type. The host is that of a bare name, with <c>*</c> for it, or the only one.</summary>
     private static readonly (string Word, Server Server, bool ConnectsAtStart, string? Host)[] Servers =
     [
@@ -45,6 +48,7 @@ internal static partial class DaprComponents
         return new(name, type, row.Server.Key, type.Split('.').Any(Local.Contains) ? null : address ?? SettingFactory.Missing(name, $"the component '{name}' of Dapr does not say where its server is", [at]), at)
         {
             KeepsActorState = bool.TryParse(Named("actorStateStore")?.Plain, out var keeps) && keeps,
+            KeepsMessages = row.Server == Server.RabbitMq ? bool.TryParse(Named("deletedWhenUnused")?.Plain, out var deletes) && !deletes : type.Split('.').Any(Keeping.Contains),
             IsNeededAtStart = row.ConnectsAtStart && !ignoresErrors,
         };
 

@@ -341,9 +341,9 @@ public sealed record CodeFinding(
     [JsonIgnore]
     public bool IsReplicated { get; init; }
 
-    /// <summary>True where only app hosts run the code, and none of them asks for a probe.</summary>
+    /// <summary>True where only app hosts and clusters run the code, and none of them has a probe that asks a path.</summary>
     [JsonIgnore]
-    public bool IsUnprobedAppHost { get; init; }
+    public bool IsUnprobed { get; init; }
 
     /// <summary>What the code itself says about taking the risk; null when it says nothing.</summary>
     public StatedAcceptance? Stated { get; init; }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Spof.Model.Json;
 
 /// <summary>The layout of <c>spof.json</c>: one document that every later command works from.</summary>
@@ -64,6 +66,10 @@ internal sealed record TargetDocument
     public string? Variant { get; init; }
 
     public string? StandsInFor { get; init; }
+
+    /// <summary>True for an app host of which nothing shows that it is ever published.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUnpublished { get; init; }
 
     public ImmutableArray<Component> Components { get; init; } = [];
 

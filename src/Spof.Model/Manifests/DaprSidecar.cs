@@ -35,6 +35,9 @@ public sealed record DaprComponent(string Name, string Type, string Technology, 
 
     public bool KeepsActorState { get; init; }
 
+    /// <summary>Of a pub/sub: true where messages wait for a subscriber that is away.</summary>
+    public bool KeepsMessages { get; init; }
+
     /// <summary>True where the sidecar ends if it does not reach the server while it starts.</summary>
     public bool IsNeededAtStart { get; init; }
 }

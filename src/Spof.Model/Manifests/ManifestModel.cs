@@ -55,6 +55,9 @@ public sealed record TargetDeclaration
     /// <summary>Of infrastructure as code: the one environment that the tags of its resources name; null where they name none or several.</summary>
     public string? TaggedEnvironment { get; init; }
 
+    /// <inheritdoc cref="DeploymentTarget.IsUnpublished"/>
+    public bool IsUnpublished { get; init; }
+
     /// <summary>Name of the values or overlay that it is rendered with, such as "prod"; null for the default.</summary>
     public string? Variant { get; init; }
 

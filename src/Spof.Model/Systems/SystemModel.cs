@@ -39,7 +39,7 @@ public sealed record SystemModel
 
     /// <summary>True when a judged target says how the system runs in production.</summary>
     [JsonIgnore]
-    public bool IsProductionRead => Targets.Any(t => t is { Role: TargetRole.Judged, Kind: not TargetKind.Code, StandsInFor: null });
+    public bool IsProductionRead => Targets.Any(t => t is { Role: TargetRole.Judged, Kind: not TargetKind.Code, StandsInFor: null, IsUnpublished: false });
 
     /// <summary>Sum over the judged targets, or over all where none is judged, with what was not read.</summary>
     public Coverage Coverage
@@ -102,6 +102,10 @@ public sealed record DeploymentTarget
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? StandsInFor { get; init; }
+
+    /// <summary>True for an app host of which nothing shows that it is ever published: it starts a developer's machine, and shows what needs what.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUnpublished { get; init; }
 
     public ImmutableArray<Component> Components { get; init; } = [];
 
@@ -202,6 +206,10 @@ public sealed record EntryPoint
 
     /// <summary>0 critical … 3.</summary>
     public int Tier { get; init; } = 1;
+
+    /// <summary>Of a consumer whose program answers no caller: the name of the broker that keeps its messages while it is away. Null where that is not known.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? WaitsIn { get; init; }
 
     public string? Owner { get; init; }
 

@@ -76,7 +76,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
     /// <summary>What the answer lacks comes before what it says.</summary>
     private void WriteMissing()
     {
-        string[] lines = [.. Unread(), .. NotRendered(), .. StandIns(), .. NotLinked(), .. Unreached(), .. Broken()];
+        string[] lines = [.. Unread(), .. NotRendered(), .. StandIns(), .. Unpublished(), .. NotLinked(), .. Unreached(), .. Broken()];
         foreach (var line in lines)
         {
             output.WriteFilled("  ", line, screen.Width);
@@ -106,6 +106,10 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
 
     private IEnumerable<string> StandIns() =>
         _judged.Where(t => t.StandsInFor is not null).Select(t => $"{t.Id} stands in for it: it shows what needs what, not how many run in production.");
+
+    private IEnumerable<string> Unpublished() => _judged.Where(t => t is { IsUnpublished: true, StandsInFor: null }).Select(t => t.Id).ToArray() is [_, ..] hosts
+        ? [$"No publisher or external endpoint shows that {Words.List(hosts, 2)} {(hosts.Length == 1 ? "is" : "are")} ever deployed: what runs once there is a note. --target takes one for production."]
+        : [];
 
     private IEnumerable<string> NotLinked()
     {

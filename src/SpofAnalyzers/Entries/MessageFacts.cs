@@ -25,6 +25,13 @@ internal sealed class MessageFacts(ProgramCode code)
         .Where(tree => QuorumWords.Any(TreeSummary.SummaryOfFile(tree, code.CancellationToken).MayMention))
         .Any(tree => tree.GetRoot(code.CancellationToken).DescendantTokens().Any(token => QuorumWords.Contains(token.ValueText)));
 
+    /// <summary>True where the program declares a queue of RabbitMQ without saying that it outlasts its consumer; by default it does not.</summary>
+    public bool DeclaresTemporaryQueue() => CallsOf("QueueDeclare").Any(call => !IsFalse(call, "exclusive", 2) || !IsFalse(call, "autoDelete", 3));
+
+    private static bool IsFalse(InvocationExpressionSyntax call, string parameter, int position) =>
+        ArgumentOf(call, parameter, position) is LiteralExpressionSyntax { Token.Value: false, Parent: ArgumentSyntax argument }
+        && (argument.NameColon?.Name.Identifier.ValueText ?? parameter) == parameter;
+
     private IEnumerable<MessageFact> OfCalls() =>
         from known in LibraryTable.Rows.SelectMany(l => l.Messages)
         from call in CallsOf(known.Method)

@@ -11,6 +11,8 @@ public sealed class AspireSystemTests
 
     [Theory]
     [InlineData("""builder.AddRedisClient("hot");""", "(StackExchange.Redis.IConnectionMultiplexer r) => r.GetDatabase().StringGet(\"k\")", "", "hot")]
+    [InlineData("""builder.AddKeyedRedisClient("hot"); builder.UseOrleans();""", "() => 1", "", "hot")]
+    [InlineData("""builder.AddKeyedRedisClient("hot");""", "() => 1", "", "")]
     [InlineData("""builder.AddRedisOutputCache("hot");""", "() => 1", "", "")]
     [InlineData("""builder.AddRedisOutputCache("hot");""", "() => 1", "/health", "hot")]
     [InlineData("""builder.AddRedisOutputCache("hot");""", "() => 1", "/alive", "")]
@@ -153,6 +155,28 @@ public sealed class AspireSystemTests
 
         Assert.Equal((FindingLevel.Warning, 4), (finding!.Level, finding.Chain[0].At.Line));
         Assert.StartsWith("'desk' has 2 replicas in the app model, and the Docker Compose publisher deploys 1.", finding.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", null, false)]
+    [InlineData("", "dotnet test", false)]
+    [InlineData("", "aspire deploy", true)]
+    [InlineData("desk.WithExternalHttpEndpoints();", null, true)]
+    [InlineData("""b.AddKubernetesEnvironment("k8s");""", null, true)]
+    [InlineData("desk.PublishAsDockerFile();", null, true)]
+    [InlineData("""if (b.ExecutionContext.IsPublishMode) { desk.WithEnvironment("Mode", "live"); }""", null, true)]
+    [InlineData("""b.AddOurPlatform("live");""", null, true)]
+    public async Task An_app_host_that_nothing_publishes_gives_notes_and_no_verdict(string code, string? script, bool isProduction)
+    {
+        var scan = await new SmallSystem().File("run.sh", script ?? "").Program("desk", "", """app.MapGet("/", () => 1);""").File("apphost.cs", $"""
+            #:sdk Aspire.AppHost.Sdk@13.6.5
+            var b = DistributedApplication.CreateBuilder(args);
+            var desk = b.AddCSharpApp("desk", "./desk");
+            {code}
+            """).ScanAsync();
+
+        Assert.Equal(isProduction, scan.Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "desk" }).Level > FindingLevel.Note);
+        Assert.Equal(isProduction, scan.Basis != AnswerBasis.CodeAlone);
     }
 
     internal static SmallSystem Host(string code) => new SmallSystem().File("apphost.cs", $"""

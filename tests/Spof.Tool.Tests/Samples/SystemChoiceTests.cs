@@ -252,13 +252,14 @@ public sealed class SystemChoiceTests : IDisposable
     }
 
     [Theory]
-    [InlineData(true, FindingLevel.Warning)]
-    [InlineData(false, FindingLevel.Note)]
-    public async Task Health_in_development_only_is_a_note_while_no_deployment_is_read(bool isRead, FindingLevel level)
+    [InlineData(true, "readinessProbe: { httpGet: { path: /well } }", FindingLevel.Warning)]
+    [InlineData(true, "", FindingLevel.Note)]
+    [InlineData(false, "", FindingLevel.Note)]
+    public async Task Health_in_development_only_is_a_note_while_no_probe_is_seen_to_ask(bool isRead, string probe, FindingLevel level)
     {
         Project("src/Ferry");
         _folder.With("chart/templates/all.yaml", Unrenderable);
-        Deployment(isRead ? "chart/templates/all.yaml" : "chart/templates/_unused.yaml", "ferry");
+        Deployment(isRead ? "chart/templates/all.yaml" : "chart/templates/_unused.yaml", "ferry", more: probe);
         _folder.With("chart/Chart.yaml", "name: ferry").With("src/Ferry/Program.cs", """
             var app = WebApplication.Create(args);
             if (app.Environment.IsDevelopment()) app.MapHealthChecks("/well");
@@ -357,11 +358,11 @@ public sealed class SystemChoiceTests : IDisposable
     private void Compose(string path, params string[] images) =>
         _folder.With(path, "services:\n" + string.Concat(images.Select((image, i) => $"  {image}: {{ image: {image}, ports: ['808{i}:80'] }}\n")));
 
-    private void Deployment(string path, string name, string? image = null) => _folder.With(path, $$"""
+    private void Deployment(string path, string name, string? image = null, string more = "") => _folder.With(path, $$"""
         apiVersion: apps/v1
         kind: Deployment
         metadata: { name: {{name}} }
-        spec: { template: { metadata: { labels: { app: main } }, spec: { containers: [{ name: main, image: {{image ?? name}} }] } } }
+        spec: { template: { metadata: { labels: { app: main } }, spec: { containers: [{ name: main, image: {{image ?? name}}, {{more}} }] } } }
         """);
 
     [Theory]
