@@ -198,7 +198,7 @@ internal sealed class TargetLinker(
             EventEdges.AddEventEdges(graph, entryPoints, c => graph.ProgramOf(c)?.Messages ?? [], (_, _) => true);
         }
 
-        return graph.ToTarget(role, entryPoints, unreached);
+        return graph.ToTarget(role, WaitingWork.Mark(graph, entryPoints), unreached);
     }
 
     /// <summary>

@@ -23,7 +23,7 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
 
     public DeploymentTarget Apply(DeploymentTarget target) => target with
     {
-        Components = [.. target.Components.Select(c => target.StandsInFor is { } format && c.CanFail && !OpenEnds.IsHost(c.Id) ? OfStandIn(Apply(c), format) : Apply(c))],
+        Components = [.. target.Components.Select(c => target is not { StandsInFor: null, IsUnpublished: false } && c.CanFail && !OpenEnds.IsHost(c.Id) ? OfStandIn(Apply(c), target.StandsInFor) : Apply(c))],
         Dependencies = [.. target.Dependencies.Select(d => d with { From = Id(d.From), Targets = Ids(d.Targets) })],
         Domains = [.. target.Domains.Select(d => d with { Id = Id(d.Id), Name = Id(d.Id) == d.Id ? d.Name : Name(d.Name) })],
         EntryPoints = [.. target.EntryPoints.Select(e => e with { Id = Id(e.Id), Name = Name(e.Name), ComponentId = Id(e.ComponentId) })],
@@ -58,8 +58,12 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
         OpenEnds.IsHost(id) || id.StartsWith("image:", StringComparison.Ordinal) || id.StartsWith("domain:", StringComparison.Ordinal) ? id : $"{start}/{id}";
 
     /// <summary>A developer's form shows what needs what, and not how many run.</summary>
-    private static Component OfStandIn(Component component, string format) =>
-        component with { Instances = Count.Unknown($"{format}, which deploys it to production, is not read"), Placements = [], Failover = Failover.Unknown };
+    private static Component OfStandIn(Component component, string? format) => component with
+    {
+        Instances = Count.Unknown(format is null ? "nothing shows that its app host is published" : $"{format}, which deploys it to production, is not read"),
+        Placements = [],
+        Failover = Failover.Unknown,
+    };
 
     private ImmutableArray<string> Ids(ImmutableArray<string> ids) => [.. ids.Select(Id)];
 

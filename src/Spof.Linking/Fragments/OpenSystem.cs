@@ -89,7 +89,7 @@ public sealed class OpenSystem
     /// <summary>The libraries of the product, and its programs that no manifest here deploys.</summary>
     private IEnumerable<CodeProject> SharedProjects()
     {
-        var deployed = _judged.Where(t => t.Target.StandsInFor is null).SelectMany(t => t.Target.Components).Where(c => c.Evidence.Any(e => e.Layer == EvidenceLayer.Manifest)).SelectMany(c => c.Projects).ToHashSet();
+        var deployed = _judged.Where(t => t.Target is { StandsInFor: null, IsUnpublished: false }).SelectMany(t => t.Target.Components).Where(c => c.Evidence.Any(e => e.Layer == EvidenceLayer.Manifest)).SelectMany(c => c.Projects).ToHashSet();
         return System.Projects.Where(p => p.Kind is ProjectKind.Library or ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console
             && SideFolders.PurposeOf(p.Path) == Purpose.Product && !deployed.Contains(p.Id)).DistinctBy(p => p.Id);
     }

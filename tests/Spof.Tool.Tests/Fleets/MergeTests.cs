@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using Spof.Model;
 using Spof.Tool.Tests.Commands;
 using Spof.Tool.Tests.Joins;
 using static Spof.Tool.Tests.Joins.SmallSystem;
