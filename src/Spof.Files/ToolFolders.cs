@@ -39,6 +39,10 @@ internal static partial class ToolFolders
     public static FolderUse UseOf(FolderUse above, string name) =>
         IsHome(name) ? name.Equals("packages", StringComparison.OrdinalIgnoreCase) ? FolderUse.Packages : FolderUse.BuildOutput : above;
 
+    /// <summary>Full paths of what is read in a folder although a tool has filled it.</summary>
+    public static IEnumerable<string> Synthesised(string folder, IEnumerable<FileSystemInfo> entries) =>
+        entries.Where(e => Path.GetFileName(folder) == CdkOutput && e is FileInfo { LinkTarget: null } && e.Name.EndsWith(".template.json", StringComparison.Ordinal)).Select(e => e.FullName);
+
     /// <summary>Tells from what lies in a folder whether a tool filled it: with what a build writes, or with a restored package.</summary>
     /// <param name="use">What it may hold.</param>
     /// <param name="name">Its name.</param>

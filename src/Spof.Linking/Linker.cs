@@ -27,7 +27,8 @@ public static class Linker
         var isProduction = options.JudgedTarget is not null || options.Settings.LeastCoverage <= 0;
         var unread = isProduction ? [] : manifests.Gaps.Select(choice.Weigh);
         var linked = choice.Judged
-            .Select(f => targets.Link(f.Target, TargetRole.Judged) with { StandsInFor = f.StandsInFor(unread), IsUnpublished = !isProduction && f.Target.IsUnpublished })
+            .Select(f => targets.Link(f.Target, TargetRole.Judged) with { StandsInFor = f.StandsInFor(unread), IsUnpublished = !isProduction && (f.Target.IsUnpublished || (options.IsFragment && f.IsDevelopersCompose)) })
+            .Concat(manifests.Targets.Where(t => options.IsFragment && OnlyForwards(t)).Select(t => targets.Link(t, TargetRole.Judged)))
             .Concat(choice.Others.Select(t => targets.Link(t, TargetRole.Development)))
             .Concat(OfCodeAlone(code, choice, targets).Select(t => options.JudgedTarget is not { } asked ? t
                 : t with { Role = t.Id == asked || t.Name == asked ? TargetRole.Judged : TargetRole.Development }))
@@ -52,6 +53,10 @@ public static class Linker
         };
         return (system, targets);
     }
+
+    /// <summary>True for routes and names without a workload: what they lead to runs in other repositories.</summary>
+    private static bool OnlyForwards(TargetDeclaration target) => target is { Kind: TargetKind.Kubernetes, Workloads.IsEmpty: true, IsVariant: false, OtherEnvironment: null }
+        && target.Routes.Select(r => r.At).Concat(target.Names.Select(n => n.At)).Any(e => SideFolders.PurposeOf(e.At.Path) is Purpose.Product or Purpose.Tool);
 
     /// <summary>The systems of the programs where no judged manifest runs any, and the programs that are no services.</summary>
     private static IEnumerable<DeploymentTarget> OfCodeAlone(CodeModel code, SystemChoice choice, TargetLinker targets)

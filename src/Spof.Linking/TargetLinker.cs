@@ -166,7 +166,7 @@ internal sealed class TargetLinker(
 
             if (run is null)
             {
-                graph.Ends?.AddImage(component.Id, workload.Scope, container);
+                graph.Ends?.AddImage(component.Id, workload, container);
             }
 
             var called = graph.Dependencies.Skip(edges).SelectMany(d => d.Targets).ToHashSet(StringComparer.Ordinal);

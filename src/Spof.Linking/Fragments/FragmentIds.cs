@@ -60,7 +60,7 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
     /// <summary>A developer's form shows what needs what, and not how many run.</summary>
     private static Component OfStandIn(Component component, string? format) => component with
     {
-        Instances = Count.Unknown(format is null ? "nothing shows that its app host is published" : $"{format}, which deploys it to production, is not read"),
+        Instances = Count.Unknown(format is null ? "only a form for developers runs it" : $"{format}, which deploys it to production, is not read"),
         Placements = [],
         Failover = Failover.Unknown,
     };

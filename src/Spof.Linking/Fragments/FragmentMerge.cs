@@ -20,7 +20,7 @@ public static class FragmentMerge
         var weight = target is null ? 1 : Math.Max(1, (target.Coverage.Endpoints + target.Coverage.Values) / all.Count(f => f.Head.Error is null));
         return new SystemModel
         {
-            Name = settings.System ?? "all repositories",
+            Name = settings.System ?? "the system",
             Environment = string.Join(", ", systems.Select(s => s.Environment).Where(e => e.Length > 0).Distinct().Order(StringComparer.Ordinal)),
             Targets = target is null ? [] : [target],
             Repositories = [.. all.Select(f => f.Body.System.Repositories.FirstOrDefault() ?? new(f.Head.Repository))],

@@ -35,7 +35,12 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
             var outside = name is null ? ExternalHosts.GetOrAdd(scratch, endpoint, technology, edge.Evidence[^1]) : null;
             var id = outside ?? "host:" + (name ?? endpoint.Host);
             _outside.TryAdd(id, scratch.Find(id) ?? ComponentFactory.External(endpoint, ExternalHosts.KindOf(endpoint, technology), null, "", edge.Evidence[^1]));
-            needs[id] = new(NameKind.Host, name ?? endpoint.Host, id, edge.Evidence[^1]) { MayBeOutside = outside is not null, FindsMembers = ComponentKinds.FindsOtherMembers(technology) };
+            needs[id] = new(NameKind.Host, name ?? endpoint.Host, id, edge.Evidence[^1])
+            {
+                MayBeOutside = outside is not null,
+                FindsMembers = ComponentKinds.FindsOtherMembers(technology),
+                NamesNamespace = endpoint.Host.Contains('.'),
+            };
         }
 
         Add(repository, edge with { Targets = [.. needs.Keys], BasePath = endpoints[0].Path }, needs.GetValueOrDefault, isLookedUp: false);
@@ -49,7 +54,7 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
         var reason = possible.Length == 0 ? "no repository provides it"
             : repositories is [var only] ? $"it is ambiguous: {possible.Length} things of '{only}' answer to it"
             : $"it is ambiguous: {string.Join(", ", repositories.Take(MostNamed))}{(repositories.Length > MostNamed ? $" and {repositories.Length - MostNamed} more" : "")} provide it";
-        graph.AddUnlinked(new(name, reason + "; 'joins' in org.yml can say what is meant", caller, [.. candidates.Select(p => p.Name.NodeId).Distinct().Take(MostNamed)], evidence)
+        graph.AddUnlinked(new(name, reason + "; 'joins' in org.yml can say what is meant" + (possible.Length == 0 && candidates.Any() ? ", or a 'namespace' under 'repositories'" : ""), caller, [.. candidates.Select(p => p.Name.NodeId).Distinct().Take(MostNamed)], evidence)
         {
             Kind = _outside.GetValueOrDefault(need.NodeId)?.Kind is { } kind && kind != ComponentKind.ThirdParty ? kind : null,
             IsSoft = isSoft,
@@ -108,9 +113,15 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
     /// <summary>Id of what answers; null where that is left open.</summary>
     private string? Resolve(string repository, SharedName need, Dependency edge, bool isLookedUp, List<Provider> joined, int aliases)
     {
-        var name = providers.Spelled(repository, need.Kind, need.Name);
+        var name = need.NamesNamespace ? need.Name : providers.Spelled(repository, need.Kind, need.Name);
         var path = edge.BasePath?.TrimEnd('/') + edge.Route?.Split(' ', 2)[^1];
-        var found = providers.Find(repository, need.Kind, need.Name, all => ForPath(OfOthers(all, repository, isLookedUp && need.MayBeOutside), path));
+        var isOurs = false;
+        var found = providers.Find(repository, need.Kind, name, all =>
+        {
+            var others = OfOthers(all, repository, isLookedUp && need.MayBeOutside);
+            isOurs |= Array.Exists(others, p => p.Name.Kind == NameKind.Route);
+            return ForPath(others, path, isWhole: edge.Route is not null);
+        });
         if (found is [{ Name.NodeId: var alias } by] && OpenEnds.IsHost(alias))
         {
             if (aliases > 0 && _needs.TryGetValue((by.Repository, alias), out var further))
@@ -121,7 +132,7 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
             found = [];
         }
 
-        var isOutside = found.Length == 0 && need.MayBeOutside && !providers.IsInCluster(name);
+        var isOutside = found.Length == 0 && need.MayBeOutside && !isOurs && !providers.IsInCluster(name);
         var caller = graph.Find(edge.From)?.PartOf ?? edge.From;
         if (_counted.Add((caller, name)) && (!isLookedUp || !need.MayBeOutside || (found.Length != 1 && !isOutside)))
         {
@@ -152,16 +163,17 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
     private static Provider[] OfOthers(Provider[] all, string repository, bool skipsOwn) =>
         Array.FindAll(all, p => p.Repository == repository) is not [_, ..] own ? all : skipsOwn ? Array.FindAll(all, p => p.Repository != repository) : own;
 
-    /// <summary>Of the routes of a host, those with the longest path that the call falls under; all of them where its path is not known.</summary>
-    private static Provider[] ForPath(Provider[] all, string path)
+    /// <summary>Of the routes of a host, those with the longest path that the call falls under; all of them where its path is not known, and those below it where only its start is.</summary>
+    private static Provider[] ForPath(Provider[] all, string path, bool isWhole)
     {
-        if (all.Length < 2 || path.Length == 0 || Array.Exists(all, p => p.Name.Kind != NameKind.Route))
+        if (path.Length == 0 || Array.Exists(all, p => p.Name.Kind != NameKind.Route))
         {
             return all;
         }
 
         var fitting = Array.FindAll(all, p => RequestPath.FromPattern(p.Name.Path).Covers(RequestPath.FromPattern(path)));
         var longest = fitting.Select(p => RequestPath.FromPattern(p.Name.Path).Start.Length).DefaultIfEmpty().Max();
-        return fitting.Length == 0 ? all : Array.FindAll(fitting, p => RequestPath.FromPattern(p.Name.Path).Start.Length == longest);
+        return fitting.Length > 0 ? Array.FindAll(fitting, p => RequestPath.FromPattern(p.Name.Path).Start.Length == longest)
+            : isWhole ? [] : Array.FindAll(all, p => RequestPath.FromPattern(path).Covers(RequestPath.FromPattern(p.Name.Path)));
     }
 }

@@ -41,6 +41,7 @@ internal sealed class MergedGraph
 
         _code.AddEdges(_graph, _hosts);
         AddCatalogEdges();
+        AddControllerEdges();
         var entryPoints = EntryPoints(asked);
         var reached = new ReachedComponents(_graph).From(entryPoints.Select(e => e.ComponentId));
         var messages = _fragments.SelectMany(f => f.Body.Hosts).DistinctBy(h => h.NodeId).ToDictionary(h => h.NodeId, h => h.Messages, StringComparer.Ordinal);
@@ -95,11 +96,31 @@ internal sealed class MergedGraph
         }
     }
 
+    /// <summary>A class that no repository serves is left to the platform, as in a scan.</summary>
+    private void AddControllerEdges()
+    {
+        foreach (var (repository, need) in NeedsOf(NameKind.IngressClass))
+        {
+            var found = _providers.Find(repository, need.Kind, need.Name, all => all);
+            if (found is [var controller])
+            {
+                _graph.AddDependency(new() { From = need.NodeId, Targets = [controller.Name.NodeId], Strength = Strength.Hard, Evidence = [need.At, .. controller.Evidence] });
+            }
+            else if (found.Length > 1)
+            {
+                _graph.CountEndpoint(resolved: false);
+                _hosts.Leave(need.NodeId, need, need.Name.Length > 0 ? need.Name : "the default IngressClass", found, [need.At], isSoft: false);
+            }
+        }
+    }
+
+    private IEnumerable<(string Repository, SharedName Need)> NeedsOf(NameKind kind) => _fragments.SelectMany(f => f.Body.Needs.Where(n => n.Kind == kind), (f, n) => (f.Head.Repository, n));
+
     /// <summary>A catalog says that one uses another, and not whether it goes on without it; where an address shows the same, that stands.</summary>
     private void AddCatalogEdges()
     {
         var called = new Lazy<HashSet<(string, string)>>(() => [.. _graph.Dependencies.SelectMany(d => d.Targets, (d, to) => (ProgramOf(d.From), ProgramOf(to)))]);
-        foreach (var (repository, need) in _fragments.SelectMany(f => f.Body.Needs.Where(n => n.Kind == NameKind.Api), (f, n) => (f.Head.Repository, n)))
+        foreach (var (repository, need) in NeedsOf(NameKind.Api))
         {
             var from = _moved.GetValueOrDefault(need.NodeId, need.NodeId);
             var found = _providers.Find(repository, need.Kind, need.Name, all => all);

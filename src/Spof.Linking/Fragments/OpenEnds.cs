@@ -16,6 +16,9 @@ internal sealed class OpenEnds(TargetGraph graph)
     /// <summary>Of those, the ones of which some client stays with the member that it names.</summary>
     private readonly HashSet<string> _direct = new(StringComparer.Ordinal);
 
+    /// <summary>And the ones that some address names without a namespace.</summary>
+    private readonly HashSet<string> _short = new(StringComparer.Ordinal);
+
     private readonly List<SharedName> _needs = [];
     private readonly List<CodeHost> _hosts = [];
     private HostResolver? _names;
@@ -36,11 +39,13 @@ internal sealed class OpenEnds(TargetGraph graph)
             {
                 MayBeOutside = !_ofPlatform.Contains(c.Id),
                 FindsMembers = _ofPlatform.Contains(c.Id) && !_direct.Contains(c.Id),
+                NamesNamespace = !_short.Contains(c.Id),
             })
             .Concat(_needs.Where(n => graph.Find(n.NodeId) is not null))
+            .Concat(graph.Declaration.Routes.Where(r => r is { IngressClass: not null, ViaWorkloadId: null } && graph.Find(r.Id) is not null).Select(r => new SharedName(NameKind.IngressClass, r.IngressClass!, r.Id, r.At)))
             .Concat(Messages(isSent: false));
 
-    public IEnumerable<SharedName> Provides => Names().Concat(Routes()).Concat(DaprApps()).Concat(Messages(isSent: true));
+    public IEnumerable<SharedName> Provides => Names().Concat(Routes()).Concat(DaprApps()).Concat(Controllers()).Concat(Messages(isSent: true));
 
     private bool IsKubernetes => (graph.Declaration.Platform ?? graph.Declaration.Kind) == TargetKind.Kubernetes;
 
@@ -81,6 +86,7 @@ internal sealed class OpenEnds(TargetGraph graph)
 
         _ofPlatform.Add(Host + name);
         _direct.UnionWith(findsMembers ? [] : [Host + name]);
+        _short.UnionWith(address.Host.Contains('.') ? [] : [Host + name]);
         return Host + name;
     }
 
@@ -91,13 +97,17 @@ internal sealed class OpenEnds(TargetGraph graph)
         _needs.AddRange(closure.SelectMany(p => p.Packages, (p, package) => new SharedName(NameKind.Package, package.ToLowerInvariant(), id, new(EvidenceLayer.Code, new(p.Path, 1), package))));
     }
 
-    /// <summary>A container whose code is not here.</summary>
-    public void AddImage(string id, string scope, ContainerDeclaration container)
+    /// <summary>A container whose code is not here. Variables that it takes from an object of another repository may lead anywhere.</summary>
+    public void AddImage(string id, WorkloadDeclaration workload, ContainerDeclaration container)
     {
         if (container is { IsInit: false, Build: null, Image: { } image, ImageAt: { } at } && ProductImages.ProductFromImage(image) is null)
         {
-            _hosts.Add(new(id, SpaceOf(scope), AddressesIn(new([], container, null)), []));
+            _hosts.Add(new(id, SpaceOf(workload.Scope), AddressesIn(new([], container, null)), []));
             _needs.Add(new(NameKind.Image, NameLikeness.Normalise(ImageName.Last(image)), id, at));
+            if (graph.ProgramOf(graph.Find(id)!) is null && workload.Unknowns.FirstOrDefault(u => u.What == Unknown.Environment) is { At: { } place } missing)
+            {
+                graph.AddUnlinked(new($"{workload.Name}'s environment", missing.Reason, id, [], [new(EvidenceLayer.Manifest, place, "envFrom")]));
+            }
         }
     }
 
@@ -124,6 +134,12 @@ internal sealed class OpenEnds(TargetGraph graph)
         from route in graph.Declaration.Routes
         where route is { IsPublic: true, Host: not null } && graph.Find(route.Id) is not null
         select new SharedName(NameKind.Route, route.Host!.ToLowerInvariant(), graph.Find(route.Id)!.Id, route.At) { Path = route.Path };
+
+    private IEnumerable<SharedName> Controllers() =>
+        from served in graph.Declaration.IngressClasses
+        let controller = graph.Find(served.WorkloadId)
+        where controller is not null
+        select new SharedName(NameKind.IngressClass, served.Name, controller.Id, served.At);
 
     /// <summary>A sidecar finds an app by its id as DNS finds a Service.</summary>
     private IEnumerable<SharedName> DaprApps() =>

@@ -42,7 +42,7 @@ public sealed class OpenSystem
                     Repositories = [FileOwners.Describe(new(name) { Commit = head.Commit }, System, path => settings.Owner ?? entities.OwnerOf(path) ?? codeOwner(path))],
                     Variants = [],
                     Suppressions = [],
-                    Gaps = [.. System.Gaps, .. entities.Gaps],
+                    Gaps = [.. System.Gaps.Select(NotJoined), .. entities.Gaps],
                     Inputs = [.. System.Inputs.Select(i => i with { Path = ofCode.Path(i.Path) })],
                     Projects = [.. System.Projects.Select(ofCode.Apply)],
                     CodeFindings = [.. System.CodeFindings.Select(f => f with { NodeId = ofCode.CodeId(f.NodeId), ProjectId = ofCode.CodeId(f.ProjectId) })],
@@ -66,6 +66,9 @@ public sealed class OpenSystem
 
         Finding Unique(Finding finding) => (finding.TargetId is { } target ? ids[target] : ofCode).Apply(finding);
     }
+
+    private static Gap NotJoined(Gap gap) => gap.MayBeForAnother && SideFolders.PurposeOf(gap.At.Path) == Purpose.Product
+        ? gap with { Kind = GapKind.Unread, Reason = gap.Reason + " A merge does not apply it to another repository." } : gap;
 
     private static ImmutableArray<BareName> Bare(IEnumerable<SharedName> names) => [.. names.Select(n => new BareName(n.Kind, n.Name)).Distinct()];
 

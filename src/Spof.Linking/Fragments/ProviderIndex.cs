@@ -20,6 +20,7 @@ internal sealed class ProviderIndex
     private readonly Dictionary<string, Provider[]> _byRepository;
     private readonly ILookup<(NameKind, string), Provider> _byName;
     private readonly ILookup<string, Provider> _hostsByFirstLabel;
+    private readonly ILookup<string, Provider> _patternsByFirstLabel;
     private readonly HashSet<string> _spaces;
     private readonly HashSet<JoinRule> _used = [];
 
@@ -31,6 +32,7 @@ internal sealed class ProviderIndex
         _byRepository = all.GroupBy(p => p.Repository).ToDictionary(g => g.Key, g => g.ToArray(), StringComparer.Ordinal);
         _byName = all.ToLookup(p => (FamilyOf(p.Name.Kind), p.Name.Name));
         _hostsByFirstLabel = all.Where(p => FamilyOf(p.Name.Kind) == NameKind.Host).ToLookup(p => FirstLabel(p.Name.Name), StringComparer.Ordinal);
+        _patternsByFirstLabel = all.Where(p => FamilyOf(p.Name.Kind) == NameKind.Host && IdPattern.IsPattern(p.Name.Name)).ToLookup(p => FirstLabel(p.Name.Name), StringComparer.Ordinal);
         _spaces = [.. all.Where(p => p.Name.Kind is NameKind.Host or NameKind.Database).Select(p => p.Name.Name.Split('.') is [_, var space] ? space : null).OfType<string>()];
     }
 
@@ -56,12 +58,14 @@ internal sealed class ProviderIndex
     /// <summary>All that may be meant; one, where the join is certain.</summary>
     /// <param name="repository">Who needs it.</param>
     /// <param name="kind">What is needed.</param>
-    /// <param name="name">Its name, as that repository spells it.</param>
+    /// <param name="name">Its name, with the namespace in which it is looked up.</param>
     /// <param name="choose">Leaves out those that cannot be meant.</param>
     public Provider[] Find(string repository, NameKind kind, string name, Func<Provider[], Provider[]> choose)
     {
-        name = Spelled(repository, kind, name);
-        var named = choose(Named(FamilyOf(kind), name));
+        // The name of a service of Compose counts in its own project; whether another shares its network, only a rule can say.
+        var isLocal = FamilyOf(kind) == NameKind.Host && !name.Contains('.');
+        var same = _byName[(FamilyOf(kind), name)];
+        var named = choose([.. (same.Any() ? same : Patterns(kind, name)).Where(p => !isLocal || p.Repository == repository).DistinctBy(p => (p.Repository, p.Name.NodeId))]);
         if (named.Length == 1)
         {
             return named;
@@ -83,11 +87,9 @@ internal sealed class ProviderIndex
     }
 
     /// <summary>All that <see cref="Find"/> could answer, whatever is left out.</summary>
-    public IEnumerable<Provider> Possible(string repository, BareName need)
-    {
-        var name = Spelled(repository, need.Kind, need.Name);
-        return Named(FamilyOf(need.Kind), name).Concat(RulesFor(repository, need.Kind, name).SelectMany(rule => _byRepository.GetValueOrDefault(rule.Provider, []).Take(1)));
-    }
+    public IEnumerable<Provider> Possible(string repository, BareName need) =>
+        new[] { Spelled(repository, need.Kind, need.Name), need.Name }.Distinct().SelectMany(name => _byName[(FamilyOf(need.Kind), name)].Concat(Patterns(need.Kind, name))
+            .Concat(RulesFor(repository, need.Kind, name).SelectMany(rule => _byRepository.GetValueOrDefault(rule.Provider, []).Take(1))));
 
     private IEnumerable<JoinRule> RulesFor(string repository, NameKind kind, string name) => _settings.Joins.Where(r => (r.In is null || IdPattern.Matches(r.In, repository)) && Fits(r.Need, kind, name));
 
@@ -98,11 +100,6 @@ internal sealed class ProviderIndex
         kind == NameKind.Image ? string.Join('*', ImageName.Last(pattern).Split('*').Select(NameLikeness.Normalise)) : HostResolver.WithoutClusterDomain(pattern.ToLowerInvariant()), name);
 
     /// <summary>A cloud chooses a part of the hosts that it makes, and an Ingress may be for all hosts of a domain.</summary>
-    private Provider[] Named(NameKind family, string name)
-    {
-        var same = _byName[(family, name)];
-        var found = family != NameKind.Host || same.Any() ? same
-            : _hostsByFirstLabel[FirstLabel(name)].Concat(_hostsByFirstLabel["*"]).Where(p => IdPattern.IsPattern(p.Name.Name) && IdPattern.Matches(p.Name.Name, name));
-        return [.. found.DistinctBy(p => (p.Repository, p.Name.NodeId))];
-    }
+    private IEnumerable<Provider> Patterns(NameKind kind, string name) =>
+        FamilyOf(kind) == NameKind.Host ? _patternsByFirstLabel[FirstLabel(name)].Concat(_patternsByFirstLabel["*"]).Where(p => IdPattern.Matches(p.Name.Name, name)) : [];
 }

@@ -62,6 +62,9 @@ internal sealed class DeploymentForm
 
     public bool RunsProduct => Projects.Any(p => SideFolders.PurposeOf(p.Path) == Purpose.Product);
 
+    /// <summary>True for a Compose project whose programs say that they are in development. Among many repositories, another may well deploy them.</summary>
+    public bool IsDevelopersCompose => Target.Kind == TargetKind.Compose && RunsProduct && IsInDevelopment;
+
     /// <summary>True where nothing shows that it runs anything of the repository, and most of it is known not to.</summary>
     public bool IsMostlyOffTheShelf { get; }
 

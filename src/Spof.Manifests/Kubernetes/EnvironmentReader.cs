@@ -61,7 +61,7 @@ internal sealed class EnvironmentReader(ConfigurationValues configuration, Objec
             {
                 if (source[field]!["optional"]?.Boolean != true)
                 {
-                    _unknowns.Add(new Unknown("environment", $"{kind} '{name}' is not in the scanned files", at.At));
+                    _unknowns.Add(new Unknown(Unknown.Environment, $"{kind} '{name}' is not in the scanned files", at.At));
                 }
 
                 continue;

@@ -22,17 +22,19 @@ internal sealed class IngressControllers(ObjectSet objects, IReadOnlyList<Worklo
 
     private readonly Dictionary<string, string?> _byClass = new(StringComparer.Ordinal);
 
-    /// <summary>Id of the only workload that serves the Ingress; null when the platform does or when it is not clear which.</summary>
-    public string? ControllerOfIngress(KubernetesObject ingress)
-    {
-        var name = ingress.Spec?["ingressClassName"]?.Text ?? ingress.Annotation("kubernetes.io/ingress.class") ?? DefaultClass();
-        if (name is null)
-        {
-            return null;
-        }
+    /// <summary>The declared classes whose controller is known.</summary>
+    public IEnumerable<ServedClass> Served =>
+        from declared in objects.OfKind("IngressClass")
+        let controller = _byClass.GetOrAdd(declared.Name, Find)
+        where controller is not null
+        from name in declared.Name == DefaultClass() ? [declared.Name, ""] : new[] { declared.Name }
+        select new ServedClass(name, controller, new(EvidenceLayer.Manifest, declared.At, $"IngressClass {declared.Name}"));
 
-        return _byClass.GetOrAdd(name, Find);
-    }
+    /// <summary>Null where it names none, and none is the default.</summary>
+    public string? ClassOf(KubernetesObject ingress) => ingress.Spec?["ingressClassName"]?.Text ?? ingress.Annotation("kubernetes.io/ingress.class") ?? DefaultClass();
+
+    /// <summary>Id of the only workload that serves the Ingress; null when the platform does or when it is not clear which.</summary>
+    public string? ControllerOfIngress(KubernetesObject ingress) => ClassOf(ingress) is { } name ? _byClass.GetOrAdd(name, Find) : null;
 
     private string? DefaultClass() =>
         objects.OfKind("IngressClass").FirstOrDefault(c => c.Annotation("ingressclass.kubernetes.io/is-default-class") == "true")?.Name;

@@ -96,6 +96,7 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
             {
                 Id = UniqueId(ids, $"{ingress.Id}#{location}"),
                 ViaWorkloadId = via,
+                IngressClass = controllers.ClassOf(ingress) ?? "",
                 Host = host,
                 Path = path,
                 SentPath = sent,

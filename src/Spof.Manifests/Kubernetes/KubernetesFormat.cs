@@ -108,7 +108,8 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         var clusters = ClusterDetection.Find(
             [.. workloads.Where(w => w.Declaration.Role == WorkloadRole.Service).SelectMany(w => w.Containers).Where(c => !c.Declaration.IsInit).Select(c => c.View)],
             new HostNames(names));
-        var ingresses = new IngressReader(objects, new IngressControllers(objects, workloads));
+        var controllers = new IngressControllers(objects, workloads);
+        var ingresses = new IngressReader(objects, controllers);
         ingresses.Read();
         var gateways = new GatewayReader(objects);
         gateways.Read();
@@ -137,6 +138,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             Workloads = declared,
             Names = [.. names, .. mesh.Names.DistinctBy(n => n.Id)],
             Routes = routes,
+            IngressClasses = [.. controllers.Served],
             OwnAnswers = [.. mounted.OwnAnswers],
             Exposures = [.. exposures.OrderBy(e => e.Id, StringComparer.Ordinal)],
             Traffic = [.. policies.Traffic],

@@ -1,11 +1,10 @@
+using Spof.Manifests.Clustering;
+
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>Reads Services: the host names, what answers behind them, and which of them are reachable from outside.</summary>
 internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
 {
-    // Patroni labels its pods with their role while they run; its Services select by it.
-    private const string PatroniRole = "role";
-
     private readonly OperatorPods _operatorPods = new(objects);
     private readonly ILookup<(string, string), KubernetesObject> _slices = objects.OfKind("EndpointSlice")
         .ToLookup(s => (s.Namespace, s.Node.Find("metadata", "labels", "kubernetes.io/service-name")?.Text ?? ""));
@@ -105,23 +104,26 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
 
     private (ImmutableArray<WorkloadReading>, Access) PatroniMembers(KubernetesObject service, IReadOnlyList<YamlEntry> selector)
     {
-        var role = selector.FirstOrDefault(e => e.Key == PatroniRole).Value?.Text;
         if (selector.Count == 0)
         {
             // Without labels Patroni writes the leader's address into the Endpoints that carry the scope's name.
             return ([.. pods.AllOf(service.Namespace).Where(w => LeaderName(w) == service.Name)], Access.Both);
         }
 
-        var rest = selector.Where(e => e.Key != PatroniRole).ToList();
-        var members = role is null ? [] : pods.Select(service.Namespace, rest).Where(w => Scope(w) is not null);
-        return ([.. members], role is "replica" ? Access.Read : Access.Both);
+        // Patroni labels its pods with their role while they run; its Services select by it.
+        var found = (
+            from role in selector
+            from workload in pods.Select(service.Namespace, selector.Where(e => e.Key != role.Key).ToList())
+            where Scope(workload) is not null && workload.Containers.Any(c => PatroniClusters.RoleLabel(c.View) == role.Key)
+            select (Role: role.Value.Text, Workload: workload)).ToList();
+        return ([.. found.Select(f => f.Workload)], found is [{ Role: "replica" }, ..] ? Access.Read : Access.Both);
     }
 
     // Citus groups share one scope and are told apart by their number.
     private static string? LeaderName(WorkloadReading workload) =>
         Variable(workload, "PATRONI_CITUS_GROUP") is { } group ? $"{Scope(workload)}-{group}" : Scope(workload);
 
-    private static string? Scope(WorkloadReading workload) => Variable(workload, "PATRONI_SCOPE");
+    private static string? Scope(WorkloadReading workload) => workload.Containers.Select(c => c.View.ValueOf(PatroniClusters.ScopeVariable(c.View))).FirstOrDefault(s => s is not null);
 
     private static string? Variable(WorkloadReading workload, string name) =>
         workload.Containers.Select(c => c.View.ValueOf(name)).FirstOrDefault(s => s is not null);

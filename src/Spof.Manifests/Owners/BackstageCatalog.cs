@@ -1,5 +1,3 @@
-using Spof.Manifests.Yaml;
-
 namespace Spof.Manifests.Owners;
 
 /// <summary>Reads the files <c>catalog-info.yaml</c> of Backstage (<c>backstage.io/v1alpha1</c>).</summary>

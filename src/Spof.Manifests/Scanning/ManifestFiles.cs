@@ -22,7 +22,7 @@ internal static class ManifestFiles
             OnLink = (link, target) => links[root.Relative(link)] = root.Relative(target),
             OnFilled = (folder, entries) =>
             {
-                synthesised.AddRange(entries.Where(e => Path.GetFileName(folder) == ToolFolders.CdkOutput && e is FileInfo { LinkTarget: null } && e.Name.EndsWith(".template.json", StringComparison.Ordinal)).Select(e => e.FullName));
+                synthesised.AddRange(ToolFolders.Synthesised(folder, entries));
                 if (entries.FirstOrDefault(e => IsManifest(e.Name)) is { } manifest && !isExcluded(manifest.FullName))
                 {
                     gaps.Add(new Gap(

@@ -50,6 +50,10 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public GapSubject Subject { get; init; }
 
+    /// <summary>True for a note about an object that is there for one that is missing here, and that another repository may hold.</summary>
+    [JsonIgnore]
+    public bool MayBeForAnother { get; init; }
+
     /// <summary>How many files are meant, each one unknown value of the coverage.</summary>
     public int Files { get; init; } = 1;
 
@@ -73,6 +77,9 @@ public sealed record Unknown(string What, string Reason, SourcePosition? At = nu
 {
     /// <summary>How much a caller needs what it calls.</summary>
     public const string Strength = "strength";
+
+    /// <summary>The variables that a container takes from a list.</summary>
+    public const string Environment = "environment";
 
     /// <summary>How much work arrives at peak.</summary>
     public const string Load = "load";

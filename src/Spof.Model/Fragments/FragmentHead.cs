@@ -25,6 +25,9 @@ public enum NameKind
 
     /// <summary>The id of a NuGet package, in lower case.</summary>
     Package,
+
+    /// <summary>A class of Ingresses; empty for the default one. Its controller provides it.</summary>
+    IngressClass,
 }
 
 /// <summary>A name without what stands behind it.</summary>
@@ -49,6 +52,10 @@ public sealed record SharedName(NameKind Kind, string Name, string NodeId, Evide
     /// <summary>Of a needed host: true where its client asks one member for the others.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool FindsMembers { get; init; }
+
+    /// <summary>Of a needed host: true where the address itself says in which namespace it is.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NamesNamespace { get; init; }
 
     /// <summary>Of a needed host: true where it is a third party or a managed service unless some repository provides it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

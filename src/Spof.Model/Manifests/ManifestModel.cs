@@ -58,6 +58,9 @@ public sealed record TargetDeclaration
     /// <inheritdoc cref="DeploymentTarget.IsUnpublished"/>
     public bool IsUnpublished { get; init; }
 
+    /// <summary>The classes that its ingress controllers serve, also for the Ingresses of other repositories.</summary>
+    public ImmutableArray<ServedClass> IngressClasses { get; init; } = [];
+
     /// <summary>Name of the values or overlay that it is rendered with, such as "prod"; null for the default.</summary>
     public string? Variant { get; init; }
 

@@ -44,6 +44,9 @@ public sealed record RouteDeclaration
     /// <summary>Workload that forwards (nginx, HAProxy, a declared ingress controller); null when the platform does.</summary>
     public string? ViaWorkloadId { get; init; }
 
+    /// <summary>Of an Ingress: its class, empty where it names none; null for all other routes.</summary>
+    public string? IngressClass { get; init; }
+
     /// <summary>Port on which the proxy listens for this route, when known.</summary>
     public int? ListenPort { get; init; }
 
@@ -124,3 +127,9 @@ public sealed record DomainDeclaration(string Id, DomainKind Kind, string? Paren
 /// <param name="ToWorkloadId">Workload that may be called.</param>
 /// <param name="At">The rule that allows it.</param>
 public sealed record TrafficDeclaration(string FromWorkloadId, string ToWorkloadId, Evidence At);
+
+/// <summary>An IngressClass with the workload that serves it.</summary>
+/// <param name="Name">Its name; empty in a second entry for the default class.</param>
+/// <param name="WorkloadId">The controller.</param>
+/// <param name="At">Where it stands.</param>
+public sealed record ServedClass(string Name, string WorkloadId, Evidence At);

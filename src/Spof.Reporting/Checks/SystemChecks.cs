@@ -108,7 +108,7 @@ public sealed class SystemChecks
         var broken = _system.Gaps.Where(g => g.IsError).Select(Text).ToImmutableArray();
         if (!broken.IsEmpty)
         {
-            yield return new("broken inputs", CheckState.Warning, $"{broken.Length}, not or not wholly read") { Details = broken, Repair = "mend them, or leave them out under 'exclude' in spof.yml" };
+            yield return new("broken inputs", CheckState.Warning, $"{broken.Length}, not or not wholly read") { Details = broken, Repair = $"mend them, or leave them out {(_system.Gaps.Any(g => g.Subject == GapSubject.Repository) ? "of the list of repositories, or " : "")}under 'exclude' in spof.yml" };
         }
 
         var skipped = Unread(g => g.Deploys is null && g.Subject is GapSubject.Input or GapSubject.Rendering or GapSubject.Repository);
@@ -148,7 +148,7 @@ public sealed class SystemChecks
             yield return new("endpoints", CheckState.Warning, $"{Words.Count(unlinked[false].Count(), "leads", "lead")} to nothing that is known")
             {
                 Details = [.. unlinked[false].Select(Words.Describe)],
-                Repair = "say where they lead under 'links' in spof.yml",
+                Repair = _system.Repositories.IsEmpty ? "say where they lead under 'links' in spof.yml" : "add the repositories that provide them, or say in org.yml which are meant",
             };
         }
         else if (_system.Coverage.Endpoints > 0)

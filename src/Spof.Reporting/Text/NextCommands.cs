@@ -28,7 +28,7 @@ public sealed record NextCommands(string? Path, string? ResultFile, ImmutableArr
     public string Advise() => Join(["spof", "advise", .. Source()]);
 
     /// <summary>What the scan lacks, and what mends it.</summary>
-    public string Doctor() => Join(["spof", "doctor", .. Source()]);
+    public string Doctor() => (KeepResult is { } first ? first + "; " : "") + Join(["spof", "doctor", .. Source()]);
 
     /// <summary>What stops without the node once a change is made.</summary>
     public string Fail(string node, string fix) => Join(["spof", "fail", node, "--with-fix", fix, .. Source()]);

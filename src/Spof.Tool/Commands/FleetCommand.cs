@@ -62,7 +62,7 @@ internal static class FleetCommand
             stdout.WriteLine($"{done.Length} of {all.Length} done, {all.Length - done.Length - waiting} failed, {waiting} not scanned");
             foreach (var (name, status) in all.Where(r => r.Status is not { Error: null }))
             {
-                stdout.WriteLine($"{(status is null ? "waiting" : "failed"),-9}  {name}  {SafeText.MakeSafe(status?.Error ?? "")}".TrimEnd());
+                stdout.WriteLine($"{(status is null ? "unscanned" : "failed"),-9}  {name}  {SafeText.MakeSafe(status?.Error ?? "")}".TrimEnd());
             }
 
             foreach (var (name, status) in done.Take(Slowest))

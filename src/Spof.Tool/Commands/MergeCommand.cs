@@ -32,7 +32,8 @@ internal static class MergeCommand
             var heads = fragments.Values.Concat(replacing.Values).Select(f => f.Head).ToArray();
             foreach (var (name, fragment) in replacing)
             {
-                fragments[name] = fragment;
+                fragments[name] = fragments.ContainsKey(name) ? fragment
+                    : throw new UserError($"--changed: no fragment is called '{name}'; give 'spof fragment' the --name of the one that it replaces, or name a new repository among the fragments too");
             }
 
             if (fragments.Count == 0)
@@ -61,6 +62,11 @@ internal static class MergeCommand
             {
                 var (affected, needed) = replacing.Count == 0 ? default : FragmentMerge.Around(heads, replacing.Keys, settings);
                 Fragment[] opened = [.. fragments.Values.Where(f => needed?.Contains(f.Head.Repository) != false).Select(FragmentSet.Open)];
+                if (affected is not null && !scan.IsSilent(parsed))
+                {
+                    stderr.WriteLine($"spof: judged are the entry points that the change can reach, of {affected.Count} of {fragments.Count} repositories");
+                }
+
                 fragments.Clear();
 
                 // What is the best change cannot be told from a part of the entry points.

@@ -9,12 +9,23 @@ internal sealed class RepositoryContent
 {
     private readonly string _root;
 
+    /// <summary>What the walk met and did not follow: a scan tells of that too.</summary>
+    private readonly List<string> _passed = [];
+
     /// <param name="root">Full path of its root.</param>
     /// <param name="cancellationToken">Stops the walk.</param>
     public RepositoryContent(string root, CancellationToken cancellationToken)
     {
         _root = root;
-        Files = [.. new FolderWalk(new(root), []) { WithHidden = true }.Files(root, cancellationToken).Where(file => !file.EndsWith(Model.Json.FragmentFile.Extension, StringComparison.Ordinal))];
+        var (gaps, synthesised, scanned) = (new List<Gap>(), new List<string>(), new ScanRoot(root));
+        var walk = new FolderWalk(scanned, gaps)
+        {
+            WithHidden = true,
+            OnLink = (link, target) => _passed.Add($"{scanned.Relative(link)} {scanned.Relative(target)}"),
+            OnFilled = (folder, entries) => synthesised.AddRange(ToolFolders.Synthesised(folder, entries)),
+        };
+        Files = [.. walk.Files(root, cancellationToken).ToList().Concat(synthesised).Where(file => !file.EndsWith(Model.Json.FragmentFile.Extension, StringComparison.Ordinal))];
+        _passed.AddRange(gaps.Select(gap => gap.At.Path));
         Commit = Git.CommitOf(root);
     }
 
@@ -32,7 +43,7 @@ internal sealed class RepositoryContent
     }
 
     /// <summary>The same for these files, wherever they lie and whenever they were written.</summary>
-    public string KeyOf(IEnumerable<string> options) => KeyOf(options, Files.Select(file => $"{Path.GetRelativePath(_root, file).Replace('\\', '/')} {HashOf(file)}").Prepend(Commit));
+    public string KeyOf(IEnumerable<string> options) => KeyOf(options, Files.Select(file => $"{Path.GetRelativePath(_root, file).Replace('\\', '/')} {HashOf(file)}").Concat(_passed).Prepend(Commit));
 
     /// <summary>Empty for a file that cannot be opened, of which a scan makes a gap.</summary>
     private static string HashOf(string file)

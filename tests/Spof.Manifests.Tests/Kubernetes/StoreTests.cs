@@ -120,6 +120,7 @@ public sealed class StoreTests
 
     [Theory]
     [InlineData("PATRONI_SCOPE", "main", "spilo", ReplicationStyle.PrimaryReplica)]
+    [InlineData("SCOPE", "main", "zalando/spilo-16", ReplicationStyle.PrimaryReplica)]
     [InlineData("ETCD_INITIAL_CLUSTER", "db-0=http://db-0.db:2380", "quay.io/coreos/etcd", ReplicationStyle.Quorum)]
     [InlineData("ZOO_SERVERS", "server.1=db-0.db:2888:3888;2181", "zookeeper:3.9", ReplicationStyle.Quorum)]
     [InlineData("CASSANDRA_SEEDS", "db-0.db", "cassandra:4", ReplicationStyle.MultiPrimary)]

@@ -33,6 +33,9 @@ public sealed class FleetTests : IDisposable
         _folder.With("work/shop/fragment.spof.gz", "");
         Assert.Equal("0: scanned shop", await ScanAsync("shop"));
         Assert.Equal(result, await MergeAsync());
+
+        _folder.With("shop/cdk.out/Shop.template.json", "{ \"Resources\": {} }");
+        Assert.Equal("0: scanned shop", await ScanAsync("shop"));
     }
 
     [Fact]

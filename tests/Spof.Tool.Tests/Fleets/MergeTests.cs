@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using Spof.Model;
 using Spof.Tool.Tests.Commands;
 using Spof.Tool.Tests.Joins;
 using static Spof.Tool.Tests.Joins.SmallSystem;
@@ -107,6 +108,87 @@ public sealed class MergeTests
         using var company = new Company().With("desk", Desk(address)).With("pay", Ingress(One("till"), "till", "/till")).With("store", Ingress(One("stock"), "stock", "/stock"));
 
         Assert.StartsWith(stops + "\n", Company.Stops(await company.MergeAsync()), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("/till", "desk: pay/till")]
+    [InlineData("/docs", "desk: (api.acme.com)")]
+    public async Task The_only_route_of_a_host_answers_only_for_its_path(string path, string stops)
+    {
+        using var company = new Company().With("desk", Desk("https://api.acme.com/till/")).With("pay", Ingress(One("till"), "till", path));
+
+        Assert.StartsWith(stops + "\n", Company.Stops(await company.MergeAsync()), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("http://till", "desk: shop/till")]
+    [InlineData("http://till.default.svc", "desk: pay/till")]
+    public async Task The_namespace_of_a_repository_changes_no_address_that_names_one(string address, string stops)
+    {
+        using var company = new Company().With("desk", BareDesk(address)).With("pay", One("till")).With("shop", One("till"))
+            .Org("repositories: [{ match: desk, namespace: shop }, { match: shop, namespace: shop }]");
+
+        Assert.StartsWith(stops + "\n", Company.Stops(await company.MergeAsync()), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("true", "pay/till, platform/proxy")]
+    [InlineData("false", "pay/till")]
+    public async Task An_ingress_that_stands_alone_needs_its_backend_and_the_controller_of_its_class(string isDefault, string stops)
+    {
+        var platform = One("proxy", "args: [--ingress-class=edge]").File("k8s/class.yaml",
+            $"{{ apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {{ name: edge, annotations: {{ ingressclass.kubernetes.io/is-default-class: '{isDefault}' }} }} }}");
+        using var company = new Company().With("edge", Ingress(new(), "till", "/")).With("pay", One("till")).With("platform", platform);
+
+        Assert.Contains($"api.acme.com/: {stops}\n", Company.Stops(await company.MergeAsync()) + "\n", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_object_for_or_from_another_repository_is_told_as_not_known()
+    {
+        using var company = new Company().With("desk", new SmallSystem().Deploy("desk", 2, "envFrom: [{ configMapRef: { name: shared } }]")).With("ops", new SmallSystem()
+            .Object("autoscaling/v2", "HorizontalPodAutoscaler", "desk", "spec: { minReplicas: 1, maxReplicas: 3, scaleTargetRef: { kind: Deployment, name: desk } }"));
+
+        var merged = await company.MergeAsync();
+
+        Assert.Equal("desk: (desk's environment)", Company.Stops(merged));
+        Assert.Equal(GapKind.Unread, Assert.Single(merged.System.Gaps).Kind);
+    }
+
+    [Theory]
+    [InlineData("", "(redis)")]
+    [InlineData("joins: [{ need: redis, provider: other }]", "other/redis")]
+    public async Task A_service_of_Compose_is_found_from_another_repository_only_by_a_rule(string rules, string stops)
+    {
+        using var company = new Company().Org(rules).With("other", new SmallSystem().File("compose.yaml", "services: { redis: { image: redis } }"))
+            .With("desk", new SmallSystem().File("compose.yaml", "services: { desk: { image: acme/desk, ports: ['80:80'], environment: { REDIS_URL: 'redis://redis' } } }"));
+
+        Assert.StartsWith($"desk: desk, {stops}\n", Company.Stops(await company.MergeAsync()) + "\n", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_Compose_file_of_a_developer_does_not_keep_code_from_where_it_is_deployed()
+    {
+        var code = new SmallSystem().Program("Desk", Client, Pay, Till)
+            .File("compose.yaml", "services: { desk: { image: acme/desk, environment: { ASPNETCORE_ENVIRONMENT: Development, Till: 'http://fake' } }, fake: { image: acme/fake } }");
+        using var company = new Company().With("code", code).With("pay", One("till")).With("deploy", new SmallSystem().Deploy("desk", 2, Variable("Till", "http://till")));
+
+        var merged = await company.MergeAsync();
+
+        Assert.Equal(["pay/till"], merged.Findings.Where(f => f is { RuleId: "SPOF7001", Level: >= FindingLevel.Warning }).Select(f => f.NodeName));
+        Assert.Contains(merged.System.Targets[0].Components, c => c is { Name: "deploy/desk", Projects.IsEmpty: false });
+    }
+
+    [Fact]
+    public async Task A_changed_fragment_that_replaces_none_is_refused()
+    {
+        using var company = new Company().With("pay", One("till")).With("pay-pr", One("till"));
+        var all = await company.FragmentsAsync();
+
+        var (code, _, error) = await Shop.RunAsync("merge", all[0], "--changed", all[1]);
+
+        Assert.Equal(2, code);
+        Assert.Contains("no fragment is called 'pay-pr'", error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2015() : OperationRule(Rule)
 {
-    private const string Fix = "Declare the queue durable, with the argument 'x-queue-type' = 'quorum'; the type of a queue that exists cannot be changed in place.";
+    private const string Fix = "Declare a durable quorum queue, with the argument 'x-queue-type' = 'quorum'; the type of a queue that exists cannot be changed in place.";
 
     /// <summary>Words of names of queues that hold nothing that must survive.</summary>
     private static readonly string[] Aside = ["reply", "replies", "response", "dead", "dlq", "dlx", "error", "parking", "temp", "test"];
