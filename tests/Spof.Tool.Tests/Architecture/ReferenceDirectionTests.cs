@@ -49,7 +49,7 @@ public sealed class ReferenceDirectionTests
         {
             var sources = Directory.GetFiles(Path.Combine(Repository.Root, "src", room), "*.cs", SearchOption.AllDirectories)
                 .Where(f => !f.Contains($"{Path.DirectorySeparatorChar}obj{Path.DirectorySeparatorChar}", StringComparison.Ordinal));
-            Assert.All(sources, f => Assert.DoesNotContain("File.", File.ReadAllText(f).Replace("ConfigurationFile.", "", StringComparison.Ordinal), StringComparison.Ordinal));
+            Assert.All(sources, f => Assert.DoesNotMatch(@"\bFile\.", File.ReadAllText(f)));
         }
     }
 }

@@ -37,8 +37,8 @@ public sealed class MergeTests
         var (code, text, _) = await Shop.RunAsync("merge", folder.Root, "--org", Path.Join(sample, "org.yml"), "-o", folder["org.json"], "-v", "normal");
 
         Assert.Equal(1, code);
-        Assert.Matches(@"GET /catalogue +survives the loss of any one part\n +storefront POST /checkout +stops without databases/ledger\n", text.ReplaceLineEndings("\n"));
-        Assert.Matches(@"(?s)storefront/Program\.cs:6 .*\[storefront, @company/shop\].*payments/Program\.cs:12 .*\[payments, team-payments\].*databases/ledger\.yaml:8 .*\[databases, dba\]", text);
+        Assert.Matches(@"GET /catalogue +survives the loss of any one part\n +webshop POST /checkout +stops without databases/ledger\n", text.ReplaceLineEndings("\n"));
+        Assert.Matches(@"(?s)webshop/Program\.cs:6 .*\[webshop, @company/shop\].*payments/Program\.cs:12 .*\[payments, team-payments\].*databases/ledger\.yaml:8 .*\[databases, dba\]", text);
         Assert.Contains("Gone: databases/ledger  [databases, dba]", (await Shop.RunAsync("fail", "ledger", "--from", folder["org.json"])).Out, StringComparison.Ordinal);
         Assert.Contains("standby to 'databases/ledger'", (await Shop.RunAsync("advise", "--from", folder["org.json"])).Out.Replace("with automatic failover ", ""), StringComparison.Ordinal);
         Assert.Contains("[payments, team-payments]", (await Shop.RunAsync("explain", "ledger", "--from", folder["org.json"])).Out, StringComparison.Ordinal);

@@ -1,25 +1,25 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: storefront
+  name: webshop
   namespace: shop
 spec:
   replicas: 2
   selector:
-    matchLabels: { app: storefront }
+    matchLabels: { app: webshop }
   template:
     metadata:
-      labels: { app: storefront }
+      labels: { app: webshop }
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: topology.kubernetes.io/zone
               labelSelector:
-                matchLabels: { app: storefront }
+                matchLabels: { app: webshop }
       containers:
-        - name: storefront
-          image: company/storefront:1.0
+        - name: webshop
+          image: company/webshop:1.0
           env:
             - name: Services__Payments
               value: http://payments.pay.svc.cluster.local
@@ -27,10 +27,10 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: storefront
+  name: webshop
   namespace: shop
 spec:
   type: LoadBalancer
-  selector: { app: storefront }
+  selector: { app: webshop }
   ports:
     - { port: 80, targetPort: 8080 }
