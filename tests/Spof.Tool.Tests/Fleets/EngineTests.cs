@@ -13,7 +13,7 @@ public sealed class EngineTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "The stand-in for the SDK is a script of Unix.");
+        Assert.SkipUnless(Environment.GetEnvironmentVariable("SPOF_TEST_ENGINES") == "1", "tests/fleet-on-engines runs it.");
 
         // The tests of the package install the tool; here the SDK hands on to the one that is built.
         await _chain.StandInAsync("dotnet", "[ \"$*\" = 'tool restore' ] || exec \"$@\"\n");

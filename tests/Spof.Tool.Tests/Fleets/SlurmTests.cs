@@ -2,7 +2,7 @@ namespace Spof.Tool.Tests.Fleets;
 
 /// <summary>
 /// The template for Slurm as it stands, on a real one that is broken by design: in the end the result is that of an undisturbed run, and only what was lost is scanned twice.
-/// They take minutes, so <c>tests/fleet-on-slurm</c> alone runs them; <c>.ci/run</c> does not, even where Slurm is installed.
+/// They take minutes, so <c>tests/fleet-on-engines</c> alone runs them; <c>.ci/run</c> does not, even where Slurm is installed.
 /// </summary>
 public sealed class SlurmTests : IAsyncLifetime
 {
@@ -16,7 +16,7 @@ public sealed class SlurmTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        Assert.SkipUnless(Environment.GetEnvironmentVariable("SPOF_TEST_SLURM") == "1", "tests/fleet-on-slurm runs it, where Slurm is installed.");
+        Assert.SkipUnless(Environment.GetEnvironmentVariable("SPOF_TEST_ENGINES") == "1", "tests/fleet-on-engines runs it, where Slurm is installed.");
         await _slurm.StartAsync();
     }
 

@@ -93,7 +93,7 @@ public sealed class SettingsReaderTests
     [InlineData("entryPoints: [{ name: shop, match: web }]", "spof.yml:1: 'match' must be a mapping with the keys node, path")]
     [InlineData("entryPoints: [{ name: shop, match: { node: web }, tier: high }]", "spof.yml:1: 'tier' must be a whole number from 0 to 3")]
     [InlineData("links: [{ from: a, to: b, strength: weak }]", "spof.yml:1: 'strength' must be one of hard, soft, none")]
-    [InlineData("- system: shop", "spof.yml:1: the file must be a mapping with the keys version, system, inputs, entryPoints, nodes, links, rules, gate")]
+    [InlineData("- system: shop", "spof.yml:1: the file must be a mapping with the keys version, system, owner, inputs, entryPoints, nodes, links, rules, gate")]
     [InlineData("system: a\n---\nsystem: b", "spof.yml:3: one document is expected")]
     [InlineData("rules: { SPOF7001: error }", "spof.yml:1: 'SPOF7001' must be a mapping with the key level")]
     public void A_wrong_key_or_value_is_an_error_with_its_line(string text, string message)
