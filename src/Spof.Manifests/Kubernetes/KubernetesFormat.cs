@@ -1,4 +1,3 @@
-using System.Runtime;
 using Spof.Manifests.Clustering;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Kubernetes.Deployments;
@@ -12,9 +11,6 @@ namespace Spof.Manifests.Kubernetes;
 /// <summary>Kubernetes manifests, plain or as Helm and Kustomize make them: all of a repository are one target, unless systems or environments lie side by side.</summary>
 internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies) : IManifestFormat
 {
-    /// <summary>In objects.</summary>
-    private const int LargeCluster = 25_000;
-
     public string Name => "kubernetes";
 
     public bool IsCandidate(string path) => (FileNames.IsYaml(path) || FileNames.IsJson(path)) && !KustomizeBuild.IsKustomization(path);
@@ -73,26 +69,11 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
     private void ReadTarget(ClusterContent content, ManifestReading reading)
     {
         List<Gap> gaps = [.. content.Files.SelectMany(f => f.Yaml.Errors).Select(e => e.ToGap()), .. content.Rendered.SelectMany(d => d.Gaps)];
-        var target = content.Objects.Skip(LargeCluster).Any() ? WithoutFullCollections(() => Declare(content, reading, gaps)) : Declare(content, reading, gaps);
+        var target = Declare(content, reading, gaps);
         reading.AddGaps(content.IsVariant ? [] : gaps);
         if (target is not { Workloads: [], Names: [], Routes: [] })
         {
             reading.AddTarget(target with { Gaps = content.IsVariant ? [.. gaps] : [] });
-        }
-    }
-
-    /// <summary>Nothing that has grown old is let go while a cluster is read, so that to look through all of it only costs time.</summary>
-    private static TargetDeclaration WithoutFullCollections(Func<TargetDeclaration> declare)
-    {
-        var usual = GCSettings.LatencyMode;
-        GCSettings.LatencyMode = GCLatencyMode.LowLatency;
-        try
-        {
-            return declare();
-        }
-        finally
-        {
-            GCSettings.LatencyMode = usual;
         }
     }
 
