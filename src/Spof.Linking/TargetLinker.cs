@@ -88,6 +88,17 @@ internal sealed class TargetLinker(
         }
     }
 
+    /// <summary>Where no code shows what a program calls, its variables do; a list of them that is not here may lead anywhere.</summary>
+    private static void AddOpenEnvironment(TargetGraph graph, Component component, WorkloadDeclaration workload, ContainerDeclaration container)
+    {
+        if (workload.Unknowns.FirstOrDefault(u => u.What == Unknown.Environment) is { At: { } at } missing
+            && container is { IsInit: false, Image: { } image } && ProductImages.ProductFromImage(image) is null && graph.ProgramOf(component) is null)
+        {
+            graph.CountEndpoint(resolved: false);
+            graph.AddUnlinked(new($"{workload.Name}'s environment", missing.Reason, component.Id, [], [new(EvidenceLayer.Manifest, at, "envFrom")]));
+        }
+    }
+
     /// <summary>Programs that no manifest runs, and what their code and configuration files name.</summary>
     public DeploymentTarget LinkCodeAlone(string id, ImmutableArray<CodeProject> programs, TargetRole role)
     {
@@ -166,7 +177,8 @@ internal sealed class TargetLinker(
 
             if (run is null)
             {
-                graph.Ends?.AddImage(component.Id, workload, container);
+                graph.Ends?.AddImage(component.Id, workload.Scope, container);
+                AddOpenEnvironment(graph, component, workload, container);
             }
 
             var called = graph.Dependencies.Skip(edges).SelectMany(d => d.Targets).ToHashSet(StringComparer.Ordinal);

@@ -97,17 +97,13 @@ internal sealed class OpenEnds(TargetGraph graph)
         _needs.AddRange(closure.SelectMany(p => p.Packages, (p, package) => new SharedName(NameKind.Package, package.ToLowerInvariant(), id, new(EvidenceLayer.Code, new(p.Path, 1), package))));
     }
 
-    /// <summary>A container whose code is not here. Variables that it takes from an object of another repository may lead anywhere.</summary>
-    public void AddImage(string id, WorkloadDeclaration workload, ContainerDeclaration container)
+    /// <summary>A container whose code is not here.</summary>
+    public void AddImage(string id, string scope, ContainerDeclaration container)
     {
         if (container is { IsInit: false, Build: null, Image: { } image, ImageAt: { } at } && ProductImages.ProductFromImage(image) is null)
         {
-            _hosts.Add(new(id, SpaceOf(workload.Scope), AddressesIn(new([], container, null)), []));
+            _hosts.Add(new(id, SpaceOf(scope), AddressesIn(new([], container, null)), []));
             _needs.Add(new(NameKind.Image, NameLikeness.Normalise(ImageName.Last(image)), id, at));
-            if (graph.ProgramOf(graph.Find(id)!) is null && workload.Unknowns.FirstOrDefault(u => u.What == Unknown.Environment) is { At: { } place } missing)
-            {
-                graph.AddUnlinked(new($"{workload.Name}'s environment", missing.Reason, id, [], [new(EvidenceLayer.Manifest, place, "envFrom")]));
-            }
         }
     }
 

@@ -67,8 +67,8 @@ public sealed class OpenSystem
         Finding Unique(Finding finding) => (finding.TargetId is { } target ? ids[target] : ofCode).Apply(finding);
     }
 
-    private static Gap NotJoined(Gap gap) => gap.MayBeForAnother && SideFolders.PurposeOf(gap.At.Path) == Purpose.Product
-        ? gap with { Kind = GapKind.Unread, Reason = gap.Reason + " A merge does not apply it to another repository." } : gap;
+    private static Gap NotJoined(Gap gap) => gap.Subject == GapSubject.ScaleTarget && SideFolders.PurposeOf(gap.At.Path) == Purpose.Product
+        ? gap with { Kind = GapKind.Unread, Reason = gap.Reason + " If another repository does, it is judged by its own replicas, and fewer may run." } : gap;
 
     private static ImmutableArray<BareName> Bare(IEnumerable<SharedName> names) => [.. names.Select(n => new BareName(n.Kind, n.Name)).Distinct()];
 

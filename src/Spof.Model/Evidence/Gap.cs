@@ -32,6 +32,9 @@ public enum GapSubject
 
     /// <summary>A whole repository of a merged system.</summary>
     Repository,
+
+    /// <summary>The workload that an autoscaler is for; another repository may hold it.</summary>
+    ScaleTarget,
 }
 
 /// <summary>An input, or a part of one, that was not read. Nothing is skipped without one.</summary>
@@ -49,10 +52,6 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public GapSubject Subject { get; init; }
-
-    /// <summary>True for a note about an object that is there for one that is missing here, and that another repository may hold.</summary>
-    [JsonIgnore]
-    public bool MayBeForAnother { get; init; }
 
     /// <summary>How many files are meant, each one unknown value of the coverage.</summary>
     public int Files { get; init; } = 1;

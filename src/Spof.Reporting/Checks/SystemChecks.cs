@@ -111,7 +111,7 @@ public sealed class SystemChecks
             yield return new("broken inputs", CheckState.Warning, $"{broken.Length}, not or not wholly read") { Details = broken, Repair = $"mend them, or leave them out {(_system.Gaps.Any(g => g.Subject == GapSubject.Repository) ? "of the list of repositories, or " : "")}under 'exclude' in spof.yml" };
         }
 
-        var skipped = Unread(g => g.Deploys is null && g.Subject is GapSubject.Input or GapSubject.Rendering or GapSubject.Repository);
+        var skipped = Unread(g => g.Deploys is null && g.Subject is GapSubject.Input or GapSubject.Rendering or GapSubject.Repository or GapSubject.ScaleTarget);
         if (!skipped.IsEmpty)
         {
             yield return new("other inputs", CheckState.Warning, $"{skipped.Length}, not or not wholly understood") { Details = skipped };

@@ -77,7 +77,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
     /// <summary>What the answer lacks comes before what it says.</summary>
     private void WriteMissing()
     {
-        string[] lines = [.. Repositories(), .. Unread(), .. NotRendered(), .. StandIns(), .. Unpublished(), .. NotLinked(), .. Unreached(), .. Broken()];
+        string[] lines = [.. Repositories(), .. Unread(), .. NotApplied(), .. StandIns(), .. Unpublished(), .. NotLinked(), .. Unreached(), .. Broken()];
         foreach (var line in lines)
         {
             output.WriteFilled("  ", line, screen.Width);
@@ -105,7 +105,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
         }
     }
 
-    private IEnumerable<string> NotRendered() => _system.Gaps.Where(g => g is { Subject: GapSubject.Rendering, Kind: GapKind.Unread, Deploys: null }).ToArray() is [var first, .. var more]
+    private IEnumerable<string> NotApplied() => _system.Gaps.Where(g => g is { Subject: GapSubject.Rendering or GapSubject.ScaleTarget, Kind: GapKind.Unread, Deploys: null }).ToArray() is [var first, .. var more]
         ? [$"{first.At}: {first.Reason}{(more.Length == 0 ? "" : $" And {more.Length} more.")}"] : [];
 
     private IEnumerable<string> StandIns() =>

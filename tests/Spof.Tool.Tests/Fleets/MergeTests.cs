@@ -152,7 +152,29 @@ public sealed class MergeTests
         var merged = await company.MergeAsync();
 
         Assert.Equal("desk: (desk's environment)", Company.Stops(merged));
-        Assert.Equal(GapKind.Unread, Assert.Single(merged.System.Gaps).Kind);
+        var (_, text, _) = await Shop.RunAsync(["merge", .. await company.FragmentsAsync()]);
+        Assert.Contains("ops/k8s/", text, StringComparison.Ordinal);
+        Assert.Contains("scales Deployment 'desk'", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("shared", "desk:")]
+    [InlineData("other", "desk: (desk's environment)")]
+    public async Task A_scan_alone_does_not_know_where_a_missing_list_of_variables_leads(string declared, string stops) => Assert.Equal(stops, Company.Stops(
+        await new SmallSystem().Deploy("desk", 2, "envFrom: [{ configMapRef: { name: shared } }]").Object("v1", "ConfigMap", declared, "data: { MODE: fast }").ScanAsync()));
+
+    [Fact]
+    public async Task A_changed_fragment_that_gives_up_a_host_leaves_it_to_who_answers_for_the_domain()
+    {
+        var rest = One("rest").Object("networking.k8s.io/v1", "Ingress", "rest",
+            "spec: { rules: [{ host: '*.acme.com', http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: rest, port: { number: 80 } } } }] } }] }");
+        using var company = new Company().With("desk", Desk("https://api.acme.com/")).With("pay", Ingress(One("till"), "till", "/")).With("old", rest);
+        One("till").WriteTo(company.Folder, "next/pay");
+        await Shop.RunAsync("fragment", company.Folder["next/pay"], "-o", company.Folder["next.spof.gz"]);
+
+        var merged = await company.MergeAsync([.. await company.FragmentsAsync(), "--changed", company.Folder["next.spof.gz"]]);
+
+        Assert.StartsWith("desk: old/rest\n", Company.Stops(merged), StringComparison.Ordinal);
     }
 
     [Theory]
