@@ -64,7 +64,7 @@ internal static class ComposeMerge
     public static YamlNode Build(YamlNode node) =>
         node is YamlScalar { IsNull: false } ? Map(node.At, [new YamlEntry("context", node.At, node)]) : node;
 
-    public static YamlMapping Map(SourcePosition at, IEnumerable<YamlEntry> entries) => new(at, null, [.. entries], []);
+    public static YamlMapping Map(SourcePosition at, IEnumerable<YamlEntry> entries) => YamlMapping.FromEntries(at, [.. entries]);
 
     private enum Level
     {

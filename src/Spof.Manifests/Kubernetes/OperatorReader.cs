@@ -196,7 +196,7 @@ internal sealed class OperatorReader(ObjectSet objects)
     private static YamlMapping Labels(KubernetesObject resource, OperatorResource known, OperatorPart part)
     {
         var labels = part.PodLabels.Select(l => Label(l.Key, string.Format(CultureInfo.InvariantCulture, l.Value, resource.Name)));
-        return new YamlMapping(resource.At, null, [.. known.NameLabel is { } name ? labels.Prepend(Label(name, resource.Name)) : labels], []);
+        return YamlMapping.FromEntries(resource.At, [.. known.NameLabel is { } name ? labels.Prepend(Label(name, resource.Name)) : labels]);
 
         YamlEntry Label(string key, string value) => new(key, resource.At, new YamlScalar(resource.At, null, value, isPlain: false));
     }

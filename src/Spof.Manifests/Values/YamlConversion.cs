@@ -28,7 +28,7 @@ internal sealed class YamlConversion(bool isHelm, Func<int, LineOrigin>? originO
         var at = value.At ?? around;
         return value.Data switch
         {
-            ValueMap map => new YamlMapping(at, null, [.. map.Select(e => new YamlEntry(e.Key, e.Value.KeyAt ?? e.Value.At ?? at, ToYaml(e.Value, at)))], []),
+            ValueMap map => YamlMapping.FromEntries(at, [.. map.Select(e => new YamlEntry(e.Key, e.Value.KeyAt ?? e.Value.At ?? at, ToYaml(e.Value, at)))]),
             List<Value> items => new YamlSequence(at, null, [.. items.Select(item => ToYaml(item, at))]),
             _ => new EvaluatedScalar(at, value),
         };

@@ -2,7 +2,7 @@ namespace Spof.Manifests.Yaml;
 
 /// <summary>
 /// A node of a YAML document. An alias gives a node of its own: it stands where the alias stands and shares the content of the
-/// anchored node, so the tree has no cycles and every node knows its place.
+/// anchored node, so the tree has no cycles and every node knows its place. To ask for the same node twice may give two objects.
 /// </summary>
 public abstract class YamlNode
 {
@@ -62,18 +62,12 @@ public abstract class YamlNode
 
         return node;
     }
-
-    internal abstract YamlNode AliasAt(YamlPlace at);
 }
 
 /// <summary>One entry of a mapping.</summary>
 public readonly record struct YamlEntry
 {
     private readonly YamlPlace _keyAt;
-
-    /// <summary>The node; of a plain scalar on the line of its key only the text. Most values are such, and a large tree would keep millions of objects alive for them.</summary>
-    private readonly object _value;
-    private readonly int _valueColumn;
 
     /// <param name="key">Text of the key.</param>
     /// <param name="keyAt">Where the key stands.</param>
@@ -83,9 +77,7 @@ public readonly record struct YamlEntry
     {
     }
 
-    internal YamlEntry(string key, YamlPlace keyAt, YamlNode value) => (Key, _keyAt, _value) = (key, keyAt, value);
-
-    internal YamlEntry(string key, YamlPlace keyAt, string plain, int column) => (Key, _keyAt, _value, _valueColumn) = (key, keyAt, plain, column);
+    internal YamlEntry(string key, YamlPlace keyAt, YamlNode value) => (Key, _keyAt, Value) = (key, keyAt, value);
 
     /// <summary>Text of the key.</summary>
     public string Key { get; init; }
@@ -94,11 +86,7 @@ public readonly record struct YamlEntry
     public SourcePosition KeyAt => _keyAt.Path is null ? null! : _keyAt.Position;
 
     /// <summary>The value.</summary>
-    public YamlNode Value
-    {
-        get => _value is string plain ? new YamlScalar(_keyAt with { Column = _valueColumn }, null, plain, isPlain: true) : (YamlNode)_value;
-        init => _value = value;
-    }
+    public YamlNode Value { get; init; }
 
     public void Deconstruct(out string key, out SourcePosition keyAt, out YamlNode value) => (key, keyAt, value) = (Key, KeyAt, Value);
 }

@@ -52,8 +52,6 @@ public class YamlScalar : YamlNode
         }
     }
 
-    internal override YamlNode AliasAt(YamlPlace at) => new YamlScalar(at, Tag, Value, IsPlain, IsBlock);
-
     private static int? Octal(ReadOnlySpan<char> digits)
     {
         long value = 0;

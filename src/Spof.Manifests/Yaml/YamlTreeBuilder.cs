@@ -3,17 +3,16 @@ using YamlDotNet.Core.Events;
 
 namespace Spof.Manifests.Yaml;
 
-/// <summary>Builds nodes from parser events, one document after the other.</summary>
+/// <summary>Builds rows from parser events, one document after the other.</summary>
 internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNode> documents, List<YamlError> errors)
 {
-    private const int LongestShared = 32;
-
     private readonly Dictionary<string, Anchored> _anchors = new(StringComparer.Ordinal);
 
-    /// <summary>Lists that mappings were read into, to be used again: there is one for each level at most.</summary>
-    private readonly Stack<List<YamlEntry>> _lists = new();
-
-    private readonly HashSet<string> _texts = new(StringComparer.Ordinal);
+    /// <summary>Lists that children were read into, to be used again: there is one for each level at most.</summary>
+    private readonly Stack<List<YamlRow>> _lists = new();
+    private readonly List<YamlRow> _rows = [];
+    private readonly List<string> _texts = [];
+    private readonly Dictionary<string, int> _numbers = new(StringComparer.Ordinal);
     private int _nodes;
     private int _deepest;
 
@@ -32,8 +31,10 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
             }
 
             _anchors.Clear();
+            _rows.Clear();
             Advance(parser);
-            var root = Node(parser, 1);
+            var top = Node(parser, 1);
+            var root = new YamlDocument(path, [.. _rows], _texts).NodeOf(top);
             if (!root.IsNull)
             {
                 documents.Add(root);
@@ -42,7 +43,7 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
     }
 
     // On entry the parser stands on the node's first event, on return on its last one.
-    private YamlNode Node(Parser parser, int depth)
+    private YamlRow Node(Parser parser, int depth)
     {
         var start = parser.Current!;
         Enter(start, depth);
@@ -59,11 +60,11 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
         return node;
     }
 
-    private YamlNode Content(Parser parser, int depth) => parser.Current switch
+    private YamlRow Content(Parser parser, int depth) => parser.Current switch
     {
         AnchorAlias alias => Alias(alias, depth),
-        Scalar scalar => new YamlScalar(
-            At(scalar), TagOf(scalar), Shared(scalar.Value), scalar.Style is ScalarStyle.Plain, scalar.Style is ScalarStyle.Literal or ScalarStyle.Folded),
+        Scalar scalar => RowAt(
+            scalar, scalar.Style switch { ScalarStyle.Plain => YamlForm.Plain, ScalarStyle.Literal or ScalarStyle.Folded => YamlForm.Block, _ => YamlForm.Quoted }, NumberOf(scalar.Value), 0),
         SequenceStart => Sequence(parser, depth),
         MappingStart => Mapping(parser, depth),
         var other => throw new YamlException(other!.Start, other.End, "Unexpected event."),
@@ -81,7 +82,7 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
         Spend(1, start);
     }
 
-    private YamlNode Alias(AnchorAlias alias, int depth)
+    private YamlRow Alias(AnchorAlias alias, int depth)
     {
         if (!_anchors.TryGetValue(alias.Value.Value, out var target))
         {
@@ -95,88 +96,81 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
 
         _deepest = Math.Max(_deepest, depth + target.Height - 1);
         Spend(target.Weight, alias);
-        return target.Node.AliasAt(At(alias));
+        return target.Node with { Line = LineOf(alias), Column = (int)alias.Start.Column };
     }
 
-    private YamlSequence Sequence(Parser parser, int depth)
+    private YamlRow Sequence(Parser parser, int depth)
     {
         var start = (SequenceStart)parser.Current!;
-        var items = new List<YamlNode>();
+        var items = _lists.TryPop(out var used) ? used : [];
         while (Next(parser) is not SequenceEnd)
         {
             items.Add(Node(parser, depth + 1));
         }
 
-        return new YamlSequence(At(start), TagOf(start), [.. items]);
+        return WithChildren(start, YamlForm.Sequence, items);
     }
 
-    private YamlMapping Mapping(Parser parser, int depth)
+    private YamlRow Mapping(Parser parser, int depth)
     {
         var start = (MappingStart)parser.Current!;
         var entries = _lists.TryPop(out var used) ? used : [];
-        List<YamlNode>? merged = null;
-        Dictionary<string, int>? places = null;
-        var hasOtherKeys = false;
-        while (Next(parser) is var key and not MappingEnd)
+        List<YamlRow>? merged = null;
+        Dictionary<int, int>? places = null;
+        var form = YamlForm.Mapping;
+        while (Next(parser) is var written and not MappingEnd)
         {
-            if (key is Scalar { Anchor.IsEmpty: true, Value: not "<<" } text)
-            {
-                Enter(text, depth + 1);
-                Add(Entry(text, parser, depth + 1));
-                continue;
-            }
-
-            var isMerge = key is Scalar { Style: ScalarStyle.Plain, Value: "<<" };
-            var keyNode = Node(parser, depth + 1);
+            var key = Node(parser, depth + 1);
             Next(parser);
             var value = Node(parser, depth + 1);
-            if (isMerge)
+            if (written is Scalar { Style: ScalarStyle.Plain, Value: "<<" })
             {
                 Merge(value, merged ??= []);
             }
-            else if (keyNode is YamlScalar { Value: var name })
+            else if (key.Form is not (YamlForm.Plain or YamlForm.Quoted or YamlForm.Block))
             {
-                Add(new YamlEntry(name, keyNode.At, value));
+                form = YamlForm.MappingWithOtherKeys;
+                errors.Add(new YamlError(PositionOf(key), "YAML: a mapping key that is not plain text is not read."));
             }
-            else
+            else if (Add(value with { Key = key.Content, KeyLine = key.Line, KeyColumn = key.Column }, replaces: true))
             {
-                AddOther(keyNode.At);
+                // Readers that accept a repeated key take the last one.
+                errors.Add(new YamlError(PositionOf(key), "YAML: a key is given twice in one mapping; the last one is used."));
             }
         }
 
-        YamlEntry[] own = [.. entries];
-        entries.Clear();
-        _lists.Push(entries);
-        return new YamlMapping(At(start), TagOf(start), own, merged ?? []) { HasOtherKeys = hasOtherKeys };
-
-        void AddOther(SourcePosition at)
+        // Own keys win over merged ones, and an earlier merge source over a later one (YAML merge key language-independent type).
+        for (var i = 0; i < merged?.Count; i++)
         {
-            hasOtherKeys = true;
-            errors.Add(new YamlError(at, "YAML: a mapping key that is not plain text is not read."));
+            Add(merged[i], replaces: false);
         }
 
-        // Readers that accept a repeated key take the last one.
-        void Add(YamlEntry entry)
+        return WithChildren(start, form, entries);
+
+        // True where the key was there before.
+        bool Add(in YamlRow entry, bool replaces)
         {
             var place = PlaceOf(entry.Key);
             if (place < 0)
             {
                 places?.Add(entry.Key, entries.Count);
                 entries.Add(entry);
-                return;
+            }
+            else if (replaces)
+            {
+                entries[place] = entry;
             }
 
-            errors.Add(new YamlError(entry.KeyAt, "YAML: a key is given twice in one mapping; the last one is used."));
-            entries[place] = entry;
+            return place >= 0;
         }
 
         // Most mappings are short; only a long one is worth an index.
-        int PlaceOf(string name)
+        int PlaceOf(int key)
         {
             if (entries.Count < 8)
             {
                 var at = entries.Count - 1;
-                while (at >= 0 && !string.Equals(entries[at].Key, name, StringComparison.Ordinal))
+                while (at >= 0 && entries[at].Key != key)
                 {
                     at--;
                 }
@@ -184,48 +178,35 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
                 return at;
             }
 
-            if (places is null)
-            {
-                places = new Dictionary<string, int>(StringComparer.Ordinal);
-                for (var i = 0; i < entries.Count; i++)
-                {
-                    places.Add(entries[i].Key, i);
-                }
-            }
-
-            return places.GetValueOrDefault(name, -1);
+            places ??= entries.Index().ToDictionary(e => e.Item.Key, e => e.Index);
+            return places.GetValueOrDefault(key, -1);
         }
     }
 
-    private YamlEntry Entry(Scalar key, Parser parser, int depth)
+    /// <summary>Adds the entries of what a merge key names.</summary>
+    private void Merge(YamlRow value, List<YamlRow> merged)
     {
-        if (Next(parser) is not Scalar { Style: ScalarStyle.Plain, Anchor.IsEmpty: true, Tag.IsEmpty: true } plain || plain.Start.Line != key.Start.Line)
+        switch (value.Form)
         {
-            return new YamlEntry(Shared(key.Value), At(key), Node(parser, depth));
-        }
-
-        Enter(plain, depth);
-        return new YamlEntry(Shared(key.Value), At(key), Shared(plain.Value), (int)plain.Start.Column);
-    }
-
-    private void Merge(YamlNode value, List<YamlNode> merged)
-    {
-        switch (value)
-        {
-            case YamlMapping:
-                merged.Add(value);
+            case YamlForm.Mapping or YamlForm.MappingWithOtherKeys:
+                merged.AddRange(_rows.Slice(value.Content, value.Count));
                 break;
-            case YamlSequence sequence:
-                foreach (var item in sequence.Items)
-                {
-                    Merge(item, merged);
-                }
-
+            case YamlForm.Sequence:
+                _rows.Slice(value.Content, value.Count).ForEach(item => Merge(item, merged));
                 break;
             default:
-                errors.Add(new YamlError(value.At, "YAML: a merge key whose value is no mapping is not applied."));
+                errors.Add(new YamlError(PositionOf(value), "YAML: a merge key whose value is no mapping is not applied."));
                 break;
         }
+    }
+
+    private YamlRow WithChildren(NodeEvent start, YamlForm form, List<YamlRow> children)
+    {
+        var row = RowAt(start, form, _rows.Count, children.Count);
+        _rows.AddRange(children);
+        children.Clear();
+        _lists.Push(children);
+        return row;
     }
 
     private ParsingEvent Next(Parser parser)
@@ -256,30 +237,28 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
         }
     }
 
-    /// <summary>The same text again is the same object: keys and most values of manifests repeat in every document.</summary>
-    private string Shared(string text)
+    /// <summary>The same text again has the same number: keys and most values of manifests repeat in every document.</summary>
+    private int NumberOf(string text)
     {
-        if (text.Length > LongestShared)
+        if (!_numbers.TryGetValue(text, out var number))
         {
-            return text;
+            _numbers.Add(text, number = _texts.Count);
+            _texts.Add(text);
         }
 
-        if (_texts.TryGetValue(text, out var known))
-        {
-            return known;
-        }
-
-        _texts.Add(text);
-        return text;
+        return number;
     }
 
-    private YamlPlace At(ParsingEvent at) => new(path, (int)at.Start.Line + linesBefore, (int)at.Start.Column);
+    private YamlRow RowAt(NodeEvent start, YamlForm form, int content, int count) =>
+        new(form, LineOf(start), (int)start.Start.Column, start.Tag.IsEmpty || start.Tag.IsNonSpecific ? YamlRow.NoTag : NumberOf(start.Tag.Value), content, count);
 
-    private static string? TagOf(NodeEvent node) => node.Tag.IsEmpty || node.Tag.IsNonSpecific ? null : node.Tag.Value;
+    private int LineOf(ParsingEvent at) => (int)at.Start.Line + linesBefore;
+
+    private SourcePosition PositionOf(in YamlRow row) => new(path, row.Line, row.Column);
 
     /// <summary>A node that aliases may refer to.</summary>
     /// <param name="Node">The node.</param>
     /// <param name="Weight">Number of nodes in the subtree, aliases followed.</param>
     /// <param name="Height">Longest way down the subtree, aliases followed; 1 for a scalar.</param>
-    private readonly record struct Anchored(YamlNode Node, int Weight, int Height);
+    private readonly record struct Anchored(YamlRow Node, int Weight, int Height);
 }

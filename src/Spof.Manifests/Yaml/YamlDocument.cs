@@ -1,0 +1,110 @@
+using System.Collections;
+using System.Collections.Concurrent;
+
+namespace Spof.Manifests.Yaml;
+
+/// <summary>
+/// A document as it was read: one array of rows that refer to no object. A node is made of its row whenever it is asked for, and is garbage soon after; as
+/// objects, the millions of nodes of a large cluster cost the collector more than reading them does.
+/// </summary>
+/// <param name="path">Path of the file.</param>
+/// <param name="rows">The children of each mapping and sequence, side by side.</param>
+/// <param name="texts">Keys, values and tags; the documents of a file share them.</param>
+internal sealed class YamlDocument(string path, YamlRow[] rows, List<string> texts)
+{
+    private const int LinearSearchLimit = 16;
+
+    /// <summary>The rows of each long mapping by their keys, under its first row.</summary>
+    private ConcurrentDictionary<int, Dictionary<string, int>>? _indexes;
+
+    public YamlNode NodeOf(in YamlRow row)
+    {
+        var (at, tag) = (new YamlPlace(path, row.Line, row.Column), row.Tag == YamlRow.NoTag ? null : texts[row.Tag]);
+        return row.Form switch
+        {
+            YamlForm.Mapping or YamlForm.MappingWithOtherKeys => new Mapping(this, at, tag, row.Content, row.Count) { HasOtherKeys = row.Form == YamlForm.MappingWithOtherKeys },
+            YamlForm.Sequence => new YamlSequence(at, tag, new Rows<YamlNode>(row.Content, row.Count, NodeAt)),
+            _ => new YamlScalar(at, tag, texts[row.Content], row.Form == YamlForm.Plain, row.Form == YamlForm.Block),
+        };
+    }
+
+    private YamlNode NodeAt(int row) => NodeOf(rows[row]);
+
+    private YamlEntry EntryAt(int row) => new(KeyAt(row), new YamlPlace(path, rows[row].KeyLine, rows[row].KeyColumn), NodeAt(row));
+
+    private string KeyAt(int row) => texts[rows[row].Key];
+
+    private YamlNode? ValueOf(string key, int first, int count)
+    {
+        if (count > LinearSearchLimit)
+        {
+            return IndexOf(first, count).TryGetValue(key, out var found) ? NodeAt(found) : null;
+        }
+
+        for (var row = first; row < first + count; row++)
+        {
+            if (KeyAt(row) == key)
+            {
+                return NodeAt(row);
+            }
+        }
+
+        return null;
+    }
+
+    private Dictionary<string, int> IndexOf(int first, int count) =>
+        (_indexes ??= []).GetOrAdd(first, _ => Enumerable.Range(first, count).ToDictionary(KeyAt, StringComparer.Ordinal));
+
+    private sealed class Mapping(YamlDocument document, YamlPlace at, string? tag, int first, int count) : YamlMapping(at, tag)
+    {
+        public override IReadOnlyList<YamlEntry> Entries => new Rows<YamlEntry>(first, count, document.EntryAt);
+
+        public override YamlNode? this[string key] => document.ValueOf(key, first, count);
+    }
+
+    private sealed class Rows<T>(int first, int count, Func<int, T> read) : IReadOnlyList<T>
+    {
+        public int Count => count;
+
+        public T this[int index] => (uint)index < (uint)count ? read(first + index) : throw new ArgumentOutOfRangeException(nameof(index));
+
+        public IEnumerator<T> GetEnumerator()
+        {
+            for (var i = 0; i < count; i++)
+            {
+                yield return read(first + i);
+            }
+        }
+
+        IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+    }
+}
+
+/// <summary>How a node is written.</summary>
+internal enum YamlForm
+{
+    Plain,
+    Quoted,
+    Block,
+    Sequence,
+    Mapping,
+    MappingWithOtherKeys,
+}
+
+/// <summary>A node of a <see cref="YamlDocument"/>, and in a mapping its key. Texts are told by their numbers.</summary>
+/// <param name="Form">What kind of node it is.</param>
+/// <param name="Line">Line, counted from 1.</param>
+/// <param name="Column">Column, counted from 1.</param>
+/// <param name="Tag">Its tag, or <see cref="NoTag"/>.</param>
+/// <param name="Content">Of a scalar its text, else the row of its first child.</param>
+/// <param name="Count">Number of its children.</param>
+internal readonly record struct YamlRow(YamlForm Form, int Line, int Column, int Tag, int Content, int Count)
+{
+    public const int NoTag = -1;
+
+    public int Key { get; init; }
+
+    public int KeyLine { get; init; }
+
+    public int KeyColumn { get; init; }
+}
