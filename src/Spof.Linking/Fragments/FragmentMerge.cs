@@ -14,7 +14,8 @@ public static class FragmentMerge
         Fragment[] all = [.. fragments.OrderBy(f => f.Head.Repository, StringComparer.Ordinal)];
         SystemModel[] systems = [.. all.Select(f => f.Body.System)];
         var providers = new ProviderIndex([.. all.Select(f => (f.Head.Repository, f.Body.Provides))], settings);
-        var target = systems.All(s => s.Targets.IsEmpty) ? null : new MergedGraph(all, providers).Join(asked);
+        var scales = new ScaleJoins(providers, all);
+        var target = systems.All(s => s.Targets.IsEmpty) ? null : new MergedGraph(all, providers, scales).Join(asked);
 
         // A repository that was not read is missed like an average one of those that were.
         var weight = target is null ? 1 : Math.Max(1, (target.Coverage.Endpoints + target.Coverage.Values) / all.Count(f => f.Head.Error is null));
@@ -25,7 +26,7 @@ public static class FragmentMerge
             Targets = target is null ? [] : [target],
             Repositories = [.. all.Select(f => f.Body.System.Repositories.FirstOrDefault() ?? new(f.Head.Repository))],
             Inputs = [.. systems.SelectMany(s => s.Inputs)],
-            Gaps = [.. all.SelectMany(f => f.Head.Error is null ? f.Body.System.Gaps : [NotRead(f.Head, weight)])],
+            Gaps = [.. all.SelectMany(f => f.Head.Error is null ? f.Body.System.Gaps : [NotRead(f.Head, weight)]).Where(g => g.Subject != GapSubject.ScaleTarget || !scales.Applied.Contains(g.At))],
             Remarks = [.. systems.SelectMany(s => s.Remarks), .. asked is null ? providers.Unmatched : []],
             Assumptions = [.. systems.SelectMany(s => s.Assumptions).DistinctBy(a => a.Id)],
             Projects = [.. systems.SelectMany(s => s.Projects)],

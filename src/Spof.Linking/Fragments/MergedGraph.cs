@@ -9,15 +9,17 @@ internal sealed class MergedGraph
     private readonly TargetGraph _graph;
     private readonly CodeJoins _code;
     private readonly HostJoins _hosts;
+    private readonly ScaleJoins _scales;
 
     /// <summary>What stood for a program that another repository runs, or for a part of it; and the workload that does.</summary>
     private readonly Dictionary<string, string> _moved = new(StringComparer.Ordinal);
 
     /// <param name="fragments">In the order of their names; at least one has a target.</param>
     /// <param name="providers">Who provides what.</param>
-    public MergedGraph(IReadOnlyList<Fragment> fragments, ProviderIndex providers)
+    /// <param name="scales">Autoscalers for workloads of other repositories.</param>
+    public MergedGraph(IReadOnlyList<Fragment> fragments, ProviderIndex providers, ScaleJoins scales)
     {
-        (_fragments, _providers) = (fragments, providers);
+        (_fragments, _providers, _scales) = (fragments, providers, scales);
         _targets = [.. fragments.SelectMany(f => f.Body.System.Targets, (f, t) => (f.Head.Repository, t))];
         _graph = new(new()
         {
@@ -69,7 +71,7 @@ internal sealed class MergedGraph
                 }
                 else if (_graph.Find(component.Id) is null)
                 {
-                    _graph.AddComponent(_code.WithPrograms(checks.TryGetValue(component.Id, out var failed) ? component with { Checks = failed } : component));
+                    _graph.AddComponent(_code.WithPrograms(_scales.Apply(checks.TryGetValue(component.Id, out var failed) ? component with { Checks = failed } : component)));
                 }
             }
 

@@ -43,7 +43,7 @@ internal sealed class OpenEnds(TargetGraph graph)
             })
             .Concat(_needs.Where(n => graph.Find(n.NodeId) is not null))
             .Concat(graph.Declaration.Routes.Where(r => r is { IngressClass: not null, ViaWorkloadId: null } && graph.Find(r.Id) is not null).Select(r => new SharedName(NameKind.IngressClass, r.IngressClass!, r.Id, r.At)))
-            .Concat(Messages(isSent: false));
+            .Concat(Scalable()).Concat(Messages(isSent: false));
 
     public IEnumerable<SharedName> Provides => Names().Concat(Routes()).Concat(DaprApps()).Concat(Controllers()).Concat(Messages(isSent: true));
 
@@ -136,6 +136,14 @@ internal sealed class OpenEnds(TargetGraph graph)
         let controller = graph.Find(served.WorkloadId)
         where controller is not null
         select new SharedName(NameKind.IngressClass, served.Name, controller.Id, served.At);
+
+    /// <summary>The workloads whose redundancy an autoscaler of another repository could take away.</summary>
+    private IEnumerable<SharedName> Scalable() =>
+        from workload in graph.Declaration.Workloads
+        where IsKubernetes && workload is { Instances.Min: > 1, Scaling: null }
+        let component = graph.Find(workload.Id)
+        where component?.Instances == workload.Instances // What the user states stands.
+        select SharedName.OfScale(workload.SourceKind, workload.Name, workload.Scope, component!.Id, workload.InstancesAt);
 
     /// <summary>A sidecar finds an app by its id as DNS finds a Service.</summary>
     private IEnumerable<SharedName> DaprApps() =>

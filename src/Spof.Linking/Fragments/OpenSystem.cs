@@ -28,7 +28,8 @@ public sealed class OpenSystem
         var entities = new CatalogNodes(catalog, [.. _judged.Select(t => t.Target)], System.Projects);
         var shared = SharedProjects().Select(p => (Project: p, Code: CodeOf(p, ofCode))).Where(s => s.Project.Kind != ProjectKind.Library || !s.Code.Calls.IsEmpty || !s.Code.Packages.IsEmpty).ToArray();
         var provides = Sorted(OfEach((t, ends, id) => ends.Provides.Concat(entities.Names(t, e => e.Provides)).Select(id.Apply))
-            .Concat(shared.SelectMany(s => NamesOf(s.Project, name, shared.Count(o => o.Project.Kind != ProjectKind.Library) == 1, s.Code.ProjectId))));
+            .Concat(shared.SelectMany(s => NamesOf(s.Project, name, shared.Count(o => o.Project.Kind != ProjectKind.Library) == 1, s.Code.ProjectId)))
+            .Concat(System.Gaps.Where(IsForOthers).Select(g => ofCode.Apply(g.Scale!))));
         var needs = Sorted(OfEach((t, ends, id) => ends.Needs.Concat(entities.Names(t, e => e.Needs)).Select(id.Apply)).Concat(shared.SelectMany(s => NeedsOf(s.Project, s.Code))));
         return new(
             head with { Provides = Bare(provides), Needs = Bare(needs) },
@@ -67,8 +68,10 @@ public sealed class OpenSystem
         Finding Unique(Finding finding) => (finding.TargetId is { } target ? ids[target] : ofCode).Apply(finding);
     }
 
-    private static Gap NotJoined(Gap gap) => gap.Subject == GapSubject.ScaleTarget && SideFolders.PurposeOf(gap.At.Path) == Purpose.Product
-        ? gap with { Kind = GapKind.Unread, Reason = gap.Reason + " If another repository does, it is judged by its own replicas, and fewer may run." } : gap;
+    private static bool IsForOthers(Gap gap) => gap.Scale is not null && SideFolders.PurposeOf(gap.At.Path) == Purpose.Product;
+
+    private static Gap NotJoined(Gap gap) => IsForOthers(gap)
+        ? gap with { Kind = GapKind.Unread, Reason = gap.Reason + " If another repository does, it is judged by its own replicas." } : gap;
 
     private static ImmutableArray<BareName> Bare(IEnumerable<SharedName> names) => [.. names.Select(n => new BareName(n.Kind, n.Name)).Distinct()];
 

@@ -47,13 +47,16 @@ internal sealed class ProviderIndex
 
     /// <summary>The name with the namespace that <c>org.yml</c> gives the manifests of the repository that name none.</summary>
     public string Spelled(string repository, NameKind kind, string name) =>
-        FamilyOf(kind) == NameKind.Host && name.EndsWith(NoNamespace, StringComparison.Ordinal) && _namespaces[repository] is { } space ? $"{name[..^NoNamespace.Length]}.{space}" : name;
+        FamilyOf(kind) is NameKind.Host or NameKind.Scale && name.EndsWith(NoNamespace, StringComparison.Ordinal) && _namespaces[repository] is { } space ? $"{name[..^NoNamespace.Length]}.{space}" : name;
 
     /// <summary>True for <c>name.namespace</c> in a namespace in which some repository has a Service.</summary>
     public bool IsInCluster(string host) => host.Split('.') is [_, var space] && _spaces.Contains(space);
 
     /// <summary>The hosts whose first label is that of this one: the same name in other namespaces.</summary>
     public IEnumerable<Provider> Namesakes(string host) => _hostsByFirstLabel[FirstLabel(host)];
+
+    /// <summary>All that provide just this name, where no rule has a say.</summary>
+    public IEnumerable<Provider> Exactly(string repository, SharedName need) => _byName[(FamilyOf(need.Kind), Spelled(repository, need.Kind, need.Name))];
 
     /// <summary>All that may be meant; one, where the join is certain.</summary>
     /// <param name="repository">Who needs it.</param>

@@ -70,7 +70,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
     {
         List<Gap> gaps = [.. content.Files.SelectMany(f => f.Yaml.Errors).Select(e => e.ToGap()), .. content.Rendered.SelectMany(d => d.Gaps)];
         var target = Declare(content, reading, gaps);
-        reading.AddGaps(content.IsVariant ? [] : gaps);
+        reading.AddGaps(content.IsVariant ? [] : content.OtherEnvironment is null ? gaps : gaps.Select(g => g with { Scale = null }));
         if (target is not { Workloads: [], Names: [], Routes: [] })
         {
             reading.AddTarget(target with { Gaps = content.IsVariant ? [.. gaps] : [] });

@@ -24,7 +24,11 @@ internal sealed class ScalingReader
         from pair in _scalers
         where objects.Find(pair.Key.Kind, pair.Key.Namespace, pair.Key.Name) is null
         let scaler = pair.Value
-        select new Gap(scaler.At, $"{scaler.Kind} '{scaler.Name}' scales {pair.Key.Kind} '{pair.Key.Name}', which no manifest declares.", GapKind.Note) { Subject = GapSubject.ScaleTarget };
+        select new Gap(scaler.At, $"{scaler.Kind} '{scaler.Name}' scales {pair.Key.Kind} '{pair.Key.Name}', which no manifest declares.", GapKind.Note)
+        {
+            Subject = GapSubject.ScaleTarget,
+            Scale = SharedName.OfScale(pair.Key.Kind, pair.Key.Name, pair.Key.Namespace, scaler.Id, scaler.ToEvidence()) with { Instances = Scaled(scaler).Instances },
+        };
 
     /// <returns>The count and where it stands.</returns>
     public (Count Instances, Evidence At) InstancesOfWorkload(KubernetesObject workload)

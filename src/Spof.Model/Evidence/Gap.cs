@@ -53,6 +53,10 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public GapSubject Subject { get; init; }
 
+    /// <summary>Of an autoscaler of the judged environment whose workload is missing: what it offers to other repositories.</summary>
+    [JsonIgnore]
+    public SharedName? Scale { get; init; }
+
     /// <summary>How many files are meant, each one unknown value of the coverage.</summary>
     public int Files { get; init; } = 1;
 

@@ -28,6 +28,9 @@ public enum NameKind
 
     /// <summary>A class of Ingresses; empty for the default one. Its controller provides it.</summary>
     IngressClass,
+
+    /// <summary>The number of instances of a workload, as <c>Kind/name.namespace</c>. An autoscaler provides it.</summary>
+    Scale,
 }
 
 /// <summary>A name without what stands behind it.</summary>
@@ -46,6 +49,9 @@ public sealed record SharedName(NameKind Kind, string Name, string NodeId, Evide
     /// <summary>What the name reaches of a store with roles; null for all that it offers.</summary>
     public Access? Serves { get; init; }
 
+    /// <summary>Of a provided scale: how many instances run.</summary>
+    public Count? Instances { get; init; }
+
     /// <summary>Of a provided host: the cluster of which it names one member.</summary>
     public string? Cluster { get; init; }
 
@@ -60,6 +66,9 @@ public sealed record SharedName(NameKind Kind, string Name, string NodeId, Evide
     /// <summary>Of a needed host: true where it is a third party or a managed service unless some repository provides it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool MayBeOutside { get; init; }
+
+    /// <summary>The name of kind <see cref="NameKind.Scale"/> for a workload of Kubernetes.</summary>
+    public static SharedName OfScale(string? kind, string name, string space, string nodeId, Evidence at) => new(NameKind.Scale, $"{kind}/{name}.{space}", nodeId, at);
 }
 
 /// <summary>What must be known of a fragment to tell with which others it is joined.</summary>

@@ -144,18 +144,44 @@ public sealed class MergeTests
     }
 
     [Fact]
-    public async Task An_object_for_or_from_another_repository_is_told_as_not_known()
+    public async Task A_list_of_variables_from_another_repository_is_told_as_not_known()
     {
-        using var company = new Company().With("desk", new SmallSystem().Deploy("desk", 2, "envFrom: [{ configMapRef: { name: shared } }]")).With("ops", new SmallSystem()
-            .Object("autoscaling/v2", "HorizontalPodAutoscaler", "desk", "spec: { minReplicas: 1, maxReplicas: 3, scaleTargetRef: { kind: Deployment, name: desk } }"));
+        using var company = new Company().With("desk", new SmallSystem().Deploy("desk", 2, "envFrom: [{ configMapRef: { name: shared } }]"))
+            .With("ops", new SmallSystem().Object("v1", "ConfigMap", "shared", "data: { MODE: fast }"));
 
-        var merged = await company.MergeAsync();
-
-        Assert.Equal("desk: (desk's environment)", Company.Stops(merged));
-        var (_, text, _) = await Shop.RunAsync(["merge", .. await company.FragmentsAsync()]);
-        Assert.Contains("ops/k8s/", text, StringComparison.Ordinal);
-        Assert.Contains("scales Deployment 'desk'", text, StringComparison.Ordinal);
+        Assert.Equal("desk: (desk's environment)", Company.Stops(await company.MergeAsync()));
     }
+
+    [Theory]
+    [InlineData(3, 1, "desk", "desk: desk", false)]
+    [InlineData(3, 2, "desk", "desk:", false)]
+    [InlineData(2, 2, "desk", "desk:", false)]
+    [InlineData(3, 1, "other", "desk:", true)]
+    [InlineData(1, 2, "desk", "desk: desk", true)]
+    public async Task An_autoscaler_of_another_repository_takes_instances_away_or_is_named(int replicas, int least, string scaled, string stops, bool isNamed)
+    {
+        using var company = new Company().With("desk", new SmallSystem().Deploy("desk", replicas)).With("ops", Autoscaler(scaled, least));
+
+        var (_, text, _) = await Shop.RunAsync(["merge", .. await company.FragmentsAsync()]);
+
+        Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
+        Assert.Equal(isNamed, text.Contains($"scales Deployment '{scaled}'", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_changed_autoscaler_is_judged_with_the_workload_that_it_scales()
+    {
+        using var company = new Company().With("desk", new SmallSystem().Deploy("desk", 3)).With("ops", Autoscaler("desk", 2));
+        Autoscaler("desk", 1).WriteTo(company.Folder, "next/ops");
+        await Shop.RunAsync("fragment", company.Folder["next/ops"], "-o", company.Folder["next.spof.gz"]);
+
+        var merged = await company.MergeAsync([.. await company.FragmentsAsync(), "--changed", company.Folder["next.spof.gz"]]);
+
+        Assert.Equal("desk: desk", Company.Stops(merged));
+    }
+
+    private static SmallSystem Autoscaler(string scaled, int least) => new SmallSystem().Object(
+        "autoscaling/v2", "HorizontalPodAutoscaler", "load", $"spec: {{ minReplicas: {least}, maxReplicas: 4, scaleTargetRef: {{ kind: Deployment, name: {scaled} }} }}");
 
     [Theory]
     [InlineData("shared", "desk:")]
