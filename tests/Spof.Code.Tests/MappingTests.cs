@@ -128,6 +128,23 @@ public sealed class MappingTests
     public void What_a_worker_does_while_it_runs_is_background_work() =>
         Assert.Equal(Phase.Background, Assert.Single(ConnectionMap.ToDependencies(Connection(), "Shop", ProjectKind.Worker)).Phase);
 
+    [Theory]
+    [InlineData("Ask(\n  ships.Count(20), stop);  \n", "ships.Count(20), stop);")]
+    [InlineData("Ask(\n  ships,   stop);", "ships, stop);")]
+    [InlineData("Ask(\n  ships, 48151623);", "ships, ***);")]
+    [InlineData("Ask(\n  ships); // seagull", "ships);")]
+    [InlineData("Ask(/* one\n  seagull */ ships);", "ships);")]
+    [InlineData("Ask(/* one\n  seagull\n*/ ships);", "")]
+    [InlineData("Ask(@\"one\n  seagull\n\");", "\"***\"")]
+    [InlineData("Ask($\"\"\"\nseagull\n\"\"\");", "***")]
+    [InlineData("#if NEVER\n  seagull\n#endif\nAsk();", "")]
+    public void A_line_that_looks_like_names_is_shown_only_where_it_is_code(string code, string second)
+    {
+        var tree = CSharpSyntaxTree.ParseText(code, path: "C.cs", cancellationToken: TestContext.Current.CancellationToken);
+
+        Assert.Equal(second, ShownCode.LineOf(tree, tree.GetText(TestContext.Current.CancellationToken).Lines[1].Span));
+    }
+
     [Fact]
     public void Long_lines_are_cut()
     {

@@ -128,8 +128,8 @@ internal sealed partial class DaprCalls
         client.Calls.Select(call => call.SourceTree?.GetRoot().FindNode(call.SourceSpan, getInnermostNodeForTie: true).FirstAncestorOrSelf<InvocationExpressionSyntax>());
 
     /// <summary>True for two names of one variable, parameter or field.</summary>
-    private static bool AreSame(ExpressionSyntax one, ExpressionSyntax? other) => other is not null && LastName(one) is { } name && name == LastName(other)
-        && Declarations.Find(name, one) == Declarations.Find(name, other) && one.SyntaxTree == other.SyntaxTree
+    private bool AreSame(ExpressionSyntax one, ExpressionSyntax? other) => other is not null && LastName(one) is { } name && name == LastName(other)
+        && _code.Locals.Find(name, one) == _code.Locals.Find(name, other) && one.SyntaxTree == other.SyntaxTree
         && one.FirstAncestorOrSelf<TypeDeclarationSyntax>() == other.FirstAncestorOrSelf<TypeDeclarationSyntax>();
 
     private static bool TakesItsFailure(CatchClauseSyntax handler) => LastName(handler.Declaration?.Type) is null or nameof(Exception) or nameof(AggregateException) or "DaprException" or "InvocationException";
@@ -138,10 +138,10 @@ internal sealed partial class DaprCalls
 
     private static string? LastName(SyntaxNode? written) => written is VariableDeclaratorSyntax variable ? variable.Identifier.ValueText : written?.GetLastToken().ValueText;
 
-    private static ExpressionSyntax Written(ExpressionSyntax value) => value is IdentifierNameSyntax name ? Declarations.ValueOf(name.Identifier.ValueText, name) ?? value : value;
+    private ExpressionSyntax Written(ExpressionSyntax value) => value is IdentifierNameSyntax name ? _code.Locals.ValueOf(name.Identifier.ValueText, name) ?? value : value;
 
     /// <summary>In the order of the parameters, as far as that matters; of a request that was made before, its own.</summary>
-    private static ExpressionSyntax[] ArgumentsOf(InvocationExpressionSyntax call)
+    private ExpressionSyntax[] ArgumentsOf(InvocationExpressionSyntax call)
     {
         var made = call.ArgumentList.Arguments is [var first, ..] ? Written(first.Expression) : null;
         var list = made is InvocationExpressionSyntax request && TreeNames.NameOf(request) == "CreateInvokeMethodRequest" ? request.ArgumentList
@@ -246,7 +246,7 @@ internal sealed partial class DaprCalls
         return from call in users.SelectMany(user => user.DescendantNodes()).OfType<InvocationExpressionSyntax>()
                where HttpVerbs.Any(verb => TreeNames.NameOf(call)?.StartsWith(verb, StringComparison.Ordinal) == true) && ReceiverOf(call) is { } client
                    && _code.Expressions.TypeOf(client, _work.FrameOf(call)) is { Name: nameof(HttpClient) } type && (type.Key == key?.ToString() || type.Key == TextOf(key))
-                   && !_code.Clients.All.Any(d => d.Addresses.Count > 0 && _code.Clients.AskedBy(call).Contains(d.Id))
+                   && !_code.Clients.All.Any(d => d.Addresses.Count > 0 && _code.Clients.AskedBy(call)?.Contains(d.Id) == true)
                select call;
     }
 

@@ -63,16 +63,17 @@ internal static class ProgramEntries
 
     private static ProgramEntry Map(EntryFact fact) => new(
         Enum.Parse<EntryKind>(fact.Entry.Form.ToString()), fact.Entry.Name,
-        [.. fact.Needs.Select(need => Map(need) with { IsOfIntegration = fact.Entry.AsksByIntegration.Contains(need.Dependency) })], EvidenceMap.ToEvidence(fact.Entry.At.GetLocation()),
+        [.. fact.Needs.Select(need => Map(need, fact.Entry))], EvidenceMap.ToEvidence(fact.Entry.At.GetLocation()),
         [
             .. fact.IsCutOff ? [new Unknown("needs", "the program has more code than is followed from its entries")] : Array.Empty<Unknown>(),
             .. fact.Entry.Unread is { } reason ? [new Unknown("needs", reason, EvidenceMap.ToEvidence(fact.Entry.At.GetLocation(), Certainty.Declared)?.At)] : Array.Empty<Unknown>(),
         ]);
 
-    private static EntryNeed Map(EntryNeedFact need) => new(need.Dependency, LevelOf(need.Need), Access.Both, need.Reason, EvidenceMap.ToEvidence(need.Way))
+    private static EntryNeed Map(EntryNeedFact need, Entry entry) => new(need.Dependency, LevelOf(need.Need), Access.Both, need.Reason, EvidenceMap.ToEvidence(need.Way))
     {
         When = need.When is { } choice ? new SettingCondition(choice.Key, [.. choice.Values], choice.IsOneOf) : null,
         Route = need.Route,
+        IsOfIntegration = entry.AsksByIntegration.Contains(need.Dependency),
     };
 
     private static NeedLevel LevelOf(Need need) => need switch

@@ -46,11 +46,10 @@ internal static class EvidenceMap
         var span = location.GetLineSpan();
         var at = new SourcePosition(span.Path, span.StartLinePosition.Line + 1, span.StartLinePosition.Character + 1);
         return new Evidence(
-            location.IsInSource ? EvidenceLayer.Code : EvidenceLayer.Config, at, location.SourceTree is { } tree ? LineOf(tree, location) : "", how);
+            location.IsInSource ? EvidenceLayer.Code : EvidenceLayer.Config, at, location.SourceTree is { } tree ? LineOf(tree, span.StartLinePosition.Line) : "", how);
     }
 
-    private static string LineOf(SyntaxTree tree, Location location) =>
-        Lines.GetOrCreateValue(tree).GetOrAdd(tree.GetText().Lines.IndexOf(location.SourceSpan.Start), TextOf, tree);
+    private static string LineOf(SyntaxTree tree, int number) => Lines.GetValue(tree, static _ => new(concurrencyLevel: 1, capacity: 7)).GetOrAdd(number, TextOf, tree);
 
     private static string TextOf(int number, SyntaxTree tree)
     {

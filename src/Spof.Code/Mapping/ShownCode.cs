@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -12,6 +13,11 @@ namespace Spof.Code.Mapping;
 /// </summary>
 internal static class ShownCode
 {
+    /// <summary>Digits of a number that is shown whatever they are.</summary>
+    private const int LongestNumber = 5;
+
+    private static readonly SearchValues<char> NameSigns = SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_ .,;()[]<>=!?&|+-");
+
     /// <summary>Calls whose first text is a name: of a client, a setting, a route, a queue.</summary>
     private static readonly string[] NamingCalls =
     [
@@ -33,9 +39,15 @@ internal static class ShownCode
     /// <param name="line">The line, or as much of it as is wanted.</param>
     public static string LineOf(SyntaxTree tree, TextSpan line)
     {
+        var first = tree.GetRoot().FindToken(line.Start);
+        if (OfNamesAlone(tree.GetText(), first, line) is { } plain)
+        {
+            return plain;
+        }
+
         var shown = new StringBuilder(Math.Min(line.Length, 200));
         var end = -1;
-        var around = tree.GetRoot().FindToken(line.Start).Parent!;
+        var around = first.Parent!;
         while (!around.FullSpan.Contains(line))
         {
             around = around.Parent!;
@@ -61,13 +73,21 @@ internal static class ShownCode
         return shown.ToString().ReplaceLineEndings(" ");
     }
 
+    /// <summary>
+    /// A line that begins in code and has no sign that could open a text, a comment or a long number is shown as it stands, at a fraction of the cost; else null.
+    /// </summary>
+    private static string? OfNamesAlone(SourceText text, SyntaxToken first, TextSpan line) =>
+        line.Contains(first.Span) && !first.IsKind(SyntaxKind.InterpolatedStringTextToken) && text.ToString(TextSpan.FromBounds(first.SpanStart, line.End)) is var rest
+        && !rest.AsSpan().ContainsAnyExcept(NameSigns) && !rest.Contains("  ", StringComparison.Ordinal) && rest.Count(char.IsAsciiDigit) <= LongestNumber
+            ? rest.TrimEnd() : null;
+
     private static string Shown(SyntaxToken token) => token.Kind() switch
     {
         SyntaxKind.StringLiteralToken or SyntaxKind.SingleLineRawStringLiteralToken or SyntaxKind.MultiLineRawStringLiteralToken
             or SyntaxKind.Utf8StringLiteralToken or SyntaxKind.Utf8SingleLineRawStringLiteralToken or SyntaxKind.Utf8MultiLineRawStringLiteralToken =>
             "\"" + ShownText.TextToShow(token.ValueText, IsName(token.Parent!, token.ValueText)) + "\"",
         SyntaxKind.InterpolatedStringTextToken => Part(token),
-        SyntaxKind.NumericLiteralToken when token.Text.Count(char.IsAsciiDigit) > 5 && !token.Text.EndsWith("000", StringComparison.Ordinal) => Redaction.Mask,
+        SyntaxKind.NumericLiteralToken when token.Text.Count(char.IsAsciiDigit) > LongestNumber && !token.Text.EndsWith("000", StringComparison.Ordinal) => Redaction.Mask,
         _ => token.Text,
     };
 

@@ -11,7 +11,7 @@ internal sealed class CallAnswers(ProgramCode code, Frame frame)
         }
 
         var target = code.Calls.Find(call, frame);
-        if (target.Bodies.Count > 0)
+        if (target.Bodies.Length > 0)
         {
             return AnswerOf(target.Bodies[0].Body);
         }
@@ -38,7 +38,7 @@ internal sealed class CallAnswers(ProgramCode code, Frame frame)
 
     /// <summary>What is known of a property of a library's object.</summary>
     public static CodeType? MemberOf(CodeType type, string name) =>
-        name is "Value" or "Result" or "Current" or "CurrentValue" && type.Arguments.Count > 0 ? type.Arguments[0]
+        name is "Value" or "Result" or "Current" or "CurrentValue" && type.Arguments.Length > 0 ? type.Arguments[0]
         : type.Client is not null && PassingCalls.Quiet.Contains(name) && !PassingCalls.AtHand.Contains(name) ? new CodeType("object", client: type.Client)
         : null;
 
@@ -58,7 +58,7 @@ internal sealed class CallAnswers(ProgramCode code, Frame frame)
             var shift = method.ParameterList.Parameters.Count > 0 && method.ParameterList.Parameters[0].Modifiers.Any(m => m.ValueText == "this")
                 && call.Expression is MemberAccessExpressionSyntax ? 1 : 0;
             var taken = at + shift < method.ParameterList.Parameters.Count ? code.Types.Read(method.ParameterList.Parameters[at + shift].Type, body.Arguments) : null;
-            return taken is { Declared: null, Arguments.Count: > 0 } ? taken.Arguments[0] : null;
+            return taken is { Declared: null, Arguments.Length: > 0 } ? taken.Arguments[0] : null;
         }
 
         return function is SimpleLambdaExpressionSyntax or ParenthesizedLambdaExpressionSyntax { ParameterList.Parameters.Count: 1 }
@@ -96,7 +96,7 @@ internal sealed class CallAnswers(ProgramCode code, Frame frame)
     /// </summary>
     private CodeType? Searched()
     {
-        var message = frame.Given.Values.FirstOrDefault(g => g.IsConcrete);
+        var message = frame.Given.OrderBy(g => g.Key, StringComparer.Ordinal).Select(g => g.Value).FirstOrDefault(g => g.IsConcrete);
         var open = message is null ? null : frame.Code.DescendantNodes().OfType<TypeOfExpressionSyntax>().Select(t => t.Type).OfType<GenericNameSyntax>()
             .FirstOrDefault(g => g.IsUnboundGenericName && g.Arity == 1);
         return open is null || code.Types.Read(open, frame.Arguments) is not { Declared: not null } handler ? null
@@ -108,7 +108,7 @@ internal sealed class CallAnswers(ProgramCode code, Frame frame)
     {
         var arguments = call.ArgumentList.Arguments.Select(a => a.Expression)
             .SelectMany(e => e is IdentifierNameSyntax name
-                && Declarations.ValueOf(name.Identifier.ValueText, name) is { } value ? Elements(value) ?? [e]
+                && code.Locals.ValueOf(name.Identifier.ValueText, name) is { } value ? Elements(value) ?? [e]
                     : Elements(e) ?? [e])
             .Select(e => code.Expressions.TypeOf(e, frame) is { Name: "Type", Arguments: [var type] } ? type : null);
         return new CodeType(open.Name, [.. arguments.Select(a => a ?? new CodeType("?"))], open.Declared);

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Entries;
 /// <param name="Bodies">Our own code that it runs.</param>
 /// <param name="IsOpen">True when it runs one of them, and nothing tells which.</param>
 /// <param name="Receiver">The class of the object or the type that it is made on; null where it is not known.</param>
-internal sealed record CallTarget(IReadOnlyList<CalledBody> Bodies, bool IsOpen, CodeType? Receiver);
+internal sealed record CallTarget(CalledBody[] Bodies, bool IsOpen, CodeType? Receiver);
 
 /// <summary>Our own code that a call runs.</summary>
 /// <param name="Body">The code.</param>
@@ -35,7 +35,7 @@ internal sealed class CallTargets(ProgramCode code)
         switch (call.Expression)
         {
             case SimpleNameSyntax name:
-                return Declarations.Find(name.Identifier.ValueText, name) switch
+                return code.Locals.Find(name.Identifier.ValueText, name) switch
                 {
                     LocalFunctionStatementSyntax function => new(Body(frame.Inner(function)), false, null),
                     null when (frame.This ?? frame.Owner) is { } self => OnSelf(self, call, frame),
@@ -113,5 +113,5 @@ internal sealed class CallTargets(ProgramCode code)
         return new(receiver.Client is null || receiver.Declared is null ? Body(code.Methods.Extension(receiver, call, frame)) : [], false, receiver);
     }
 
-    private static IReadOnlyList<CalledBody> Body(Frame? frame) => frame is null ? [] : [new(frame)];
+    private static CalledBody[] Body(Frame? frame) => frame is null ? [] : [new(frame)];
 }

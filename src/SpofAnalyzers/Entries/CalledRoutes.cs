@@ -50,7 +50,7 @@ internal sealed class CalledRoutes(ProgramCode code)
 
         if (name.StartsWith("Send", StringComparison.Ordinal))
         {
-            var message = arguments[0].Expression is IdentifierNameSyntax { Identifier.ValueText: var kept } ? Declarations.ValueOf(kept, call) : arguments[0].Expression;
+            var message = arguments[0].Expression is IdentifierNameSyntax { Identifier.ValueText: var kept } ? code.Locals.ValueOf(kept, call) : arguments[0].Expression;
             return message is BaseObjectCreationExpressionSyntax { ArgumentList.Arguments: [{ Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: var method } }, { Expression: var uri }] }
                 ? Route(method, RouteText.TextOf(uri, frame, code)) : null;
         }

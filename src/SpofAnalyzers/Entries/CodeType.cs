@@ -6,28 +6,34 @@ namespace SpofAnalyzers.Entries;
 /// </summary>
 internal sealed class CodeType : IEquatable<CodeType>
 {
-    /// <summary>Deeper than people write; recursion through generic types must end.</summary>
-    private const int MaxLength = 400;
+    /// <summary>Names in one type, more than people write; recursion through generic types must end.</summary>
+    private const int MaxSize = 24;
 
     /// <summary>The key of one element of a sequence of services: each of them is asked.</summary>
     public const string Each = "*";
 
+    private readonly int _size = 1;
     private int _hash;
+    private ImmutableDictionary<string, CodeType>? _byParameter;
 
-    public CodeType(string name, IReadOnlyList<CodeType>? arguments = null, DeclaredType? declared = null, string? key = null, string? client = null)
+    public CodeType(string name, CodeType[]? arguments = null, DeclaredType? declared = null, string? key = null, string? client = null)
     {
-        Name = name;
-        Arguments = arguments ?? [];
-        (Declared, Key, Client) = (declared, key, client);
-        var id = (declared?.FullName ?? name) + (Arguments.Count == 0 ? "" : "<" + string.Join(",", Arguments.Select(a => a.Id)) + ">")
-            + (key is null ? "" : "#" + key) + (client is null ? "" : "@" + client);
-        Id = id.Length <= MaxLength ? id : id.Substring(0, MaxLength);
+        (Name, Arguments, Declared, Key, Client) = (name, arguments ?? [], declared, key, client);
+        foreach (var argument in Arguments)
+        {
+            _size += argument._size;
+        }
+
+        if (_size > MaxSize)
+        {
+            (Arguments, _size) = (Array.ConvertAll(Arguments, _ => new CodeType("?")), 1 + Arguments.Length);
+        }
     }
 
     /// <summary>Simple name; <c>[]</c> for an array, whose only argument is its element.</summary>
     public string Name { get; }
 
-    public IReadOnlyList<CodeType> Arguments { get; }
+    public CodeType[] Arguments { get; }
 
     /// <summary>The declaration; null for the type of a library.</summary>
     public DeclaredType? Declared { get; }
@@ -41,8 +47,9 @@ internal sealed class CodeType : IEquatable<CodeType>
     /// <summary>True where it is not known which dependency a call on the value asks, or whether it asks one.</summary>
     public bool HasOpenClient => Client is null || Client.Contains("|");
 
-    /// <summary>What tells it from all others.</summary>
-    public string Id { get; }
+    /// <summary>What its type parameters stand for.</summary>
+    public ImmutableDictionary<string, CodeType> ByParameter => _byParameter ??= Declared is null || Arguments.Length == 0 ? ImmutableDictionary<string, CodeType>.Empty
+        : ImmutableDictionary<string, CodeType>.Empty.SetItems(Declared.TypeParameters.Zip(Arguments, (name, argument) => new KeyValuePair<string, CodeType>(name, argument)));
 
     /// <summary>True for a class that can be made: what is declared so is that class and no other.</summary>
     public bool IsConcrete => Declared is { IsInterface: false, IsAbstract: false };
@@ -57,11 +64,25 @@ internal sealed class CodeType : IEquatable<CodeType>
 
     public CodeType WithClient(string? client) => client == Client ? this : new(Name, Arguments, Declared, Key, client);
 
-    public bool Equals(CodeType? other) => other is not null && other.Id == Id;
+    public bool Equals(CodeType? other) => ReferenceEquals(this, other)
+        || (other is not null && other.Declared == Declared && other.Name == Name && other.Key == Key && other.Client == Client && other._size == _size
+            && (Arguments.Length == 0 || Arguments.SequenceEqual(other.Arguments)));
 
     public override bool Equals(object? obj) => Equals(obj as CodeType);
 
-    public override int GetHashCode() => _hash != 0 ? _hash : _hash = Id.GetHashCode();
+    public override int GetHashCode()
+    {
+        if (_hash == 0)
+        {
+            _hash = Declared?.GetHashCode() ?? Name.GetHashCode();
+            foreach (var argument in Arguments)
+            {
+                _hash = (_hash * 31) + argument.GetHashCode();
+            }
+        }
 
-    public override string ToString() => Id;
+        return _hash;
+    }
+
+    public override string ToString() => (Declared?.FullName ?? Name) + (Arguments.Length == 0 ? "" : $"<{string.Join<CodeType>(",", Arguments)}>");
 }

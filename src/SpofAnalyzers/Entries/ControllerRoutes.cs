@@ -13,10 +13,8 @@ internal sealed class ControllerRoutes(ProgramCode code, EntryWork work) : IEntr
     };
 
     public IEnumerable<Entry> Find() =>
-        from declared in code.Declared.All
-        where !declared.IsAbstract && !declared.IsStatic && !declared.TypeParameters.Any()
-        let type = code.Types.Open(declared)
-        where code.Hierarchy.Supertypes(type).Any(t => Bases.Contains(t.Name) && t.Declared is null)
+        from type in code.Hierarchy.ClassesBelowLibrary(Bases)
+        where type.Arguments.Length == 0
         from owner in code.Hierarchy.Supertypes(type)
         where owner.Declared is { IsInterface: false }
         from method in owner.Declared!.Methods

@@ -1,41 +1,18 @@
-using System.Runtime.CompilerServices;
 
 namespace SpofAnalyzers.Entries;
 
-/// <summary>The parameters, variables and local functions of a file, by name.</summary>
-internal sealed class Declarations
+/// <summary>The parameters, variables and local functions of each member that is asked about, by name.</summary>
+internal sealed class Declarations(CancellationToken cancellationToken)
 {
-    private static readonly ConditionalWeakTable<SyntaxTree, Declarations> Cache = new();
+    private readonly Dictionary<SyntaxNode, Dictionary<string, List<SyntaxNode>>?> _inMember = [];
 
-    private readonly HashSet<string> _names = new(StringComparer.Ordinal);
-    private readonly Dictionary<NameAt, List<SyntaxNode>> _inMember = [];
-
-    private Declarations(SyntaxTree tree)
-    {
-        foreach (var node in TreeNames.NamesInFile(tree, CancellationToken.None).Nodes)
-        {
-            var name = node switch
-            {
-                ParameterSyntax parameter => parameter.Identifier.ValueText,
-                VariableDeclaratorSyntax variable => variable.Identifier.ValueText,
-                ForEachStatementSyntax loop => loop.Identifier.ValueText,
-                SingleVariableDesignationSyntax designation => designation.Identifier.ValueText,
-                LocalFunctionStatementSyntax function => function.Identifier.ValueText,
-                _ => "",
-            };
-            if (name.Length > 0)
-            {
-                _names.Add(name);
-                _inMember.GetOrNew(new(name, MemberAround(node))).Add(node);
-            }
-        }
-    }
+    /// <summary>Most questions are about the member that the one before was about.</summary>
+    private (SyntaxNode? Member, Dictionary<string, List<SyntaxNode>>? Declared) _last;
 
     /// <summary>What declares a name at a place; null where nothing in the member does.</summary>
-    public static SyntaxNode? Find(string name, SyntaxNode at)
+    public SyntaxNode? Find(string name, SyntaxNode at)
     {
-        var file = Cache.GetValue(at.SyntaxTree, static tree => new(tree));
-        if (!file._names.Contains(name) || !file._inMember.TryGetValue(new(name, MemberAround(at)), out var declarations))
+        if (DeclaredAround(at) is not { } declared || !declared.TryGetValue(name, out var declarations))
         {
             return null;
         }
@@ -58,7 +35,7 @@ internal sealed class Declarations
     }
 
     /// <summary>What a variable is set to where it is declared; null for what is no variable, and for one that is set later.</summary>
-    public static ExpressionSyntax? ValueOf(string name, SyntaxNode at) => Find(name, at) switch
+    public ExpressionSyntax? ValueOf(string name, SyntaxNode at) => Find(name, at) switch
     {
         VariableDeclaratorSyntax { Initializer.Value: var value } => value,
         SingleVariableDesignationSyntax { Parent: ParenthesizedVariableDesignationSyntax { Parent: DeclarationExpressionSyntax { Parent: AssignmentExpressionSyntax { Right: TupleExpressionSyntax values } } } all } one =>
@@ -76,6 +53,56 @@ internal sealed class Declarations
                 return at;
             }
         }
+    }
+
+    private Dictionary<string, List<SyntaxNode>>? DeclaredAround(SyntaxNode node)
+    {
+        for (var at = node; at is not null; at = at.Parent)
+        {
+            if (at == _last.Member)
+            {
+                return _last.Declared;
+            }
+        }
+
+        var member = MemberAround(node);
+        if (!_inMember.TryGetValue(member, out var declared))
+        {
+            _inMember.Add(member, declared = DeclaredIn(member));
+        }
+
+        // What holds other members is around their nodes too.
+        _last = member is BaseMethodDeclarationSyntax or BasePropertyDeclarationSyntax ? (member, declared) : _last;
+        return declared;
+    }
+
+    private Dictionary<string, List<SyntaxNode>>? DeclaredIn(SyntaxNode member)
+    {
+        Dictionary<string, List<SyntaxNode>>? declared = null;
+        var file = TreeNames.NamesInFile(member.SyntaxTree, cancellationToken);
+        for (var (i, end) = file.IndexesInside(member); i < end; i++)
+        {
+            var node = file.Nodes[i];
+            var name = node switch
+            {
+                ParameterSyntax parameter => parameter.Identifier.ValueText,
+                VariableDeclaratorSyntax variable => variable.Identifier.ValueText,
+                ForEachStatementSyntax loop => loop.Identifier.ValueText,
+                SingleVariableDesignationSyntax designation => designation.Identifier.ValueText,
+                LocalFunctionStatementSyntax function => function.Identifier.ValueText,
+                _ => "",
+            };
+            if (name.Length > 0)
+            {
+                (declared ??= new(StringComparer.Ordinal)).GetOrAdd(name, static _ => new(1)).Add(node);
+            }
+            else if (node.Parent == member && node is MemberDeclarationSyntax and not GlobalStatementSyntax)
+            {
+                i = Math.Max(i, file.IndexAt(node.FullSpan.End) - 1);
+            }
+        }
+
+        return declared;
     }
 
     private static SyntaxNode ScopeOf(SyntaxNode declaration)

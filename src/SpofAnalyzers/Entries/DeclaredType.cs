@@ -7,8 +7,6 @@ internal sealed class DeclaredType(string name, string space)
 {
     private static readonly List<MemberDeclarationSyntax> None = [];
 
-    private readonly List<TypeDeclarationSyntax> _parts = [];
-    private readonly List<MethodDeclarationSyntax> _methods = [];
     private Dictionary<string, List<MemberDeclarationSyntax>>? _members;
 
     public string Name { get; } = name;
@@ -17,7 +15,7 @@ internal sealed class DeclaredType(string name, string space)
 
     public string FullName { get; } = (space.Length == 0 ? "" : space + ".") + name;
 
-    public IReadOnlyList<TypeDeclarationSyntax> Parts => _parts;
+    public List<TypeDeclarationSyntax> Parts { get; } = new(1);
 
     public bool IsInterface { get; private set; }
 
@@ -26,13 +24,13 @@ internal sealed class DeclaredType(string name, string space)
     public bool IsStatic { get; private set; }
 
     /// <summary>Names of its type parameters.</summary>
-    public IEnumerable<string> TypeParameters => _parts[0].TypeParameterList?.Parameters.Select(p => p.Identifier.ValueText) ?? [];
+    public string[] TypeParameters { get; private set; } = [];
 
     /// <summary>Number of its type parameters.</summary>
-    public int Arity => _parts[0].Arity;
+    public int Arity => TypeParameters.Length;
 
     /// <summary>What it is said to extend or implement.</summary>
-    public IEnumerable<BaseTypeSyntax> Bases => _parts.SelectMany(p => p.BaseList?.Types ?? default);
+    public BaseTypeSyntax[] Bases { get; private set; } = [];
 
     /// <summary>Parameters of the constructor that stands behind its name; null where none does.</summary>
     public ParameterListSyntax? PrimaryParameters { get; private set; }
@@ -40,17 +38,19 @@ internal sealed class DeclaredType(string name, string space)
     /// <summary>The constructor with the most parameters, which a container takes; null where none is written.</summary>
     public ConstructorDeclarationSyntax? Constructor { get; private set; }
 
-    public IReadOnlyList<MethodDeclarationSyntax> Methods => _methods;
+    public List<MethodDeclarationSyntax> Methods { get; } = [];
 
     public void AddPart(TypeDeclarationSyntax part)
     {
-        _parts.Add(part);
-        IsInterface = _parts[0] is InterfaceDeclarationSyntax;
+        Parts.Add(part);
+        IsInterface = Parts[0] is InterfaceDeclarationSyntax;
+        TypeParameters = Parts[0].TypeParameterList is { } open ? [.. open.Parameters.Select(p => p.Identifier.ValueText)] : [];
+        Bases = part.BaseList is { } bases ? [.. Bases, .. bases.Types] : Bases;
         foreach (var member in part.Members)
         {
             if (member is MethodDeclarationSyntax method)
             {
-                _methods.Add(method);
+                Methods.Add(method);
             }
             else if (member is ConstructorDeclarationSyntax made && !made.Modifiers.Any(SyntaxKind.StaticKeyword)
                 && made.ParameterList.Parameters.Count > (Constructor?.ParameterList.Parameters.Count ?? -1))
@@ -71,12 +71,12 @@ internal sealed class DeclaredType(string name, string space)
         return _members.TryGetValue(member, out var found) ? found : None;
     }
 
-    public IEnumerable<AttributeSyntax> Attributes => _parts.SelectMany(p => p.AttributeLists).SelectMany(l => l.Attributes);
+    public IEnumerable<AttributeSyntax> Attributes => Parts.SelectMany(p => p.AttributeLists).SelectMany(l => l.Attributes);
 
     private Dictionary<string, List<MemberDeclarationSyntax>> MembersByName()
     {
-        var members = new Dictionary<string, List<MemberDeclarationSyntax>>(StringComparer.Ordinal);
-        foreach (var part in _parts)
+        var members = new Dictionary<string, List<MemberDeclarationSyntax>>(Parts[0].Members.Count, StringComparer.Ordinal);
+        foreach (var part in Parts)
         {
             foreach (var member in part.Members)
             {
@@ -84,12 +84,12 @@ internal sealed class DeclaredType(string name, string space)
                 {
                     foreach (var variable in field.Declaration.Variables)
                     {
-                        members.GetOrNew(variable.Identifier.ValueText).Add(member);
+                        members.GetOrAdd(variable.Identifier.ValueText, static _ => new(1)).Add(member);
                     }
                 }
                 else if (((member as MethodDeclarationSyntax)?.Identifier ?? (member as PropertyDeclarationSyntax)?.Identifier) is { } called)
                 {
-                    members.GetOrNew(called.ValueText).Add(member);
+                    members.GetOrAdd(called.ValueText, static _ => new(1)).Add(member);
                 }
             }
         }

@@ -4,8 +4,8 @@ namespace SpofAnalyzers.Entries;
 internal sealed class DependencyClients
 {
     private readonly Dictionary<string, List<CalledDependency>> _byType = new(StringComparer.Ordinal);
-    private readonly Dictionary<(SyntaxTree, int), List<string>> _byCall = [];
-    private readonly Dictionary<(SyntaxTree, int), string> _byPlace = [];
+    private readonly Dictionary<SyntaxTree, Dictionary<int, List<string>>> _byCall = [];
+    private readonly Dictionary<SyntaxTree, Dictionary<int, string>> _byPlace = [];
 
     public DependencyClients(IReadOnlyList<CalledDependency> dependencies)
     {
@@ -14,7 +14,7 @@ internal sealed class DependencyClients
         {
             if (dependency.MadeAt.SourceTree is { } tree && dependency.IsMadeThere)
             {
-                _byPlace[(tree, dependency.MadeAt.SourceSpan.Start)] = dependency.Id;
+                _byPlace.GetOrNew(tree)[dependency.MadeAt.SourceSpan.Start] = dependency.Id;
             }
 
             foreach (var type in dependency.TypeNames)
@@ -24,8 +24,7 @@ internal sealed class DependencyClients
 
             foreach (var call in dependency.Calls.Where(c => c.SourceTree is not null))
             {
-                var at = (call.SourceTree!, call.SourceSpan.Start);
-                _byCall.GetOrNew(at).Add(dependency.Id);
+                _byCall.GetOrNew(call.SourceTree!).GetOrNew(call.SourceSpan.Start).Add(dependency.Id);
             }
         }
     }
@@ -63,7 +62,7 @@ internal sealed class DependencyClients
         || All.Where(d => ids.Contains(d.Id)).Select(d => (d.Server, Address: string.Join(" ", d.Addresses))).Distinct().ToArray() is [{ Address.Length: > 0 }];
 
     /// <summary>Id of the dependency whose client a call or construction makes; null for all others, and for lines that only set a client up.</summary>
-    public string? MadeBy(ExpressionSyntax made) => _byPlace.TryGetValue((made.SyntaxTree, NameOf(made).SpanStart), out var id) ? id : null;
+    public string? MadeBy(ExpressionSyntax made) => _byPlace.TryGetValue(made.SyntaxTree, out var inFile) && inFile.TryGetValue(NameOf(made).SpanStart, out var id) ? id : null;
 
     /// <summary>True for a call that only makes a client which connects when it is used.</summary>
     public bool ConnectsLater(InvocationExpressionSyntax call) =>
@@ -81,17 +80,9 @@ internal sealed class DependencyClients
         return [.. (meant.Length > 0 || server is null ? meant : possible).Select(d => d.Id).Distinct()];
     }
 
-    /// <summary>Ids of the dependencies that a call is known to ask.</summary>
-    public IReadOnlyList<string> AskedBy(InvocationExpressionSyntax call)
-    {
-        if (_byCall.Count == 0)
-        {
-            return [];
-        }
-
-        return _byCall.TryGetValue((call.SyntaxTree, NameOf(call).SpanStart), out var asked)
-            || _byCall.TryGetValue((call.SyntaxTree, call.SpanStart), out asked) ? asked : [];
-    }
+    /// <summary>Ids of the dependencies that a call is known to ask; null for none.</summary>
+    public List<string>? AskedBy(InvocationExpressionSyntax call) =>
+        _byCall.TryGetValue(call.SyntaxTree, out var inFile) && (inFile.TryGetValue(NameOf(call).SpanStart, out var asked) || inFile.TryGetValue(call.SpanStart, out asked)) ? asked : null;
 
     private static SyntaxNode NameOf(ExpressionSyntax call) => call switch
     {

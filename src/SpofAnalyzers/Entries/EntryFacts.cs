@@ -15,24 +15,28 @@ internal static class EntryFacts
         var common = new CommonSteps(code, work);
         Entry[] entries = [.. sources.SelectMany(s => s.Find()).Select(common.Before)
             .Select(e => e.Form is EntryForm.Route or EntryForm.Health ? e with { Name = RouteText.NameToShow(e.Name) } : e)];
-        var graph = new WorkGraph(code, entries.SelectMany(e => e.Work));
+        var graph = new WorkGraph(code);
+        var isCutOff = !graph.Follow(entries);
         Entry[] others = [.. new OtherCode(code, own, graph.Types).Find()];
-        var further = new WorkGraph(code, others.SelectMany(e => e.Work));
+        var areOthersCutOff = !graph.Follow(others);
         return
         [
-            .. entries.Select(e => new EntryFact(e, Doubted(NeedsOf(e, graph, code), e), graph.IsCutOff)),
-            .. others.Select(e => new EntryFact(e, NeedsOf(e, further, code), further.IsCutOff)).Where(f => f.Needs.Count > 0),
+            .. Array.ConvertAll(entries, e => new EntryFact(e, Doubted(NeedsOf(e, graph, code), e), isCutOff)),
+            .. others.Select(e => new EntryFact(e, NeedsOf(e, graph, code), areOthersCutOff)).Where(f => f.Needs.Count > 0),
         ];
     }
 
-    private static IReadOnlyList<EntryNeedFact> NeedsOf(Entry entry, WorkGraph graph, ProgramCode code) =>
-    [
-        .. entry.Asks.Select(a => entry is not { Form: EntryForm.Consumer, Asks.Count: > 1 } ? new EntryNeedFact(a, Need.Hard, null, [entry.At.GetLocation()])
-            : code.Choices.OfClient(a) is { } choice ? new EntryNeedFact(a, Need.Hard, null, [entry.At.GetLocation()]) { When = choice }
-            : new EntryNeedFact(a, Need.Unknown, "nothing that was read tells which of several brokers its messages come from", [entry.At.GetLocation()])),
-        .. graph.NeedsOf(entry.Work).Where(n => !entry.Asks.Contains(n.Dependency))
-            .OrderByDescending(n => n.Need).ThenBy(n => n.Dependency, StringComparer.Ordinal).Select(n => FactOf(n, entry)),
-    ];
+    private static List<EntryNeedFact> NeedsOf(Entry entry, WorkGraph graph, ProgramCode code)
+    {
+        var found = graph.NeedsOf(entry.Work);
+        var needs = (found.Count < 2 ? found : [.. found.OrderByDescending(n => n.Need).ThenBy(n => n.Dependency, StringComparer.Ordinal)]).ConvertAll(n => FactOf(n, entry));
+        return entry.Asks.Count == 0 ? needs : [.. entry.Asks.Select(a => AskedByItself(a, entry, code)), .. needs.Where(n => !entry.Asks.Contains(n.Dependency))];
+    }
+
+    private static EntryNeedFact AskedByItself(string dependency, Entry entry, ProgramCode code) =>
+        entry is not { Form: EntryForm.Consumer, Asks.Count: > 1 } ? new(dependency, Need.Hard, null, [entry.At.GetLocation()])
+        : code.Choices.OfClient(dependency) is { } choice ? new(dependency, Need.Hard, null, [entry.At.GetLocation()]) { When = choice }
+        : new(dependency, Need.Unknown, "nothing that was read tells which of several brokers its messages come from", [entry.At.GetLocation()]);
 
     private static IReadOnlyList<EntryNeedFact> Doubted(IReadOnlyList<EntryNeedFact> needs, Entry entry) => entry is { Doubt: null, MayAsk.Count: 0 } ? needs :
     [
@@ -43,10 +47,10 @@ internal static class EntryFacts
 
     private static EntryNeedFact FactOf(FoundNeed found, Entry entry)
     {
-        IReadOnlyList<Location> way = [entry.At.GetLocation(), .. found.Way.Select(l => l.At.GetLocation())];
+        Location[] way = [entry.At.GetLocation(), .. found.Way.ConvertAll(l => l.At.GetLocation())];
         var isSeveral = found.When == SettingChoice.Several;
         var reason = isSeveral ? "several settings decide: " + string.Join(", ", found.Way.Select(l => l.When?.Key).Where(k => !string.IsNullOrEmpty(k)).Distinct())
-            : found.Way.FirstOrDefault(l => l.Need == found.Need)?.Reason;
+            : found.Way.Find(l => l.Need == found.Need)?.Reason;
         return new(found.Dependency, isSeveral ? Need.Unknown : found.Need, reason, way) { When = isSeveral ? null : found.When, Route = found.Way[found.Way.Count - 1].Route };
     }
 }

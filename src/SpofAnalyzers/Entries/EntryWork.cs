@@ -61,7 +61,7 @@ internal sealed class EntryWork(ProgramCode code)
             return null;
         }
 
-        if (handler is SimpleNameSyntax && Declarations.Find(name, handler) is LocalFunctionStatementSyntax local)
+        if (handler is SimpleNameSyntax && code.Locals.Find(name, handler) is LocalFunctionStatementSyntax local)
         {
             return frame.Inner(local);
         }

@@ -68,7 +68,7 @@ internal sealed class ExpressionTypes(ProgramCode code)
     {
         PredefinedTypeSyntax predefined => code.Types.Read(predefined, frame.Arguments),
         SimpleNameSyntax name when !IsValue(name, frame) => code.Types.Read(name, frame.Arguments) is { } type
-            && (type.Declared is not null || type.Client is not null || type.Arguments.Count > 0) ? type : null,
+            && (type.Declared is not null || type.Client is not null || type.Arguments.Length > 0) ? type : null,
         MemberAccessExpressionSyntax { Name: var name, Expression: var space } when IsNamespace(space, frame) =>
             code.Types.Read(name, frame.Arguments) is { Declared: not null } type ? type : null,
         _ => null,
@@ -84,9 +84,9 @@ internal sealed class ExpressionTypes(ProgramCode code)
         type is not { Declared: null, Arguments: [.., var element] } ? null : element is { IsConcrete: false, Declared: not null, Key: null }
             ? element.WithKey(CodeType.Each) : element;
 
-    private static bool IsNamespace(ExpressionSyntax space, Frame frame) => space is IdentifierNameSyntax or MemberAccessExpressionSyntax
+    private bool IsNamespace(ExpressionSyntax space, Frame frame) => space is IdentifierNameSyntax or MemberAccessExpressionSyntax
         && FirstNameOf(space) is { } first && char.IsUpper(first.Identifier.ValueText[0])
-        && Declarations.Find(first.Identifier.ValueText, first) is null && frame.Owner?.Declared?.MembersNamed(first.Identifier.ValueText).Count is null or 0;
+        && code.Locals.Find(first.Identifier.ValueText, first) is null && frame.Owner?.Declared?.MembersNamed(first.Identifier.ValueText).Count is null or 0;
 
     private static IdentifierNameSyntax? FirstNameOf(ExpressionSyntax names) => names switch
     {
@@ -96,7 +96,7 @@ internal sealed class ExpressionTypes(ProgramCode code)
     };
 
     private bool IsValue(SimpleNameSyntax name, Frame frame) =>
-        Declarations.Find(name.Identifier.ValueText, name) is not null || OwnMember(name.Identifier.ValueText, frame) is not null;
+        code.Locals.Find(name.Identifier.ValueText, name) is not null || OwnMember(name.Identifier.ValueText, frame) is not null;
 
     private static CodeType? Self(Frame frame) => frame.This ?? frame.Owner;
 
@@ -145,7 +145,7 @@ internal sealed class ExpressionTypes(ProgramCode code)
             case InvocationExpressionSyntax call:
                 return new CallAnswers(code, frame).TypeOf(call);
             case SimpleNameSyntax name:
-                return Declarations.Find(name.Identifier.ValueText, name) is { } declaration ? Variable(declaration, frame) : OwnMember(name.Identifier.ValueText, frame);
+                return code.Locals.Find(name.Identifier.ValueText, name) is { } declaration ? Variable(declaration, frame) : OwnMember(name.Identifier.ValueText, frame);
             case MemberAccessExpressionSyntax access:
                 return Named(access.Expression, frame) is { } type ? MemberOf(type, access.Name.Identifier.ValueText, frame)
                     : TypeOf(access.Expression, frame) is { } value ? MemberOf(value, access.Name.Identifier.ValueText, frame) : null;
@@ -238,10 +238,10 @@ internal sealed class ExpressionTypes(ProgramCode code)
                         && declared is { Declared: null }
                             ? code.Services.Provide(type, frame.Owner).All.Select(p => p.Type?.Client).FirstOrDefault(c => c is not null) : null);
                     return declared?.Declared is null && client is not null ? declared?.WithClient(client)
-                        : declared is { IsConcrete: false, HasOpenClient: true } ? ResultOf(property, inside) ?? Assigned(type, owner, name, inside) ?? declared
+                        : declared is { IsConcrete: false, HasOpenClient: true } ? ResultOf(property, inside) ?? Assigned(owner, name, inside) ?? declared
                             : declared;
                 case FieldDeclarationSyntax field:
-                    return Assigned(type, owner, name, inside) ?? code.Types.Read(field.Declaration.Type, arguments);
+                    return Assigned(owner, name, inside) ?? code.Types.Read(field.Declaration.Type, arguments);
             }
         }
 
@@ -260,24 +260,29 @@ internal sealed class ExpressionTypes(ProgramCode code)
     }
 
     /// <summary>What a field or property is set to where that says more than its declaration: the parameter of a constructor with its key, a construction.</summary>
-    private CodeType? Assigned(CodeType type, CodeType owner, string name, Frame inside)
+    private CodeType? Assigned(CodeType owner, string name, Frame inside)
     {
         foreach (var part in owner.Declared!.Parts)
         {
-            var values = TreeNames.NamesInFile(part.SyntaxTree, code.CancellationToken).Assignments(name).Where(a => part.Span.Contains(a.Span)).Select(a => a.Right)
-                .Concat(part.Members.OfType<FieldDeclarationSyntax>().SelectMany(f => f.Declaration.Variables).Where(v => v.Identifier.ValueText == name)
-                    .Select(v => v.Initializer?.Value).OfType<ExpressionSyntax>());
-            foreach (var value in values)
+            foreach (var assignment in TreeNames.NamesInFile(part.SyntaxTree, code.CancellationToken).Assignments(name))
             {
-                if (TypeOf(value, inside.Inner(Declarations.MemberAround(value))) is { } found
-                    && (found.Key is not null || (found.Client is not null && !found.HasOpenClient) || found.IsConcrete || found.Name == "Type"))
+                if (part.Span.Contains(assignment.Span) && Telling(assignment.Right) is { } found)
                 {
                     return found;
                 }
             }
+
+            if (inside.Code is FieldDeclarationSyntax field && field.Parent == part
+                && field.Declaration.Variables.First(v => v.Identifier.ValueText == name).Initializer is { Value: var initial } && Telling(initial) is { } first)
+            {
+                return first;
+            }
         }
 
         return null;
+
+        CodeType? Telling(ExpressionSyntax value) => TypeOf(value, inside.Inner(Declarations.MemberAround(value))) is { } type
+            && (type.Key is not null || !type.HasOpenClient || type.IsConcrete || type.Name == "Type") ? type : null;
     }
 
     /// <summary>The key that an attribute asks for: <c>[FromKeyedServices("archive")]</c>.</summary>

@@ -92,7 +92,7 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame)
     /// <summary>True for a call that hands the error to code of ours: that makes an answer of it, or another error.</summary>
     private bool TellsOn(InvocationExpressionSyntax call, string? exception) =>
         !string.IsNullOrEmpty(exception) && call.ArgumentList.Arguments.Any(a => a.Expression is IdentifierNameSyntax { Identifier.ValueText: var name } && name == exception)
-        && code.Calls.Find(call, frame).Bodies.Count > 0;
+        && code.Calls.Find(call, frame).Bodies.Length > 0;
 
     /// <summary>True for an answer that holds the error: who gets it fails in its place.</summary>
     private static bool HandsOn(SyntaxNode node, string exception) =>

@@ -8,10 +8,8 @@ internal sealed class FastEndpoints(ProgramCode code, EntryWork work) : IEntrySo
     private static readonly string[] Verbs = ["Get", "Post", "Put", "Delete", "Patch", "Head"];
 
     public IEnumerable<Entry> Find() =>
-        from declared in code.Declared.All
-        where !declared.IsAbstract && !declared.IsInterface
-        let type = code.Types.Open(declared)
-        where code.Hierarchy.Supertypes(type).Any(t => t.Declared is null && Bases.Contains(t.Name))
+        from type in code.Hierarchy.ClassesBelowLibrary(Bases)
+        let declared = type.Declared!
         from configure in declared.MembersNamed("Configure")
         from call in configure.DescendantNodes().OfType<InvocationExpressionSyntax>()
         let verb = Verbs.FirstOrDefault(v => TreeNames.NameOf(call) == v)

@@ -19,12 +19,10 @@ internal sealed record Frame(
     /// <summary>The same code on an object of another class; null for static code.</summary>
     public Frame On(CodeType? self) => this with { This = self, _hash = 0 };
 
-    public static ImmutableDictionary<string, CodeType> TypeArgumentsOf(CodeType? type) =>
-        type?.Declared is not { } declared || type.Arguments.Count == 0 ? ImmutableDictionary<string, CodeType>.Empty
-        : declared.TypeParameters.Zip(type.Arguments, (name, argument) => new KeyValuePair<string, CodeType>(name, argument)).ToImmutableDictionary();
+    public static ImmutableDictionary<string, CodeType> TypeArgumentsOf(CodeType? type) => type?.ByParameter ?? ImmutableDictionary<string, CodeType>.Empty;
 
     public bool Equals(Frame? other) =>
-        ReferenceEquals(this, other) || (other is not null && other.Code == Code && other.This?.Id == This?.Id && AreSame(other.Arguments, Arguments) && AreSame(other.Given, Given));
+        ReferenceEquals(this, other) || (other is not null && other.Code == Code && Equals(other.This, This) && AreSame(other.Arguments, Arguments) && AreSame(other.Given, Given));
 
     public override int GetHashCode() => _hash != 0 ? _hash : _hash = Code.GetHashCode() ^ (This?.GetHashCode() ?? 0) ^ (HashOf(Arguments) * 3) ^ (HashOf(Given) * 5);
 

@@ -52,6 +52,6 @@ internal sealed class HealthFilter(InvocationExpressionSyntax page, ProgramCode 
 
     private string? TextOf(ExpressionSyntax text) => RouteText.TextOf(text, work.FrameOf(text), code);
 
-    private static ExpressionSyntax Written(ExpressionSyntax value) =>
-        value is IdentifierNameSyntax name ? Declarations.ValueOf(name.Identifier.ValueText, name) ?? value : value;
+    private ExpressionSyntax Written(ExpressionSyntax value) =>
+        value is IdentifierNameSyntax name ? code.Locals.ValueOf(name.Identifier.ValueText, name) ?? value : value;
 }

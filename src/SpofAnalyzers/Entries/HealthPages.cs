@@ -12,7 +12,7 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
         foreach (var call in HealthMappings.Names.SelectMany(code.Declared.CallsNamed).Where(c => c.ArgumentList.Arguments.Count > 0))
         {
             var frame = work.FrameOf(call);
-            var path = RouteText.TextOf(call.ArgumentList.Arguments[0].Expression, frame, code) ?? (code.Calls.Find(call, frame).Bodies.Count == 0 ? "{path}" : null);
+            var path = RouteText.TextOf(call.ArgumentList.Arguments[0].Expression, frame, code) ?? (code.Calls.Find(call, frame).Bodies.Length == 0 ? "{path}" : null);
             if (path is not null && new Reachability(code, frame).MayRun(call))
             {
                 var filter = new HealthFilter(call, code, work);
@@ -37,16 +37,16 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
         where new Reachability(code, work.FrameOf(call)).MayRun(call)
         select call;
 
-    private static bool IsLeftToSettings(InvocationExpressionSyntax check) =>
+    private bool IsLeftToSettings(InvocationExpressionSyntax check) =>
         HealthCheckCalls.OfIntegrations.Contains(TreeNames.NameOf(check)) && NamedSettings.Assigned(check.ArgumentList, Switch) is null;
 
     /// <summary>What is called on the result of a call, in one chain or on the variable that keeps it.</summary>
-    private static IEnumerable<InvocationExpressionSyntax> After(InvocationExpressionSyntax start)
+    private IEnumerable<InvocationExpressionSyntax> After(InvocationExpressionSyntax start)
     {
         var chain = start.Ancestors().TakeWhile(a => a is MemberAccessExpressionSyntax or InvocationExpressionSyntax).ToArray();
         var kept = chain.DefaultIfEmpty(start).Last().Parent is EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Identifier.ValueText: var name } variable }
             ? Declarations.MemberAround(variable).DescendantNodes().OfType<IdentifierNameSyntax>()
-                .Where(n => n.Identifier.ValueText == name && n.Parent is MemberAccessExpressionSyntax access && access.Expression == n && Declarations.Find(name, n) == variable)
+                .Where(n => n.Identifier.ValueText == name && n.Parent is MemberAccessExpressionSyntax access && access.Expression == n && code.Locals.Find(name, n) == variable)
             : [];
         return chain.Concat(kept.SelectMany(n => n.Ancestors().TakeWhile(a => a is MemberAccessExpressionSyntax or InvocationExpressionSyntax))).OfType<InvocationExpressionSyntax>();
     }

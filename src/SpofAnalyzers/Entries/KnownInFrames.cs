@@ -3,14 +3,23 @@ namespace SpofAnalyzers.Entries;
 /// <summary>What was found out about nodes, for each frame that they were looked at in.</summary>
 internal sealed class KnownInFrames<T>
 {
+    /// <summary>A larger table costs more to empty for each small body than a new one does.</summary>
+    private const int MostKept = 200;
+
     private readonly Dictionary<Frame, Dictionary<SyntaxNode, T>> _known = [];
     private (Frame? Frame, Dictionary<SyntaxNode, T>? Known) _last;
+    private Dictionary<SyntaxNode, T>? _spare;
 
     public Dictionary<SyntaxNode, T> In(Frame frame)
     {
         if (!ReferenceEquals(frame, _last.Frame))
         {
-            _last = (frame, _known.GetOrAdd(frame, static _ => []));
+            if (!_known.TryGetValue(frame, out var known))
+            {
+                (_known[frame], _spare) = (known = _spare ?? [], null);
+            }
+
+            _last = (frame, known);
         }
 
         return _last.Known!;
@@ -19,7 +28,12 @@ internal sealed class KnownInFrames<T>
     /// <summary>Few ask again about a body that has been read, and to keep its answers costs the collector more than to find them anew.</summary>
     public void Forget(Frame frame)
     {
-        _known.Remove(frame);
+        if (_known.TryGetValue(frame, out var known) && _known.Remove(frame) && known.Count < MostKept)
+        {
+            known.Clear();
+            _spare = known;
+        }
+
         _last = default;
     }
 }

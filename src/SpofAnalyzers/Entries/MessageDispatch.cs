@@ -4,8 +4,9 @@ namespace SpofAnalyzers.Entries;
 internal sealed class MessageDispatch(ProgramCode code)
 {
     private const string HandlerMethod = "Handle";
-    private readonly Dictionary<string, IReadOnlyList<CodeType>> _handlers = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, IReadOnlyList<CodeType>> _behaviours = new(StringComparer.Ordinal);
+    private readonly Dictionary<(CodeType Taken, string Handler), CodeType[]> _handlers = [];
+    private readonly Dictionary<CodeType, IReadOnlyList<CodeType>> _behaviours = [];
+    private readonly Dictionary<DeclaredType, (string Parameter, CodeType Wanted)[]> _constraints = [];
     private readonly Dictionary<DeclaredType, bool> _registered = [];
 
     public IEnumerable<Link> Read(InvocationExpressionSyntax call, Frame frame)
@@ -31,31 +32,24 @@ internal sealed class MessageDispatch(ProgramCode code)
     /// </summary>
     public IEnumerable<Link> OfEvent(CodeType made, SyntaxNode at) => PassingCalls.EventHandlers.SelectMany(i => HandlersOf(made, i)).SelectMany(h => Run(h, at));
 
-    private IReadOnlyList<CodeType> HandlersOf(CodeType message, string handler)
-    {
-        var key = handler + "|" + message.Id;
-        return _handlers.GetOrAdd(key, _ => [.. FindHandlers(message, handler)]);
-    }
+    private IEnumerable<CodeType> HandlersOf(CodeType message, string handler) => code.Declared.Extending(handler).Count == 0 ? []
+        : code.Hierarchy.Supertypes(message).SelectMany(taken => _handlers.GetOrAdd((taken, handler), HandlersTaking));
 
-    private IEnumerable<CodeType> FindHandlers(CodeType message, string handler) =>
-        from supertype in code.Hierarchy.Supertypes(message)
-        from type in code.Declared.Below(handler)
-        where !type.IsAbstract && !type.IsInterface
-        let closed = Closed(type, handler, supertype)
-        where closed is not null
-        select closed;
+    /// <summary>Those for just this type; many messages share their bases.</summary>
+    private CodeType[] HandlersTaking((CodeType Taken, string Handler) asked) =>
+        [.. code.Hierarchy.ClassesTaking(asked.Handler, asked.Taken).Select(type => Closed(type, asked.Handler, asked.Taken)).OfType<CodeType>()];
 
     /// <summary>The handlers of all messages that are of a type.</summary>
     private IEnumerable<CodeType> HandlersBelow(CodeType message, string handler) =>
-        from type in code.Declared.Below(handler)
-        where !type.IsAbstract && !type.IsInterface && !type.TypeParameters.Any()
+        from type in code.Declared.ClassesBelow(handler)
+        where type.Arity == 0
         let made = code.Types.Open(type)
         where code.Hierarchy.As(made, handler) is { Arguments: [var taken, ..] } && code.Hierarchy.Is(taken, message)
         select made;
 
     private CodeType? Closed(DeclaredType type, string handler, CodeType message)
     {
-        string[] parameters = [.. type.TypeParameters];
+        var parameters = type.TypeParameters;
         var open = code.Types.Open(type);
         return code.Hierarchy.As(open, handler) is { Arguments: [var taken, ..] } && TypeHierarchy.Closing(taken, message, parameters) is { } closing
             && MeetsConstraints(type, closing)
@@ -64,11 +58,11 @@ internal sealed class MessageDispatch(ProgramCode code)
     }
 
     private IReadOnlyList<CodeType> BehavioursAround(CodeType message) =>
-        _behaviours.GetOrAdd(message.Id, _ => [.. FindBehaviours(message)]);
+        _behaviours.GetOrAdd(message, _ => [.. FindBehaviours(message)]);
 
     private IEnumerable<CodeType> FindBehaviours(CodeType message) =>
-        from type in code.Declared.Below(PassingCalls.Behaviour)
-        where !type.IsAbstract && IsRegistered(type)
+        from type in code.Declared.ClassesBelow(PassingCalls.Behaviour)
+        where IsRegistered(type)
         let closed = Closed(type, PassingCalls.Behaviour, message)
         where closed is not null
         select closed;
@@ -85,14 +79,21 @@ internal sealed class MessageDispatch(ProgramCode code)
         return isNamed;
     }
 
-    private bool MeetsConstraints(DeclaredType type, Dictionary<string, CodeType> closing) => type.Parts.SelectMany(p => p.ConstraintClauses).All(clause =>
-        !closing.TryGetValue(clause.Name.Identifier.ValueText, out var argument)
-        || clause.Constraints.OfType<TypeConstraintSyntax>().All(c => Meets(argument, c.Type)));
+    private bool MeetsConstraints(DeclaredType type, Dictionary<string, CodeType> closing) =>
+        Array.TrueForAll(_constraints.GetOrAdd(type, ConstraintsOf), c => !closing.TryGetValue(c.Parameter, out var argument) || Meets(argument, c.Wanted));
+
+    private (string Parameter, CodeType Wanted)[] ConstraintsOf(DeclaredType type) =>
+    [
+        .. from clause in type.Parts.SelectMany(p => p.ConstraintClauses)
+           from constraint in clause.Constraints.OfType<TypeConstraintSyntax>()
+           let wanted = code.Types.Read(constraint.Type, ImmutableDictionary<string, CodeType>.Empty)
+           where wanted is { Name: not "notnull" }
+           select (clause.Name.Identifier.ValueText, wanted),
+    ];
 
     /// <summary>Each module of a monolith may have an <c>ICommand</c> of its own, so the name alone does not tell.</summary>
-    private bool Meets(CodeType argument, TypeSyntax constraint) =>
-        code.Types.Read(constraint, ImmutableDictionary<string, CodeType>.Empty) is not { Name: not "notnull" } wanted
-        || Array.Exists(code.Hierarchy.Supertypes(argument), s => s.Name == wanted.Name && (s.Declared == wanted.Declared || s.Declared is null || wanted.Declared is null));
+    private bool Meets(CodeType argument, CodeType wanted) =>
+        Array.Exists(code.Hierarchy.Supertypes(argument), s => s.Name == wanted.Name && (s.Declared == wanted.Declared || s.Declared is null || wanted.Declared is null));
 
     private IEnumerable<Link> Run(CodeType handler, SyntaxNode call)
     {

@@ -10,17 +10,23 @@ internal sealed class MethodSearch(ProgramCode code)
     /// <param name="isBase">True for <c>base.Call()</c>: the object stays the same.</param>
     public Frame? On(CodeType receiver, InvocationExpressionSyntax call, Frame from, bool isBase = false)
     {
-        var name = TreeNames.NameOf(call)!;
-        var possible = (isBase ? code.Hierarchy.Supertypes(receiver).Skip(1).SelectMany(t => t.Declared?.MembersNamed(name).Select(m => (Member: m, Owner: t)) ?? [])
-            : code.Hierarchy.Members(receiver, name))
-            .Where(m => m.Member is MethodDeclarationSyntax method && HasBody(method) && call.ArgumentList.Arguments.Count <= method.ParameterList.Parameters.Count + Rest(method)).ToArray();
+        var members = code.Hierarchy.Members(receiver, TreeNames.NameOf(call)!, isBase);
+        return members.Count == 0 ? null : Among(members, receiver, call, from);
+    }
+
+    private Frame? Among(List<(MemberDeclarationSyntax Member, CodeType Owner)> members, CodeType receiver, InvocationExpressionSyntax call, Frame from)
+    {
+        var count = call.ArgumentList.Arguments.Count;
+        var possible = members.FindAll(m => m.Member is MethodDeclarationSyntax method && HasBody(method) && count <= method.ParameterList.Parameters.Count + Rest(method));
+        if (possible.Count < 2)
+        {
+            return possible is [var (only, of)] ? Enter((MethodDeclarationSyntax)only, receiver, of, call, from) : null;
+        }
 
         // Where the interface alone gives a default, the class seems to want more.
-        var exact = Array.FindAll(possible, m => Takes(((MethodDeclarationSyntax)m.Member).ParameterList, call.ArgumentList.Arguments.Count));
-        possible = exact.Length > 0 ? exact : possible;
-        var (member, owner) = possible.Length > 1 ? possible.OrderByDescending(p => Likeness((MethodDeclarationSyntax)p.Member, call, p.Owner, from)).First()
-            : possible.FirstOrDefault();
-        return member is MethodDeclarationSyntax found ? Enter(found, receiver, owner, call, from) : null;
+        var exact = possible.FindAll(m => Takes(((MethodDeclarationSyntax)m.Member).ParameterList, count));
+        var (member, owner) = exact is [var one] ? one : (exact.Count > 0 ? exact : possible).OrderByDescending(p => Likeness((MethodDeclarationSyntax)p.Member, call, p.Owner, from)).First();
+        return Enter((MethodDeclarationSyntax)member, receiver, owner, call, from);
     }
 
     /// <summary>The extension method of ours that a call means; null where none has the name or takes such an object.</summary>
@@ -69,7 +75,7 @@ internal sealed class MethodSearch(ProgramCode code)
         return (method.TypeParameterList?.Parameters.Count ?? 0) == written || written == 0
             ? call.ArgumentList.Arguments.Zip(method.ParameterList.Parameters, (a, p) =>
                 code.Expressions.TypeOf(a.Expression, from) is not { } given || code.Types.Read(p.Type, arguments) is not { } taken ? 0
-                : given.Id == taken.Id ? 2
+                : given.Equals(taken) ? 2
                 : code.Hierarchy.Supertypes(given).Any(t => t.Name == taken.Name) ? 1
                 : -1).Sum()
             : -10;
@@ -79,7 +85,7 @@ internal sealed class MethodSearch(ProgramCode code)
         (CodeType? Type, bool Is) extended = default)
     {
         var closed = Frame.TypeArgumentsOf(owner);
-        string[] own = [.. method.TypeParameterList?.Parameters.Select(p => p.Identifier.ValueText) ?? []];
+        string[] own = method.TypeParameterList is { } generic ? [.. generic.Parameters.Select(p => p.Identifier.ValueText)] : [];
         var written = RegistrationReader.TypeArgumentsOf(call)?.Arguments ?? default;
         if (own.Length > 0 && written.Count == own.Length)
         {

@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Entries;
 /// <param name="Need">How much it is needed.</param>
 /// <param name="When">What a setting has to be for that; null where no setting has a say.</param>
 /// <param name="Way">The strongest way there, link by link.</param>
-internal sealed record FoundNeed(string Dependency, Need Need, SettingChoice? When, IReadOnlyList<Link> Way);
+internal sealed record FoundNeed(string Dependency, Need Need, SettingChoice? When, List<Link> Way);
 
 /// <summary>How much all work needs one dependency; of another program, one of its routes.</summary>
 internal sealed class NeedSpread
@@ -49,13 +49,20 @@ internal sealed class NeedSpread
     }
 
     /// <summary>What the work needs whatever the settings are, and where one of them, or several together, say that it needs more.</summary>
-    public IEnumerable<FoundNeed> NeedsOf(IReadOnlyList<Work> works)
+    public void AddNeedsOf(IReadOnlyList<Work> works, List<FoundNeed> found)
     {
-        if (_spreads is [var only])
+        if (_spreads is not [var only])
         {
-            return Strongest(works, null, only.Ways) is { } need ? [need] : [];
+            found.AddRange(NeedsBySettings(works));
         }
+        else if (Strongest(works, null, only.Ways) is { } need)
+        {
+            found.Add(need);
+        }
+    }
 
+    private IEnumerable<FoundNeed> NeedsBySettings(IReadOnlyList<Work> works)
+    {
         FoundNeed[] all = [.. _spreads.Select(s => Strongest(works, s.When, s.Ways)).OfType<FoundNeed>()];
         var chosen = Array.FindAll(all, n => n.When is not null && n.When != SettingChoice.Several);
 

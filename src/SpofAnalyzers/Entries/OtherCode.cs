@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Entries;
 /// Classes that a framework may find and start in ways that no other source of entries knows: components of Blazor, resolvers, filters, validators. What asks
 /// for them is not followed, so each stands for itself: <c>class Home</c>.
 /// </summary>
-internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own, ISet<DeclaredType> reached) : IEntrySource
+internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own, ISet<DeclaredType?> reached) : IEntrySource
 {
     /// <summary>Bases of what runs for no request, and of what other sources of entries know, with whether it is registered at all.</summary>
     private static readonly HashSet<string> Aside = new(PassingCalls.Consumers, StringComparer.Ordinal)
@@ -19,6 +19,8 @@ internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own,
         "IDisposable", "IAsyncDisposable", "IEnumerable", "IEquatable", "IComparable", "IComparer", "IEqualityComparer", "ICloneable",
     };
 
+    private readonly HashSet<SyntaxTree> _own = [.. own];
+
     public IEnumerable<Entry> Find()
     {
         HashSet<string?> handedOver =
@@ -28,8 +30,9 @@ internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own,
         ];
         return from declared in code.Declared.All
                where !declared.IsInterface && !declared.IsAbstract && !declared.IsStatic && !reached.Contains(declared)
+               where handedOver.Contains(declared.Name) || IsFound(declared)
                let type = code.Types.Open(declared)
-               where type.Client is null && (handedOver.Contains(declared.Name) || IsFound(type))
+               where type.Client is null
                select new Entry(EntryForm.Other, "class " + declared.Name, declared.Parts[0], [new Work(null, type), .. BodiesOf(type)]);
     }
 
@@ -37,11 +40,16 @@ internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own,
     /// True for a class of the program itself with a base, an interface or an attribute of a library: by these a framework knows its own. Of the libraries that
     /// it references, it may use a part.
     /// </summary>
-    private bool IsFound(CodeType type)
+    private bool IsFound(DeclaredType declared)
     {
-        var library = code.Hierarchy.Supertypes(type).Where(t => t.Declared is null && !Abilities.Contains(t.Name)).ToArray();
-        return type.Declared!.Parts.Any(p => own.Contains(p.SyntaxTree)) && !Array.Exists(library, t => Aside.Contains(t.Name))
-            && (library.Length > 0 || type.Declared.Attributes.Any(a => TreeNames.NameOf(a.Name) is { } name && code.Declared.Named(name + "Attribute").Count == 0));
+        if (!declared.Parts.Exists(p => _own.Contains(p.SyntaxTree)))
+        {
+            return false;
+        }
+
+        var library = Array.FindAll(code.Hierarchy.Supertypes(code.Types.Open(declared)), t => t.Declared is null && !Abilities.Contains(t.Name));
+        return !Array.Exists(library, t => Aside.Contains(t.Name))
+            && (library.Length > 0 || declared.Attributes.Any(a => TreeNames.NameOf(a.Name) is { } name && code.Declared.Named(name + "Attribute").Count == 0));
     }
 
     private static IEnumerable<Work> BodiesOf(CodeType type) =>

@@ -7,6 +7,7 @@ internal sealed class ProgramCode
     {
         CancellationToken = cancellationToken;
         Passed = [.. dependencies.SelectMany(d => d.Passes).Select(t => (t.Tree, t.Start))];
+        Locals = new Declarations(cancellationToken);
         Declared = new ProgramTypes(trees, cancellationToken);
         Clients = new DependencyClients(GenericSetup.Close(ConnectionClients.WithIdentities(dependencies, Declared), trees, cancellationToken));
         Types = new TypeReader(Declared, Clients);
@@ -21,6 +22,8 @@ internal sealed class ProgramCode
     public CancellationToken CancellationToken { get; }
 
     public ProgramTypes Declared { get; }
+
+    public Declarations Locals { get; }
 
     public DependencyClients Clients { get; }
 

@@ -3,12 +3,15 @@ namespace SpofAnalyzers.Entries;
 /// <summary>The types of all source that runs in one program, by name, by what they implement, and the extension methods among their members.</summary>
 internal sealed class ProgramTypes
 {
+    private static readonly List<DeclaredType> None = [];
+
     private readonly Dictionary<string, List<DeclaredType>> _byName = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<DeclaredType>> _byBase = new(StringComparer.Ordinal);
     private readonly Dictionary<string, IReadOnlyList<DeclaredType>> _below = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<MethodDeclarationSyntax>> _extensions = new(StringComparer.Ordinal);
 
     private readonly Dictionary<string, List<InvocationExpressionSyntax>> _calls = new(StringComparer.Ordinal);
+    private readonly Dictionary<TypeDeclarationSyntax, DeclaredType> _byPart = [];
     private readonly HashSet<string> _computed = new(StringComparer.Ordinal);
 
     public ProgramTypes(IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
@@ -19,9 +22,9 @@ internal sealed class ProgramTypes
         {
             cancellationToken.ThrowIfCancellationRequested();
             var names = TreeNames.NamesInFile(tree, cancellationToken);
-            foreach (var name in names.CallNames)
+            foreach (var calls in names.CallsByName)
             {
-                _calls.GetOrNew(name).AddRange(names.Calls(name));
+                _calls.GetOrNew(calls.Key).AddRange(calls.Value);
             }
 
             if (tree.GetRoot(cancellationToken) is CompilationUnitSyntax root)
@@ -30,7 +33,8 @@ internal sealed class ProgramTypes
             }
         }
 
-        foreach (var type in byFullName.Values)
+        All = [.. _byName.Values.SelectMany(t => t)];
+        foreach (var type in byFullName.Values.Where(t => t.Bases.Length > 0))
         {
             foreach (var name in type.Bases.Select(b => TreeNames.NameOf(b.Type)).OfType<string>().Distinct())
             {
@@ -41,34 +45,35 @@ internal sealed class ProgramTypes
 
     public IReadOnlyList<SyntaxTree> Trees { get; }
 
-    public IEnumerable<DeclaredType> All => _byName.Values.SelectMany(t => t);
+    public DeclaredType[] All { get; }
 
-    public IReadOnlyList<DeclaredType> Named(string name) => _byName.TryGetValue(name, out var types) ? types : [];
+    public List<DeclaredType> Named(string name) => _byName.TryGetValue(name, out var types) ? types : None;
 
     /// <summary>Types whose declaration writes that name after the colon.</summary>
-    public IReadOnlyList<DeclaredType> Extending(string name) => _byBase.TryGetValue(name, out var types) ? types : [];
+    public IReadOnlyList<DeclaredType> Extending(string name) => _byBase.TryGetValue(name, out var types) ? types : None;
 
-    /// <summary>The same with all that extend those in turn.</summary>
-    public IReadOnlyList<DeclaredType> Below(string name)
+    /// <summary>Of those, and of all that extend them in turn, the classes that can be made.</summary>
+    public IReadOnlyList<DeclaredType> ClassesBelow(string name)
     {
         if (!_below.TryGetValue(name, out var found))
         {
             var all = new List<DeclaredType>(Extending(name));
+            var seen = new HashSet<DeclaredType>(all);
             for (var i = 0; i < all.Count; i++)
             {
-                all.AddRange(Extending(all[i].Name).Where(t => !all.Contains(t)));
+                all.AddRange(Extending(all[i].Name).Where(seen.Add));
             }
 
-            _below.Add(name, found = all);
+            _below.Add(name, found = all.FindAll(t => !t.IsAbstract && !t.IsInterface));
         }
 
         return found;
     }
 
-    public IReadOnlyList<MethodDeclarationSyntax> ExtensionsNamed(string name) => _extensions.TryGetValue(name, out var methods) ? methods : [];
+    public IReadOnlyList<MethodDeclarationSyntax> ExtensionsNamed(string name) => _extensions.TryGetValue(name, out var methods) ? methods : Array.Empty<MethodDeclarationSyntax>();
 
     /// <summary>All calls of methods of that name, in the order of the files.</summary>
-    public IReadOnlyList<InvocationExpressionSyntax> CallsNamed(string name) => _calls.TryGetValue(name, out var calls) ? calls : [];
+    public IReadOnlyList<InvocationExpressionSyntax> CallsNamed(string name) => _calls.TryGetValue(name, out var calls) ? calls : Array.Empty<InvocationExpressionSyntax>();
 
     /// <summary>Names of all methods that are called.</summary>
     public IEnumerable<string> CallNames => _calls.Keys;
@@ -82,7 +87,7 @@ internal sealed class ProgramTypes
             || property.AccessorList?.Accessors.Any(a => a.IsKind(SyntaxKind.GetAccessorDeclaration) && (a.Body is not null || a.ExpressionBody is not null)) == true;
 
     /// <summary>The type that a declaration is a part of.</summary>
-    public DeclaredType? DeclaredBy(TypeDeclarationSyntax part) => Named(part.Identifier.ValueText).FirstOrDefault(t => t.Parts.Contains(part));
+    public DeclaredType? DeclaredBy(TypeDeclarationSyntax part) => _byPart.TryGetValue(part, out var type) ? type : null;
 
     /// <summary>Namespace of what stands at a node, with the types around it.</summary>
     public static string NamespaceAround(SyntaxNode node)
@@ -131,10 +136,11 @@ internal sealed class ProgramTypes
         if (!byFullName.TryGetValue(key, out var type))
         {
             byFullName.Add(key, type = made);
-            _byName.GetOrNew(type.Name).Add(type);
+            _byName.GetOrAdd(type.Name, static _ => new(1)).Add(type);
         }
 
         type.AddPart(part);
+        _byPart.Add(part, type);
         if (!part.Modifiers.Any(SyntaxKind.StaticKeyword))
         {
             return;

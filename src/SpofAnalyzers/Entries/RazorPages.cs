@@ -8,8 +8,7 @@ internal sealed class RazorPages(ProgramCode code, EntryWork work) : IEntrySourc
 
     public IEnumerable<Entry> Find()
     {
-        var pages = code.Declared.All.Where(t => !t.IsAbstract && !t.IsInterface).Select(t => (Type: code.Types.Open(t), Path: PathOf(t.Parts[0].SyntaxTree.FilePath)))
-            .Where(t => t.Path is not null).ToLookup(t => t.Path!, t => t.Type, StringComparer.Ordinal);
+        var pages = Array.FindAll(code.Declared.All, t => !t.IsAbstract && !t.IsInterface && PathOf(t) is not null).ToLookup(t => PathOf(t)!, code.Types.Open, StringComparer.Ordinal);
         return pages.SelectMany(p => OfPage(p.Key, [.. p.Where(t => IsMarkup(t.Declared!))], [.. p
             .Where(t => code.Hierarchy.Supertypes(t).Any(s => s.Name == "PageModel"))]));
     }
@@ -46,8 +45,9 @@ internal sealed class RazorPages(ProgramCode code, EntryWork work) : IEntrySourc
             : new Work(null, code.Types.Read(p.Type, Frame.TypeArgumentsOf(page)))).Where(w => w.Body is not null || w.Made is not null);
 
     /// <summary>The path of a page from the place of its file; null where it is in no folder of pages.</summary>
-    private static string? PathOf(string file)
+    private static string? PathOf(DeclaredType type)
     {
+        var file = type.Parts[0].SyntaxTree.FilePath;
         var normal = "/" + file.Replace('\\', '/');
         var at = normal.LastIndexOf(Folder, StringComparison.OrdinalIgnoreCase);
         if (at < 0)

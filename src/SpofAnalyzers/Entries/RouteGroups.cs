@@ -23,7 +23,7 @@ internal static class RouteGroups
                     target = parenthesized.Expression;
                     break;
                 case IdentifierNameSyntax name:
-                    target = Declarations.Find(name.Identifier.ValueText, name) switch
+                    target = code.Locals.Find(name.Identifier.ValueText, name) switch
                     {
                         VariableDeclaratorSyntax variable => variable.Initializer?.Value,
                         ParameterSyntax parameter => ArgumentOf(parameter, code),

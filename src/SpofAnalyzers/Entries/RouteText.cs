@@ -32,7 +32,7 @@ internal static class RouteText
             case BinaryExpressionSyntax sum:
                 return TextOf(sum.Left, frame, code, hops - 1) is { } left && TextOf(sum.Right, frame, code, hops - 1) is { } right ? left + right : null;
             case SimpleNameSyntax name:
-                return Declarations.ValueOf(name.Identifier.ValueText, name) is { } value
+                return code.Locals.ValueOf(name.Identifier.ValueText, name) is { } value
                     ? TextOf(value, frame, code, hops - 1)
                     : (frame.This ?? frame.Owner) is { } self ? OfMember(self, name.Identifier.ValueText, code, hops - 1) : null;
             case MemberAccessExpressionSyntax access when code.Expressions.Named(access.Expression, frame) is { } type:

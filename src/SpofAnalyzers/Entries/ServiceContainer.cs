@@ -8,7 +8,9 @@ internal sealed class ServiceContainer
 {
     private readonly ProgramCode _code;
     private ILookup<string, Registration>? _registrations;
-    private readonly Dictionary<string, ProvidedSet> _known = new(StringComparer.Ordinal);
+    private HashSet<DeclaredType?>? _decorators;
+    private readonly Dictionary<CodeType, Registration[]> _fitting = [];
+    private readonly Dictionary<(CodeType Service, int Wrapped), ProvidedSet> _known = [];
 
     public ServiceContainer(ProgramCode code) => _code = code;
 
@@ -20,6 +22,9 @@ internal sealed class ServiceContainer
     /// <summary>True where some line registers the class, closed over whatever types.</summary>
     public bool KnowsAny(CodeType type) => Registrations[type.Name].Any(r => r.Service!.Declared == type.Declared);
 
+    /// <summary>True for a class that is handed what it wraps, and not what others are.</summary>
+    public bool IsDecorator(DeclaredType type) => (_decorators ??= [.. Registrations.SelectMany(r => r).Where(r => r.Wraps).Select(r => r.Made?.Declared)]).Contains(type);
+
     /// <param name="service">What is asked for; with its key where it has one.</param>
     /// <param name="asker">The class that is handed the service: a decorator gets what it wraps.</param>
     public ProvidedSet Provide(CodeType service, CodeType? asker)
@@ -29,9 +34,14 @@ internal sealed class ServiceContainer
             return ProvideAll(new CodeType(service.Name, service.Arguments, service.Declared));
         }
 
-        var registered = Registrations[service.Name].Where(r => Fits(r, service)).ToArray();
+        if (!_fitting.TryGetValue(service, out var registered))
+        {
+            registered = [.. Registrations[service.Name].Where(r => Fits(r, service))];
+            _fitting[service] = registered;
+        }
+
         var wrapped = asker is null ? -1 : Array.FindLastIndex(registered, r => r.Wraps && r.Made?.Declared is { } made && made == asker.Declared);
-        var key = service.Id + (wrapped < 0 ? "" : "|" + wrapped);
+        var key = (service, wrapped);
         if (!_known.TryGetValue(key, out var found))
         {
             _known[key] = ProvidedSet.None; // What asks for itself while it is looked up gets nothing.
@@ -72,12 +82,12 @@ internal sealed class ServiceContainer
     private IReadOnlyList<Provided> Implementing(CodeType service)
     {
         var all = _code.Hierarchy.Implementers(service);
-        var inner = all.Where(t => !ServiceMaking.ParametersOf(t, _code).Any(p => p.Id == service.Id)).ToArray();
+        var inner = all.Where(t => !ServiceMaking.ParametersOf(t, _code).Contains(service)).ToArray();
         return [.. (inner.Length > 0 ? inner : all).Select(t => new Provided(t, null, false))];
     }
 
     /// <summary>True for <c>typeof(IHandler&lt;&gt;)</c>, which stands for each of them.</summary>
-    private static bool IsForAll(Registration registration, CodeType service) => registration.Service!.Arguments.Count == 0 && service.Arguments.Count > 0;
+    private static bool IsForAll(Registration registration, CodeType service) => registration.Service!.Arguments.Length == 0 && service.Arguments.Length > 0;
 
     private static bool Fits(Registration registration, CodeType service) =>
         registration.Key == service.Key && TypeHierarchy.Closing(registration.Service!, service, []) is not null;
@@ -103,8 +113,8 @@ internal sealed class ServiceContainer
         }
 
         var made = registration.Made!;
-        var closed = made is { Declared: { } declared, Arguments.Count: 0 }
-            && declared.TypeParameters.Any() ? _code.Hierarchy.ClosedAs(declared, service.WithKey(null)) ?? made : made;
+        var closed = made is { Declared: { } declared, Arguments.Length: 0 }
+            && declared.Arity > 0 ? _code.Hierarchy.ClosedAs(declared, service.WithKey(null)) ?? made : made;
         return [new(closed, null, registration.IsSingleton) { When = when }];
     }
 
@@ -115,6 +125,7 @@ internal sealed class ServiceContainer
         _registrations = read.Where(r => r.Service is not null).ToLookup(r => r.Service!.Name, StringComparer.Ordinal);
         var work = new EntryWork(_code);
         _registrations = read.Where(r => !r.IsConditional || new Reachability(_code, work.FrameOf(r.At)).MayRun(r.At)).Select(Typed).Where(r => r.Service is not null).ToLookup(r => r.Service!.Name, StringComparer.Ordinal);
+        _fitting.Clear();
         _known.Clear();
         return _registrations;
     }

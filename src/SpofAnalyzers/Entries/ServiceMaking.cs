@@ -28,9 +28,10 @@ internal sealed class ServiceMaking(ProgramCode code)
                     yield return new Link(new Work(body), null, need, reason, body.Code) { When = one.When };
                 }
 
+                var decorator = code.Services.IsDecorator(declared) ? code.Types.Open(declared) : null;
                 foreach (var handed in ParametersOf(type, code))
                 {
-                    yield return new Link(new Work(null, handed, code.Types.Open(declared)), null, need, reason, declared.Parts[0]) { When = one.When };
+                    yield return new Link(new Work(null, handed, decorator), null, need, reason, declared.Parts[0]) { When = one.When };
                 }
             }
         }

@@ -13,10 +13,10 @@ internal sealed class SettingChoices(ProgramCode code)
     /// <summary>What a setting has to be for a node to be reached inside of its frame; null where no setting has a say.</summary>
     public SettingChoice? Around(SyntaxNode node, Frame frame)
     {
-        var choices = new List<SettingChoice>();
+        SettingChoice? all = null;
         for (SyntaxNode below = node, at = node.Parent!; below != frame.Code && at is not null and not TypeDeclarationSyntax; below = at, at = at.Parent!)
         {
-            choices.AddRange(at switch
+            var choices = at switch
             {
                 IfStatementSyntax choice when below == choice.Statement && !Throws(choice.Else?.Statement) => Needed(choice.Condition, true, frame),
                 ElseClauseSyntax { Parent: IfStatementSyntax choice } when !Throws(choice.Statement) => Needed(choice.Condition, false, frame),
@@ -25,14 +25,18 @@ internal sealed class SettingChoices(ProgramCode code)
                 BinaryExpressionSyntax { RawKind: (int)SyntaxKind.LogicalAndExpression } both when below == both.Right => Needed(both.Left, true, frame),
                 SwitchSectionSyntax { Parent: SwitchStatementSyntax choice } section => InSection(choice, section, frame),
                 SwitchExpressionArmSyntax { Parent: SwitchExpressionSyntax choice } arm when below == arm.Expression => InArm(choice, arm, frame),
-                BlockSyntax block => block.Statements.TakeWhile(s => s != below).OfType<IfStatementSyntax>()
-                    .Where(s => s.Else is null && Reachability.EndsWell(s.Statement)).SelectMany(s => Needed(s.Condition, false, frame)),
-                _ => [],
-            });
+                BlockSyntax block when block.Statements.Any(SyntaxKind.IfStatement) => BehindGuards(block, below, frame),
+                _ => null,
+            };
+            all = choices is null ? all : choices.Aggregate(all, static (a, b) => a?.And(b) ?? b);
         }
 
-        return choices.Count == 0 ? null : choices.Aggregate((a, b) => a.And(b));
+        return all;
     }
+
+    private IEnumerable<SettingChoice> BehindGuards(BlockSyntax block, SyntaxNode statement, Frame frame) =>
+        block.Statements.TakeWhile(s => s != statement).OfType<IfStatementSyntax>()
+            .Where(s => s.Else is null && Reachability.EndsWell(s.Statement)).SelectMany(s => Needed(s.Condition, false, frame));
 
     /// <summary>True where the other way is an error: a setting that has to be there chooses nothing.</summary>
     private static bool Throws(StatementSyntax? other) => other is ThrowStatementSyntax or BlockSyntax { Statements: [.., ThrowStatementSyntax] };

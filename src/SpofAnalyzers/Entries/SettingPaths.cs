@@ -43,9 +43,9 @@ internal sealed class SettingPaths(ProgramCode code)
                 return Below(element.Expression, key, frame, hops);
             case InvocationExpressionSyntax call:
                 return OfCall(call, frame, hops);
-            case IdentifierNameSyntax { Identifier.ValueText: var name } when Declarations.ValueOf(name, expression) is { } value:
+            case IdentifierNameSyntax { Identifier.ValueText: var name } when code.Locals.ValueOf(name, expression) is { } value:
                 return (PathOf(value, frame, hops - 1) ?? OfType(expression, frame)) is { } path && !IsChanged(name, Declarations.MemberAround(expression)) ? path : null;
-            case IdentifierNameSyntax { Identifier.ValueText: var name } when Declarations.Find(name, expression) is null && frame.Owner is { Declared: { } owner }:
+            case IdentifierNameSyntax { Identifier.ValueText: var name } when code.Locals.Find(name, expression) is null && frame.Owner is { Declared: { } owner }:
                 return (SectionOf(owner) is { } own && IsSetting(owner, name) ? ConfigurationReads.Join(own, name) : null)
                     ?? OfType(expression, frame) ?? PathOf(KeptAs(owner, name), frame, hops - 1);
             case MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Configuration" }:

@@ -6,23 +6,31 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
     /// <summary>More than people write; types that extend each other in a circle must end.</summary>
     private const int MaxSupertypes = 200;
 
+    private const string AnyArgument = "";
+
     private static readonly List<(MemberDeclarationSyntax, CodeType)> NoMembers = [];
 
     private readonly Dictionary<CodeType, CodeType[]> _supertypes = [];
-    private readonly Dictionary<string, IReadOnlyList<CodeType>> _implementers = new(StringComparer.Ordinal);
+    private readonly Dictionary<CodeType, IReadOnlyList<CodeType>> _implementers = [];
+    private readonly Dictionary<string, ILookup<string, int>> _byFirstArgument = new(StringComparer.Ordinal);
 
     /// <summary>The type itself and all that it extends or implements, nearest first; of a library's type only the name.</summary>
     public CodeType[] Supertypes(CodeType type)
     {
+        if (type.Declared is not { Bases.Length: > 0 })
+        {
+            return [type];
+        }
+
         if (!_supertypes.TryGetValue(type, out var found))
         {
             var all = new List<CodeType> { type };
             for (var i = 0; i < all.Count && all.Count < MaxSupertypes; i++)
             {
                 var arguments = Frame.TypeArgumentsOf(all[i]);
-                foreach (var parent in (all[i].Declared?.Bases ?? []).Select(b => types.Read(b.Type, arguments)))
+                foreach (var written in all[i].Declared?.Bases ?? [])
                 {
-                    if (parent is not null && !all.Contains(parent))
+                    if (types.Read(written.Type, arguments) is { } parent && !all.Contains(parent))
                     {
                         all.Add(parent);
                     }
@@ -36,48 +44,53 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
     }
 
     /// <summary>What the type is where a library or an interface of that name is asked for; null where it is none.</summary>
-    public CodeType? As(CodeType type, string name) => Supertypes(type).FirstOrDefault(t => t.Name == name);
+    public CodeType? As(CodeType type, string name) => Array.Find(Supertypes(type), t => t.Name == name);
 
     public bool Is(CodeType type, CodeType other) =>
-        Supertypes(type).Any(t => t.Name == other.Name && (t.Id == other.Id || (t.Declared == other.Declared && Closing(t, other, []) is not null)));
+        Array.Exists(Supertypes(type), t => t.Name == other.Name && (t.Equals(other) || (t.Declared == other.Declared && Closing(t, other, []) is not null)));
 
     /// <summary>The classes that can be made and stand for a type, in a fixed order.</summary>
     public IReadOnlyList<CodeType> Implementers(CodeType service)
     {
-        if (!_implementers.TryGetValue(service.Id, out var found))
+        if (!_implementers.TryGetValue(service, out var found))
         {
-            var made = new List<CodeType>();
-            var seen = new HashSet<DeclaredType>();
-            var open = new Queue<DeclaredType>(program.Extending(service.Name));
-            while (open.Count > 0)
-            {
-                var type = open.Dequeue();
-                if (!seen.Add(type))
-                {
-                    continue;
-                }
-
-                foreach (var below in program.Extending(type.Name))
-                {
-                    open.Enqueue(below);
-                }
-
-                if (!type.IsInterface && !type.IsAbstract && ClosedAs(type, service) is { } closed)
-                {
-                    made.Add(closed);
-                }
-            }
-
-            _implementers[service.Id] = found = [.. made.OrderBy(m => m.Id, StringComparer.Ordinal)];
+            var possible = service.Arguments is [var first, ..] ? ClassesTaking(service.Name, first) : program.ClassesBelow(service.Name);
+            _implementers[service] = found = [.. possible.Select(type => ClosedAs(type, service)).OfType<CodeType>().OrderBy(m => m.Declared!.FullName, StringComparer.Ordinal)];
         }
 
         return found;
     }
 
+    /// <summary>The classes that can be made and extend a type of a library, by one of its names.</summary>
+    public IEnumerable<CodeType> ClassesBelowLibrary(params string[] names) =>
+        names.SelectMany(program.ClassesBelow).Distinct().Select(types.Open).Where(type => Array.Exists(Supertypes(type), t => t.Declared is null && names.Contains(t.Name)));
+
+    /// <summary>
+    /// Of the classes below a generic type those that may have this as its first argument. To try each handler for each message would cost their product.
+    /// </summary>
+    public IEnumerable<DeclaredType> ClassesTaking(string name, CodeType first)
+    {
+        var all = program.ClassesBelow(name);
+        if (all.Count == 0)
+        {
+            return all;
+        }
+
+        if (!_byFirstArgument.TryGetValue(name, out var index))
+        {
+            _byFirstArgument[name] = index = all
+                .SelectMany((type, i) => Supertypes(types.Open(type)).Where(t => t.Name == name)
+                    .Select(t => (Taken: t.Arguments is [var taken, ..] && !type.TypeParameters.Contains(taken.Name) ? taken.Name : AnyArgument, Place: i)))
+                .ToLookup(t => t.Taken, t => t.Place, StringComparer.Ordinal);
+        }
+
+        return index[first.Name].Union(index[AnyArgument]).OrderBy(i => i).Select(i => all[i]);
+    }
+
     /// <summary>The class with the type arguments by which it is a given type; null where it is not.</summary>
     public CodeType? ClosedAs(DeclaredType type, CodeType service)
     {
-        string[] parameters = [.. type.TypeParameters];
+        var parameters = type.TypeParameters;
         var open = types.Open(type);
         foreach (var parent in Supertypes(open))
         {
@@ -99,7 +112,7 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
 
         bool Fits(CodeType a, CodeType b)
         {
-            if (a.Declared is null && a.Arguments.Count == 0 && parameters.Contains(a.Name))
+            if (a.Declared is null && a.Arguments.Length == 0 && parameters.Contains(a.Name))
             {
                 if (found.TryGetValue(a.Name, out var before))
                 {
@@ -111,21 +124,21 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
             }
 
             return a.Name == b.Name && a.Declared == b.Declared
-                && (a.Arguments.Count == b.Arguments.Count ? a.Arguments.Zip(b.Arguments, Fits).All(f => f) : a.Arguments.Count == 0 || b.Arguments.Count == 0);
+                && (a.Arguments.Length == b.Arguments.Length ? a.Arguments.Zip(b.Arguments, Fits).All(f => f) : a.Arguments.Length == 0 || b.Arguments.Length == 0);
         }
     }
 
     /// <summary>The members of that name that an object of the type has, nearest first, each with the closed type that declares it.</summary>
-    public IReadOnlyList<(MemberDeclarationSyntax Member, CodeType Owner)> Members(CodeType type, string name)
+    public List<(MemberDeclarationSyntax Member, CodeType Owner)> Members(CodeType type, string name, bool inheritedOnly = false)
     {
         List<(MemberDeclarationSyntax, CodeType)>? found = null;
         foreach (var owner in Supertypes(type))
         {
-            if (owner.Declared?.MembersNamed(name) is { Count: > 0 } members)
+            if (!(inheritedOnly && owner.Equals(type)) && owner.Declared?.MembersNamed(name) is { Count: > 0 } members)
             {
                 foreach (var member in members)
                 {
-                    (found ??= []).Add((member, owner));
+                    (found ??= new(members.Count)).Add((member, owner));
                 }
             }
         }

@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Entries;
 /// <param name="clients">Tells which types ask a dependency.</param>
 internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
 {
-    private readonly Dictionary<SyntaxTree, HashSet<string>> _imports = [];
+    private readonly Dictionary<SyntaxTree, List<string>> _imports = [];
     private readonly Dictionary<NameAt, DeclaredType?> _found = [];
     private readonly Dictionary<DeclaredType, CodeType> _open = [];
     private readonly Lazy<HashSet<string>> _everywhere = new(() => [.. types.Trees.SelectMany(t => Usings(t, isGlobal: true))]);
@@ -17,7 +17,7 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
     {
         switch (syntax)
         {
-            case null or IdentifierNameSyntax { IsVar: true } or IdentifierNameSyntax { Identifier.ValueText: "dynamic" } or PredefinedTypeSyntax { Keyword.ValueText: "object" }:
+            case null or IdentifierNameSyntax { Identifier.Text: "var" or "dynamic" } or PredefinedTypeSyntax { Keyword.ValueText: "object" }:
                 return null;
             case NullableTypeSyntax nullable:
                 return Read(nullable.ElementType, arguments);
@@ -34,7 +34,7 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
             case AliasQualifiedNameSyntax { Name: var name }:
                 return Read(name, arguments);
             case GenericNameSyntax generic:
-                return Closed(generic.Identifier.ValueText, generic.TypeArgumentList.Arguments, generic, arguments);
+                return Closed(generic.Identifier.ValueText, [.. generic.TypeArgumentList.Arguments], generic, arguments);
             case IdentifierNameSyntax identifier:
                 return arguments.TryGetValue(identifier.Identifier.ValueText, out var given) ? given : Named(identifier.Identifier.ValueText, [], 0, identifier);
             default:
@@ -47,7 +47,7 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
 
     private CodeType OpenAnew(DeclaredType declared)
     {
-        var type = new CodeType(declared.Name, [.. declared.TypeParameters.Select(p => new CodeType(p))], declared);
+        var type = new CodeType(declared.Name, Array.ConvertAll(declared.TypeParameters, p => new CodeType(p)), declared);
         return type.WithClient(clients.DependencyOf(type, declared.Parts[0]));
     }
 
@@ -85,9 +85,9 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
         return found;
     }
 
-    private DeclaredType? Nearest(IReadOnlyList<DeclaredType> named, int arity, SyntaxNode scope, string qualifier)
+    private DeclaredType? Nearest(List<DeclaredType> named, int arity, SyntaxNode scope, string qualifier)
     {
-        var candidates = named.Where(c => c.Arity == arity).ToArray();
+        var candidates = named.FindAll(c => c.Arity == arity).ToArray();
         if (candidates.Length == 0)
         {
             return null;
@@ -115,40 +115,46 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
     {
         if (!_imports.TryGetValue(tree, out var imports))
         {
-            _imports.Add(tree, imports = [.. Usings(tree, isGlobal: false)]);
+            _imports.Add(tree, imports = Usings(tree, isGlobal: false));
         }
 
         return imports.Contains(space) || _everywhere.Value.Contains(space);
     }
 
-    private static IEnumerable<string> Usings(SyntaxTree tree, bool isGlobal)
+    /// <summary>Namespaces as they are written, and as they may be meant inside of another one.</summary>
+    private static List<string> Usings(SyntaxTree tree, bool isGlobal)
     {
-        if (tree.GetRoot() is not CompilationUnitSyntax root)
+        var names = new List<string>();
+        if (tree.GetRoot() is CompilationUnitSyntax root)
         {
-            return [];
+            Include(root.Usings);
+            foreach (var member in root.Members)
+            {
+                Include(member is BaseNamespaceDeclarationSyntax space ? space.Usings : default);
+            }
         }
 
-        return root.Usings.Concat(root.Members.OfType<BaseNamespaceDeclarationSyntax>().SelectMany(n => n.Usings))
-            .Where(u => u.Alias is null && u.GlobalKeyword.IsKind(SyntaxKind.GlobalKeyword) == isGlobal)
-            .SelectMany(InSight);
-    }
+        return names;
 
-    /// <summary>A namespace as it is written, and as it may be meant inside of another one.</summary>
-    private static IEnumerable<string> InSight(UsingDirectiveSyntax import)
-    {
-        var name = import.Name?.ToString() ?? "";
-        yield return name;
-        var around = ProgramTypes.NamespaceAround(import);
-        while (around.Length > 0)
+        void Include(SyntaxList<UsingDirectiveSyntax> imports)
         {
-            yield return around + "." + name;
-            around = around.Substring(0, Math.Max(0, around.LastIndexOf('.')));
+            foreach (var import in imports)
+            {
+                if (import.Alias is null && import.GlobalKeyword.IsKind(SyntaxKind.GlobalKeyword) == isGlobal && import.Name?.ToString() is { } name)
+                {
+                    names.Add(name);
+                    for (var around = ProgramTypes.NamespaceAround(import); around.Length > 0; around = around.Substring(0, Math.Max(0, around.LastIndexOf('.'))))
+                    {
+                        names.Add(around + "." + name);
+                    }
+                }
+            }
         }
     }
 
     // typeof(IHandler<>) leaves them open.
-    private CodeType Closed(string name, IReadOnlyList<TypeSyntax> written, SyntaxNode at, ImmutableDictionary<string, CodeType> arguments) =>
-        Named(name, [.. written.Where(a => a is not OmittedTypeArgumentSyntax).Select(a => Read(a, arguments) ?? new CodeType("?"))], written.Count, at);
+    private CodeType Closed(string name, TypeSyntax[] written, SyntaxNode at, ImmutableDictionary<string, CodeType> arguments) =>
+        Named(name, written is [OmittedTypeArgumentSyntax, ..] ? [] : Array.ConvertAll(written, a => Read(a, arguments) ?? new CodeType("?")), written.Length, at);
 
     private CodeType Named(string name, CodeType[] arguments, int arity, SyntaxNode at)
     {

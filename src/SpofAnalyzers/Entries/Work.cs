@@ -3,10 +3,10 @@ namespace SpofAnalyzers.Entries;
 /// <summary>Something that runs: a body of code, or the making of a service with all that it is handed.</summary>
 /// <param name="Body">The code; null for the making of a service.</param>
 /// <param name="Made">The service that the container makes; null for code.</param>
-/// <param name="Asker">The class that is handed the service; what it is closed over does not count.</param>
+/// <param name="Asker">The decorator that is handed the service, whatever it is closed over; all other classes get the same.</param>
 internal sealed record Work(Frame? Body, CodeType? Made = null, CodeType? Asker = null)
 {
-    public bool Equals(Work? other) => other is not null && (Body?.Equals(other.Body) ?? other.Body is null) && Made?.Id == other.Made?.Id && Asker?.Id == other.Asker?.Id;
+    public bool Equals(Work? other) => other is not null && Body == other.Body && Equals(Made, other.Made) && Equals(Asker, other.Asker);
 
     public override int GetHashCode() => Body?.GetHashCode() ?? ((Made?.GetHashCode() ?? 0) * 3) ^ (Asker?.GetHashCode() ?? 0);
 }

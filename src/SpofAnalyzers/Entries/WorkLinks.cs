@@ -18,8 +18,7 @@ internal sealed class WorkLinks(ProgramCode code)
         var links = new List<Link>();
         var held = default(Dictionary<string, SyntaxNode>);
         var file = TreeNames.NamesInFile(frame.Code.SyntaxTree, code.CancellationToken);
-        var end = file.IndexAt(frame.Code.FullSpan.End);
-        for (var i = frame.Code.Parent is null ? 0 : Array.IndexOf(file.Nodes, frame.Code, file.IndexAt(frame.Code.FullSpan.Start)) + 1; i < end; i++)
+        for (var (i, end) = file.IndexesInside(frame.Code); i < end; i++)
         {
             var node = file.Nodes[i];
             if (node is IdentifierNameSyntax value && IsUsed(value, frame) && code.Expressions.TypeOf(value, frame)?.Client is { } own)
@@ -61,7 +60,7 @@ internal sealed class WorkLinks(ProgramCode code)
         InvocationExpressionSyntax call => OfCall(call, frame),
         IdentifierNameSyntax name => OfProperty(name, frame),
         ArgumentSyntax { Expression: IdentifierNameSyntax handed } => OfMethodGroup(handed, frame),
-        BaseObjectCreationExpressionSyntax creation => [.. OfCreation(creation, frame)],
+        ObjectCreationExpressionSyntax or ImplicitObjectCreationExpressionSyntax => OfCreation((BaseObjectCreationExpressionSyntax)node, frame),
         ForEachStatementSyntax loop when code.Expressions.TypeOf(loop.Expression, frame)?.Client is { } client => Asked(client, loop.Expression),
         _ => null,
     };
@@ -86,8 +85,8 @@ internal sealed class WorkLinks(ProgramCode code)
     {
         MemberAccessExpressionSyntax { Name: var name } when name == value => false,
         ParameterSyntax or VariableDeclarationSyntax or ObjectCreationExpressionSyntax or MethodDeclarationSyntax => false,
-        MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax call } => code.Calls.Find(call, frame).Bodies.Count == 0,
-        ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } => code.Calls.Find(call, frame).Bodies.Count == 0,
+        MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax call } => code.Calls.Find(call, frame).Bodies.Length == 0,
+        ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } => code.Calls.Find(call, frame).Bodies.Length == 0,
         ArgumentSyntax { Parent.Parent: BaseObjectCreationExpressionSyntax creation } => code.Types.Read(TreeNames.TypeOf(creation), frame.Arguments)?.Declared is null,
         AssignmentExpressionSyntax or EqualsValueClauseSyntax or BinaryExpressionSyntax or NameColonSyntax or NameEqualsSyntax or TypeSyntax or IsPatternExpressionSyntax => false,
         _ => true,
@@ -98,7 +97,7 @@ internal sealed class WorkLinks(ProgramCode code)
     {
         TypeDeclarationSyntax or LocalFunctionStatementSyntax or AttributeListSyntax => true,
         AnonymousFunctionExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } } =>
-            PassingCalls.KeepsFunctions(TreeNames.NameOf(call) ?? "") && code.Calls.Find(call, frame).Bodies.Count == 0,
+            PassingCalls.KeepsFunctions(TreeNames.NameOf(call) ?? "") && code.Calls.Find(call, frame).Bodies.Length == 0,
         AnonymousFunctionExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: BaseObjectCreationExpressionSyntax creation } } =>
             TreeNames.TypeOf(creation) is { } type && TreeNames.NameOf(type) == "Lazy",
         AnonymousFunctionExpressionSyntax { Parent: AssignmentExpressionSyntax } => true,
@@ -107,15 +106,14 @@ internal sealed class WorkLinks(ProgramCode code)
 
     private Link[] OfCall(InvocationExpressionSyntax call, Frame frame)
     {
-        var known = code.Clients.AskedBy(call);
-        if (known.Count > 0)
+        if (code.Clients.AskedBy(call) is { } known)
         {
             return [.. known.SelectMany(id => Asked(id, call))];
         }
 
         var name = TreeNames.NameOf(call) ?? "Invoke";
         var target = code.Calls.Find(call, frame);
-        if (target.Bodies.Count > 0)
+        if (target.Bodies.Length > 0)
         {
             return Into(target, call);
         }
@@ -137,11 +135,8 @@ internal sealed class WorkLinks(ProgramCode code)
             : [];
     }
 
-    private static Link[] Into(CallTarget target, InvocationExpressionSyntax call) =>
-    [
-        .. target.Bodies.Select(b =>
-            new Link(new Work(b.Body), null, target.IsOpen ? Need.Unknown : Need.Hard, target.IsOpen ? "nothing that was read tells which class does it" : null, call) { When = b.When }),
-    ];
+    private static Link[] Into(CallTarget target, InvocationExpressionSyntax call) => Array.ConvertAll(target.Bodies, b =>
+        new Link(new Work(b.Body), null, target.IsOpen ? Need.Unknown : Need.Hard, target.IsOpen ? "nothing that was read tells which class does it" : null, call) { When = b.When });
 
     private static Link[] LinksTo(string[] ids, Need need, string? reason, SyntaxNode at) => Array.ConvertAll(ids, id => new Link(null, id, need, reason, at));
 
@@ -167,7 +162,7 @@ internal sealed class WorkLinks(ProgramCode code)
             return client.Split('|');
         }
 
-        var isFound = start.Parent is MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax first } && code.Calls.Find(first, frame).Bodies.Count > 0;
+        var isFound = start.Parent is MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax first } && code.Calls.Find(first, frame).Bodies.Length > 0;
         return type?.Declared is null || isFound ? [] : code.Services.Provide(type, frame.Owner).All.Select(p => p.Type).OfType<CodeType>().Where(t => t.Declared is not null)
             .SelectMany(t => ServiceMaking.ParametersOf(t, code)).SelectMany(p => p.Client?.Split('|') ?? []).Distinct().ToArray();
     }
@@ -204,21 +199,21 @@ internal sealed class WorkLinks(ProgramCode code)
         }
     }
 
-    private IEnumerable<Link> OfCreation(BaseObjectCreationExpressionSyntax creation, Frame frame) =>
+    private Link[] OfCreation(BaseObjectCreationExpressionSyntax creation, Frame frame) =>
         code.Types.Read(TreeNames.TypeOf(creation), frame.Arguments) is { Declared: not null } made
-            ? _making.Bodies(made).Select(b => new Link(new Work(b), null, Need.Hard, null, creation)).Concat(_messages.OfEvent(made, creation))
+            ? [.. _making.Bodies(made).Select(b => new Link(new Work(b), null, Need.Hard, null, creation)), .. _messages.OfEvent(made, creation)]
             : [];
 
     /// <summary>A method of ours that is handed to a call runs with it, unless the call only keeps it.</summary>
     private Link[] OfMethodGroup(IdentifierNameSyntax name, Frame frame) =>
         (frame.This ?? frame.Owner) is { } self && code.Hierarchy.Members(self, name.Identifier.ValueText) is [(MethodDeclarationSyntax method, var owner), ..]
-            && Declarations.Find(name.Identifier.ValueText, name) is null
+            && code.Locals.Find(name.Identifier.ValueText, name) is null
             && name.Parent?.Parent?.Parent is InvocationExpressionSyntax call && !PassingCalls.KeepsFunctions(TreeNames.NameOf(call) ?? "")
             ? [new Link(new Work(Frame.OfStatic(method, owner).On(self)), null, Need.Hard, null, name)]
             : [];
 
     private Link[] OfProperty(SimpleNameSyntax name, Frame frame) =>
-        code.Declared.HasComputedProperty(name.Identifier.ValueText) && Declarations.Find(name.Identifier.ValueText, name) is null ? OfGetters(name, frame) : [];
+        code.Declared.HasComputedProperty(name.Identifier.ValueText) && code.Locals.Find(name.Identifier.ValueText, name) is null ? OfGetters(name, frame) : [];
 
     private Link[] OfGetters(SimpleNameSyntax name, Frame frame)
     {

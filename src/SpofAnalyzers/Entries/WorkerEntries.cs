@@ -26,7 +26,7 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySo
         var found = new HashSet<DeclaredType>();
         foreach (var (name, method, form) in Kinds)
         {
-            foreach (var type in Below(name).Where(t => found.Add(t.Declared!) && (form != EntryForm.Background || code.Services.KnowsAny(t))))
+            foreach (var type in code.Hierarchy.ClassesBelowLibrary(name).Where(t => found.Add(t.Declared!) && (form != EntryForm.Background || code.Services.KnowsAny(t))))
             {
                 var said = form switch { EntryForm.Background => "background ", EntryForm.Consumer => "consume ", _ => "job " } + type.Name;
                 yield return new Entry(form, said, type.Declared!.Parts[0], [.. work.OfMethods(type, method)]) { Asks = form == EntryForm.Consumer
@@ -43,7 +43,7 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySo
     /// <summary>Classes with an interface of our own that has the shape of a consumer: its name says so, and its methods take the message.</summary>
     private IEnumerable<(CodeType Type, Entry Entry)> OfOwnConsumers() =>
         from contract in code.Declared.All
-        where contract.IsInterface && contract.Name.EndsWith(ConsumerSuffix, StringComparison.Ordinal) && contract.TypeParameters.Any()
+        where contract.IsInterface && contract.Name.EndsWith(ConsumerSuffix, StringComparison.Ordinal) && contract.Arity > 0
         from declared in code.Declared.Extending(contract.Name)
         where !declared.IsAbstract && !declared.IsInterface
         let type = code.Types.Open(declared)
@@ -64,12 +64,13 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySo
     /// <summary>The overrides that are handed the context of a gRPC call, and the public methods of a hub.</summary>
     private IEnumerable<Entry> OfRemoteMethods()
     {
-        foreach (var declared in code.Declared.All.Where(t => !t.IsAbstract && !t.IsInterface && t.Bases.Any()))
+        HashSet<CodeType> hubs = [.. code.Hierarchy.ClassesBelowLibrary("Hub")];
+        foreach (var declared in Array.FindAll(code.Declared.All, t => !t.IsAbstract && !t.IsInterface && t.Bases.Length > 0))
         {
             var isGrpc = declared.Methods.Any(m => m.Modifiers.Any(SyntaxKind.OverrideKeyword)
                 && m.ParameterList.Parameters.Any(p => p.Type is not null && TreeNames.NameOf(p.Type) == CallContext));
             var type = code.Types.Open(declared);
-            if (!isGrpc && !code.Hierarchy.Supertypes(type).Any(t => t is { Name: "Hub", Declared: null }))
+            if (!isGrpc && !hubs.Contains(type))
             {
                 continue;
             }
@@ -85,7 +86,8 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySo
     /// <summary>Azure Functions, by the trigger on one of their parameters. Routes have the prefix that <c>host.json</c> has by default.</summary>
     private IEnumerable<Entry> OfFunctions() =>
         from declared in code.Declared.All
-        from method in declared.Methods.Where(m => m.AttributeLists.Count > 0)
+        where declared.Methods.Exists(m => m.AttributeLists.Count > 0)
+        from method in declared.Methods
         from function in method.AttributeLists.SelectMany(l => l.Attributes).Where(a => TreeNames.NameOf(a.Name) is "Function" or "FunctionName")
         from trigger in method.ParameterList.Parameters.SelectMany(p => p.AttributeLists).SelectMany(l => l.Attributes)
         let kind = TreeNames.NameOf(trigger.Name) ?? ""
@@ -111,8 +113,4 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySo
     /// <summary>The texts among the arguments of an attribute that have this name, or none.</summary>
     private static IEnumerable<string> TextsOf(AttributeSyntax attribute, string? name) => (attribute.ArgumentList?.Arguments ?? default)
         .Where(a => a.NameEquals?.Name.Identifier.ValueText == name).Select(a => (a.Expression as LiteralExpressionSyntax)?.Token.Value).OfType<string>();
-
-    private IEnumerable<CodeType> Below(string name) =>
-        code.Declared.Below(name).Where(t => !t.IsAbstract && !t.IsInterface).Select(t => code.Types.Open(t))
-            .Where(t => code.Hierarchy.Supertypes(t).Any(s => s.Name == name && s.Declared is null));
 }

@@ -29,7 +29,7 @@ internal static class CodeSecrets
     {
         foreach (var scheme in Schemes)
         {
-            if (string.CompareOrdinal(text, at, scheme, 0, scheme.Length) == 0 && (at == 0 || !char.IsLetterOrDigit(text[at - 1])))
+            if (text[at] == scheme[0] && string.CompareOrdinal(text, at, scheme, 0, scheme.Length) == 0 && (at == 0 || !char.IsLetterOrDigit(text[at - 1])))
             {
                 var end = at + scheme.Length;
                 while (end < text.Length && !char.IsWhiteSpace(text[end]) && text[end] is not ('"' or '\'' or '`' or ',' or ';' or ')'))

@@ -8,6 +8,8 @@ internal static class PathText
     /// <summary>Its addresses begin with the token of a bot.</summary>
     private const string BotHost = "api.telegram.org";
 
+    private static readonly char[] Separators = ['/', '?'];
+
     /// <summary>Services whose addresses are secrets themselves, with the part of the path that every address of theirs begins with.</summary>
     private static readonly (string Host, string Start)[] SecretAddresses =
     [
@@ -30,6 +32,11 @@ internal static class PathText
     /// <returns>The path with <c>***</c> in the place of each secret; without its query.</returns>
     public static string PathOfUrl(string path, string? host = null)
     {
+        if (path.IndexOfAny(Separators) < 0)
+        {
+            return IsSecretSegment(path) ? Redaction.Mask : path;
+        }
+
         var query = QueryStart(path);
         var end = query < 0 ? path.Length : query;
         foreach (var (owner, start) in SecretAddresses)

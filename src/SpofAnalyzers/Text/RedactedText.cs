@@ -17,9 +17,10 @@ internal static class RedactedText
         var credentialsEnd = 0;
         var literalEnd = 0;
         var isConnectionString = text.IndexOf(';') >= 0;
+        var lastQuote = text.LastIndexOf('"');
         while (at < text.Length)
         {
-            credentialsEnd = CodeSecrets.Arguments(text, at)?.End ?? credentialsEnd;
+            credentialsEnd = (at < lastQuote ? CodeSecrets.Arguments(text, at)?.End : null) ?? credentialsEnd;
             var opensLiteral = text[at] == '"' && at >= literalEnd;
             literalEnd = opensLiteral ? CodeSecrets.LiteralEnd(text, at) : literalEnd;
             if (opensLiteral && at < credentialsEnd && CodeSecrets.IsLiteral(text, at))

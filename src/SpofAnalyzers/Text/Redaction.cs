@@ -65,7 +65,7 @@ internal static class Redaction
     {
         foreach (var start in SecretStarts)
         {
-            if (value.StartsWith(start, StringComparison.Ordinal) && value.Length >= start.Length + (start.Length <= 3 ? 16 : 6))
+            if (value.Length >= start.Length + (start.Length <= 3 ? 16 : 6) && value[0] == start[0] && value.StartsWith(start, StringComparison.Ordinal))
             {
                 return true;
             }

@@ -128,4 +128,20 @@ public sealed class ContainerTests
             "services.AddScoped(all => { var ships = all.GetRequiredService<NpgsqlDataSource>(); ships.OpenConnection(); return new Register(); }); services.AddScoped<Names>();",
             """app.MapGet("/names", (Names names) => names.All); app.MapGet("/free", () => 3);""",
             "public class Register; public class Names(Register register) { public string[] All => [\"Anna\"]; }"));
+
+    [Fact]
+    public async Task A_type_that_closes_itself_over_itself_is_followed_to_an_end() => Assert.Equal(
+        """
+        GET /deep: Ships
+        start-up:
+        """,
+        await Harbour.NeedsAsync(
+            "services.AddScoped(typeof(Hold<>));",
+            """app.MapGet("/deep", (Hold<int> hold) => hold.CountAsync());""",
+            """
+            public class Hold<T>(NpgsqlDataSource ships)
+            {
+                public async Task<object?> CountAsync() => await ships.CountAsync() ?? await new Hold<Hold<T>>(ships).CountAsync();
+            }
+            """));
 }

@@ -165,4 +165,23 @@ public sealed class MessageTests
             """services.AddTransient<Reporter>(); services.AddHangfire(h => h.UsePostgreSqlStorage(o => o.UseNpgsqlConnection(settings.GetConnectionString("Jobs"))));""",
             """app.MapPost("/report", (IBackgroundJobClient jobs) => jobs.Enqueue<Reporter>(r => r.SendAsync()));""",
             "public class Reporter(Weather weather) { public Task SendAsync() => weather.NowAsync(); }"));
+
+    [Fact]
+    public async Task An_event_reaches_the_handlers_of_its_type_of_its_base_and_of_all_events_and_no_other() => Assert.Equal(
+        """
+        POST /leave: Weather
+        POST /moor: Ships, Weather, tides
+        start-up:
+        """,
+        await Harbour.NeedsAsync(
+            "services.AddMediatR(c => c.RegisterServicesFromAssemblyContaining<Program>());",
+            """app.MapPost("/moor", (IPublisher all) => all.Publish(new Moored())); app.MapPost("/leave", (IPublisher all) => all.Publish(new Left()));""",
+            """
+            public record Arrival : INotification;
+            public record Moored : Arrival;
+            public record Left : INotification;
+            public class Count(NpgsqlDataSource ships) : INotificationHandler<Moored> { public Task Handle(Moored e, CancellationToken stop) => ships.CountAsync(); }
+            public class Sound(IConnectionMultiplexer tides) : INotificationHandler<Arrival> { public Task Handle(Arrival e, CancellationToken stop) => tides.GetDatabase().StringGetAsync("level"); }
+            public class Log<T>(Weather weather) : INotificationHandler<T> where T : INotification { public Task Handle(T e, CancellationToken stop) => weather.NowAsync(); }
+            """));
 }

@@ -59,6 +59,9 @@ internal sealed class TreeNames
     /// <summary>Names of all methods that the file calls.</summary>
     public IEnumerable<string> CallNames => _calls.Keys;
 
+    /// <summary>The same with their calls.</summary>
+    public IReadOnlyDictionary<string, List<InvocationExpressionSyntax>> CallsByName => _calls;
+
     /// <summary>All calls of methods, in the order in which they stand.</summary>
     public IEnumerable<InvocationExpressionSyntax> AllCalls => _calls.Values.SelectMany(c => c).OrderBy(c => c.SpanStart).ThenByDescending(c => c.Span.Length);
 
@@ -82,6 +85,10 @@ internal sealed class TreeNames
 
         return low;
     }
+
+    /// <summary>Where among <see cref="Nodes"/> those below a node begin, and where the first behind them stands.</summary>
+    public (int Start, int End) IndexesInside(SyntaxNode node) =>
+        (node.Parent is null ? 0 : Array.IndexOf(Nodes, node, IndexAt(node.FullSpan.Start)) + 1, IndexAt(node.FullSpan.End));
 
     /// <summary>Simple name of the called method, or null when a delegate is called.</summary>
     public static string? NameOf(InvocationExpressionSyntax call) => call.Expression switch
