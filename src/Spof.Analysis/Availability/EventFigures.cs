@@ -41,13 +41,17 @@ internal sealed class EventFigures
         return e.Kind switch
         {
             SystemEventKind.UnnamedDomain => OfUnnamed(KindOf(e.Failure.Class), e.Place),
-            SystemEventKind.Whole => component.IsOfOneInstance ? Figure.Zero : component.Unavailability,
-            _ when !component.IsOfOneInstance => Figure.Zero,
+            _ when !IsToldApart(e) => Figure.Zero,
+            SystemEventKind.Whole => component.Unavailability,
             SystemEventKind.NoTakeover => NoTakeover(e.Place),
             SystemEventKind.Primary => Own(e.Place, unnamed),
             _ => Own(e.Place, unnamed).Select(q => RungProbability.ProbabilityOfRung(e.Rung, q)),
         };
     }
+
+    /// <summary>A component fails as a whole or instance by instance, as its figure is given; false for the events of the other way.</summary>
+    public bool IsToldApart(SystemEvent e) =>
+        e.Kind is SystemEventKind.Domain or SystemEventKind.UnnamedDomain || _components[e.Place].IsOfOneInstance != (e.Kind == SystemEventKind.Whole);
 
     /// <summary>The figure behind the probability of an event, as reports list it.</summary>
     public AvailabilityFigure ToldOf(SystemEvent e) => e.Kind switch

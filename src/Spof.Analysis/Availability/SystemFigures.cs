@@ -9,7 +9,7 @@ internal sealed class SystemFigures
     /// <exception cref="SystemTreeException">The system has no fault tree.</exception>
     public SystemFigures(FunctionGraph graph, EventFigures figures)
     {
-        var all = SystemTree.FromGraph(graph, EventScope.Everything);
+        var all = SystemTree.FromGraph(graph, EventScope.Everything, figures.IsToldApart);
         var unnamed = all.Events.Where(e => e.Kind == SystemEventKind.UnnamedDomain).ToLookup(e => e.Place, e => EventFigures.KindOf(e.Failure.Class));
         Figures = all.Events.ToDictionary(e => e, e => figures.FigureOfEvent(e, [.. unnamed[e.Place]]));
         Tree = all.Where(e => Figures[e].Most > 0);

@@ -14,6 +14,7 @@ internal sealed class Explainer
     private readonly DecidingUnknowns _unknowns;
     private readonly Propagation _propagation;
     private readonly LeafIndex?[] _leaves;
+    private readonly (List<Unknown> Found, HashSet<int> Seen, Stack<int> Open) _walk = ([], [], []);
     private Universe _universe;
     private Loss _loss;
 
@@ -46,9 +47,9 @@ internal sealed class Explainer
     public ImmutableArray<Unknown> Unknowns(int entryPoint)
     {
         var graph = _solution.Graph;
-        var found = new List<Unknown>();
-        var seen = new HashSet<int>();
-        var open = new Stack<int>();
+        var (found, seen, open) = _walk;
+        found.Clear();
+        seen.Clear();
         Open(_solution.Asked[entryPoint]);
         while (open.TryPop(out var function))
         {
@@ -57,7 +58,7 @@ internal sealed class Explainer
             {
                 if (!_favourable.Leaves[(int)_universe].IsCutBy(function, _loss))
                 {
-                    found.AddRange(_unknowns.OfComponent(graph.ComponentOf[function], _universe));
+                    found.AddRange(_unknowns.OfComponent(graph.ComponentOf[function], _universe).AsSpan());
                 }
 
                 continue;
@@ -97,7 +98,7 @@ internal sealed class Explainer
             var role = graph.Index.Background[graph.Index.IndexOf(dependency.From)];
             found.AddRange(_unknowns.OfDependency(
                 number,
-                graph.Mode != Mode.Start && role == BackgroundWork.Role.Unknown && (dependency.Phase & Phase.Request) == 0));
+                graph.Mode != Mode.Start && role == BackgroundWork.Role.Unknown && (dependency.Phase & Phase.Request) == 0).AsSpan());
         }
     }
 }

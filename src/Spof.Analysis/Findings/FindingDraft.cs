@@ -75,7 +75,7 @@ internal sealed record FindingDraft
 
         var hit = Hit.Select(e => target.EntryPoints[e]).ToDictionary(e => e.Id, StringComparer.Ordinal);
         OpenCalls[] open = [.. analysis.Open.After(Nodes.IsEmpty ? [NodeId] : [.. Nodes.Distinct()]).Where(o => !hit.ContainsKey(o.EntryPointId))];
-        EntryPoint[] possible = [.. hit.Values.Except(EntryPoints)];
+        EntryPoint[] possible = [.. hit.Values.ExceptBy(EntryPoints.Select(e => e.Id), e => e.Id)];
         return open.Length + possible.Length == 0 ? finding : finding with
         {
             Message = Class is null ? Message : Message + Messages.MayStop(possible) + Messages.Open(target, open),

@@ -6,7 +6,8 @@ namespace Spof.Analysis.SystemTrees;
 /// <summary>
 /// Events and gates in one numbering, what is needed before what needs it. Equal gates are one, and constants never get into a gate.
 /// </summary>
-internal sealed class GateTable
+/// <param name="canHappen">False for events that are left out as if they never failed; null where all can.</param>
+internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
 {
     /// <summary>The node that never fails.</summary>
     public const int Never = 0;
@@ -28,6 +29,11 @@ internal sealed class GateTable
     /// <summary>The node of this event, which is added when it is new.</summary>
     public int Event(SystemEvent e)
     {
+        if (canHappen?.Invoke(e) == false)
+        {
+            return Never;
+        }
+
         if (!_numberOf.TryGetValue(e, out var node))
         {
             node = AddNode(new Node(0, [], e));
@@ -126,13 +132,13 @@ internal sealed class GateTable
     /// simpler.
     /// </summary>
     /// <returns>The new nodes, in the same order.</returns>
-    public int[] CopyTo(GateTable other, IReadOnlyList<int> tops, Func<int, bool> canHappen)
+    public int[] CopyTo(GateTable other, IReadOnlyList<int> tops, Func<int, bool> isKept)
     {
         var moved = new Dictionary<int, int> { [Never] = Never, [Always] = Always };
         foreach (var node in Below(tops))
         {
             var (threshold, children, happening) = _nodes[node];
-            var copy = !canHappen(node) ? Never
+            var copy = !isKept(node) ? Never
                 : happening is null ? other.AtLeast(threshold, children.Select(c => moved[c]))
                 : other.Event(happening);
             moved.Add(node, copy);

@@ -28,6 +28,9 @@ internal enum SystemEventKind
 /// <param name="Rung">For <see cref="SystemEventKind.Instances"/>: how many of how many.</param>
 internal sealed record SystemEvent(SystemEventKind Kind, FailureEvent Failure, int Place, Rung Rung = default)
 {
+    /// <summary>Events are looked up many times, and their place tells most of them apart; to hash the names in them would cost more than all else.</summary>
+    public override int GetHashCode() => HashCode.Combine(Kind, Place, Failure.Class, Rung);
+
     /// <summary>Unique in its tree.</summary>
     public string Name => Kind switch
     {

@@ -22,10 +22,11 @@ internal sealed class SystemTree
 
     /// <param name="graph">The mode of the target under one reading.</param>
     /// <param name="scope">What can be lost.</param>
+    /// <param name="canHappen">Of that, what is known beforehand to happen at times; null for all.</param>
     /// <exception cref="SystemTreeException">A cycle of dependencies with alternatives is too large to be unrolled.</exception>
-    public static SystemTree FromGraph(FunctionGraph graph, EventScope scope)
+    public static SystemTree FromGraph(FunctionGraph graph, EventScope scope, Func<SystemEvent, bool>? canHappen = null)
     {
-        var gates = new GateTable();
+        var gates = new GateTable(canHappen);
         int[] asked = [.. graph.Index.Target.EntryPoints.Select(graph.EntryFunction)];
         var functions = new FunctionNodes(graph, gates, scope, new EvaluationOrder(graph, asked.Where(f => f >= 0)));
         return new SystemTree(gates, [.. asked.Select(f => f < 0 ? GateTable.Never : functions.NodeOfFunction(f))]);
@@ -35,7 +36,7 @@ internal sealed class SystemTree
     public int TopOf(int entryPoint) => _tops[entryPoint];
 
     /// <summary>The same system where some events cannot happen.</summary>
-    public SystemTree Where(Func<SystemEvent, bool> canHappen) => WhereNode(n => _gates[n].Event is not { } e || canHappen(e));
+    public SystemTree Where(Func<SystemEvent, bool> canHappen) => Events.All(canHappen) ? this : WhereNode(n => _gates[n].Event is not { } e || canHappen(e));
 
     /// <summary>The same system without redundancy that is too good to be seen in a probability, see <see cref="UnseenGates"/>.</summary>
     /// <param name="most">The greatest probability that an event may be given.</param>

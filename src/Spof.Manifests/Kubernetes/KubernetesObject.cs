@@ -4,6 +4,7 @@ namespace Spof.Manifests.Kubernetes;
 internal sealed class KubernetesObject(string group, string kind, string ns, string name, YamlNode node, SourcePosition at)
 {
     private List<KubernetesObject>? _variants;
+    private Evidence? _evidence;
 
     /// <summary>API group; empty for the core group.</summary>
     public string Group { get; } = group;
@@ -21,7 +22,7 @@ internal sealed class KubernetesObject(string group, string kind, string ns, str
     public SourcePosition At { get; } = at;
 
     /// <summary>Logical id.</summary>
-    public string Id => $"k8s:{Namespace}/{Kind}/{Name}";
+    public string Id => field ??= $"k8s:{Namespace}/{Kind}/{Name}";
 
     public YamlNode? Spec => Node["spec"];
 
@@ -30,7 +31,8 @@ internal sealed class KubernetesObject(string group, string kind, string ns, str
 
     public void AddVariant(KubernetesObject other) => (_variants ??= []).Add(other);
 
-    public Evidence ToEvidence(Certainty how = Certainty.Declared) => new(EvidenceLayer.Manifest, At, $"{Kind} {Name}", how);
+    public Evidence ToEvidence(Certainty how = Certainty.Declared) =>
+        _evidence?.How == how ? _evidence : _evidence = new(EvidenceLayer.Manifest, At, $"{Kind} {Name}", how);
 
     public string? Annotation(string key) => Node["metadata"]?["annotations"]?[key]?.Text;
 }

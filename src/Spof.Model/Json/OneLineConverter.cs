@@ -20,18 +20,22 @@ internal sealed class OneLineConverter<T>(JsonSerializerOptions compact) : JsonC
     public override T? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
         ((JsonConverter<T>)_plain.Value.Converter).Read(ref reader, typeToConvert, compact);
 
-    public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>
-        writer.WriteRawValue(JsonSerializer.SerializeToUtf8Bytes(value, _plain.Value), skipInputValidation: true);
+    public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) => Write(writer, value, indent: null, options);
 
     /// <summary>Writes an item of an array on a line of its own; the writer does not break lines before raw values.</summary>
-    public void WriteItem(Utf8JsonWriter writer, T value, JsonSerializerOptions options)
+    public void WriteItem(Utf8JsonWriter writer, T value, JsonSerializerOptions options) => Write(writer, value, writer.CurrentDepth * options.IndentSize, options);
+
+    private void Write(Utf8JsonWriter writer, T value, int? indent, JsonSerializerOptions options)
     {
         var (line, item) = _line ??= Line();
         line.ResetWrittenCount();
-        line.Write("\n"u8);
-        var indent = writer.CurrentDepth * options.IndentSize;
-        line.GetSpan(indent)[..indent].Fill((byte)options.IndentCharacter);
-        line.Advance(indent);
+        if (indent is { } blanks)
+        {
+            line.Write("\n"u8);
+            line.GetSpan(blanks)[..blanks].Fill((byte)options.IndentCharacter);
+            line.Advance(blanks);
+        }
+
         item.Reset();
         JsonSerializer.Serialize(item, value, _plain.Value);
         item.Flush();

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 using System.Text.Encodings.Web;
 
@@ -11,6 +12,9 @@ public sealed class VisibleJson : JavaScriptEncoder
 {
     private static readonly JavaScriptEncoder Relaxed = UnsafeRelaxedJsonEscaping;
 
+    /// <summary>The signs of ASCII that stay as they are; nearly all texts have no other.</summary>
+    private static readonly SearchValues<char> Plain = SearchValues.Create([.. Enumerable.Range(0, 128).Where(c => !Relaxed.WillEncode(c)).Select(c => (char)c)]);
+
     private VisibleJson()
     {
     }
@@ -23,6 +27,11 @@ public sealed class VisibleJson : JavaScriptEncoder
 
     public override unsafe int FindFirstCharacterToEncode(char* text, int textLength)
     {
+        if (!new ReadOnlySpan<char>(text, textLength).ContainsAnyExcept(Plain))
+        {
+            return -1;
+        }
+
         var first = Relaxed.FindFirstCharacterToEncode(text, textLength);
         var invisible = InvisibleText.IndexIn(new ReadOnlySpan<char>(text, first < 0 ? textLength : first));
         return invisible < 0 ? first : invisible;

@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace Spof.Model;
 
 /// <summary>Which images are a known product, such as a store or a proxy, and which are programs that only carry its name.</summary>
@@ -116,6 +118,8 @@ internal static class ProductImages
         ("vault", ComponentKind.SecretStore, "Vault"),
     ];
 
+    private static readonly SearchValues<string> AnyProduct = SearchValues.Create(Array.ConvertAll(Products, p => p.Name), StringComparison.Ordinal);
+
     /// <summary>Words of a name that leave a product what it is: <c>redis-cluster</c>, <c>cp-kafka-arm64</c>, <c>postgres-16-alpine</c>.</summary>
     private static readonly HashSet<string> Editions = new(StringComparer.OrdinalIgnoreCase)
     {
@@ -168,7 +172,7 @@ internal static class ProductImages
     {
         var name = ImageName.Last(image).Replace('_', '-');
         var lower = name.ToLowerInvariant();
-        foreach (var (product, kind, technology) in Products)
+        foreach (var (product, kind, technology) in lower.AsSpan().ContainsAny(AnyProduct) ? Products : [])
         {
             if (!lower.Contains(product, StringComparison.Ordinal) || WordsAround(name, product) is not var (before, after))
             {

@@ -32,7 +32,6 @@ internal static class Scan
         }
 
         RefuseUnknownEnvironment(request, code, declared);
-        CollectWhatWasRead();
         var linked = link(code, declared, new LinkOptions
         {
             SystemName = SystemName(request, code),
@@ -55,19 +54,6 @@ internal static class Scan
             && request.Settings.Deployments is { Releases: [], Overlays: [], Values: [], Modules: [], VariableFiles: [] } && !names.Any(name => EnvironmentNames.StandsIn(name, asked)))
         {
             throw new UserError($"nothing in the scanned files is named after the environment '{asked}'; found: {string.Join(", ", found)}");
-        }
-    }
-
-    /// <summary>
-    /// After a large system was read, most of what that needed is garbage. Left to itself, the collector would first let the memory grow by as much
-    /// again.
-    /// </summary>
-    private static void CollectWhatWasRead()
-    {
-        const long Large = 200 * 1024 * 1024;
-        if (GC.GetTotalMemory(forceFullCollection: false) > Large)
-        {
-            GC.Collect();
         }
     }
 

@@ -85,6 +85,17 @@ public sealed class YamlReaderTests
     }
 
     [Fact]
+    public void Long_mappings_of_one_document_keep_their_keys_apart_also_when_merged()
+    {
+        static string Keys(string value) => string.Join(", ", Enumerable.Range(0, 40).Select(i => $"k{i}: {value}{i}"));
+
+        var root = One($"a: &a {{ {Keys("a")}, own: x }}\nb: {{ {Keys("b")} }}\nc: {{ <<: *a, k7: c }}\n");
+
+        Assert.Equal(("a39", "b39", null), (root.Find("a", "k39")?.Text, root.Find("b", "k39")?.Text, root.Find("b", "own")?.Text));
+        Assert.Equal(("c", "a8", 41), (root.Find("c", "k7")?.Text, root.Find("c", "k8")?.Text, root["c"]!.Entries.Count));
+    }
+
+    [Fact]
     public void Merge_keys_are_applied_and_own_keys_win()
     {
         var root = One("""
