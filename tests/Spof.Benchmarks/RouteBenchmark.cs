@@ -7,16 +7,17 @@ namespace Spof.Benchmarks;
 
 /// <summary>
 /// What it costs to tell which route needs what: a whole scan that walks every program, beside the same scan that finds the walks, and nothing else, in its cache.
+/// Both run at the same time: on a shared machine, two scans in turns differ by more than the walk costs.
 /// </summary>
 /// <param name="tool">The executable of spof.</param>
-/// <param name="repetitions">Runs of each, in turns; the cheapest counts.</param>
+/// <param name="repetitions">Runs of each; the cheapest counts.</param>
 /// <param name="output">Where the table goes.</param>
 internal sealed class RouteBenchmark(string tool, int repetitions, TextWriter output)
 {
     public async Task RunAsync(string folder, int projects, int files, IEnumerable<DirectoryInfo> solutions)
     {
-        await output.WriteLineAsync("| solution | without the walk, CPU s | with it | ratio |");
-        await output.WriteLineAsync("| --- | ---: | ---: | ---: |");
+        await output.WriteLineAsync("| solution | without the walk, CPU s | with it | ratio | median of the pairs |");
+        await output.WriteLineAsync("| --- | ---: | ---: | ---: | ---: |");
         var cache = Path.Join(folder, "cache");
         foreach (var times in new[] { 1, 2 })
         {
@@ -33,22 +34,26 @@ internal sealed class RouteBenchmark(string tool, int repetitions, TextWriter ou
 
     private async Task CompareAsync(string name, string scanned, string cache)
     {
-        var (without, with) = (double.MaxValue, double.MaxValue);
+        var (empty, filled) = (Path.Join(cache, "empty"), Path.Join(cache, "filled"));
+        await ScanAsync(filled);
+        var pairs = new List<(double With, double Without)>();
         for (var i = 0; i < repetitions; i++)
         {
-            with = Math.Min(with, await ScanAsync());
-            foreach (var file in Directory.GetFiles(cache, "*", SearchOption.AllDirectories).Where(f => Path.GetFileName(Path.GetDirectoryName(f)) != ProgramWorkCache.Folder))
+            foreach (var file in Directory.GetFiles(filled, "*", SearchOption.AllDirectories).Where(f => Path.GetFileName(Path.GetDirectoryName(f)) != ProgramWorkCache.Folder))
             {
                 File.Delete(file);
             }
 
-            without = Math.Min(without, await ScanAsync());
-            Directory.Delete(cache, recursive: true);
+            var both = await Task.WhenAll(Task.Run(() => ScanAsync(empty)), Task.Run(() => ScanAsync(filled)));
+            pairs.Add((both[0], both[1]));
+            Directory.Delete(empty, recursive: true);
         }
 
-        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"| {name} | {without:F2} | {with:F2} | {with / without:F2} |"));
+        Directory.Delete(filled, recursive: true);
+        var (with, without, median) = (pairs.Min(p => p.With), pairs.Min(p => p.Without), pairs.Select(p => p.With / p.Without).Order().ElementAt(repetitions / 2));
+        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"| {name} | {without:F2} | {with:F2} | {with / without:F2} | {median:F2} |"));
 
-        async Task<double> ScanAsync() =>
-            (await ChildProcess.RunAsync(tool, ["scan", "--root", scanned, "--fail-on", "none"], scanned, new Dictionary<string, string?> { ["SPOF_CACHE"] = cache })).CpuSeconds;
+        async Task<double> ScanAsync(string folder) =>
+            (await ChildProcess.RunAsync(tool, ["scan", "--root", scanned, "--fail-on", "none"], scanned, new Dictionary<string, string?> { ["SPOF_CACHE"] = folder })).OwnCpuSeconds;
     }
 }

@@ -79,7 +79,7 @@ internal sealed record FindingDraft
         return open.Length + possible.Length == 0 ? finding : finding with
         {
             Message = Class is null ? Message : Message + Messages.MayStop(possible) + Messages.Open(target, open),
-            Survives = [.. Others(target.EntryPoints, Hit).Except(open.Select(o => o.EntryPointId)).Take(SurvivorsNamed)],
+            Survives = FirstOthers(target.EntryPoints, Hit, open),
             SurvivesCount = finding.SurvivesCount - open.Length,
             NotKnown = [.. possible.Select(e => e.Id).Concat(open.Select(o => o.EntryPointId)).Take(SurvivorsNamed)],
         };
@@ -99,7 +99,7 @@ internal sealed record FindingDraft
         Modes = Modes,
         Nodes = Nodes,
         Stops = Stops ? [.. EntryPoints.Select(e => e.Id)] : [],
-        Survives = Hit is null ? [] : [.. Others(target.EntryPoints, Hit).Take(SurvivorsNamed)],
+        Survives = Hit is null ? [] : FirstOthers(target.EntryPoints, Hit, []),
         SurvivesCount = Hit is null ? 0 : target.EntryPoints.Length - Hit.Count,
         Chain = Chain,
         Witness = Witness,
@@ -119,18 +119,22 @@ internal sealed record FindingDraft
         Properties = Properties,
     };
 
-    private static IEnumerable<string> Others(ImmutableArray<EntryPoint> entryPoints, IReadOnlyList<int> hit)
+    private static ImmutableArray<string> FirstOthers(ImmutableArray<EntryPoint> entryPoints, IReadOnlyList<int> hit, OpenCalls[] open)
     {
-        for (var (e, next) = (0, 0); e < entryPoints.Length; e++)
+        var others = ImmutableArray.CreateBuilder<string>(SurvivorsNamed);
+        var notKnown = open.Length == 0 ? null : open.Select(o => o.EntryPointId).ToHashSet(StringComparer.Ordinal);
+        for (var (e, next) = (0, 0); e < entryPoints.Length && others.Count < SurvivorsNamed; e++)
         {
             if (next < hit.Count && hit[next] == e)
             {
                 next++;
             }
-            else
+            else if (notKnown?.Contains(entryPoints[e].Id) != true)
             {
-                yield return entryPoints[e].Id;
+                others.Add(entryPoints[e].Id);
             }
         }
+
+        return others.DrainToImmutable();
     }
 }

@@ -29,6 +29,6 @@ internal sealed record EntryPointTree(FaultTree Tree, ImmutableArray<SystemEvent
 
         // A top event that is one basic event still is a gate.
         tree = tree.IsEmpty ? [new Gate(name, 1, [0])] : tree.SetItem(tree.Length - 1, tree[^1] with { Name = name });
-        return new(new FaultTree(name, name, [.. events.Select(e => new BasicEvent(e.Name, null))], tree, events.Length + tree.Length - 1), events);
+        return new(new FaultTree(name, name, ImmutableArray.CreateRange(events, e => new BasicEvent(e.Name, null)), tree, events.Length + tree.Length - 1), events);
     }
 }

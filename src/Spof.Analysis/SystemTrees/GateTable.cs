@@ -156,15 +156,14 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
     public (ImmutableArray<SystemEvent> Events, ImmutableArray<Gate> Gates, Dictionary<int, int> NumberOf) Number(IReadOnlyList<int> tops)
     {
         var below = Below(tops);
-        int[] events = [.. below.Where(n => _nodes[n].Event is not null)];
-        int[] gates = [.. below.Where(n => _nodes[n].Event is null)];
-        var numberOf = events.Concat(gates).Select((node, i) => (node, i)).ToDictionary(x => x.node, x => x.i);
+        var events = below.FindAll(n => _nodes[n].Event is not null);
+        var gates = below.FindAll(n => _nodes[n].Event is null);
+        var numberOf = new Dictionary<int, int>(below.Count);
+        events.ForEach(n => numberOf.Add(n, numberOf.Count));
+        gates.ForEach(n => numberOf.Add(n, numberOf.Count));
         return (
-            [.. events.Select(n => _nodes[n].Event!)],
-            [
-                .. gates.Select(n => new Gate(
-                    NameOf(n) ?? FormattableString.Invariant($"gate-{numberOf[n]}"), _nodes[n].Threshold, [.. _nodes[n].Children.Select(c => numberOf[c])])),
-            ],
+            [.. events.ConvertAll(n => _nodes[n].Event!)],
+            [.. gates.ConvertAll(n => new Gate(NameOf(n) ?? FormattableString.Invariant($"gate-{numberOf[n]}"), _nodes[n].Threshold, ImmutableArray.CreateRange(_nodes[n].Children, c => numberOf[c])))],
             numberOf);
     }
 

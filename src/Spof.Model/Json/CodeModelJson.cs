@@ -11,9 +11,9 @@ public static class CodeModelJson
     public static CodeModel Read(Stream stream) =>
         JsonSerializer.Deserialize(stream, SpofJson.Options.TypeInfo<CodeModel>()) ?? throw new JsonException("The document is empty.");
 
-    public static byte[] ToBytes(ProgramWork work) => JsonSerializer.SerializeToUtf8Bytes(work, SpofJson.Options.TypeInfo<ProgramWork>());
+    public static byte[] ToBytes(ProgramWork work) => JsonSerializer.SerializeToUtf8Bytes(work, SpofJson.Compact.TypeInfo<ProgramWork>());
 
     /// <exception cref="JsonException">The text is not what <see cref="ToBytes"/> gives.</exception>
     public static ProgramWork ReadWork(Stream stream) =>
-        JsonSerializer.Deserialize(stream, SpofJson.Options.TypeInfo<ProgramWork>()) ?? throw new JsonException("The document is empty.");
+        JsonSerializer.Deserialize(stream, SpofJson.Compact.TypeInfo<ProgramWork>()) ?? throw new JsonException("The document is empty.");
 }

@@ -24,7 +24,7 @@ internal sealed class ProgramTypes
             var names = TreeNames.NamesInFile(tree, cancellationToken);
             foreach (var calls in names.CallsByName)
             {
-                _calls.GetOrNew(calls.Key).AddRange(calls.Value);
+                _calls.GetOrAdd(calls.Key, static _ => []).AddRange(calls.Value);
             }
 
             if (tree.GetRoot(cancellationToken) is CompilationUnitSyntax root)
@@ -82,9 +82,18 @@ internal sealed class ProgramTypes
     public bool HasComputedProperty(string name) => _computed.Contains(name);
 
     /// <summary>True for a property that runs code when it is read.</summary>
-    public static bool IsComputed(PropertyDeclarationSyntax property) =>
-        property.ExpressionBody is not null
-            || property.AccessorList?.Accessors.Any(a => a.IsKind(SyntaxKind.GetAccessorDeclaration) && (a.Body is not null || a.ExpressionBody is not null)) == true;
+    public static bool IsComputed(PropertyDeclarationSyntax property)
+    {
+        foreach (var accessor in property.AccessorList?.Accessors ?? default)
+        {
+            if (accessor.IsKind(SyntaxKind.GetAccessorDeclaration))
+            {
+                return accessor.Body is not null || accessor.ExpressionBody is not null;
+            }
+        }
+
+        return property.ExpressionBody is not null;
+    }
 
     /// <summary>The type that a declaration is a part of.</summary>
     public DeclaredType? DeclaredBy(TypeDeclarationSyntax part) => _byPart.TryGetValue(part, out var type) ? type : null;

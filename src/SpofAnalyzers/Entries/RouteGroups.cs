@@ -5,8 +5,8 @@ internal static class RouteGroups
 {
     /// <summary>The paths of all groups around a route, outermost first.</summary>
     public static string PrefixOf(ExpressionSyntax target, Frame frame, ProgramCode code) =>
-        CallsOn(target, frame, code).Reverse().Where(c => TreeNames.NameOf(c) == "MapGroup" && c.ArgumentList.Arguments.Count > 0)
-            .Select(c => RouteText.TextOf(c.ArgumentList.Arguments[0].Expression, frame, code) ?? "").Aggregate("", RouteText.Join);
+        CallsOn(target, frame, code).Aggregate("", (inner, call) => TreeNames.NameOf(call) == "MapGroup" && call.ArgumentList.Arguments is [{ Expression: var path }, ..]
+            ? RouteText.Join(RouteText.TextOf(path, frame, code) ?? "", inner) : inner);
 
     /// <summary>The chain of calls that made the target, last one first; through variables, and through the callers of a method that is handed it.</summary>
     public static IEnumerable<InvocationExpressionSyntax> CallsOn(ExpressionSyntax? target, Frame frame, ProgramCode code)

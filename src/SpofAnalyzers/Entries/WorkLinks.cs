@@ -36,7 +36,7 @@ internal sealed class WorkLinks(ProgramCode code)
                     AddAsItRuns(found, node, frame, reachability, links);
                 }
             }
-            else if (RunsElsewhere(node, frame))
+            else if (node is not IdentifierNameSyntax && RunsElsewhere(node, frame))
             {
                 i = Math.Max(i, file.IndexAt(node.FullSpan.End) - 1);
             }

@@ -54,9 +54,11 @@ internal static partial class ChildProcess
         var output = process.StandardOutput.ReadToEndAsync();
         var errors = process.StandardError.ReadToEndAsync();
         double? peak = null;
+        var own = 0.0;
         while (!process.WaitForExit(SampleEvery))
         {
             peak = PeakMemory(process.Id) ?? peak;
+            own = OwnCpu(process) ?? own;
             if (limit != Timeout.InfiniteTimeSpan && clock.Elapsed > limit)
             {
                 process.Kill();
@@ -66,7 +68,20 @@ internal static partial class ChildProcess
         clock.Stop();
         var text = await output + await errors;
         var cpu = OperatingSystem.IsWindows() ? process.TotalProcessorTime.TotalSeconds : ChildrenCpu() - before;
-        return (new Measured(cpu, clock.Elapsed.TotalSeconds, peak, process.ExitCode), text);
+        return (new Measured(cpu, clock.Elapsed.TotalSeconds, peak, process.ExitCode) { OwnCpuSeconds = own }, text);
+    }
+
+    /// <summary>Null for a process that has just ended.</summary>
+    private static double? OwnCpu(Process process)
+    {
+        try
+        {
+            return process.TotalProcessorTime.TotalSeconds;
+        }
+        catch (Exception e) when (e is InvalidOperationException or System.ComponentModel.Win32Exception)
+        {
+            return null;
+        }
     }
 
     /// <summary>High-water mark of the resident memory, in megabytes.</summary>

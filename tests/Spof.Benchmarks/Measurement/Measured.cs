@@ -5,4 +5,8 @@ namespace Spof.Benchmarks.Measurement;
 /// <param name="WallSeconds">Time on the clock.</param>
 /// <param name="PeakMegabytes">Largest resident memory of the process itself; null where the system does not tell.</param>
 /// <param name="ExitCode">Its exit code.</param>
-internal sealed record Measured(double CpuSeconds, double WallSeconds, double? PeakMegabytes, int ExitCode);
+internal sealed record Measured(double CpuSeconds, double WallSeconds, double? PeakMegabytes, int ExitCode)
+{
+    /// <summary>CPU seconds without children, at most 10 ms before its end: unlike <see cref="CpuSeconds"/>, right where several run at once.</summary>
+    public double OwnCpuSeconds { get; init; }
+}
