@@ -6,8 +6,8 @@ namespace SpofAnalyzers.Entries;
 /// </summary>
 internal sealed class CodeType : IEquatable<CodeType>
 {
-    /// <summary>Names in one type, more than people write; recursion through generic types must end.</summary>
-    private const int MaxSize = 24;
+    /// <summary>Names in one type argument, more than people write. A larger one is not known: recursion through generic types must end.</summary>
+    private const int MaxSize = 32;
 
     /// <summary>The key of one element of a sequence of services: each of them is asked.</summary>
     public const string Each = "*";
@@ -18,15 +18,12 @@ internal sealed class CodeType : IEquatable<CodeType>
 
     public CodeType(string name, CodeType[]? arguments = null, DeclaredType? declared = null, string? key = null, string? client = null)
     {
-        (Name, Arguments, Declared, Key, Client) = (name, arguments ?? [], declared, key, client);
+        arguments ??= [];
+        (Name, Declared, Key, Client) = (name, declared, key, client);
+        Arguments = Array.Exists(arguments, a => a._size > MaxSize) ? Array.ConvertAll(arguments, a => a._size > MaxSize ? new CodeType("?") : a) : arguments;
         foreach (var argument in Arguments)
         {
             _size += argument._size;
-        }
-
-        if (_size > MaxSize)
-        {
-            (Arguments, _size) = (Array.ConvertAll(Arguments, _ => new CodeType("?")), 1 + Arguments.Length);
         }
     }
 

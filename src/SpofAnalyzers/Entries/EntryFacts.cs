@@ -17,11 +17,14 @@ internal static class EntryFacts
             .Select(e => e.Form is EntryForm.Route or EntryForm.Health ? e with { Name = RouteText.NameToShow(e.Name) } : e)];
         var graph = new WorkGraph(code);
         var isCutOff = !graph.Follow(entries);
+
+        // Before the others: the settings that they ask must not crowd out those of the entries.
+        var facts = Array.ConvertAll(entries, e => new EntryFact(e, Doubted(NeedsOf(e, graph, code), e), isCutOff));
         Entry[] others = [.. new OtherCode(code, own, graph.Types).Find()];
         var areOthersCutOff = !graph.Follow(others);
         return
         [
-            .. Array.ConvertAll(entries, e => new EntryFact(e, Doubted(NeedsOf(e, graph, code), e), isCutOff)),
+            .. facts,
             .. others.Select(e => new EntryFact(e, NeedsOf(e, graph, code), areOthersCutOff)).Where(f => f.Needs.Count > 0),
         ];
     }

@@ -184,4 +184,23 @@ public sealed class MessageTests
             public class Sound(IConnectionMultiplexer tides) : INotificationHandler<Arrival> { public Task Handle(Arrival e, CancellationToken stop) => tides.GetDatabase().StringGetAsync("level"); }
             public class Log<T>(Weather weather) : INotificationHandler<T> where T : INotification { public Task Handle(T e, CancellationToken stop) => weather.NowAsync(); }
             """));
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(40)]
+    public async Task A_handler_is_found_however_large_the_type_of_its_answer_is(int outcomes)
+    {
+        var answer = $"({string.Join(", ", Enumerable.Repeat("List<string>", outcomes))})";
+
+        Assert.Equal("GET /ships: Ships\nstart-up:", await Harbour.NeedsAsync(
+            "services.AddMediatR(c => c.RegisterServicesFromAssemblyContaining<Program>());",
+            """app.MapGet("/ships", (ISender sender) => sender.Send(new Look()));""",
+            $$"""
+            public record Look : IRequest<{{answer}}>;
+            public class LookHandler(NpgsqlDataSource ships) : IRequestHandler<Look, {{answer}}>
+            {
+                public async Task<{{answer}}> Handle(Look look, CancellationToken stop) { await ships.CountAsync(); return default; }
+            }
+            """));
+    }
 }

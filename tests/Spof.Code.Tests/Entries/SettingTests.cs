@@ -76,4 +76,22 @@ public sealed class SettingTests
         public class Sea(NpgsqlDataSource ships) : IStore { public Task<object?> CountAsync() => ships.CountAsync(); }
         public class Land : IStore { public Task<object?> CountAsync() => Task.FromResult<object?>(0); }
         """;
+
+    [Fact]
+    public async Task The_many_settings_of_a_class_that_no_route_reaches_leave_that_of_a_route_known() => Assert.Contains(
+        "GET /ships: Ships if Zed is true\n",
+        await Harbour.NeedsAsync(
+            "",
+            """app.MapGet("/ships", async (IConfiguration all, NpgsqlDataSource ships) => { if (all.GetValue<bool>("Zed")) await ships.CountAsync(); });""",
+            $$"""
+            public class Gate(IConfiguration all, NpgsqlDataSource ships) : IEndpointFilter
+            {
+                public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+                {
+                    {{string.Concat(Enumerable.Range(10, 30).Select(i => $"if (all.GetValue<bool>(\"A{i}\")) await ships.CountAsync();"))}}
+                    return await next(call);
+                }
+            }
+            """),
+        StringComparison.Ordinal);
 }
