@@ -27,6 +27,9 @@ public sealed record CodeReaderOptions
     /// </summary>
     public bool Restores { get; init; }
 
+    /// <summary>Leaves out what starts work in each program and what that needs, so that its cost can be measured; a gap says so for each program.</summary>
+    public bool SkipsEntries { get; init; }
+
     /// <summary>Path of a binary log of a build of the scanned projects; its compiler calls are taken instead. Null for none.</summary>
     public string? BinaryLog { get; init; }
 

@@ -55,8 +55,7 @@ internal sealed class CodeReading
         Parallel.ForEach(_readings.Values, _parallel, reading => Guarded(reading.File, reading.Map));
         Parallel.ForEach(_readings.Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console), _parallel, reading => Guarded(reading.File, () =>
         {
-            var source = ProgramSource.OfParts([reading, .. order.ClosureOf(reading.File).Select(p => _readings[p.Path])]);
-            reading.Work = ProgramWorkCache.FindOrFollow(_options.CacheFolder, reading.File.Path, source, () => ProgramEntries.Follow(source, _parallel.CancellationToken));
+            reading.Work = WorkOf(reading, order);
             reading.LeaveOutIdleClients();
         }));
 
@@ -178,6 +177,17 @@ internal sealed class CodeReading
         Parallel.ForEach(_readings.Values, _parallel, reading => progress.Run(
             _root.Relative(reading.File.Path),
             () => Guarded(reading.File, () => reading.Extract(facts, _options.Environment, users.UsersOfLibrary(reading), _parallel.CancellationToken))));
+    }
+
+    private ProgramWork WorkOf(ProjectReading program, ProjectOrder order)
+    {
+        if (_options.SkipsEntries)
+        {
+            return new() { Gaps = [new(_root.At(program.File.Path), "Its routes, messages and calls through Dapr were not followed, as asked.")] };
+        }
+
+        var source = ProgramSource.OfParts([program, .. order.ClosureOf(program.File).Select(p => _readings[p.Path])]);
+        return ProgramWorkCache.FindOrFollow(_options.CacheFolder, program.File.Path, source, () => ProgramEntries.Follow(source, _parallel.CancellationToken));
     }
 
     /// <summary>Names the calls that the linker counts as endpoints that lead nowhere.</summary>

@@ -1,12 +1,11 @@
 using System.Globalization;
 using Spof.Benchmarks.Generation;
 using Spof.Benchmarks.Measurement;
-using Spof.Code.Caching;
 
 namespace Spof.Benchmarks;
 
 /// <summary>
-/// What it costs to tell which route needs what: a whole scan that walks every program, beside the same scan that finds the walks, and nothing else, in its cache.
+/// What it costs to tell which route needs what: a whole cold scan beside one of the same build that knows no routes.
 /// Both run at the same time: on a shared machine, two scans in turns differ by more than the walk costs.
 /// </summary>
 /// <param name="tool">The executable of spof.</param>
@@ -34,26 +33,19 @@ internal sealed class RouteBenchmark(string tool, int repetitions, TextWriter ou
 
     private async Task CompareAsync(string name, string scanned, string cache)
     {
-        var (empty, filled) = (Path.Join(cache, "empty"), Path.Join(cache, "filled"));
-        await ScanAsync(filled);
         var pairs = new List<(double With, double Without)>();
         for (var i = 0; i < repetitions; i++)
         {
-            foreach (var file in Directory.GetFiles(filled, "*", SearchOption.AllDirectories).Where(f => Path.GetFileName(Path.GetDirectoryName(f)) != ProgramWorkCache.Folder))
-            {
-                File.Delete(file);
-            }
-
-            var both = await Task.WhenAll(Task.Run(() => ScanAsync(empty)), Task.Run(() => ScanAsync(filled)));
+            var both = await Task.WhenAll(Task.Run(() => ScanAsync("with")), Task.Run(() => ScanAsync("without", "--no-routes")));
             pairs.Add((both[0], both[1]));
-            Directory.Delete(empty, recursive: true);
+            Directory.Delete(cache, recursive: true);
         }
 
-        Directory.Delete(filled, recursive: true);
         var (with, without, median) = (pairs.Min(p => p.With), pairs.Min(p => p.Without), pairs.Select(p => p.With / p.Without).Order().ElementAt(repetitions / 2));
         await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"| {name} | {without:F2} | {with:F2} | {with / without:F2} | {median:F2} |"));
 
-        async Task<double> ScanAsync(string folder) =>
-            (await ChildProcess.RunAsync(tool, ["scan", "--root", scanned, "--fail-on", "none"], scanned, new Dictionary<string, string?> { ["SPOF_CACHE"] = folder })).OwnCpuSeconds;
+        async Task<double> ScanAsync(string folder, params string[] options) =>
+            (await ChildProcess.RunAsync(tool, ["scan", "--root", scanned, "--fail-on", "none", .. options], scanned, new Dictionary<string, string?> { ["SPOF_CACHE"] = Path.Join(cache, folder) }))
+            .OwnCpuSeconds;
     }
 }

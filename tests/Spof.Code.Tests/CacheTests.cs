@@ -33,12 +33,7 @@ public sealed class CacheTests
 
     private static string[] Entries(Repository repository) => Directory.Exists(CacheOf(repository)) ? Directory.GetFiles(CacheOf(repository)) : [];
 
-    private static string Json(CodeModel model)
-    {
-        using var stream = new MemoryStream();
-        CodeModelJson.Write(stream, model);
-        return Encoding.UTF8.GetString(stream.ToArray());
-    }
+    private static string Json(CodeModel model) => Encoding.UTF8.GetString(CodeModelJson.ToBytes(model));
 
     private static Task<CodeModel> ReadAsync(Repository repository) => repository.ReadAsync(cache: CacheOf(repository));
 

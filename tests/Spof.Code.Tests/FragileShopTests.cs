@@ -101,11 +101,6 @@ public sealed class FragileShopTests
         Assert.NotEmpty(without.Projects.SelectMany(p => p.Dependencies));
         Assert.Equal(Text(with), Text(without));
 
-        static string Text(CodeModel model)
-        {
-            using var stream = new MemoryStream();
-            CodeModelJson.Write(stream, model with { Projects = [.. model.Projects.Select(p => p with { Load = new() })] });
-            return Encoding.UTF8.GetString(stream.ToArray());
-        }
+        static string Text(CodeModel model) => Encoding.UTF8.GetString(CodeModelJson.ToBytes(model with { Projects = [.. model.Projects.Select(p => p with { Load = new() })] }));
     }
 }

@@ -137,6 +137,15 @@ public sealed class MappingTests
     [InlineData("Ask(/* one\n  seagull\n*/ ships);", "")]
     [InlineData("Ask(@\"one\n  seagull\n\");", "\"***\"")]
     [InlineData("Ask($\"\"\"\nseagull\n\"\"\");", "***")]
+    [InlineData("Ask($\"\"\"{\nships}seagull{boats\n}\"\"\");", "ships}***{boats")]
+    [InlineData("Ask($\"\"\"{\nships:seagull}{boats\n}\"\"\");", "ships:***}{boats")]
+    [InlineData("Ask(\n  ships, \"seagull\", 7, @\"tern\");", "ships, \"***\", 7, \"***\");")]
+    [InlineData("Ask(\n  ships, \"seagull\"); /* tern */", "ships, \"***\");")]
+    [InlineData("Ask(\n  ships, \"\"\"\nseagull\n\"\"\");", "ships, \"***\"")]
+    [InlineData("Ask(\n  ships, .48151623);", "ships, ***);")]
+    [InlineData("Ask(\n  pin: 4815);", "pin: ***")]
+    [InlineData("Ask(\n  cancellationToken: stop);", "cancellationToken: stop);")]
+    [InlineData("Ask(\n  password: seagull tern));", "password: ***")]
     [InlineData("#if NEVER\n  seagull\n#endif\nAsk();", "")]
     public void A_line_that_looks_like_names_is_shown_only_where_it_is_code(string code, string second)
     {

@@ -43,7 +43,7 @@ internal sealed class CodeModelCache
         try
         {
             using var stream = CacheEntry.Open(PathOf(_key), _key);
-            return stream is null ? null : WithConfiguration(CodeModelJson.Read(stream));
+            return stream is null ? null : WithConfiguration(CodeModelJson.Read<CodeModel>(stream));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
         {
@@ -62,9 +62,7 @@ internal sealed class CodeModelCache
         try
         {
             CacheFolder.Create(_folder);
-            using var stream = new MemoryStream();
-            CodeModelJson.Write(stream, model);
-            CacheEntry.Write(PathOf(_key), _key, stream.GetBuffer().AsSpan(0, (int)stream.Length));
+            CacheEntry.Write(PathOf(_key), _key, CodeModelJson.ToBytes(model));
             CacheFolder.RemoveOld(_folder);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

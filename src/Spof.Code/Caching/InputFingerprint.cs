@@ -42,7 +42,7 @@ internal static class InputFingerprint
         try
         {
             using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-            Append(hash, ToolVersion());
+            Append(hash, $"{ToolVersion()} {options.SkipsEntries}");
             Append(hash, File.ReadAllText(ShippedLibraries.Index));
 
             // A folder below the root is compiled with build files above it and with projects and files of its neighbours: all of the root counts.

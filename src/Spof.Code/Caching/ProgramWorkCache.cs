@@ -54,7 +54,7 @@ internal static class ProgramWorkCache
         try
         {
             using var stream = File.Exists(path) ? CacheEntry.Open(path, key) : null;
-            return stream is null ? null : CodeModelJson.ReadWork(stream);
+            return stream is null ? null : CodeModelJson.Read<ProgramWork>(stream);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
         {
@@ -66,10 +66,8 @@ internal static class ProgramWorkCache
     private static IEnumerable<string> TextsOf(ProgramSource source) =>
     [
         InputFingerprint.ToolVersion(), $"{source.Name} {source.Kind} {source.MayUseDapr} {source.Own.Length}",
-        .. source.Trees.SelectMany(tree => new[]
-        {
-            tree.FilePath, $"{((CSharpParseOptions)tree.Options).LanguageVersion} {string.Join(' ', tree.Options.PreprocessorSymbolNames)}", tree.GetText().ToString(),
-        }),
+        .. source.Trees.Select((tree, i) => $"{Convert.ToBase64String(tree.GetText().GetContentHash().AsSpan())} {tree.FilePath}"
+            + (i > 0 && tree.Options == source.Trees[i - 1].Options ? "" : $"\0{((CSharpParseOptions)tree.Options).LanguageVersion} {string.Join(' ', tree.Options.PreprocessorSymbolNames)}")),
         .. source.Dependencies.SelectMany(d => new[]
         {
             d.ToString(), string.Join(' ', d.TypeNames), string.Join(' ', d.Addresses), string.Join(' ', d.Calls), string.Join(' ', d.Passes.Select(p => $"{p.Tree.FilePath}:{p.Start}")),

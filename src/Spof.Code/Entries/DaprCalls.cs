@@ -88,7 +88,7 @@ internal sealed partial class DaprCalls
         return fact with
         {
             Entry = own.Exists(use => use.Technology == Technology.DaprPubSub) ? entry with { Form = EntryForm.Consumer, Name = "consume " + entry.Name.Split(' ', 2)[1] } : entry,
-            Needs = [.. own.DistinctBy(IdOf).Select(use => new EntryNeedFact(IdOf(use), Need.Hard, null, [use.Place])), .. fact.Needs.Where(need => !ids.Contains(need.Dependency))],
+            Needs = [.. own.DistinctBy(IdOf).Select(use => new EntryNeedFact(IdOf(use), Need.Hard, null, [use.Shown])), .. fact.Needs.Where(need => !ids.Contains(need.Dependency))],
         };
     }
 
@@ -292,6 +292,8 @@ internal sealed partial class DaprCalls
         /// <summary>The route that takes its messages, where it does not stand at that route.</summary>
         public Entry? Taker { get; init; }
 
-        public Location Place => (At is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access } ? access.Name : At).GetLocation();
+        public SyntaxNode Shown => At is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access } ? access.Name : At;
+
+        public Location Place => Shown.GetLocation();
     }
 }

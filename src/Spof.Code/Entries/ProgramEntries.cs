@@ -11,6 +11,8 @@ internal static class ProgramEntries
 {
     private static readonly string[] Servers = ["WebApplication", "WebHost", "ConfigureWebHost", "ConfigureWebHostDefaults", "WebHostBuilder", "HttpTrigger"];
 
+    private static readonly EntryKind[] Kinds = [.. Enum.GetNames<EntryForm>().Select(Enum.Parse<EntryKind>)];
+
     public static ProgramWork Follow(ProgramSource source, CancellationToken cancellationToken)
     {
         var (trees, dependencies) = (source.Trees, source.Dependencies);
@@ -28,17 +30,17 @@ internal static class ProgramEntries
         var facts = EntryFacts.Extract(code, source.Own);
         ImmutableArray<Gap> gaps = serves && facts.Select(f => f.Entry).FirstOrDefault(DaprCalls.ListsSubscriptions) is { } page
             && !(dapr ??= new(code, source.Name)).AddSubscriptions(page, [.. facts.Select(f => f.Entry)])
-            ? [new(EvidenceMap.ToEvidence(page.At.GetLocation())!.At, "Not all subscriptions at '/dapr/subscribe' could be read: which routes take messages is not known.")]
+            ? [new(EvidenceMap.ToEvidence(page.At).At, "Not all subscriptions at '/dapr/subscribe' could be read: which routes take messages is not known.")]
             : [];
         var entries = facts.Select(e => dapr?.Complete(e) ?? e)
             .Where(e => e.Entry.Form is not (EntryForm.Route or EntryForm.Health) || source.Own.Contains(e.Entry.At.SyntaxTree) || (serves && !IsTopLevel(e.Entry.At)));
-        var messages = new MessageFacts(code);
+        var (messages, hops) = (new MessageFacts(code), new SharedHops());
         return new ProgramWork
         {
             Gaps = gaps,
             SidecarClients = sidecarClients,
             ThroughSidecar = [.. dapr?.Dependencies ?? []],
-            Entries = [.. entries.Select(Map).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)],
+            Entries = [.. entries.Select(e => Map(e, hops)).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)],
             AsksForQuorumQueues = messages.AsksForQuorumQueues(),
             Messages = [.. dapr?.Messages ?? [], .. messages.Find().Select(m => Map(m) with { IsTemporary = !m.IsSent && messages.DeclaresTemporaryQueue() })],
         };
@@ -55,21 +57,20 @@ internal static class ProgramEntries
     private static bool IsTopLevel(SyntaxNode node) => node.FirstAncestorOrSelf<GlobalStatementSyntax>() is not null;
 
     private static MessageUse Map(MessageFact message) =>
-        new(message.IsSent, [.. message.Names.Where(n => ShownText.TextToShow(n, true) == n)], EvidenceMap.ToEvidence(message.At.GetLocation())!)
+        new(message.IsSent, [.. message.Names.Where(n => ShownText.TextToShow(n, true) == n)], EvidenceMap.ToEvidence(message.At))
         {
             IsDeclaredByBus = message.At is BaseTypeSyntax,
             Key = message.Key,
         };
 
-    private static ProgramEntry Map(EntryFact fact) => new(
-        Enum.Parse<EntryKind>(fact.Entry.Form.ToString()), fact.Entry.Name,
-        [.. fact.Needs.Select(need => Map(need, fact.Entry))], EvidenceMap.ToEvidence(fact.Entry.At.GetLocation()),
+    private static ProgramEntry Map(EntryFact fact, SharedHops hops) => new(
+        Kinds[(int)fact.Entry.Form], fact.Entry.Name, [.. fact.Needs.Select(need => Map(need, fact.Entry, hops))], hops.At(fact.Entry.At),
         [
             .. fact.IsCutOff ? [new Unknown("needs", "the program has more code than is followed from its entries")] : Array.Empty<Unknown>(),
-            .. fact.Entry.Unread is { } reason ? [new Unknown("needs", reason, EvidenceMap.ToEvidence(fact.Entry.At.GetLocation(), Certainty.Declared)?.At)] : Array.Empty<Unknown>(),
+            .. fact.Entry.Unread is { } reason ? [new Unknown("needs", reason, hops.At(fact.Entry.At).At)] : Array.Empty<Unknown>(),
         ]);
 
-    private static EntryNeed Map(EntryNeedFact need, Entry entry) => new(need.Dependency, LevelOf(need.Need), Access.Both, need.Reason, EvidenceMap.ToEvidence(need.Way))
+    private static EntryNeed Map(EntryNeedFact need, Entry entry, SharedHops hops) => new(need.Dependency, LevelOf(need.Need), Access.Both, need.Reason, hops.Along(need.Way))
     {
         When = need.When is { } choice ? new SettingCondition(choice.Key, [.. choice.Values], choice.IsOneOf) : null,
         Route = need.Route,

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using Spof.Text;
+using Microsoft.CodeAnalysis.Text;
 
 namespace Spof.Code.Mapping;
 
@@ -49,14 +49,21 @@ internal static class EvidenceMap
             location.IsInSource ? EvidenceLayer.Code : EvidenceLayer.Config, at, location.SourceTree is { } tree ? LineOf(tree, span.StartLinePosition.Line) : "", how);
     }
 
-    private static string LineOf(SyntaxTree tree, int number) => Lines.GetValue(tree, static _ => new(concurrencyLevel: 1, capacity: 7)).GetOrAdd(number, TextOf, tree);
-
-    private static string TextOf(int number, SyntaxTree tree)
+    /// <summary>The place where a node begins.</summary>
+    public static Evidence ToEvidence(SyntaxNode node)
     {
-        var line = tree.GetText().Lines[number];
+        var (tree, start) = (node.SyntaxTree, node.SpanStart);
+        var line = tree.GetText().Lines.GetLineFromPosition(start);
+        return new(EvidenceLayer.Code, new(tree.FilePath, line.LineNumber + 1, start - line.Start + 1), TextOf(tree, line, node));
+    }
 
+    private static string LineOf(SyntaxTree tree, int number) =>
+        Lines.GetValue(tree, static _ => new(concurrencyLevel: 1, capacity: 7)).GetOrAdd(number, static (at, file) => TextOf(file, file.GetText().Lines[at], null), tree);
+
+    private static string TextOf(SyntaxTree tree, TextLine line, SyntaxNode? inLine)
+    {
         // Lines of generated length are cut before they are looked at.
-        var content = Redaction.CodeLine(ShownCode.LineOf(tree, line.Span.Length <= MaxRead ? line.Span : new(line.Start, MaxRead)));
-        return content.Length <= MaxText ? content : content[..(MaxText - 1)] + "…";
+        var content = ShownCode.LineOf(tree, line.Span.Length <= MaxRead ? line.Span : new(line.Start, MaxRead), inLine);
+        return content.Length <= MaxText ? content : string.Concat(content.AsSpan(0, MaxText - 1), "…");
     }
 }

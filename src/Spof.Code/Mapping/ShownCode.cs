@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Collections.Concurrent;
 using System.Text;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -16,7 +17,7 @@ internal static class ShownCode
     /// <summary>Digits of a number that is shown whatever they are.</summary>
     private const int LongestNumber = 5;
 
-    private static readonly SearchValues<char> NameSigns = SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_ .,;()[]<>=!?&|+-");
+    private static readonly SearchValues<char> NameSigns = SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_ .,;()[]{}<>=!?:&|+-*%^~");
 
     /// <summary>Calls whose first text is a name: of a client, a setting, a route, a queue.</summary>
     private static readonly string[] NamingCalls =
@@ -24,6 +25,9 @@ internal static class ShownCode
         "Map", "Get", "Add", "Use", "CreateClient", "CreateSender", "CreateReceiver", "CreateProcessor", "CreateLogger", "BasicPublish", "BasicConsume", "BasicGet",
         "ReceiveEndpoint", "Subscribe", "Publish", "Host", "ToTable", "Entity", "Bind", "Configure", "WithName", "RequireRateLimiting", "Find", "Queue", "Exchange",
     ];
+
+    /// <summary>By the name of a call: few names are called in many lines.</summary>
+    private static readonly ConcurrentDictionary<string, bool> TakesName = new(StringComparer.Ordinal);
 
     /// <summary>Calls of a broker whose texts are all names.</summary>
     private static readonly string[] NamesOnly = ["Queue", "Exchange"];
@@ -37,17 +41,78 @@ internal static class ShownCode
 
     /// <param name="tree">The tree.</param>
     /// <param name="line">The line, or as much of it as is wanted.</param>
-    public static string LineOf(SyntaxTree tree, TextSpan line)
+    /// <param name="inLine">A node that begins in it, where one is at hand.</param>
+    public static string LineOf(SyntaxTree tree, TextSpan line, SyntaxNode? inLine = null)
     {
-        var first = tree.GetRoot().FindToken(line.Start);
-        if (OfNamesAlone(tree.GetText(), first, line) is { } plain)
+        var (near, at) = inLine is null && tree.GetRoot().FindToken(line.Start) is var first ? (first.Parent!, first.SpanStart) : (inLine!, inLine!.SpanStart);
+        return (line.Contains(at) && IsPlainCode(near) ? OfPlainCode(near, tree.GetText(), line) : null) ?? Redaction.CodeLine(OfTokens(tree, line));
+    }
+
+    /// <summary>False inside of an interpolated text, and in a file of which the parser has not understood all: there, what looks like names may be anything.</summary>
+    private static bool IsPlainCode(SyntaxNode node)
+    {
+        while (node is not InterpolatedStringExpressionSyntax && node.Parent is { } parent)
         {
-            return plain;
+            node = parent;
         }
 
+        return node is CompilationUnitSyntax { ContainsDiagnostics: false };
+    }
+
+    /// <summary>
+    /// Names and signs are taken as they stand, and the tree is asked for literals alone, at a fraction of the cost. Null for a line that holds anything else, such as
+    /// the end of a comment or of a text: one that began above has to end before the node of this line.
+    /// </summary>
+    private static string? OfPlainCode(SyntaxNode near, SourceText text, TextSpan line)
+    {
+        var start = line.Start;
+        while (char.IsWhiteSpace(text[start]))
+        {
+            start++;
+        }
+
+        var code = text.ToString(TextSpan.FromBounds(start, line.End)).TrimEnd();
+        var (shown, copied, hasValues) = ("", 0, false);
+        for (var at = EndOfNames(code, 0); at < code.Length; at = EndOfNames(code, copied))
+        {
+            while (!near.FullSpan.Contains(start + at))
+            {
+                near = near.Parent!;
+            }
+
+            var token = near.FindToken(start + at);
+            if (token.Kind() is not (SyntaxKind.StringLiteralToken or SyntaxKind.NumericLiteralToken) || token.SpanStart != start + at || at + token.Span.Length > code.Length)
+            {
+                return null;
+            }
+
+            // Names are no secrets, and a path is shown only where a name stands, and without its own.
+            var literal = Shown(token);
+            hasValues |= !literal.StartsWith("\"/", StringComparison.Ordinal) || !IsName(token.Parent!, token.ValueText) || literal.Contains('=', StringComparison.Ordinal);
+            (shown, copied) = (string.Concat(shown, code.AsSpan(copied, at - copied), literal), at + token.Span.Length);
+        }
+
+        shown = copied == 0 ? code : string.Concat(shown, code.AsSpan(copied));
+        return hasValues ? Redaction.CodeLine(shown) : shown;
+    }
+
+    /// <summary>Where a number, a second blank or a sign stands that may open a text or a comment.</summary>
+    private static int EndOfNames(string code, int at)
+    {
+        while (at < code.Length && NameSigns.Contains(code[at]) && !(code[at] == ' ' && code[at - 1] == ' ')
+            && !(char.IsAsciiDigit(code[at]) && (at == 0 || !(char.IsAsciiLetterOrDigit(code[at - 1]) || code[at - 1] == '_'))))
+        {
+            at++;
+        }
+
+        return at;
+    }
+
+    private static string OfTokens(SyntaxTree tree, TextSpan line)
+    {
         var shown = new StringBuilder(Math.Min(line.Length, 200));
         var end = -1;
-        var around = first.Parent!;
+        var around = tree.GetRoot().FindToken(line.Start).Parent!;
         while (!around.FullSpan.Contains(line))
         {
             around = around.Parent!;
@@ -72,14 +137,6 @@ internal static class ShownCode
         // A text over several lines is one token.
         return shown.ToString().ReplaceLineEndings(" ");
     }
-
-    /// <summary>
-    /// A line that begins in code and has no sign that could open a text, a comment or a long number is shown as it stands, at a fraction of the cost; else null.
-    /// </summary>
-    private static string? OfNamesAlone(SourceText text, SyntaxToken first, TextSpan line) =>
-        line.Contains(first.Span) && !first.IsKind(SyntaxKind.InterpolatedStringTextToken) && text.ToString(TextSpan.FromBounds(first.SpanStart, line.End)) is var rest
-        && !rest.AsSpan().ContainsAnyExcept(NameSigns) && !rest.Contains("  ", StringComparison.Ordinal) && rest.Count(char.IsAsciiDigit) <= LongestNumber
-            ? rest.TrimEnd() : null;
 
     private static string Shown(SyntaxToken token) => token.Kind() switch
     {
@@ -121,8 +178,7 @@ internal static class ShownCode
             ArgumentSyntax { NameColon.Name.Identifier.ValueText: var name } => NamesSomething(name),
             ArgumentSyntax { Parent: BracketedArgumentListSyntax } => true,
             ArgumentSyntax { Parent: ArgumentListSyntax { Parent: InvocationExpressionSyntax call } list } argument =>
-                NameOf(call) is var method && !SpeaksOfSecret(method) && NamingCalls.Any(n => method.StartsWith(n, StringComparison.Ordinal) && method != "Add")
-                && (IsFirstText(list, argument) || NamesOnly.Any(n => method.StartsWith(n, StringComparison.Ordinal))),
+                NameOf(call) is var method && TakesName.GetOrAdd(method, IsNamingCall) && (IsFirstText(list, argument) || BeginsWith(method, NamesOnly)),
             ArgumentSyntax { Parent: ArgumentListSyntax { Parent: ObjectCreationExpressionSyntax { Type: var type } } } => text.StartsWith('/') && type.ToString() is "Uri" or "HttpRequestMessage" or "RestRequest" or "PathString",
             AttributeArgumentSyntax { Parent.Parent: AttributeSyntax attribute } => !SpeaksOfSecret(attribute.Name.ToString()),
             AssignmentExpressionSyntax { Left: var left } => NamesSomething(left is MemberAccessExpressionSyntax member ? member.Name.Identifier.ValueText : (left as IdentifierNameSyntax)?.Identifier.ValueText ?? ""),
@@ -130,8 +186,13 @@ internal static class ShownCode
         };
     }
 
+    private static bool IsNamingCall(string method) => method != "Add" && BeginsWith(method, NamingCalls) && !SpeaksOfSecret(method);
+
+    private static bool BeginsWith(string method, string[] starts) => Array.Exists(starts, start => method.StartsWith(start, StringComparison.Ordinal));
+
     private static bool IsFirstText(ArgumentListSyntax list, ArgumentSyntax argument) =>
-        list.Arguments.First(a => a.Expression is LiteralExpressionSyntax { RawKind: (int)SyntaxKind.StringLiteralExpression } or InterpolatedStringExpressionSyntax || a == argument) == argument;
+        list.Arguments.IndexOf(static a => a.Expression is LiteralExpressionSyntax { RawKind: (int)SyntaxKind.StringLiteralExpression } or InterpolatedStringExpressionSyntax) is var first
+        && (first < 0 || first >= list.Arguments.IndexOf(argument));
 
     private static string NameOf(InvocationExpressionSyntax call) => call.Expression switch
     {

@@ -7,7 +7,7 @@ public static class ConfiguredPrograms
     /// <param name="configuration">What it is configured with in one place.</param>
     internal static CodeProject Decide(CodeProject program, EffectiveConfiguration configuration) => program with
     {
-        Entries = [.. program.Entries.Select(e => e with { Needs = [.. e.Needs.Select(n => Decide(n, configuration))] })],
+        Entries = [.. program.Entries.Select(e => e.Needs.All(n => n.When is null) ? e : e with { Needs = [.. e.Needs.Select(n => Decide(n, configuration))] })],
         Messages = [.. program.Messages.Select(m => m.Key is { } key && configuration.Find(key)?.Plain is { Length: > 0 } name ? m with { Names = [name] } : m)],
     };
 

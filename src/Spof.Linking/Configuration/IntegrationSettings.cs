@@ -25,7 +25,7 @@ internal sealed class IntegrationSettings(EffectiveConfiguration configuration)
     public CodeProject WithoutDisabledChecks(CodeProject program, IEnumerable<CodeDependency> dependencies)
     {
         var disabled = dependencies.Where(d => IsOn(d, "DisableHealthChecks")).Select(d => d.Id).ToHashSet();
-        return program with { Entries = [.. program.Entries.Select(e => e with { Needs = e.Needs.RemoveAll(n => n.IsOfIntegration && disabled.Contains(n.Dependency)) })] };
+        return disabled.Count == 0 ? program : program with { Entries = [.. program.Entries.Select(e => e with { Needs = e.Needs.RemoveAll(n => n.IsOfIntegration && disabled.Contains(n.Dependency)) })] };
     }
 
     private bool IsOn(CodeDependency dependency, string name) => bool.TryParse(Find(dependency, name)?.Plain, out var isOn) && isOn;

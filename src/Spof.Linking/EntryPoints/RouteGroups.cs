@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Linking;
 
 /// <summary>
@@ -122,15 +124,26 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 
     private RouteGroup[] GroupsOf(Component program, ProgramEntry[] routes, Dependency[] edges, Func<Dependency, string> keyOf)
     {
-        var groups = routes.Select(r => (Route: r, Needs: edges.SelectMany(e => NeedsOf(r, e)).ToArray()))
-            .GroupBy(r => (
-                Stated: _stated.Find(s => s.Program == program.Id && IsMeant(s.Setting, r.Route.Name)).Setting,
-                Needs: string.Join(',', r.Needs.Where(n => n.Strength != Strength.Soft).Select(keyOf))))
-            .Select(g => new RouteGroup(g.First().Route.Name, [.. g.Select(r => r.Route.Name)], [.. g.SelectMany(r => r.Needs).DistinctBy(Text)], g.Key.Stated))
-            .ToArray();
+        // Most routes ask what another one asks, and a group shows the chains of its first.
+        var alike = new Dictionary<(EntryPointSetting?, string), (Dependency[] Needs, string Key)>();
+        var groups = (from route in routes
+                      let said = _stated.Find(s => s.Program == program.Id && IsMeant(s.Setting, route.Name)).Setting
+                      let asked = alike.GetOrAdd((said, AskedBy(route)), _ => NeedsOf(route))
+                      group (route.Name, asked.Needs) by (Stated: said, asked.Key) into g
+                      select new RouteGroup(g.First().Name, [.. g.Select(r => r.Name)], [.. g.Select(r => r.Needs).Distinct().SelectMany(n => n).DistinctBy(Text)], g.Key.Stated)).ToArray();
+
         // Two routes may be shown alike, where a part of their path is hidden.
         return [.. groups.Select((g, i) => groups.Take(i).Any(before => before.Key == g.Key) ? g with { Key = $"{g.Key} ({i + 1})" } : g)];
+
+        (Dependency[] Needs, string Key) NeedsOf(ProgramEntry route)
+        {
+            Dependency[] needs = [.. edges.SelectMany(e => NeedsAlong(e, route))];
+            return (needs, string.Join(',', needs.Where(n => n.Strength != Strength.Soft).Select(keyOf)));
+        }
     }
+
+    /// <summary>All that decides about the group of a route.</summary>
+    private static string AskedBy(ProgramEntry route) => string.Concat(route.Needs.Select(n => $"{n.Dependency}\0{(int)n.Level}\0{n.Route}\0")) + (route.Unknowns.IsEmpty ? "" : "?");
 
     public static bool AnswersRequests(ProgramEntry entry) => entry.Kind is EntryKind.Route or EntryKind.GrpcMethod or EntryKind.HubMethod or EntryKind.Other;
 
@@ -159,7 +172,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
     private static string Text(Dependency need) => string.Join('|', need.Code) + ">" + string.Join('|', need.Targets) + need.Route;
 
     /// <summary>The edge as one route has it: none where the route does not ask, several where it calls several routes of another program.</summary>
-    private IEnumerable<Dependency> NeedsOf(ProgramEntry route, Dependency edge)
+    private IEnumerable<Dependency> NeedsAlong(Dependency edge, ProgramEntry route)
     {
         var needs = route.Needs.Where(n => n.Level > NeedLevel.Start && edge.Code.Contains(n.Dependency)).ToArray();
         if (needs.Length == 0)

@@ -66,6 +66,9 @@ internal sealed class ScanOptions
 
     public Option<bool> NoCache { get; } = new("--no-cache") { Description = "Neither use nor keep what an earlier scan of the same inputs read." };
 
+    /// <summary>For measuring what following the routes costs.</summary>
+    public Option<bool> NoRoutes { get; } = new("--no-routes") { Hidden = true };
+
     public Option<bool> IgnoreAcceptances { get; } = new("--ignore-acceptances") { Description = "Show and judge findings whose risk was accepted like all others." };
 
     public Option<string?> Now { get; } = new("--now") { HelpName = "date", Description = "Day of the scan for the end of acceptances, such as 2027-03-31; default: SOURCE_DATE_EPOCH, else today." };
@@ -89,7 +92,7 @@ internal sealed class ScanOptions
 
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { Root, Config, NoConfig, Environment, Target, Values, Set, SetString, SetJson, SetFile, SetLiteral, VariableFiles, Variables, Parameters, Exact, Restore, BinaryLog, NoCache, IgnoreAcceptances, Now, Load, TimeLimit, Verbosity, Quiet, NoLogo })
+        foreach (var option in new Option[] { Root, Config, NoConfig, Environment, Target, Values, Set, SetString, SetJson, SetFile, SetLiteral, VariableFiles, Variables, Parameters, Exact, Restore, BinaryLog, NoCache, NoRoutes, IgnoreAcceptances, Now, Load, TimeLimit, Verbosity, Quiet, NoLogo })
         {
             command.Options.Add(option);
         }
@@ -169,6 +172,7 @@ internal sealed class ScanOptions
             LoadFactor = parsed.GetValue(Load),
             IsExact = parsed.GetValue(Exact),
             Restores = parsed.GetValue(Restore),
+            SkipsEntries = parsed.GetValue(NoRoutes),
             CacheFolder = parsed.GetValue(NoCache) ? null : CacheLocation.Folder(),
             BinaryLog = parsed.GetValue(BinaryLog) is { } log && copy is null ? ExistingFile(log, BinaryLog.Name) : null,
         };

@@ -86,6 +86,7 @@ internal static class Scan
         TargetPath = request.ProjectFile,
         IsExact = request.IsExact,
         Restores = request.Restores,
+        SkipsEntries = request.SkipsEntries,
         BinaryLog = request.BinaryLog,
         CacheFolder = request.CacheFolder,
         Environment = request.Environment ?? request.Settings.Environment,

@@ -42,6 +42,9 @@ internal sealed record ScanRequest
     /// <summary>True when packages are restored first.</summary>
     public bool Restores { get; init; }
 
+    /// <summary>True when the entries of programs are not followed.</summary>
+    public bool SkipsEntries { get; init; }
+
     /// <summary>Folder that keeps what reading the code gave, for the next scan of the same inputs; null for none.</summary>
     public string? CacheFolder { get; init; }
 

@@ -92,11 +92,7 @@ internal sealed class CallTargets(ProgramCode code)
         {
             // What the container gives out stands for an interface.
             var provided = code.Services.Provide(receiver, frame.Owner);
-            var bodies = (from one in provided.All
-                          where one.Type is not null
-                          let body = code.Methods.On(one.Type!, call, frame)
-                          where body is not null
-                          select new CalledBody(body, one.When)).Distinct().ToArray();
+            var bodies = BodiesOf(provided, call, frame);
             if (bodies.Length == 0 && code.Methods.On(receiver, call, frame) is { } inherited)
             {
                 bodies = [new CalledBody(inherited)];
@@ -111,6 +107,20 @@ internal sealed class CallTargets(ProgramCode code)
         }
 
         return new(receiver.Client is null || receiver.Declared is null ? Body(code.Methods.Extension(receiver, call, frame)) : [], false, receiver);
+    }
+
+    private CalledBody[] BodiesOf(ProvidedSet provided, InvocationExpressionSyntax call, Frame frame)
+    {
+        var bodies = new List<CalledBody>(1);
+        foreach (var one in provided.All)
+        {
+            if (one.Type is { } type && code.Methods.On(type, call, frame) is { } body)
+            {
+                bodies.Add(new(body, one.When));
+            }
+        }
+
+        return [.. bodies.Count > 1 ? bodies.Distinct() : bodies];
     }
 
     private static CalledBody[] Body(Frame? frame) => frame is null ? [] : [new(frame)];

@@ -15,6 +15,7 @@ internal sealed class CodeType : IEquatable<CodeType>
     private readonly int _size = 1;
     private int _hash;
     private ImmutableDictionary<string, CodeType>? _byParameter;
+    private CodeType[]? _alone;
 
     public CodeType(string name, CodeType[]? arguments = null, DeclaredType? declared = null, string? key = null, string? client = null)
     {
@@ -47,6 +48,9 @@ internal sealed class CodeType : IEquatable<CodeType>
     /// <summary>What its type parameters stand for.</summary>
     public ImmutableDictionary<string, CodeType> ByParameter => _byParameter ??= Declared is null || Arguments.Length == 0 ? ImmutableDictionary<string, CodeType>.Empty
         : ImmutableDictionary<string, CodeType>.Empty.SetItems(Declared.TypeParameters.Zip(Arguments, (name, argument) => new KeyValuePair<string, CodeType>(name, argument)));
+
+    /// <summary>A list of itself; not to be changed.</summary>
+    public CodeType[] Alone => _alone ??= [this];
 
     /// <summary>True for a class that can be made: what is declared so is that class and no other.</summary>
     public bool IsConcrete => Declared is { IsInterface: false, IsAbstract: false };

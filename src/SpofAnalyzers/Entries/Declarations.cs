@@ -1,38 +1,18 @@
+using Microsoft.CodeAnalysis.Text;
 
 namespace SpofAnalyzers.Entries;
 
 /// <summary>The parameters, variables and local functions of each member that is asked about, by name.</summary>
 internal sealed class Declarations(CancellationToken cancellationToken)
 {
-    private readonly Dictionary<SyntaxNode, Dictionary<string, List<SyntaxNode>>?> _inMember = [];
+    private readonly Dictionary<Identity, Dictionary<string, Declared>?> _inMember = [];
 
     /// <summary>Most questions are about the member that the one before was about.</summary>
-    private (SyntaxNode? Member, Dictionary<string, List<SyntaxNode>>? Declared) _last;
+    private (SyntaxNode? Member, Dictionary<string, Declared>? Declared) _last;
 
     /// <summary>What declares a name at a place; null where nothing in the member does.</summary>
-    public SyntaxNode? Find(string name, SyntaxNode at)
-    {
-        if (DeclaredAround(at) is not { } declared || !declared.TryGetValue(name, out var declarations))
-        {
-            return null;
-        }
-
-        if (declarations.Count == 1)
-        {
-            return declarations[0];
-        }
-
-        var (nearest, length) = (default(SyntaxNode), int.MaxValue);
-        foreach (var declaration in declarations)
-        {
-            if (ScopeOf(declaration).Span is var scope && scope.Contains(at.SpanStart) && scope.Length < length)
-            {
-                (nearest, length) = (declaration, scope.Length);
-            }
-        }
-
-        return nearest;
-    }
+    public SyntaxNode? Find(string name, SyntaxNode at) =>
+        DeclaredAround(at) is not { } declared || !declared.TryGetValue(name, out var last) ? null : last.Before is null ? last.Node : Nearest(last, at.SpanStart);
 
     /// <summary>What a variable is set to where it is declared; null for what is no variable, and for one that is set later.</summary>
     public ExpressionSyntax? ValueOf(string name, SyntaxNode at) => Find(name, at) switch
@@ -55,7 +35,18 @@ internal sealed class Declarations(CancellationToken cancellationToken)
         }
     }
 
-    private Dictionary<string, List<SyntaxNode>>? DeclaredAround(SyntaxNode node)
+    private static SyntaxNode? Nearest(Declared last, int position)
+    {
+        var nearest = default(Declared);
+        for (var one = last; one is not null; one = one.Before)
+        {
+            nearest = one.Scope.Contains(position) && !(nearest?.Scope.Length < one.Scope.Length) ? one : nearest;
+        }
+
+        return nearest?.Node;
+    }
+
+    private Dictionary<string, Declared>? DeclaredAround(SyntaxNode node)
     {
         for (var at = node; at is not null; at = at.Parent)
         {
@@ -76,9 +67,9 @@ internal sealed class Declarations(CancellationToken cancellationToken)
         return declared;
     }
 
-    private Dictionary<string, List<SyntaxNode>>? DeclaredIn(SyntaxNode member)
+    private Dictionary<string, Declared>? DeclaredIn(SyntaxNode member)
     {
-        Dictionary<string, List<SyntaxNode>>? declared = null;
+        Dictionary<string, Declared>? declared = null;
         var file = TreeNames.NamesInFile(member.SyntaxTree, cancellationToken);
         for (var (i, end) = file.IndexesInside(member); i < end; i++)
         {
@@ -94,7 +85,7 @@ internal sealed class Declarations(CancellationToken cancellationToken)
             };
             if (name.Length > 0)
             {
-                (declared ??= new(StringComparer.Ordinal)).GetOrAdd(name, static _ => new(1)).Add(node);
+                (declared ??= new(StringComparer.Ordinal))[name] = new(node, declared.TryGetValue(name, out var before) ? before : null);
             }
             else if (node.Parent == member && node is MemberDeclarationSyntax and not GlobalStatementSyntax)
             {
@@ -115,5 +106,17 @@ internal sealed class Declarations(CancellationToken cancellationToken)
         }
 
         return at;
+    }
+
+    /// <summary>One declaration, and the one of the same name before it.</summary>
+    private sealed class Declared(SyntaxNode node, Declared? before)
+    {
+        private TextSpan? _scope;
+
+        public SyntaxNode Node { get; } = node;
+
+        public Declared? Before { get; } = before;
+
+        public TextSpan Scope => _scope ??= ScopeOf(Node).Span;
     }
 }

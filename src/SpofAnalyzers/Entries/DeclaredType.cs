@@ -5,15 +5,18 @@ namespace SpofAnalyzers.Entries;
 /// <param name="space">Namespace, with the types around it.</param>
 internal sealed class DeclaredType(string name, string space)
 {
-    private static readonly List<MemberDeclarationSyntax> None = [];
-
-    private Dictionary<string, List<MemberDeclarationSyntax>>? _members;
+    private Dictionary<string, MemberDeclarationSyntax[]>? _members;
+    private CodeType? _plain;
+    private string? _fullName;
 
     public string Name { get; } = name;
 
+    /// <summary>It as a type without arguments; one object, which is soon compared.</summary>
+    public CodeType Plain => _plain ??= new(Name, declared: this);
+
     public string Namespace { get; } = space;
 
-    public string FullName { get; } = (space.Length == 0 ? "" : space + ".") + name;
+    public string FullName => _fullName ??= Namespace.Length == 0 ? Name : Namespace + "." + Name;
 
     public List<TypeDeclarationSyntax> Parts { get; } = new(1);
 
@@ -65,17 +68,17 @@ internal sealed class DeclaredType(string name, string space)
     }
 
     /// <summary>Methods, properties and fields of that name that it declares itself.</summary>
-    public List<MemberDeclarationSyntax> MembersNamed(string member)
+    public MemberDeclarationSyntax[] MembersNamed(string member)
     {
         _members ??= MembersByName();
-        return _members.TryGetValue(member, out var found) ? found : None;
+        return _members.TryGetValue(member, out var found) ? found : [];
     }
 
     public IEnumerable<AttributeSyntax> Attributes => Parts.SelectMany(p => p.AttributeLists).SelectMany(l => l.Attributes);
 
-    private Dictionary<string, List<MemberDeclarationSyntax>> MembersByName()
+    private Dictionary<string, MemberDeclarationSyntax[]> MembersByName()
     {
-        var members = new Dictionary<string, List<MemberDeclarationSyntax>>(Parts[0].Members.Count, StringComparer.Ordinal);
+        var members = new Dictionary<string, MemberDeclarationSyntax[]>(Parts[0].Members.Count, StringComparer.Ordinal);
         foreach (var part in Parts)
         {
             foreach (var member in part.Members)
@@ -84,16 +87,18 @@ internal sealed class DeclaredType(string name, string space)
                 {
                     foreach (var variable in field.Declaration.Variables)
                     {
-                        members.GetOrAdd(variable.Identifier.ValueText, static _ => new(1)).Add(member);
+                        Add(variable.Identifier.ValueText, member);
                     }
                 }
                 else if (((member as MethodDeclarationSyntax)?.Identifier ?? (member as PropertyDeclarationSyntax)?.Identifier) is { } called)
                 {
-                    members.GetOrAdd(called.ValueText, static _ => new(1)).Add(member);
+                    Add(called.ValueText, member);
                 }
             }
         }
 
         return members;
+
+        void Add(string called, MemberDeclarationSyntax member) => members[called] = members.TryGetValue(called, out var before) ? [.. before, member] : [member];
     }
 }

@@ -4,8 +4,8 @@ namespace SpofAnalyzers.Entries;
 internal sealed class DependencyClients
 {
     private readonly Dictionary<string, List<CalledDependency>> _byType = new(StringComparer.Ordinal);
-    private readonly Dictionary<SyntaxTree, Dictionary<int, List<string>>> _byCall = [];
-    private readonly Dictionary<SyntaxTree, Dictionary<int, string>> _byPlace = [];
+    private readonly Dictionary<Identity, Dictionary<int, List<string>>> _byCall = [];
+    private readonly Dictionary<Identity, Dictionary<int, string>> _byPlace = [];
 
     public DependencyClients(IReadOnlyList<CalledDependency> dependencies)
     {
@@ -14,7 +14,7 @@ internal sealed class DependencyClients
         {
             if (dependency.MadeAt.SourceTree is { } tree && dependency.IsMadeThere)
             {
-                _byPlace.GetOrNew(tree)[dependency.MadeAt.SourceSpan.Start] = dependency.Id;
+                _byPlace.GetOrNew(new(tree))[dependency.MadeAt.SourceSpan.Start] = dependency.Id;
             }
 
             foreach (var type in dependency.TypeNames)
@@ -24,7 +24,7 @@ internal sealed class DependencyClients
 
             foreach (var call in dependency.Calls.Where(c => c.SourceTree is not null))
             {
-                _byCall.GetOrNew(call.SourceTree!).GetOrNew(call.SourceSpan.Start).Add(dependency.Id);
+                _byCall.GetOrNew(new(call.SourceTree!)).GetOrNew(call.SourceSpan.Start).Add(dependency.Id);
             }
         }
     }

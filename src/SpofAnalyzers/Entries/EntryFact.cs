@@ -48,7 +48,7 @@ internal sealed record EntryFact(Entry Entry, IReadOnlyList<EntryNeedFact> Needs
 /// <param name="Need">How much it is needed.</param>
 /// <param name="Reason">Why it is not hard; null where it is.</param>
 /// <param name="Way">The places that the call passes, from the entry to the call that leaves the process.</param>
-internal sealed record EntryNeedFact(string Dependency, Need Need, string? Reason, IReadOnlyList<Location> Way)
+internal sealed record EntryNeedFact(string Dependency, Need Need, string? Reason, SyntaxNode[] Way)
 {
     /// <summary>What a setting has to be for it to count; null where no setting has a say.</summary>
     public SettingChoice? When { get; init; }

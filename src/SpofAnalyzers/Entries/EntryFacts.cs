@@ -32,28 +32,63 @@ internal static class EntryFacts
     private static List<EntryNeedFact> NeedsOf(Entry entry, WorkGraph graph, ProgramCode code)
     {
         var found = graph.NeedsOf(entry.Work);
-        var needs = (found.Count < 2 ? found : [.. found.OrderByDescending(n => n.Need).ThenBy(n => n.Dependency, StringComparer.Ordinal)]).ConvertAll(n => FactOf(n, entry));
-        return entry.Asks.Count == 0 ? needs : [.. entry.Asks.Select(a => AskedByItself(a, entry, code)), .. needs.Where(n => !entry.Asks.Contains(n.Dependency))];
+        var needs = new List<EntryNeedFact>(entry.Asks.Count + found.Count);
+        foreach (var dependency in entry.Asks)
+        {
+            needs.Add(AskedByItself(dependency, entry, code));
+        }
+
+        for (var level = Need.Hard; level >= Need.Start; level--)
+        {
+            foreach (var need in found)
+            {
+                if (need.Need == level && !entry.Asks.Contains(need.Dependency))
+                {
+                    needs.Add(FactOf(need, entry));
+                }
+            }
+        }
+
+        return needs;
     }
 
     private static EntryNeedFact AskedByItself(string dependency, Entry entry, ProgramCode code) =>
-        entry is not { Form: EntryForm.Consumer, Asks.Count: > 1 } ? new(dependency, Need.Hard, null, [entry.At.GetLocation()])
-        : code.Choices.OfClient(dependency) is { } choice ? new(dependency, Need.Hard, null, [entry.At.GetLocation()]) { When = choice }
-        : new(dependency, Need.Unknown, "nothing that was read tells which of several brokers its messages come from", [entry.At.GetLocation()]);
+        entry is not { Form: EntryForm.Consumer, Asks.Count: > 1 } ? new(dependency, Need.Hard, null, [entry.At])
+        : code.Choices.OfClient(dependency) is { } choice ? new(dependency, Need.Hard, null, [entry.At]) { When = choice }
+        : new(dependency, Need.Unknown, "nothing that was read tells which of several brokers its messages come from", [entry.At]);
 
     private static IReadOnlyList<EntryNeedFact> Doubted(IReadOnlyList<EntryNeedFact> needs, Entry entry) => entry is { Doubt: null, MayAsk.Count: 0 } ? needs :
     [
         .. needs.Select(n => n.Need == Need.Hard && entry.Doubt is { } doubt ? n with { Need = Need.Unknown, Reason = doubt } : n),
         .. entry.MayAsk.Except(needs.Select(n => n.Dependency))
-            .Select(id => new EntryNeedFact(id, Need.Unknown, "nothing that was read tells whether one of its checks asks it", [entry.At.GetLocation()])),
+            .Select(id => new EntryNeedFact(id, Need.Unknown, "nothing that was read tells whether one of its checks asks it", [entry.At])),
     ];
 
     private static EntryNeedFact FactOf(FoundNeed found, Entry entry)
     {
-        Location[] way = [entry.At.GetLocation(), .. found.Way.ConvertAll(l => l.At.GetLocation())];
-        var isSeveral = found.When == SettingChoice.Several;
-        var reason = isSeveral ? "several settings decide: " + string.Join(", ", found.Way.Select(l => l.When?.Key).Where(k => !string.IsNullOrEmpty(k)).Distinct())
-            : found.Way.Find(l => l.Need == found.Need)?.Reason;
-        return new(found.Dependency, isSeveral ? Need.Unknown : found.Need, reason, way) { When = isSeveral ? null : found.When, Route = found.Way[found.Way.Count - 1].Route };
+        var places = new SyntaxNode[found.Way.Length + 1];
+        places[0] = entry.At;
+        var (weakest, last) = (default(Link), found.Way.First);
+        for (var way = found.Way; way is not null; way = way.Rest)
+        {
+            last = way.First;
+            places[places.Length - way.Length] = last.At;
+            weakest ??= last.Need == found.Need ? last : null;
+        }
+
+        return found.When == SettingChoice.Several
+            ? new(found.Dependency, Need.Unknown, "several settings decide: " + string.Join(", ", SettingsOn(found.Way).Distinct()), places) { Route = last.Route }
+            : new(found.Dependency, found.Need, weakest?.Reason, places) { When = found.When, Route = last.Route };
+    }
+
+    private static IEnumerable<string> SettingsOn(Way? way)
+    {
+        for (; way is not null; way = way.Rest)
+        {
+            if (way.First.When is { Key: { Length: > 0 } key })
+            {
+                yield return key;
+            }
+        }
     }
 }

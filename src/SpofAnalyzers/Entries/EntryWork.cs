@@ -5,7 +5,7 @@ internal sealed class EntryWork(ProgramCode code)
 {
     /// <summary>The work of a method on an object that is made for it.</summary>
     public IEnumerable<Work> OfMethod(CodeType type, MethodDeclarationSyntax method, CodeType owner) =>
-        [new Work(null, type), new Work(BodyOf(type, method, owner)), .. Handed(method.ParameterList.Parameters, Frame.TypeArgumentsOf(owner))];
+        [new Work(null, type), new Work(Frame.OfMember(method, owner, type)), .. Handed(method.ParameterList.Parameters, Frame.TypeArgumentsOf(owner))];
 
     /// <summary>The work of all methods of that name that a class has; a method that overrides another takes its place.</summary>
     public IEnumerable<Work> OfMethods(CodeType type, string name)
@@ -17,7 +17,7 @@ internal sealed class EntryWork(ProgramCode code)
             if (member is MethodDeclarationSyntax method && (nearest is null || nearest.Equals(owner)) && (method.Body is not null || method.ExpressionBody is not null))
             {
                 nearest = owner;
-                yield return new Work(BodyOf(type, method, owner));
+                yield return new Work(Frame.OfMember(method, owner, type));
             }
         }
     }
@@ -40,18 +40,20 @@ internal sealed class EntryWork(ProgramCode code)
     public Frame FrameOf(SyntaxNode node)
     {
         var owner = code.Types.Around(node);
-        return Frame.OfStatic(Declarations.MemberAround(node), owner).On(owner);
+        return Frame.OfMember(Declarations.MemberAround(node), owner, owner);
     }
 
-    private static Frame BodyOf(CodeType type, MethodDeclarationSyntax method, CodeType owner) =>
-        new(method, type, owner, Frame.TypeArgumentsOf(owner), ImmutableDictionary<string, CodeType>.Empty);
-
     /// <summary>The parameters that the container fills.</summary>
-    private IEnumerable<Work> Handed(SeparatedSyntaxList<ParameterSyntax> parameters, ImmutableDictionary<string, CodeType> arguments) =>
-        from parameter in parameters
-        let type = code.Types.Read(parameter.Type, arguments)?.WithKey(ExpressionTypes.KeyOf(parameter.AttributeLists))
-        where type is not null && code.Services.Knows(type)
-        select new Work(null, type);
+    private IEnumerable<Work> Handed(SeparatedSyntaxList<ParameterSyntax> parameters, ImmutableDictionary<string, CodeType> arguments)
+    {
+        foreach (var parameter in parameters)
+        {
+            if (code.Types.Read(parameter.Type, arguments)?.WithKey(ExpressionTypes.KeyOf(parameter.AttributeLists)) is { } type && code.Services.Knows(type))
+            {
+                yield return new Work(null, type);
+            }
+        }
+    }
 
     private Frame? MethodNamed(ExpressionSyntax handler, Frame frame)
     {
@@ -69,6 +71,6 @@ internal sealed class EntryWork(ProgramCode code)
         var owner = handler is MemberAccessExpressionSyntax { Expression: var target }
             ? code.Expressions.Named(target, frame) ?? code.Expressions.TypeOf(target, frame) : frame.This ?? frame.Owner;
         return owner is null ? null : code.Hierarchy.Members(owner, name).Where(m => m.Member is MethodDeclarationSyntax)
-            .Select(m => Frame.OfStatic(m.Member, m.Owner).On(owner)).FirstOrDefault();
+            .Select(m => Frame.OfMember(m.Member, m.Owner, owner)).FirstOrDefault();
     }
 }

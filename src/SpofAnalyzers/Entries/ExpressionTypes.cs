@@ -13,6 +13,7 @@ internal sealed class ExpressionTypes(ProgramCode code)
 
     /// <summary>By the type that has them; for what is no class also by who asks, for a decorator is given another class than others are.</summary>
     private readonly Dictionary<Work, Dictionary<string, CodeType?>> _members = [];
+    private (CodeType Type, CodeType? Asker, Dictionary<string, CodeType?> Members) _lastAsked;
     private int _depth;
 
     public KnownInFrames<CodeType?> Known { get; } = new();
@@ -42,7 +43,7 @@ internal sealed class ExpressionTypes(ProgramCode code)
     }
 
     /// <summary>The type of what a function returns, by its first answer that shows one; null where none does.</summary>
-    public CodeType? ResultOf(SyntaxNode function, Frame frame) => AnswersOf(function).Select(a => TypeOf(a, frame)).FirstOrDefault(t => t is not null);
+    public CodeType? ResultOf(SyntaxNode function, Frame frame) => FirstType(AnswersOf(function), frame);
 
     /// <summary>All that a function may return, one for each branch.</summary>
     public static IEnumerable<ExpressionSyntax> AnswersOf(SyntaxNode function) => function switch
@@ -86,7 +87,7 @@ internal sealed class ExpressionTypes(ProgramCode code)
 
     private bool IsNamespace(ExpressionSyntax space, Frame frame) => space is IdentifierNameSyntax or MemberAccessExpressionSyntax
         && FirstNameOf(space) is { } first && char.IsUpper(first.Identifier.ValueText[0])
-        && code.Locals.Find(first.Identifier.ValueText, first) is null && frame.Owner?.Declared?.MembersNamed(first.Identifier.ValueText).Count is null or 0;
+        && code.Locals.Find(first.Identifier.ValueText, first) is null && frame.Owner?.Declared?.MembersNamed(first.Identifier.ValueText).Length is null or 0;
 
     private static IdentifierNameSyntax? FirstNameOf(ExpressionSyntax names) => names switch
     {
@@ -97,6 +98,8 @@ internal sealed class ExpressionTypes(ProgramCode code)
 
     private bool IsValue(SimpleNameSyntax name, Frame frame) =>
         code.Locals.Find(name.Identifier.ValueText, name) is not null || OwnMember(name.Identifier.ValueText, frame) is not null;
+
+    private CodeType? FirstType(IEnumerable<ExpressionSyntax> values, Frame frame) => values.Select(v => TypeOf(v, frame)).FirstOrDefault(t => t is not null);
 
     private static CodeType? Self(Frame frame) => frame.This ?? frame.Owner;
 
@@ -119,7 +122,7 @@ internal sealed class ExpressionTypes(ProgramCode code)
             case ConditionalExpressionSyntax choice:
                 return TypeOf(choice.WhenTrue, frame) ?? TypeOf(choice.WhenFalse, frame);
             case SwitchExpressionSyntax choice:
-                return choice.Arms.Select(a => TypeOf(a.Expression, frame)).FirstOrDefault(t => t is not null);
+                return FirstType(choice.Arms.Select(a => a.Expression), frame);
             case AssignmentExpressionSyntax assignment:
                 return TypeOf(assignment.Right, frame);
             case QueryExpressionSyntax query:
@@ -214,7 +217,13 @@ internal sealed class ExpressionTypes(ProgramCode code)
             return CallAnswers.MemberOf(type, name);
         }
 
-        var known = _members.GetOrAdd(new(null, type, type.IsConcrete ? null : frame.Owner), static _ => new(StringComparer.Ordinal));
+        var asker = type.IsConcrete ? null : frame.Owner;
+        if (!ReferenceEquals(type, _lastAsked.Type) || !ReferenceEquals(asker, _lastAsked.Asker))
+        {
+            _lastAsked = (type, asker, _members.GetOrAdd(new(null, type, asker), static _ => new(StringComparer.Ordinal)));
+        }
+
+        var known = _lastAsked.Members;
         if (!known.TryGetValue(name, out var found))
         {
             known[name] = null;
@@ -229,14 +238,13 @@ internal sealed class ExpressionTypes(ProgramCode code)
         foreach (var (member, owner) in code.Hierarchy.Members(type, name))
         {
             var arguments = Frame.TypeArgumentsOf(owner);
-            var inside = new Frame(member, type, owner, arguments, ImmutableDictionary<string, CodeType>.Empty);
+            var inside = Frame.OfMember(member, owner, type);
             switch (member)
             {
                 case PropertyDeclarationSyntax property:
                     var declared = code.Types.Read(property.Type, arguments);
-                    var client = type.Client ?? (owner.Declared!.IsInterface
-                        && declared is { Declared: null }
-                            ? code.Services.Provide(type, frame.Owner).All.Select(p => p.Type?.Client).FirstOrDefault(c => c is not null) : null);
+                    var client = type.Client ?? (owner.Declared!.IsInterface && declared is { Declared: null }
+                        ? code.Services.Provide(type, frame.Owner).All.Select(p => p.Type?.Client).FirstOrDefault(c => c is not null) : null);
                     return declared?.Declared is null && client is not null ? declared?.WithClient(client)
                         : declared is { IsConcrete: false, HasOpenClient: true } ? ResultOf(property, inside) ?? Assigned(owner, name, inside) ?? declared
                             : declared;

@@ -11,7 +11,10 @@ internal sealed record Frame(
 {
     private int _hash;
 
-    public static Frame OfStatic(SyntaxNode code, CodeType? owner = null) => new(code, null, owner, TypeArgumentsOf(owner), ImmutableDictionary<string, CodeType>.Empty);
+    public static Frame OfStatic(SyntaxNode code, CodeType? owner = null) => OfMember(code, owner, null);
+
+    /// <summary>A member as it runs on an object of a class.</summary>
+    public static Frame OfMember(SyntaxNode code, CodeType? owner, CodeType? self) => new(code, self, owner, TypeArgumentsOf(owner), ImmutableDictionary<string, CodeType>.Empty);
 
     /// <summary>Code that is written inside of this one and runs on its own, such as a lambda.</summary>
     public Frame Inner(SyntaxNode code) => this with { Code = code, _hash = 0 };

@@ -6,11 +6,11 @@ internal sealed class KnownInFrames<T>
     /// <summary>A larger table costs more to empty for each small body than a new one does.</summary>
     private const int MostKept = 200;
 
-    private readonly Dictionary<Frame, Dictionary<SyntaxNode, T>> _known = [];
-    private (Frame? Frame, Dictionary<SyntaxNode, T>? Known) _last;
-    private Dictionary<SyntaxNode, T>? _spare;
+    private readonly Dictionary<Frame, Dictionary<Identity, T>> _known = [];
+    private (Frame? Frame, Dictionary<Identity, T>? Known) _last;
+    private Dictionary<Identity, T>? _spare;
 
-    public Dictionary<SyntaxNode, T> In(Frame frame)
+    public Dictionary<Identity, T> In(Frame frame)
     {
         if (!ReferenceEquals(frame, _last.Frame))
         {

@@ -5,9 +5,13 @@ internal sealed class MessageDispatch(ProgramCode code)
 {
     private const string HandlerMethod = "Handle";
     private readonly Dictionary<(CodeType Taken, string Handler), CodeType[]> _handlers = [];
-    private readonly Dictionary<CodeType, IReadOnlyList<CodeType>> _behaviours = [];
     private readonly Dictionary<DeclaredType, (string Parameter, CodeType Wanted)[]> _constraints = [];
     private readonly Dictionary<DeclaredType, bool> _registered = [];
+    private readonly Dictionary<CodeType, Work[]> _sent = [];
+
+    /// <summary>The interfaces of handlers that the program has classes for.</summary>
+    private readonly string[] _allHandlers = [.. PassingCalls.Handlers.Where(name => code.Declared.Extending(name).Count > 0)];
+    private readonly string[] _eventHandlers = [.. PassingCalls.EventHandlers.Where(name => code.Declared.Extending(name).Count > 0)];
 
     public IEnumerable<Link> Read(InvocationExpressionSyntax call, Frame frame)
     {
@@ -17,23 +21,22 @@ internal sealed class MessageDispatch(ProgramCode code)
             return [];
         }
 
-        var handlers = PassingCalls.Handlers.SelectMany(i => HandlersOf(message, i)).ToArray();
-        if (!message.IsConcrete)
-        {
-            return PassingCalls.Handlers.SelectMany(i => HandlersBelow(message, i)).SelectMany(h => Run(h, call))
-                .Select(l => l with { Need = Need.Unknown, Reason = "the type of the message is known only when it runs" }).ToArray();
-        }
-
-        return handlers.Length == 0 ? [] : handlers.Concat(BehavioursAround(message)).SelectMany(h => Run(h, call)).ToArray();
+        return _sent.GetOrAdd(message, WorkFor).Select(work => message.IsConcrete
+            ? new Link(work, null, Need.Hard, null, call) : new Link(work, null, Need.Unknown, "the type of the message is known only when it runs", call));
     }
+
+    private Work[] WorkFor(CodeType message) =>
+        !message.IsConcrete ? [.. _allHandlers.SelectMany(i => HandlersBelow(message, i)).SelectMany(Run)]
+        : _allHandlers.SelectMany(i => HandlersOf(message, i)).ToArray() is [_, ..] handlers ? [.. handlers.Concat(BehavioursAround(message)).SelectMany(Run)]
+        : [];
 
     /// <summary>
     /// The handlers of an event that is made here: it is told to them later, when the object that keeps it is saved, or at once.
     /// </summary>
-    public IEnumerable<Link> OfEvent(CodeType made, SyntaxNode at) => PassingCalls.EventHandlers.SelectMany(i => HandlersOf(made, i)).SelectMany(h => Run(h, at));
+    public IEnumerable<Work> OfEvent(CodeType made) => _eventHandlers.SelectMany(i => HandlersOf(made, i)).SelectMany(Run);
 
-    private IEnumerable<CodeType> HandlersOf(CodeType message, string handler) => code.Declared.Extending(handler).Count == 0 ? []
-        : code.Hierarchy.Supertypes(message).SelectMany(taken => _handlers.GetOrAdd((taken, handler), HandlersTaking));
+    private IEnumerable<CodeType> HandlersOf(CodeType message, string handler) =>
+        code.Hierarchy.Supertypes(message).SelectMany(taken => _handlers.GetOrAdd((taken, handler), HandlersTaking));
 
     /// <summary>Those for just this type; many messages share their bases.</summary>
     private CodeType[] HandlersTaking((CodeType Taken, string Handler) asked) =>
@@ -57,10 +60,7 @@ internal sealed class MessageDispatch(ProgramCode code)
             : null;
     }
 
-    private IReadOnlyList<CodeType> BehavioursAround(CodeType message) =>
-        _behaviours.GetOrAdd(message, _ => [.. FindBehaviours(message)]);
-
-    private IEnumerable<CodeType> FindBehaviours(CodeType message) =>
+    private IEnumerable<CodeType> BehavioursAround(CodeType message) =>
         from type in code.Declared.ClassesBelow(PassingCalls.Behaviour)
         where IsRegistered(type)
         let closed = Closed(type, PassingCalls.Behaviour, message)
@@ -95,15 +95,14 @@ internal sealed class MessageDispatch(ProgramCode code)
     private bool Meets(CodeType argument, CodeType wanted) =>
         Array.Exists(code.Hierarchy.Supertypes(argument), s => s.Name == wanted.Name && (s.Declared == wanted.Declared || s.Declared is null || wanted.Declared is null));
 
-    private IEnumerable<Link> Run(CodeType handler, SyntaxNode call)
+    private IEnumerable<Work> Run(CodeType handler)
     {
-        yield return new Link(new Work(null, handler), null, Need.Hard, null, call);
+        yield return new Work(null, handler);
         foreach (var (member, owner) in code.Hierarchy.Members(handler, HandlerMethod))
         {
             if (member is MethodDeclarationSyntax { Body: not null } or MethodDeclarationSyntax { ExpressionBody: not null })
             {
-                yield return new Link(new Work(new Frame(member, handler, owner, Frame.TypeArgumentsOf(owner), ImmutableDictionary<string, CodeType>.Empty)), null,
-                    Need.Hard, null, call);
+                yield return new Work(Frame.OfMember(member, owner, handler));
             }
         }
     }

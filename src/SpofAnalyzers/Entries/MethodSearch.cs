@@ -11,13 +11,18 @@ internal sealed class MethodSearch(ProgramCode code)
     public Frame? On(CodeType receiver, InvocationExpressionSyntax call, Frame from, bool isBase = false)
     {
         var members = code.Hierarchy.Members(receiver, TreeNames.NameOf(call)!, isBase);
-        return members.Count == 0 ? null : Among(members, receiver, call, from);
+        return members switch
+        {
+            [] => null,
+            [var (only, owner)] => MayRun(only, call) ? Enter((MethodDeclarationSyntax)only, receiver, owner, call, from) : null,
+            _ => Among(members, receiver, call, from),
+        };
     }
 
     private Frame? Among(List<(MemberDeclarationSyntax Member, CodeType Owner)> members, CodeType receiver, InvocationExpressionSyntax call, Frame from)
     {
         var count = call.ArgumentList.Arguments.Count;
-        var possible = members.FindAll(m => m.Member is MethodDeclarationSyntax method && HasBody(method) && count <= method.ParameterList.Parameters.Count + Rest(method));
+        var possible = members.FindAll(m => MayRun(m.Member, call));
         if (possible.Count < 2)
         {
             return possible is [var (only, of)] ? Enter((MethodDeclarationSyntax)only, receiver, of, call, from) : null;
@@ -58,13 +63,15 @@ internal sealed class MethodSearch(ProgramCode code)
 
     private static bool IsBuiltIn(string type) => type.Length > 0 && (char.IsLower(type[0]) || type is "Guid" or "DateTime" or "DateTimeOffset" or "TimeSpan" or "[]");
 
+    private static bool MayRun(MemberDeclarationSyntax member, InvocationExpressionSyntax call) =>
+        member is MethodDeclarationSyntax method && HasBody(method) && (call.ArgumentList.Arguments.Count <= method.ParameterList.Parameters.Count || TakesAnyNumber(method.ParameterList));
+
     private static bool HasBody(MethodDeclarationSyntax method) => method.Body is not null || method.ExpressionBody is not null;
 
-    /// <summary>Room for any number of arguments behind a <c>params</c>.</summary>
-    private static int Rest(MethodDeclarationSyntax method) => method.ParameterList.Parameters.LastOrDefault()?.Modifiers.Any(SyntaxKind.ParamsKeyword) == true ? int.MaxValue / 2 : 0;
+    private static bool TakesAnyNumber(ParameterListSyntax parameters) => parameters.Parameters.LastOrDefault()?.Modifiers.Any(SyntaxKind.ParamsKeyword) == true;
 
     private static bool Takes(ParameterListSyntax parameters, int count) =>
-        (count <= parameters.Parameters.Count || parameters.Parameters.LastOrDefault()?.Modifiers.Any(SyntaxKind.ParamsKeyword) == true)
+        (count <= parameters.Parameters.Count || TakesAnyNumber(parameters))
         && count >= parameters.Parameters.Count(p => p.Default is null && !p.Modifiers.Any(SyntaxKind.ParamsKeyword));
 
     /// <summary>How many arguments have just the type that a parameter writes: tells overloads apart.</summary>
@@ -87,10 +94,9 @@ internal sealed class MethodSearch(ProgramCode code)
         var closed = Frame.TypeArgumentsOf(owner);
         string[] own = method.TypeParameterList is { } generic ? [.. generic.Parameters.Select(p => p.Identifier.ValueText)] : [];
         var written = RegistrationReader.TypeArgumentsOf(call)?.Arguments ?? default;
-        if (own.Length > 0 && written.Count == own.Length)
+        for (var i = 0; i < own.Length && written.Count == own.Length; i++)
         {
-            closed = closed.SetItems(own.Zip(written, (name, type) =>
-                new KeyValuePair<string, CodeType>(name, code.Types.Read(type, from.Arguments) ?? new CodeType("?"))));
+            closed = closed.SetItem(own[i], code.Types.Read(written[i], from.Arguments) ?? new CodeType("?"));
         }
 
         var given = ImmutableDictionary<string, CodeType>.Empty;
@@ -99,10 +105,7 @@ internal sealed class MethodSearch(ProgramCode code)
             var taken = code.Types.Read(parameter.Type, closed);
             if (own.Length > 0 && written.Count == 0 && taken is not null)
             {
-                foreach (var open in code.Hierarchy.Supertypes(value).Select(t => TypeHierarchy.Closing(taken, t, own)).FirstOrDefault(c => c is not null) ?? [])
-                {
-                    closed = closed.ContainsKey(open.Key) ? closed : closed.Add(open.Key, open.Value);
-                }
+                closed = Inferred(closed, own, taken, value);
             }
 
             if (value.SaysMoreThan(taken))
@@ -113,6 +116,10 @@ internal sealed class MethodSearch(ProgramCode code)
 
         return new Frame(method, receiver, owner, closed, given);
     }
+
+    /// <summary>Adds what the type parameters of a method stand for where a parameter is given such a value.</summary>
+    private ImmutableDictionary<string, CodeType> Inferred(ImmutableDictionary<string, CodeType> closed, string[] own, CodeType taken, CodeType value) =>
+        closed.AddRange((code.Hierarchy.Supertypes(value).Select(t => TypeHierarchy.Closing(taken, t, own)).FirstOrDefault(c => c is not null) ?? []).Where(open => !closed.ContainsKey(open.Key)));
 
     /// <summary>The parameters whose arguments have a type that is known.</summary>
     private IEnumerable<(ParameterSyntax Parameter, CodeType Value)> Passed(

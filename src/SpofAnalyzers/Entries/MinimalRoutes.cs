@@ -10,6 +10,8 @@ internal sealed class MinimalRoutes(ProgramCode code, EntryWork work) : IEntrySo
         ("MapForwarder", "ANY"),
     ];
 
+    private readonly RouteGuards _guards = new(code, work);
+
     public IEnumerable<Entry> Find() =>
         from verb in Verbs
         from call in code.Declared.CallsNamed(verb.Call)
@@ -29,10 +31,10 @@ internal sealed class MinimalRoutes(ProgramCode code, EntryWork work) : IEntrySo
         }
 
         var handler = call.ArgumentList.Arguments[call.ArgumentList.Arguments.Count - 1].Expression;
-        var target = ((MemberAccessExpressionSyntax)call.Expression).Expression;
+        var groups = RouteGroups.CallsOn(((MemberAccessExpressionSyntax)call.Expression).Expression, code).ToList();
         Work[] own = [.. work.OfHandler(handler, frame)];
-        return new Entry(HealthProbe.IsPath(path) ? EntryForm.Health : EntryForm.Route, verb + " " + RouteText.Join(RouteGroups.PrefixOf(target, frame, code), path), call,
-            [.. own, .. new RouteGuards(code, work).BeforeMapping(call, frame)])
+        return new Entry(HealthProbe.IsPath(path) ? EntryForm.Health : EntryForm.Route, verb + " " + RouteText.Join(RouteGroups.PrefixOf(groups, frame, code), path), call,
+            _guards.BeforeMapping(call, groups, frame) is [_, ..] guards ? [.. own, .. guards] : own)
         {
             Unread = own.Length > 0 || TreeNames.NameOf(call) == "MapForwarder" ? null : "the code that answers was not found",
             Asks = TreeNames.NameOf(call) == "MapForwarder" ? code.Clients.Addressed(null, call.ArgumentList.Arguments[1]) : [],

@@ -1,70 +1,61 @@
 namespace SpofAnalyzers.Entries;
 
 /// <summary>What some work needs of a dependency.</summary>
-/// <param name="Dependency">Its id.</param>
-/// <param name="Need">How much it is needed.</param>
 /// <param name="When">What a setting has to be for that; null where no setting has a say.</param>
-/// <param name="Way">The strongest way there, link by link.</param>
-internal sealed record FoundNeed(string Dependency, Need Need, SettingChoice? When, List<Link> Way);
+/// <param name="Way">The strongest way there.</param>
+internal sealed record FoundNeed(SettingChoice? When, Way Way)
+{
+    public string Dependency => Way.Search.Spread.Dependency;
+
+    public Need Need => Way.Need;
+}
 
 /// <summary>How much all work needs one dependency; of another program, one of its routes.</summary>
-internal sealed class NeedSpread
+/// <param name="number">Its place among all of a program.</param>
+/// <param name="asking">The links that ask the dependency.</param>
+internal sealed class NeedSpread(int number, (WorkNode From, Link Link)[] asking)
 {
     /// <summary>Settings that are told apart; more decide together.</summary>
     private const int MaxChoices = 24;
 
-    private readonly string _dependency;
-    private readonly Dictionary<Work, List<(Work From, Link Link)>> _leadsHere;
+    private readonly HashSet<SettingChoice> _choices = [];
 
-    /// <summary>By what a setting has to be; the first one is for all ways where none has a say, the last for all ways whatever the settings are.</summary>
-    private readonly List<(SettingChoice? When, Dictionary<Work, (Need Need, Link Link)> Ways)> _spreads = [];
+    public int Number { get; } = number;
 
-    /// <param name="asking">The links that ask the dependency.</param>
-    /// <param name="leadsHere">For each piece of work the links that lead to it.</param>
-    public NeedSpread(IEnumerable<(Work Work, Link Link)> asking, Dictionary<Work, List<(Work From, Link Link)>> leadsHere)
+    /// <summary>Id of the dependency.</summary>
+    public string Dependency { get; } = asking[0].Link.Dependency!;
+
+    /// <summary>
+    /// Leaves ways at all work that leads to the dependency: one whatever the settings are; and where they have a say, one on which none has, and one for each choice.
+    /// </summary>
+    public void Mark()
     {
-        _leadsHere = leadsHere;
-        var links = asking.ToArray();
-        _dependency = links[0].Link.Dependency!;
-        var choices = new HashSet<SettingChoice>();
-        var all = Spread(links, l =>
+        Spread(new(this, 0, SettingChoice.Several));
+        if (_choices.Count > 0)
         {
-            if (l.When is { } choice)
-            {
-                choices.Add(choice);
-            }
-
-            return true;
-        });
-        if (choices.Count == 0)
-        {
-            _spreads.Add((null, all));
-            return;
-        }
-
-        _spreads.Add((null, Spread(links, l => l.When is null)));
-        _spreads.AddRange(choices.Where(c => c != SettingChoice.Several).OrderBy(c => c.Key, StringComparer.Ordinal).ThenBy(c => c.Text, StringComparer.Ordinal).Take(MaxChoices)
-            .Select(c => ((SettingChoice?)c, Spread(links, l => l.When is null || l.When == c))));
-        _spreads.Add((SettingChoice.Several, all));
-    }
-
-    /// <summary>What the work needs whatever the settings are, and where one of them, or several together, say that it needs more.</summary>
-    public void AddNeedsOf(IReadOnlyList<Work> works, List<FoundNeed> found)
-    {
-        if (_spreads is not [var only])
-        {
-            found.AddRange(NeedsBySettings(works));
-        }
-        else if (Strongest(works, null, only.Ways) is { } need)
-        {
-            found.Add(need);
+            var apart = _choices.Where(c => c != SettingChoice.Several).OrderBy(c => c.Key, StringComparer.Ordinal).ThenBy(c => c.Text, StringComparer.Ordinal).Take(MaxChoices);
+            apart.Prepend(null).Select((when, i) => new Search(this, i + 1, when)).ToList().ForEach(Spread);
         }
     }
 
-    private IEnumerable<FoundNeed> NeedsBySettings(IReadOnlyList<Work> works)
+    /// <summary>What work needs whatever the settings are, and where one of them, or several together, say that it needs more.</summary>
+    /// <param name="ways">Its strongest way of each search, in their order.</param>
+    /// <param name="found">Takes the needs.</param>
+    public void AddNeeds(List<Way> ways, List<FoundNeed> found)
     {
-        FoundNeed[] all = [.. _spreads.Select(s => Strongest(works, s.When, s.Ways)).OfType<FoundNeed>()];
-        var chosen = Array.FindAll(all, n => n.When is not null && n.When != SettingChoice.Several);
+        if (_choices.Count == 0)
+        {
+            found.Add(new(null, ways[0]));
+        }
+        else
+        {
+            found.AddRange(NeedsBySettings(ways.ConvertAll(w => new FoundNeed(w.Search.When, w))));
+        }
+    }
+
+    private static IEnumerable<FoundNeed> NeedsBySettings(List<FoundNeed> all)
+    {
+        var chosen = all.FindAll(n => n.When is not null && n.When != SettingChoice.Several);
 
         // Where each value of a setting leads there, it has no say.
         var always = chosen.GroupBy(n => n.When!.Key, StringComparer.OrdinalIgnoreCase)
@@ -74,67 +65,42 @@ internal sealed class NeedSpread
         return known.Concat(all.Where(n => n.When == SettingChoice.Several && Array.TrueForAll(known, k => n.Need > k.Need)));
     }
 
-    private FoundNeed? Strongest(IReadOnlyList<Work> works, SettingChoice? when, Dictionary<Work, (Need Need, Link Link)> ways)
-    {
-        var best = default((Need Need, Link? Link));
-        for (var i = 0; i < works.Count; i++)
-        {
-            if (ways.TryGetValue(works[i], out var way) && (best.Link is null || way.Need > best.Need))
-            {
-                best = way;
-            }
-        }
-
-        if (best.Link is not { } link)
-        {
-            return null;
-        }
-
-        List<Link> links = [link];
-        while (link.Next is { } next)
-        {
-            links.Add(link = ways[next].Link);
-        }
-
-        return new FoundNeed(_dependency, best.Need, when, links);
-    }
-
     /// <summary>From the calls that ask the dependency back to all that leads there, strongest ways first: each piece of work is settled once.</summary>
-    private Dictionary<Work, (Need Need, Link Link)> Spread(IEnumerable<(Work Work, Link Link)> asking, Func<Link, bool> counts)
+    private void Spread(Search search)
     {
-        var ways = new Dictionary<Work, (Need Need, Link Link)>();
-        var open = new Queue<(Work Work, Link Link)>[(int)Need.Hard + 1];
-        for (var i = 0; i < open.Length; i++)
+        var open = new Queue<(WorkNode From, Link Link, Way? Behind)>?[(int)Need.Hard + 1];
+        foreach (var (from, link) in asking)
         {
-            open[i] = new();
-        }
-
-        foreach (var (work, link) in asking.Where(a => counts(a.Link)))
-        {
-            open[(int)link.Need].Enqueue((work, link));
+            Open(from, link, null);
         }
 
         for (var need = Need.Hard; need >= Need.Start; need--)
         {
-            while (open[(int)need].Count > 0)
+            while (open[(int)need] is { Count: > 0 } next)
             {
-                var (work, link) = open[(int)need].Dequeue();
-                if (ways.ContainsKey(work))
+                var (work, link, behind) = next.Dequeue();
+                if (!ReferenceEquals(work.Ways?.Search, search))
                 {
-                    continue;
-                }
-
-                ways.Add(work, (need, link));
-                if (_leadsHere.TryGetValue(work, out var before))
-                {
-                    foreach (var (from, leading) in before.Where(b => counts(b.Link)))
+                    work.Ways = new(search, need, link, behind, work.Ways);
+                    foreach (var (from, leading) in work.LeadsHere)
                     {
-                        open[Math.Min((int)need, (int)leading.Need)].Enqueue((from, leading));
+                        Open(from, leading, work.Ways);
                     }
                 }
             }
         }
 
-        return ways;
+        void Open(WorkNode from, Link link, Way? behind)
+        {
+            if (link.When is { } choice)
+            {
+                _choices.Add(choice);
+            }
+
+            if (link.When is null || link.When == search.When || search.When == SettingChoice.Several)
+            {
+                (open[(int)(behind?.Need < link.Need ? behind.Need : link.Need)] ??= new()).Enqueue((from, link, behind));
+            }
+        }
     }
 }

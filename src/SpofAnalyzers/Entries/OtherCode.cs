@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Entries;
 /// Classes that a framework may find and start in ways that no other source of entries knows: components of Blazor, resolvers, filters, validators. What asks
 /// for them is not followed, so each stands for itself: <c>class Home</c>.
 /// </summary>
-internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own, ISet<DeclaredType?> reached) : IEntrySource
+internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own, HashSet<Identity> reached) : IEntrySource
 {
     /// <summary>Bases of what runs for no request, and of what other sources of entries know, with whether it is registered at all.</summary>
     private static readonly HashSet<string> Aside = new(PassingCalls.Consumers, StringComparer.Ordinal)
@@ -25,8 +25,9 @@ internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own,
     {
         HashSet<string?> handedOver =
         [
-            .. code.Declared.CallNames.Where(n => !RegistrationReader.Registers(n) && !PassingCalls.Providers.Contains(n)).SelectMany(code.Declared.CallsNamed)
-                .Select(RegistrationReader.TypeArgumentsOf).OfType<TypeArgumentListSyntax>().SelectMany(l => l.Arguments).Select(TreeNames.NameOf),
+            .. code.Declared.Trees.SelectMany(tree => TreeNames.NamesInFile(tree, code.CancellationToken).GenericCalls)
+                .Where(call => !RegistrationReader.Registers(call.Identifier.ValueText) && !PassingCalls.Providers.Contains(call.Identifier.ValueText))
+                .SelectMany(call => call.TypeArgumentList.Arguments).Select(TreeNames.NameOf),
         ];
         return from declared in code.Declared.All
                where !declared.IsInterface && !declared.IsAbstract && !declared.IsStatic && !reached.Contains(declared)
@@ -55,5 +56,5 @@ internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own,
     private static IEnumerable<Work> BodiesOf(CodeType type) =>
         from member in type.Declared!.Parts.SelectMany(p => p.Members)
         where member is MethodDeclarationSyntax or PropertyDeclarationSyntax && (member is not PropertyDeclarationSyntax property || ProgramTypes.IsComputed(property))
-        select new Work(Frame.OfStatic(member, type).On(type));
+        select new Work(Frame.OfMember(member, type, type));
 }

@@ -11,13 +11,13 @@ internal sealed class ProgramTypes
     private readonly Dictionary<string, List<MethodDeclarationSyntax>> _extensions = new(StringComparer.Ordinal);
 
     private readonly Dictionary<string, List<InvocationExpressionSyntax>> _calls = new(StringComparer.Ordinal);
-    private readonly Dictionary<TypeDeclarationSyntax, DeclaredType> _byPart = [];
+    private readonly Dictionary<Identity, DeclaredType> _byPart = [];
     private readonly HashSet<string> _computed = new(StringComparer.Ordinal);
 
     public ProgramTypes(IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
     {
         Trees = trees;
-        var byFullName = new Dictionary<(string, int), DeclaredType>();
+        List<DeclaredType> inOrder = [];
         foreach (var tree in trees)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -29,12 +29,12 @@ internal sealed class ProgramTypes
 
             if (tree.GetRoot(cancellationToken) is CompilationUnitSyntax root)
             {
-                Include(root.Members, "", byFullName);
+                Include(root.Members, "", inOrder);
             }
         }
 
         All = [.. _byName.Values.SelectMany(t => t)];
-        foreach (var type in byFullName.Values.Where(t => t.Bases.Length > 0))
+        foreach (var type in inOrder.Where(t => t.Bases.Length > 0))
         {
             foreach (var name in type.Bases.Select(b => TreeNames.NameOf(b.Type)).OfType<string>().Distinct())
             {
@@ -118,49 +118,56 @@ internal sealed class ProgramTypes
         return string.Join(".", names);
     }
 
-    private void Include(SyntaxList<MemberDeclarationSyntax> members, string space, Dictionary<(string, int), DeclaredType> byFullName)
+    private void Include(SyntaxList<MemberDeclarationSyntax> members, string space, List<DeclaredType> inOrder)
     {
         foreach (var member in members)
         {
             if (member is BaseNamespaceDeclarationSyntax inner)
             {
-                Include(inner.Members, space.Length == 0 ? inner.Name.ToString() : space + "." + inner.Name, byFullName);
+                Include(inner.Members, space.Length == 0 ? inner.Name.ToString() : space + "." + inner.Name, inOrder);
             }
             else if (member is TypeDeclarationSyntax { Identifier.ValueText.Length: > 0 } type)
             {
-                var made = new DeclaredType(type.Identifier.ValueText, space);
-                Include(type, made, byFullName);
-                Include(type.Members, made.FullName, byFullName);
-            }
-            else if (member is PropertyDeclarationSyntax property && IsComputed(property))
-            {
-                _computed.Add(property.Identifier.ValueText);
+                Include(type, space, inOrder);
             }
         }
     }
 
-    private void Include(TypeDeclarationSyntax part, DeclaredType made, Dictionary<(string, int), DeclaredType> byFullName)
+    private void Include(TypeDeclarationSyntax part, string space, List<DeclaredType> inOrder)
     {
-        var key = (made.FullName, part.TypeParameterList?.Parameters.Count ?? 0);
-        if (!byFullName.TryGetValue(key, out var type))
+        var (name, arity) = (part.Identifier.ValueText, part.TypeParameterList?.Parameters.Count ?? 0);
+        var named = _byName.GetOrAdd(name, static _ => new(1));
+        var type = named.Count == 0 ? null : Among(named, space, arity);
+        if (type is null)
         {
-            byFullName.Add(key, type = made);
-            _byName.GetOrAdd(type.Name, static _ => new(1)).Add(type);
+            named.Add(type = new(name, space));
+            inOrder.Add(type);
         }
 
         type.AddPart(part);
         _byPart.Add(part, type);
-        if (!part.Modifiers.Any(SyntaxKind.StaticKeyword))
+        var (isStatic, hasTypes) = (part.Modifiers.Any(SyntaxKind.StaticKeyword), false);
+        foreach (var member in part.Members)
         {
-            return;
-        }
-
-        foreach (var method in part.Members.OfType<MethodDeclarationSyntax>())
-        {
-            if (method.ParameterList.Parameters.FirstOrDefault()?.Modifiers.Any(SyntaxKind.ThisKeyword) == true)
+            switch (member)
             {
-                _extensions.GetOrNew(method.Identifier.ValueText).Add(method);
+                case PropertyDeclarationSyntax property when IsComputed(property):
+                    _computed.Add(property.Identifier.ValueText);
+                    break;
+                case MethodDeclarationSyntax method when isStatic && method.ParameterList.Parameters.FirstOrDefault()?.Modifiers.Any(SyntaxKind.ThisKeyword) == true:
+                    _extensions.GetOrNew(method.Identifier.ValueText).Add(method);
+                    break;
+                case TypeDeclarationSyntax:
+                    hasTypes = true;
+                    break;
             }
         }
+
+        if (hasTypes)
+        {
+            Include(part.Members, type.FullName, inOrder);
+        }
     }
+
+    private static DeclaredType? Among(List<DeclaredType> named, string space, int arity) => named.Find(t => t.Arity == arity && t.Namespace == space);
 }

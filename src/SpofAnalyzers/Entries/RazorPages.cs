@@ -41,13 +41,18 @@ internal sealed class RazorPages(ProgramCode code, EntryWork work) : IEntrySourc
     /// <summary>The calls that markup makes, and the services that they are made on.</summary>
     private static IEnumerable<Work> InMarkup(CodeType page, ProgramCode code) =>
         page.Declared!.Parts.SelectMany(p => p.Members).OfType<PropertyDeclarationSyntax>().Select(p => ProgramTypes.IsComputed(p)
-            ? new Work(Frame.OfStatic(p, page).On(page))
+            ? new Work(Frame.OfMember(p, page, page))
             : new Work(null, code.Types.Read(p.Type, Frame.TypeArgumentsOf(page)))).Where(w => w.Body is not null || w.Made is not null);
 
     /// <summary>The path of a page from the place of its file; null where it is in no folder of pages.</summary>
     private static string? PathOf(DeclaredType type)
     {
         var file = type.Parts[0].SyntaxTree.FilePath;
+        if (file.IndexOf(".cshtml", StringComparison.OrdinalIgnoreCase) < 0)
+        {
+            return null;
+        }
+
         var normal = "/" + file.Replace('\\', '/');
         var at = normal.LastIndexOf(Folder, StringComparison.OrdinalIgnoreCase);
         if (at < 0)

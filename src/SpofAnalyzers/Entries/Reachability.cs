@@ -40,7 +40,9 @@ internal sealed class Reachability(ProgramCode code, Frame frame)
     /// True for what a behaviour or a middleware only does under a condition: they run around every request, and do that for some. What the condition
     /// says is not known.
     /// </summary>
-    public bool IsForSome(SyntaxNode node) => StandsBefore && node.Ancestors().TakeWhile(a => a != frame.Code).Any(a =>
+    public bool IsForSome(SyntaxNode node) => StandsBefore && IsUnderCondition(node);
+
+    private bool IsUnderCondition(SyntaxNode node) => node.Ancestors().TakeWhile(a => a != frame.Code).Any(a =>
         (a is IfStatementSyntax choice && !choice.Condition.Span.Contains(node.Span) && Holds(choice.Condition) is null) || a is SwitchSectionSyntax
         || (a is BlockSyntax block && block.Statements.TakeWhile(s => !s.Span.Contains(node.Span))
             .Any(s => s is IfStatementSyntax { Else: null } guard && EndsWell(guard.Statement) && Holds(guard.Condition) is null)));

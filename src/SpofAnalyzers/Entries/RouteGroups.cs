@@ -4,12 +4,12 @@ namespace SpofAnalyzers.Entries;
 internal static class RouteGroups
 {
     /// <summary>The paths of all groups around a route, outermost first.</summary>
-    public static string PrefixOf(ExpressionSyntax target, Frame frame, ProgramCode code) =>
-        CallsOn(target, frame, code).Aggregate("", (inner, call) => TreeNames.NameOf(call) == "MapGroup" && call.ArgumentList.Arguments is [{ Expression: var path }, ..]
+    public static string PrefixOf(IEnumerable<InvocationExpressionSyntax> calls, Frame frame, ProgramCode code) =>
+        calls.Aggregate("", (inner, call) => TreeNames.NameOf(call) == "MapGroup" && call.ArgumentList.Arguments is [{ Expression: var path }, ..]
             ? RouteText.Join(RouteText.TextOf(path, frame, code) ?? "", inner) : inner);
 
     /// <summary>The chain of calls that made the target, last one first; through variables, and through the callers of a method that is handed it.</summary>
-    public static IEnumerable<InvocationExpressionSyntax> CallsOn(ExpressionSyntax? target, Frame frame, ProgramCode code)
+    public static IEnumerable<InvocationExpressionSyntax> CallsOn(ExpressionSyntax? target, ProgramCode code)
     {
         for (var steps = 0; target is not null && steps < 50; steps++)
         {

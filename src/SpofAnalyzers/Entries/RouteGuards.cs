@@ -7,22 +7,28 @@ internal sealed class RouteGuards(ProgramCode code, EntryWork work)
     private const string RequirementMethod = "HandleRequirementAsync";
 
     /// <summary>What stands before a mapped route: said on its groups, and behind the call that maps it.</summary>
-    public IEnumerable<Work> BeforeMapping(InvocationExpressionSyntax mapping, Frame frame)
+    public List<Work> BeforeMapping(InvocationExpressionSyntax mapping, List<InvocationExpressionSyntax> groups, Frame frame)
     {
-        var after = mapping.Ancestors().TakeWhile(a => a is MemberAccessExpressionSyntax or InvocationExpressionSyntax).OfType<InvocationExpressionSyntax>();
-        foreach (var call in RouteGroups.CallsOn((mapping.Expression as MemberAccessExpressionSyntax)?.Expression, frame, code).Concat(after))
+        List<Work> guards = [];
+        foreach (var call in groups)
         {
-            foreach (var guard in TreeNames.NameOf(call) switch
-            {
-                "AddEndpointFilter" => OfFilter(call, frame),
-                "RequireAuthorization" => call.ArgumentList.Arguments.SelectMany(a => OfPolicy(RouteText.TextOf(a.Expression, frame, code))),
-                _ => [],
-            })
-            {
-                yield return guard;
-            }
+            guards.AddRange(SaidBy(call, frame));
         }
+
+        for (var after = mapping.Parent; after is MemberAccessExpressionSyntax or InvocationExpressionSyntax; after = after.Parent)
+        {
+            guards.AddRange(after is InvocationExpressionSyntax call ? SaidBy(call, frame) : []);
+        }
+
+        return guards;
     }
+
+    private IEnumerable<Work> SaidBy(InvocationExpressionSyntax call, Frame frame) => TreeNames.NameOf(call) switch
+    {
+        "AddEndpointFilter" => OfFilter(call, frame),
+        "RequireAuthorization" => call.ArgumentList.Arguments.SelectMany(a => OfPolicy(RouteText.TextOf(a.Expression, frame, code))),
+        _ => [],
+    };
 
     /// <summary>The handlers of the requirements that a policy names, wherever the policy is set up.</summary>
     public IEnumerable<Work> OfPolicy(string? policy) =>

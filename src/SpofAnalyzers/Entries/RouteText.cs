@@ -62,7 +62,8 @@ internal static class RouteText
     private static string SegmentToShow(string segment)
     {
         var bracket = segment.IndexOf('(');
-        return segment.IndexOf('{') < 0 ? PathText.PathOfUrl("/" + segment).Substring(1)
+        return segment.Length == 0 ? segment
+            : segment.IndexOf('{') < 0 ? PathText.PathOfUrl("/" + segment).Substring(1)
             : bracket < 0 ? segment
             : segment.Substring(0, bracket) + "}";
     }

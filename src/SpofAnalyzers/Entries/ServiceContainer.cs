@@ -17,7 +17,7 @@ internal sealed class ServiceContainer
     private ILookup<string, Registration> Registrations => _registrations ?? Register();
 
     /// <summary>True for a service that some line registers.</summary>
-    public bool Knows(CodeType service) => Registrations[service.Name].Any(r => Fits(r, service));
+    public bool Knows(CodeType service) => Registrations.Contains(service.Name) && Fitting(service).Length > 0;
 
     /// <summary>True where some line registers the class, closed over whatever types.</summary>
     public bool KnowsAny(CodeType type) => Registrations[type.Name].Any(r => r.Service!.Declared == type.Declared);
@@ -34,13 +34,13 @@ internal sealed class ServiceContainer
             return ProvideAll(new CodeType(service.Name, service.Arguments, service.Declared));
         }
 
-        if (!_fitting.TryGetValue(service, out var registered))
+        var registered = Fitting(service);
+        var wrapped = registered.Length - 1;
+        while (wrapped >= 0 && !(registered[wrapped] is { Wraps: true, Made.Declared: { } made } && made == asker?.Declared))
         {
-            registered = [.. Registrations[service.Name].Where(r => Fits(r, service))];
-            _fitting[service] = registered;
+            wrapped--;
         }
 
-        var wrapped = asker is null ? -1 : Array.FindLastIndex(registered, r => r.Wraps && r.Made?.Declared is { } made && made == asker.Declared);
         var key = (service, wrapped);
         if (!_known.TryGetValue(key, out var found))
         {
@@ -51,10 +51,14 @@ internal sealed class ServiceContainer
         return found;
     }
 
+    private Registration[] Fitting(CodeType service) => _fitting.TryGetValue(service, out var known) ? known : _fitting[service] = FindFitting(service);
+
+    private Registration[] FindFitting(CodeType service) => [.. Registrations[service.Name].Where(r => Fits(r, service))];
+
     /// <summary>All that are registered or implement a service: who asks for a list gets each of them.</summary>
     public ProvidedSet ProvideAll(CodeType service)
     {
-        var registered = Registrations[service.Name].Where(r => !r.Wraps && Fits(r, service)).SelectMany(r => Made(r, service, r.IsConditional ? _code.Choices.OfSetup(r.At) : null)).ToArray();
+        var registered = Fitting(service).Where(r => !r.Wraps).SelectMany(r => Made(r, service, r.IsConditional ? _code.Choices.OfSetup(r.At) : null)).ToArray();
         return new(registered.Length > 0 ? registered : Implementing(service), IsOpen: false);
     }
 

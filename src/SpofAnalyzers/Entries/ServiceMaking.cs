@@ -44,7 +44,7 @@ internal sealed class ServiceMaking(ProgramCode code)
         {
             if (owner.Declared is { IsInterface: false, Constructor: { } constructor })
             {
-                yield return Frame.OfStatic(constructor, owner).On(type);
+                yield return Frame.OfMember(constructor, owner, type);
             }
         }
     }

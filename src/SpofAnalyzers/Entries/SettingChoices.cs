@@ -174,5 +174,5 @@ internal sealed class SettingChoices(ProgramCode code)
 
     private Frame? ComputedBy(CodeType? type, string name) => type?.Declared is null ? null
         : code.Hierarchy.Members(type, name).Where(m => m.Member is PropertyDeclarationSyntax { ExpressionBody: not null })
-            .Select(m => Frame.OfStatic(m.Member, m.Owner).On(type)).FirstOrDefault();
+            .Select(m => Frame.OfMember(m.Member, m.Owner, type)).FirstOrDefault();
 }

@@ -19,7 +19,7 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
     {
         if (type.Declared is not { Bases.Length: > 0 })
         {
-            return [type];
+            return type.Alone;
         }
 
         if (!_supertypes.TryGetValue(type, out var found))
@@ -123,8 +123,13 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
                 return true;
             }
 
-            return a.Name == b.Name && a.Declared == b.Declared
-                && (a.Arguments.Length == b.Arguments.Length ? a.Arguments.Zip(b.Arguments, Fits).All(f => f) : a.Arguments.Length == 0 || b.Arguments.Length == 0);
+            var fits = a.Name == b.Name && a.Declared == b.Declared && (a.Arguments.Length == b.Arguments.Length || a.Arguments.Length == 0 || b.Arguments.Length == 0);
+            for (var i = 0; fits && i < Math.Min(a.Arguments.Length, b.Arguments.Length); i++)
+            {
+                fits = Fits(a.Arguments[i], b.Arguments[i]);
+            }
+
+            return fits;
         }
     }
 
@@ -134,11 +139,11 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
         List<(MemberDeclarationSyntax, CodeType)>? found = null;
         foreach (var owner in Supertypes(type))
         {
-            if (!(inheritedOnly && owner.Equals(type)) && owner.Declared?.MembersNamed(name) is { Count: > 0 } members)
+            if (!(inheritedOnly && owner.Equals(type)) && owner.Declared?.MembersNamed(name) is { Length: > 0 } members)
             {
                 foreach (var member in members)
                 {
-                    (found ??= new(members.Count)).Add((member, owner));
+                    (found ??= new(members.Length)).Add((member, owner));
                 }
             }
         }

@@ -5,10 +5,11 @@ namespace SpofAnalyzers.Entries;
 /// <param name="clients">Tells which types ask a dependency.</param>
 internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
 {
-    private readonly Dictionary<SyntaxTree, List<string>> _imports = [];
+    private readonly Dictionary<Identity, List<string>> _imports = [];
     private readonly Dictionary<NameAt, DeclaredType?> _found = [];
-    private readonly Dictionary<DeclaredType, CodeType> _open = [];
-    private readonly Lazy<HashSet<string>> _everywhere = new(() => [.. types.Trees.SelectMany(t => Usings(t, isGlobal: true))]);
+    private readonly Dictionary<Identity, CodeType> _open = [];
+    private readonly Dictionary<string, CodeType> _plain = new(StringComparer.Ordinal);
+    private readonly Lazy<HashSet<string>> _everywhere = new(() => [.. types.Trees.Where(HasGlobalUsings).SelectMany(t => Usings(t, isGlobal: true))]);
 
     /// <summary>The type that is written; null where the compiler chooses it.</summary>
     /// <param name="syntax">What is written.</param>
@@ -26,7 +27,7 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
             case ArrayTypeSyntax array:
                 return Closed("[]", [array.ElementType], array, arguments);
             case PredefinedTypeSyntax predefined:
-                return new CodeType(predefined.Keyword.ValueText);
+                return Plain(predefined.Keyword.ValueText);
             case TupleTypeSyntax tuple:
                 return Closed("ValueTuple", [.. tuple.Elements.Select(e => e.Type)], tuple, arguments);
             case QualifiedNameSyntax { Right: var right }:
@@ -47,7 +48,7 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
 
     private CodeType OpenAnew(DeclaredType declared)
     {
-        var type = new CodeType(declared.Name, Array.ConvertAll(declared.TypeParameters, p => new CodeType(p)), declared);
+        var type = declared.Arity == 0 ? declared.Plain : new CodeType(declared.Name, Array.ConvertAll(declared.TypeParameters, p => new CodeType(p)), declared);
         return type.WithClient(clients.DependencyOf(type, declared.Parts[0]));
     }
 
@@ -87,28 +88,40 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
 
     private DeclaredType? Nearest(List<DeclaredType> named, int arity, SyntaxNode scope, string qualifier)
     {
-        var candidates = named.FindAll(c => c.Arity == arity).ToArray();
-        if (candidates.Length == 0)
-        {
-            return null;
-        }
-
-        if (qualifier.Length > 0)
-        {
-            return Array.Find(candidates, c => c.Namespace == qualifier || c.Namespace.EndsWith("." + qualifier, StringComparison.Ordinal));
-        }
-
-        var around = scope switch
+        var around = qualifier.Length > 0 ? "" : scope switch
         {
             TypeDeclarationSyntax type => types.DeclaredBy(type)?.FullName,
             BaseNamespaceDeclarationSyntax space => (ProgramTypes.NamespaceAround(space) + "." + space.Name).TrimStart('.'),
             _ => null,
         } ?? "";
-        var inSight = Array.FindAll(candidates, c => c.Namespace.Length == 0
-            || (around.StartsWith(c.Namespace, StringComparison.Ordinal) && (around.Length == c.Namespace.Length || around[c.Namespace.Length] == '.')));
-        return (inSight.Length == 0 ? null : inSight.Aggregate((a, b) => b.Namespace.Length > a.Namespace.Length ? b : a))
-            ?? Array.Find(candidates, c => IsImported(c.Namespace, scope.SyntaxTree))
-            ?? (candidates is [{ Namespace: var inner }] && types.Named(inner.Substring(inner.LastIndexOf('.') + 1)).Count > 0 ? candidates[0] : null);
+        var (inSight, imported, only, count) = (default(DeclaredType), default(DeclaredType), default(DeclaredType), 0);
+        foreach (var candidate in named)
+        {
+            var space = candidate.Namespace;
+            if (candidate.Arity != arity)
+            {
+                continue;
+            }
+
+            if (qualifier.Length > 0 && (space == qualifier || space.EndsWith("." + qualifier, StringComparison.Ordinal)))
+            {
+                return candidate;
+            }
+
+            (only, count) = (candidate, count + 1);
+            if (space.Length == 0 || (around.StartsWith(space, StringComparison.Ordinal) && (around.Length == space.Length || around[space.Length] == '.')))
+            {
+                inSight = inSight?.Namespace.Length >= space.Length ? inSight : candidate;
+            }
+            else if (inSight is null && imported is null && IsImported(space, scope.SyntaxTree))
+            {
+                imported = candidate;
+            }
+        }
+
+        // One inside of another type may be inherited.
+        return qualifier.Length > 0 ? null
+            : inSight ?? imported ?? (count == 1 && types.Named(only!.Namespace.Substring(only.Namespace.LastIndexOf('.') + 1)).Count > 0 ? only : null);
     }
 
     private bool IsImported(string space, SyntaxTree tree)
@@ -120,6 +133,9 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
 
         return imports.Contains(space) || _everywhere.Value.Contains(space);
     }
+
+    /// <summary>They stand before all others.</summary>
+    private static bool HasGlobalUsings(SyntaxTree tree) => tree.GetRoot() is CompilationUnitSyntax { Usings: [var first, ..] } && first.GlobalKeyword.IsKind(SyntaxKind.GlobalKeyword);
 
     /// <summary>Namespaces as they are written, and as they may be meant inside of another one.</summary>
     private static List<string> Usings(SyntaxTree tree, bool isGlobal)
@@ -158,7 +174,10 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
 
     private CodeType Named(string name, CodeType[] arguments, int arity, SyntaxNode at)
     {
-        var type = new CodeType(name, arguments, Find(name, arity, at));
+        var declared = Find(name, arity, at);
+        var type = arity > 0 ? new CodeType(name, arguments, declared) : declared?.Plain ?? Plain(name);
         return type.WithClient(clients.DependencyOf(type, at));
     }
+
+    private CodeType Plain(string ofLibrary) => _plain.GetOrAdd(ofLibrary, static name => new(name));
 }

@@ -10,52 +10,105 @@ internal sealed class WorkGraph(ProgramCode code)
     private const int MaxWork = 100_000;
 
     private readonly WorkLinks _reader = new(code);
-    private readonly HashSet<Work> _read = [];
-    private readonly Dictionary<Work, List<(Work From, Link Link)>> _leadsHere = [];
-    private readonly List<(Work Work, Link Link)> _asking = [];
-    private NeedSpread[]? _needs;
+    private readonly Dictionary<Work, WorkNode> _nodes = [];
+    private readonly List<(WorkNode From, Link Link)> _asking = [];
+    private bool _isMarked;
 
     /// <summary>The types of ours whose code is among the work, or that are made for it.</summary>
-    public HashSet<DeclaredType?> Types { get; } = [];
+    public HashSet<Identity> Types { get; } = [];
 
     /// <summary>Adds all that the entries lead to.</summary>
     /// <returns>False when there was more than could be followed.</returns>
     public bool Follow(IEnumerable<Entry> entries)
     {
-        _needs = null;
-        var open = new Queue<Work>(entries.SelectMany(e => e.Work).Where(_read.Add));
-        while (open.Count > 0 && _read.Count - open.Count < MaxWork)
+        _isMarked = false;
+        var open = new Queue<WorkNode>();
+        foreach (var work in entries.SelectMany(e => e.Work))
         {
-            var work = open.Dequeue();
-            Types.Add((work.Made ?? work.Body!.This)?.Declared);
-            Types.Add(work.Body?.Owner?.Declared);
+            NodeOf(work, open);
+        }
+
+        while (open.Count > 0 && _nodes.Count - open.Count < MaxWork)
+        {
+            var node = open.Dequeue();
+            var work = node.Work;
+            Types.Add(new((work.Made ?? work.Body!.This)?.Declared));
+            Types.Add(new(work.Body?.Owner?.Declared));
             foreach (var link in _reader.Read(work))
             {
-                if (link.When == SettingChoice.Never)
+                if (link.When != SettingChoice.Never)
                 {
-                    continue;
-                }
-
-                (link.Next is null ? _asking : _leadsHere.GetOrAdd(link.Next, static _ => new(1))).Add((work, link));
-                if (link.Next is not null && _read.Add(link.Next))
-                {
-                    open.Enqueue(link.Next);
+                    (link.Next is null ? _asking : NodeOf(link.Next, open).LeadsHere).Add((node, link));
                 }
             }
         }
 
-        return open.Count == 0 && _read.Count <= MaxWork;
+        return open.Count == 0 && _nodes.Count <= MaxWork;
     }
 
-    /// <summary>What the given work needs, the strongest way to each dependency; where a setting decides about a stronger one, that too.</summary>
+    /// <summary>What the given work needs, the strongest way to each dependency, in the order of their ids; where a setting decides about a stronger one, that too.</summary>
     public List<FoundNeed> NeedsOf(IReadOnlyList<Work> works)
     {
-        var found = new List<FoundNeed>();
-        foreach (var spread in _needs ??= [.. _asking.GroupBy(l => (l.Link.Dependency!, l.Link.Route)).Select(group => new NeedSpread(group, _leadsHere))])
+        Mark();
+        var all = new List<(Way Way, int Work)>();
+        for (var i = 0; i < works.Count; i++)
         {
-            spread.AddNeedsOf(works, found);
+            for (var way = _nodes[works[i]].Ways; way is not null; way = way.Other)
+            {
+                all.Add((way, i));
+            }
+        }
+
+        all.Sort(static (a, b) => Rank(a).CompareTo(Rank(b)));
+        var (found, ofOne) = (new List<FoundNeed>(), new List<Way>());
+        for (var i = 0; i < all.Count; i++)
+        {
+            var search = all[i].Way.Search;
+            if (i == 0 || !ReferenceEquals(all[i - 1].Way.Search, search))
+            {
+                ofOne.Add(all[i].Way);
+            }
+
+            if (i + 1 == all.Count || all[i + 1].Way.Search.Spread != search.Spread)
+            {
+                search.Spread.AddNeeds(ofOne, found);
+                ofOne.Clear();
+            }
         }
 
         return found;
+    }
+
+    /// <summary>By what is searched for; then the strongest first, and of equal ones that of the earlier work.</summary>
+    private static (int, int, int, int) Rank((Way Way, int Work) found) => (found.Way.Search.Spread.Number, found.Way.Search.Number, -(int)found.Way.Need, found.Work);
+
+    private WorkNode NodeOf(Work work, Queue<WorkNode> open)
+    {
+        if (!_nodes.TryGetValue(work, out var node))
+        {
+            _nodes.Add(work, node = new(work));
+            open.Enqueue(node);
+        }
+
+        return node;
+    }
+
+    private void Mark()
+    {
+        if (_isMarked)
+        {
+            return;
+        }
+
+        _isMarked = true;
+        foreach (var node in _nodes.Values)
+        {
+            node.Ways = null;
+        }
+
+        foreach (var spread in _asking.GroupBy(l => (l.Link.Dependency, l.Link.Route)).OrderBy(links => links.Key.Dependency, StringComparer.Ordinal).Select((links, i) => new NeedSpread(i, [.. links])))
+        {
+            spread.Mark();
+        }
     }
 }

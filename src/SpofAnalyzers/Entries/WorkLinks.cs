@@ -3,11 +3,10 @@ namespace SpofAnalyzers.Entries;
 /// <summary>Reads what a body of code leads to: code of ours that it runs, services that it has made, messages that it sends, dependencies that it asks.</summary>
 internal sealed class WorkLinks(ProgramCode code)
 {
-    private static readonly Dictionary<string, SyntaxNode> NoneHeld = [];
-
     private readonly ServiceMaking _making = new(code);
     private readonly MessageDispatch _messages = new(code);
     private readonly CalledRoutes _routes = new(code);
+    private readonly Dictionary<CodeType, Work[]> _created = [];
 
     public List<Link> Read(Work work) => work.Body is { } body ? InBody(body) : [.. _making.Read(work)];
 
@@ -16,17 +15,14 @@ internal sealed class WorkLinks(ProgramCode code)
         code.CancellationToken.ThrowIfCancellationRequested();
         var reachability = new Reachability(code, frame);
         var links = new List<Link>();
-        var held = default(Dictionary<string, SyntaxNode>);
+        var held = default(List<(string Client, SyntaxNode At)>);
         var file = TreeNames.NamesInFile(frame.Code.SyntaxTree, code.CancellationToken);
         for (var (i, end) = file.IndexesInside(frame.Code); i < end; i++)
         {
             var node = file.Nodes[i];
             if (node is IdentifierNameSyntax value && IsUsed(value, frame) && code.Expressions.TypeOf(value, frame)?.Client is { } own)
             {
-                foreach (var id in own.Split('|'))
-                {
-                    (held ??= new(StringComparer.Ordinal))[id] = value;
-                }
+                (held ??= []).Add((own, value));
             }
 
             if (LinksAt(node, frame) is { Length: > 0 } found)
@@ -42,18 +38,34 @@ internal sealed class WorkLinks(ProgramCode code)
             }
         }
 
-        foreach (var pair in held ?? NoneHeld)
+        if (held is not null)
         {
-            if (!links.Exists(l => l.Dependency == pair.Key) && reachability.MayRun(pair.Value))
-            {
-                links.Add(new(null, pair.Key, Need.Unknown, "the code has it at hand, and nothing that was read tells whether it asks it", pair.Value) { When = code.Choices.Around(pair.Value, frame) });
-            }
+            AddAtHand(held, frame, reachability, links);
         }
 
         code.Calls.Known.Forget(frame);
         code.Expressions.Known.Forget(frame);
         return links;
     }
+
+    /// <summary>Adds the clients that a body uses and is not known to ask, each at the last place where it does.</summary>
+    private void AddAtHand(List<(string Client, SyntaxNode At)> held, Frame frame, Reachability reachability, List<Link> links)
+    {
+        if (held.TrueForAll(h => IsAsked(h.Client, links)))
+        {
+            return;
+        }
+
+        foreach (var uses in held.SelectMany(h => h.Client.Split('|'), (h, id) => (Id: id, h.At)).GroupBy(h => h.Id, h => h.At, StringComparer.Ordinal))
+        {
+            if (uses.Last() is var at && !IsAsked(uses.Key, links) && reachability.MayRun(at))
+            {
+                links.Add(new(null, uses.Key, Need.Unknown, "the code has it at hand, and nothing that was read tells whether it asks it", at) { When = code.Choices.Around(at, frame) });
+            }
+        }
+    }
+
+    private static bool IsAsked(string dependency, List<Link> links) => links.Exists(l => l.Dependency == dependency);
 
     private Link[]? LinksAt(SyntaxNode node, Frame frame) => node switch
     {
@@ -72,11 +84,9 @@ internal sealed class WorkLinks(ProgramCode code)
         var choice = code.Choices.Around(node, frame);
         foreach (var link in found)
         {
-            links.Add((link.Need <= need ? link : link with { Need = need, Reason = reason }) with
-            {
-                When = choice?.And(link.When) ?? link.When,
-                Route = link.Dependency is { } id && node is InvocationExpressionSyntax request ? _routes.RouteOf(request, id, frame) : null,
-            });
+            var route = link.Dependency is { } id && node is InvocationExpressionSyntax request ? _routes.RouteOf(request, id, frame) : null;
+            var weakened = link.Need <= need ? link : link with { Need = need, Reason = reason };
+            links.Add(choice is null && route is null ? weakened : weakened with { When = choice?.And(link.When) ?? link.When, Route = route });
         }
     }
 
@@ -108,7 +118,7 @@ internal sealed class WorkLinks(ProgramCode code)
     {
         if (code.Clients.AskedBy(call) is { } known)
         {
-            return [.. known.SelectMany(id => Asked(id, call))];
+            return Asked(known, call);
         }
 
         var name = TreeNames.NameOf(call) ?? "Invoke";
@@ -201,15 +211,17 @@ internal sealed class WorkLinks(ProgramCode code)
 
     private Link[] OfCreation(BaseObjectCreationExpressionSyntax creation, Frame frame) =>
         code.Types.Read(TreeNames.TypeOf(creation), frame.Arguments) is { Declared: not null } made
-            ? [.. _making.Bodies(made).Select(b => new Link(new Work(b), null, Need.Hard, null, creation)), .. _messages.OfEvent(made, creation)]
+            ? Array.ConvertAll(_created.GetOrAdd(made, WorkOfCreating), work => new Link(work, null, Need.Hard, null, creation))
             : [];
+
+    private Work[] WorkOfCreating(CodeType made) => [.. _making.Bodies(made).Select(body => new Work(body)), .. _messages.OfEvent(made)];
 
     /// <summary>A method of ours that is handed to a call runs with it, unless the call only keeps it.</summary>
     private Link[] OfMethodGroup(IdentifierNameSyntax name, Frame frame) =>
         (frame.This ?? frame.Owner) is { } self && code.Hierarchy.Members(self, name.Identifier.ValueText) is [(MethodDeclarationSyntax method, var owner), ..]
             && code.Locals.Find(name.Identifier.ValueText, name) is null
             && name.Parent?.Parent?.Parent is InvocationExpressionSyntax call && !PassingCalls.KeepsFunctions(TreeNames.NameOf(call) ?? "")
-            ? [new Link(new Work(Frame.OfStatic(method, owner).On(self)), null, Need.Hard, null, name)]
+            ? [new Link(new Work(Frame.OfMember(method, owner, self)), null, Need.Hard, null, name)]
             : [];
 
     private Link[] OfProperty(SimpleNameSyntax name, Frame frame) =>
@@ -224,20 +236,28 @@ internal sealed class WorkLinks(ProgramCode code)
             MemberBindingExpressionSyntax binding => code.Expressions.ReceiverOf(binding, frame),
             _ => frame.This ?? frame.Owner,
         };
-        if (owner?.Declared is null)
+        List<Link> links = [];
+        foreach (var type in owner?.Declared is null ? [] : owner.IsConcrete ? owner.Alone : code.Services.Provide(owner, frame.Owner).All.Select(p => p.Type).OfType<CodeType>().Append(owner))
         {
-            return [];
+            if (code.Hierarchy.Members(type, name.Identifier.ValueText) is [(PropertyDeclarationSyntax property, var of), ..] && ProgramTypes.IsComputed(property))
+            {
+                links.Add(new(new Work(Frame.OfMember(property, of, type)), null, Need.Hard, null, name));
+            }
         }
 
-        var provided = owner.IsConcrete ? [owner] : code.Services.Provide(owner, frame.Owner).All.Select(p => p.Type).OfType<CodeType>().Append(owner);
-        return provided.SelectMany(t => code.Hierarchy.Members(t, name.Identifier.ValueText).Take(1), (t, m) => (Type: t, m.Member, m.Owner))
-            .Where(m => m.Member is PropertyDeclarationSyntax property && ProgramTypes.IsComputed(property))
-            .Select(m => new Link(new Work(Frame.OfStatic(m.Member, m.Owner).On(m.Type)), null, Need.Hard, null, name)).ToArray();
+        return [.. links];
     }
+
+    private Link[] Asked(List<string> clients, SyntaxNode at) => [.. clients.SelectMany(id => Asked(id, at))];
 
     /// <summary>Several ids stand together where it is open which of them the client means.</summary>
     private Link[] Asked(string client, SyntaxNode at)
     {
+        if (client.IndexOf('|') < 0)
+        {
+            return [new(null, client, Need.Hard, null, at)];
+        }
+
         var ids = client.Split('|');
         var isSure = code.Clients.LeadToOneServer(ids);
         return LinksTo(ids, isSure ? Need.Hard : Need.Unknown, isSure ? null : "the code does not show which of several connections it uses", at);

@@ -43,8 +43,21 @@ internal static class ClientTypes
     }
 
     /// <summary>True for a call that goes on without its server, only slower.</summary>
-    public static bool IsSpared(string type, string method) => Spared.Exists(s => s.Include(type, method));
+    public static bool IsSpared(string type, string method) => Include(Spared, type, method);
 
     /// <summary>True for a call whose failure stands in its answer.</summary>
-    public static bool ReturnsFailure(string type, string method) => Returning.Exists(s => s.Include(type, method));
+    public static bool ReturnsFailure(string type, string method) => Include(Returning, type, method);
+
+    private static bool Include(List<ServerCalls> all, string type, string method)
+    {
+        foreach (var calls in all)
+        {
+            if (calls.Include(type, method))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 }

@@ -5,6 +5,8 @@ namespace Spof.Text;
 /// <summary>Rewrites a line of code, configuration or a manifest so that it can be shown.</summary>
 internal static class RedactedText
 {
+    private static readonly char[] SignsOfAddresses = ['/', ':', '@', '%'];
+
     public static string Redact(string text)
     {
         if (text.Length == 0)
@@ -65,6 +67,12 @@ internal static class RedactedText
         if (scheme > 0)
         {
             Address(text, at, at + scheme, end, result);
+            return end;
+        }
+
+        if (end - at < Redaction.ShortestKey && text.IndexOfAny(SignsOfAddresses, at, end - at) < 0)
+        {
+            result.Append(text, at, end - at);
             return end;
         }
 

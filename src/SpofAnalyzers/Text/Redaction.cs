@@ -5,6 +5,9 @@ internal static class Redaction
 {
     public const string Mask = "***";
 
+    /// <summary>No shorter word is taken for a key or token by its shape.</summary>
+    public const int ShortestKey = 10;
+
     private static readonly HashSet<string> SecretWords = new(StringComparer.Ordinal)
     {
         "password", "passwords", "passwd", "passphrase", "pwd", "pass", "secret", "secrets", "token", "tokens", "apikey", "apikeys", "accesskey",
@@ -65,7 +68,7 @@ internal static class Redaction
     {
         foreach (var start in SecretStarts)
         {
-            if (value.Length >= start.Length + (start.Length <= 3 ? 16 : 6) && value[0] == start[0] && value.StartsWith(start, StringComparison.Ordinal))
+            if (value.Length >= ShortestKey && value[0] == start[0] && value.Length >= start.Length + (start.Length <= 3 ? 16 : 6) && value.StartsWith(start, StringComparison.Ordinal))
             {
                 return true;
             }

@@ -44,6 +44,17 @@ public sealed class RoutesTests : IDisposable
     }
 
     [Fact]
+    public async Task A_scan_that_leaves_routes_out_for_a_measurement_says_so()
+    {
+        var (_, without, _) = await Shop.RunAsync(["scan", _shop.Folder, "--format", "json", "--no-routes"]);
+        var (_, with, _) = await Shop.RunAsync(["scan", _shop.Folder, "--format", "json"]);
+
+        Assert.Contains("were not followed, as asked", without, StringComparison.Ordinal);
+        Assert.DoesNotContain("GET /bills", without, StringComparison.Ordinal);
+        Assert.Contains("GET /bills", with, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_table_has_a_row_for_each_need() => Assert.Equal("""
         program,entry,dependency,answer,reason,way
         Billing,GET /bills,PostgreSql:ConnectionStrings:Bills,hard,,src/Program.cs:4

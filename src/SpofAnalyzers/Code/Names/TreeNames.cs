@@ -27,6 +27,9 @@ internal sealed class TreeNames
                 case InvocationExpressionSyntax call when NameOf(call) is { } name:
                     _calls.GetOrNew(name).Add(call);
                     break;
+                case GenericNameSyntax method when InvocationOf(method) is not null:
+                    GenericCalls.Add(method);
+                    break;
                 case ObjectCreationExpressionSyntax creation when NameOf(creation.Type) is { } type:
                     _creations.GetOrNew(Meant(type)).Add(creation);
                     break;
@@ -42,25 +45,22 @@ internal sealed class TreeNames
         string Meant(string type) => aliases is not null && aliases.TryGetValue(type, out var name) ? name : type;
     }
 
-    public static TreeNames NamesInFile(SyntaxTree tree, CancellationToken cancellationToken)
-    {
-        if (!Cache.TryGetValue(tree, out var names))
-        {
-            names = new TreeNames(tree, cancellationToken);
-            return Cache.GetValue(tree, _ => names);
-        }
+    public static TreeNames NamesInFile(SyntaxTree tree, CancellationToken cancellationToken) =>
+        Cache.TryGetValue(tree, out var names) ? names : Keep(tree, new(tree, cancellationToken));
 
-        return names;
-    }
+    private static TreeNames Keep(SyntaxTree tree, TreeNames names) => Cache.GetValue(tree, _ => names);
 
     /// <summary>All nodes below the root, each before its children. To walk a tree once more costs many times what this list does.</summary>
     public SyntaxNode[] Nodes { get; }
+
+    /// <summary>The names of calls that write type arguments.</summary>
+    public List<GenericNameSyntax> GenericCalls { get; } = [];
 
     /// <summary>Names of all methods that the file calls.</summary>
     public IEnumerable<string> CallNames => _calls.Keys;
 
     /// <summary>The same with their calls.</summary>
-    public IReadOnlyDictionary<string, List<InvocationExpressionSyntax>> CallsByName => _calls;
+    public Dictionary<string, List<InvocationExpressionSyntax>> CallsByName => _calls;
 
     /// <summary>All calls of methods, in the order in which they stand.</summary>
     public IEnumerable<InvocationExpressionSyntax> AllCalls => _calls.Values.SelectMany(c => c).OrderBy(c => c.SpanStart).ThenByDescending(c => c.Span.Length);

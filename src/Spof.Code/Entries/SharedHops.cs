@@ -1,0 +1,38 @@
+using Spof.Code.Mapping;
+using SpofAnalyzers.Entries;
+
+namespace Spof.Code.Entries;
+
+/// <summary>Makes the chains of a program, which pass the same places: each becomes a hop once. For one thread.</summary>
+internal sealed class SharedHops
+{
+    private readonly Dictionary<Identity, Evidence> _hops = [];
+    private readonly HashSet<(Identity File, int Line)> _lines = [];
+    private readonly List<Evidence> _chain = [];
+
+    public Evidence At(SyntaxNode place)
+    {
+        if (!_hops.TryGetValue(place, out var hop))
+        {
+            _hops.Add(place, hop = EvidenceMap.ToEvidence(place));
+        }
+
+        return hop;
+    }
+
+    /// <summary>One hop for each line that the places stand on.</summary>
+    public ImmutableArray<Evidence> Along(SyntaxNode[] places)
+    {
+        _lines.Clear();
+        _chain.Clear();
+        foreach (var place in places)
+        {
+            if (At(place) is var hop && _lines.Add((place.SyntaxTree, hop.At.Line)))
+            {
+                _chain.Add(hop);
+            }
+        }
+
+        return [.. _chain];
+    }
+}

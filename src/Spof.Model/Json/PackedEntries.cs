@@ -1,0 +1,168 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Spof.Model.Json;
+
+/// <summary>
+/// The entries of a program as one value in Base64, for the cache. Their chains pass the same lines again and again: written out, they were nine tenths of it.
+/// Here a name or a hop stands once, and later its number. Only the build that wrote it can read it.
+/// </summary>
+internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>>
+{
+    private const int Missing = 0;
+    private const int New = 1;
+
+    /// <summary>The number of the first value that has stood before.</summary>
+    private const int Known = 2;
+
+    /// <summary>Of one entry.</summary>
+    private const int UsualBytes = 400;
+
+    public override void Write(Utf8JsonWriter writer, ImmutableArray<ProgramEntry> value, JsonSerializerOptions options)
+    {
+        using var bytes = new MemoryStream(value.Length * UsualBytes);
+        using var packer = new Packer(bytes);
+        packer.Pack(value, packer.Pack);
+        writer.WriteBase64StringValue(bytes.GetBuffer().AsSpan(0, (int)bytes.Length));
+    }
+
+    public override ImmutableArray<ProgramEntry> Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+    {
+        using var unpacker = new Unpacker(new MemoryStream(reader.GetBytesFromBase64()));
+        return unpacker.Many(unpacker.Entry);
+    }
+
+    private sealed class Packer(Stream output) : BinaryWriter(output)
+    {
+        private readonly Dictionary<object, int> _numbers = new(ReferenceEqualityComparer.Instance);
+
+        public void Pack<T>(ImmutableArray<T> values, Action<T> pack)
+        {
+            Write7BitEncodedInt(values.Length);
+            foreach (var value in values)
+            {
+                pack(value);
+            }
+        }
+
+        public void Pack(ProgramEntry entry)
+        {
+            Write((byte)entry.Kind);
+            Write(entry.Name);
+            Pack(entry.Needs, Pack);
+            Pack(entry.At);
+            Pack(entry.Unknowns, Pack);
+        }
+
+        private void Pack(EntryNeed need)
+        {
+            Pack(need.Dependency);
+            Write((byte)need.Level);
+            Write((byte)need.Access);
+            Pack(need.Reason);
+            Pack(need.Chain, Pack);
+            Pack(need.When?.Key);
+            if (need.When is { } when)
+            {
+                Pack(when.Values, Pack);
+                Write(when.IsOneOf);
+            }
+
+            Pack(need.Route);
+            Write(need.IsOfIntegration);
+        }
+
+        private void Pack(Unknown unknown)
+        {
+            Pack(unknown.What);
+            Pack(unknown.Reason);
+            Pack(unknown.At);
+        }
+
+        private void Pack(Evidence? hop)
+        {
+            if (IsNew(hop))
+            {
+                Write((byte)hop.Layer);
+                Pack(hop.At);
+                Write(hop.Text);
+                Write((byte)hop.How);
+            }
+        }
+
+        private void Pack(SourcePosition? at)
+        {
+            Pack(at?.Path);
+            if (at is not null)
+            {
+                Write7BitEncodedInt(at.Line);
+                Write7BitEncodedInt(at.Column);
+            }
+        }
+
+        private void Pack(string? name)
+        {
+            if (IsNew(name))
+            {
+                Write(name);
+            }
+        }
+
+        /// <summary>Writes the number of a value; true where the value has to follow.</summary>
+        private bool IsNew([NotNullWhen(true)] object? value)
+        {
+            var number = value is null ? Missing : _numbers.TryAdd(value, Known + _numbers.Count) ? New : _numbers[value];
+            Write7BitEncodedInt(number);
+            return number == New;
+        }
+    }
+
+    private sealed class Unpacker(Stream input) : BinaryReader(input)
+    {
+        private readonly List<object?> _values = [];
+
+        public ImmutableArray<T> Many<T>(Func<T> one)
+        {
+            var values = ImmutableArray.CreateBuilder<T>(Read7BitEncodedInt());
+            while (values.Count < values.Capacity)
+            {
+                values.Add(one());
+            }
+
+            return values.MoveToImmutable();
+        }
+
+        public ProgramEntry Entry() => new((EntryKind)ReadByte(), ReadString(), Many(Need), Hop(), Many(() => new Unknown(Name()!, Name()!, Position())));
+
+        private EntryNeed Need() => new(Name()!, (NeedLevel)ReadByte(), (Access)ReadByte(), Name(), Many(() => Hop()!))
+        {
+            When = Name() is { } key ? new(key, Many(() => Name()!), ReadBoolean()) : null,
+            Route = Name(),
+            IsOfIntegration = ReadBoolean(),
+        };
+
+        private Evidence? Hop() => Numbered(() => new Evidence((EvidenceLayer)ReadByte(), Position()!, ReadString(), (Certainty)ReadByte()));
+
+        private SourcePosition? Position() => Name() is { } path ? new(path, Read7BitEncodedInt(), Read7BitEncodedInt()) : null;
+
+        private string? Name() => Numbered(ReadString);
+
+        private T? Numbered<T>(Func<T> read)
+            where T : class
+        {
+            var number = Read7BitEncodedInt();
+            if (number != New)
+            {
+                return number == Missing ? null : (T?)_values[number - Known];
+            }
+
+            // Its parts have later numbers.
+            var place = _values.Count;
+            _values.Add(null);
+            var value = read();
+            _values[place] = value;
+            return value;
+        }
+    }
+}
