@@ -27,8 +27,8 @@ internal static class ProgramWorkCache
             return follow();
         }
 
-        var path = Path.Join(cache, Folder, HashOf([project]) + ".json");
-        var key = HashOf(TextsOf(source));
+        var path = Path.Join(cache, Folder, HashOf([project], []) + ".json");
+        var key = HashOf(TextsOf(source), source.Trees);
         if (Find(path, key) is { } known)
         {
             return known;
@@ -66,21 +66,26 @@ internal static class ProgramWorkCache
     private static IEnumerable<string> TextsOf(ProgramSource source) =>
     [
         InputFingerprint.ToolVersion(), $"{source.Name} {source.Kind} {source.MayUseDapr} {source.Own.Length}",
-        .. source.Trees.Select((tree, i) => $"{Convert.ToBase64String(tree.GetText().GetContentHash().AsSpan())} {tree.FilePath}"
-            + (i > 0 && tree.Options == source.Trees[i - 1].Options ? "" : $"\0{((CSharpParseOptions)tree.Options).LanguageVersion} {string.Join(' ', tree.Options.PreprocessorSymbolNames)}")),
+        .. source.Trees.Select((tree, i) => i > 0 && tree.Options == source.Trees[i - 1].Options ? tree.FilePath
+            : $"{tree.FilePath}\0{((CSharpParseOptions)tree.Options).LanguageVersion} {string.Join(' ', tree.Options.PreprocessorSymbolNames)}"),
         .. source.Dependencies.SelectMany(d => new[]
         {
             d.ToString(), string.Join(' ', d.TypeNames), string.Join(' ', d.Addresses), string.Join(' ', d.Calls), string.Join(' ', d.Passes.Select(p => $"{p.Tree.FilePath}:{p.Start}")),
         }),
     ];
 
-    private static string HashOf(IEnumerable<string> texts)
+    private static string HashOf(IEnumerable<string> texts, SyntaxTree[] files)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         foreach (var text in texts)
         {
             hash.AppendData(BitConverter.GetBytes(text.Length));
             hash.AppendData(MemoryMarshal.AsBytes(text.AsSpan()));
+        }
+
+        foreach (var file in files)
+        {
+            hash.AppendData(file.GetText().GetContentHash().AsSpan());
         }
 
         return Convert.ToHexStringLower(hash.GetHashAndReset());

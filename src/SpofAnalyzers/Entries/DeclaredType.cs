@@ -67,6 +67,10 @@ internal sealed class DeclaredType(string name, string space)
         PrimaryParameters ??= part.ParameterList;
     }
 
+    /// <summary>It as a type, with what is known of its parameters; the others stay open.</summary>
+    public CodeType ClosedBy(Dictionary<string, CodeType> known) =>
+        Arity == 0 ? Plain : new(Name, Array.ConvertAll(TypeParameters, p => known.TryGetValue(p, out var argument) ? argument : new(p)), this);
+
     /// <summary>Methods, properties and fields of that name that it declares itself.</summary>
     public MemberDeclarationSyntax[] MembersNamed(string member)
     {

@@ -30,7 +30,22 @@ internal sealed record Frame(
     public override int GetHashCode() => _hash != 0 ? _hash : _hash = Code.GetHashCode() ^ (This?.GetHashCode() ?? 0) ^ (HashOf(Arguments) * 3) ^ (HashOf(Given) * 5);
 
     private static bool AreSame(ImmutableDictionary<string, CodeType> some, ImmutableDictionary<string, CodeType> others) =>
-        some == others || (some.Count == others.Count && some.All(t => others.TryGetValue(t.Key, out var other) && other.Equals(t.Value)));
+        some == others || (some.Count == others.Count && AreAmong(some, others));
 
-    private static int HashOf(ImmutableDictionary<string, CodeType> types) => types.IsEmpty ? 0 : types.Aggregate(0, (hash, t) => hash + t.Value.GetHashCode());
+    private static bool AreAmong(ImmutableDictionary<string, CodeType> some, ImmutableDictionary<string, CodeType> others) =>
+        some.All(t => others.TryGetValue(t.Key, out var other) && other.Equals(t.Value));
+
+    private static int HashOf(ImmutableDictionary<string, CodeType> types)
+    {
+        var hash = 0;
+        if (!types.IsEmpty)
+        {
+            foreach (var type in types)
+            {
+                hash += type.Value.GetHashCode();
+            }
+        }
+
+        return hash;
+    }
 }

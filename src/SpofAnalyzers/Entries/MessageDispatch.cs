@@ -50,15 +50,9 @@ internal sealed class MessageDispatch(ProgramCode code)
         where code.Hierarchy.As(made, handler) is { Arguments: [var taken, ..] } && code.Hierarchy.Is(taken, message)
         select made;
 
-    private CodeType? Closed(DeclaredType type, string handler, CodeType message)
-    {
-        var parameters = type.TypeParameters;
-        var open = code.Types.Open(type);
-        return code.Hierarchy.As(open, handler) is { Arguments: [var taken, ..] } && TypeHierarchy.Closing(taken, message, parameters) is { } closing
-            && MeetsConstraints(type, closing)
-            ? new CodeType(type.Name, [.. parameters.Select(p => closing.TryGetValue(p, out var argument) ? argument : new CodeType(p))], type)
-            : null;
-    }
+    private CodeType? Closed(DeclaredType type, string handler, CodeType message) =>
+        code.Hierarchy.As(code.Types.Open(type), handler) is { Arguments: [var taken, ..] } && TypeHierarchy.Closing(taken, message, type.TypeParameters) is { } closing
+        && (type.Arity == 0 || MeetsConstraints(type, closing)) ? type.ClosedBy(closing) : null;
 
     private IEnumerable<CodeType> BehavioursAround(CodeType message) =>
         from type in code.Declared.ClassesBelow(PassingCalls.Behaviour)

@@ -100,46 +100,36 @@ internal sealed class MethodSearch(ProgramCode code)
         }
 
         var given = ImmutableDictionary<string, CodeType>.Empty;
-        foreach (var (parameter, value) in Passed(method.ParameterList.Parameters, call, from, extended))
-        {
-            var taken = code.Types.Read(parameter.Type, closed);
-            if (own.Length > 0 && written.Count == 0 && taken is not null)
-            {
-                closed = Inferred(closed, own, taken, value);
-            }
-
-            if (value.SaysMoreThan(taken))
-            {
-                given = given.SetItem(parameter.Identifier.ValueText, value);
-            }
-        }
-
-        return new Frame(method, receiver, owner, closed, given);
-    }
-
-    /// <summary>Adds what the type parameters of a method stand for where a parameter is given such a value.</summary>
-    private ImmutableDictionary<string, CodeType> Inferred(ImmutableDictionary<string, CodeType> closed, string[] own, CodeType taken, CodeType value) =>
-        closed.AddRange((code.Hierarchy.Supertypes(value).Select(t => TypeHierarchy.Closing(taken, t, own)).FirstOrDefault(c => c is not null) ?? []).Where(open => !closed.ContainsKey(open.Key)));
-
-    /// <summary>The parameters whose arguments have a type that is known.</summary>
-    private IEnumerable<(ParameterSyntax Parameter, CodeType Value)> Passed(
-        SeparatedSyntaxList<ParameterSyntax> parameters, InvocationExpressionSyntax call, Frame from, (CodeType? Type, bool Is) extended)
-    {
+        var parameters = method.ParameterList.Parameters;
         if (extended.Type is { } self)
         {
-            yield return (parameters[0], self);
+            Pass(parameters[0], self);
         }
 
         var at = extended.Is ? 1 : 0;
         foreach (var argument in call.ArgumentList.Arguments)
         {
-            var parameter = argument.NameColon is { Name.Identifier.ValueText: var named } ? parameters.FirstOrDefault(p => p.Identifier.ValueText == named)
-                : at < parameters.Count ? parameters[at] : null;
+            var parameter = argument.NameColon is { Name.Identifier.ValueText: var name } ? Named(parameters, name) : at < parameters.Count ? parameters[at] : null;
             at++;
             if (parameter is not null && code.Expressions.TypeOf(argument.Expression, from) is { } value)
             {
-                yield return (parameter, value);
+                Pass(parameter, value);
             }
         }
+
+        return new Frame(method, receiver, owner, closed, given);
+
+        void Pass(ParameterSyntax parameter, CodeType value)
+        {
+            var taken = code.Types.Read(parameter.Type, closed);
+            closed = own.Length > 0 && written.Count == 0 && taken is not null ? Inferred(closed, own, taken, value) : closed;
+            given = value.SaysMoreThan(taken) ? given.SetItem(parameter.Identifier.ValueText, value) : given;
+        }
     }
+
+    private static ParameterSyntax? Named(SeparatedSyntaxList<ParameterSyntax> parameters, string name) => parameters.FirstOrDefault(p => p.Identifier.ValueText == name);
+
+    /// <summary>Adds what the type parameters of a method stand for where a parameter is given such a value.</summary>
+    private ImmutableDictionary<string, CodeType> Inferred(ImmutableDictionary<string, CodeType> closed, string[] own, CodeType taken, CodeType value) =>
+        closed.AddRange((code.Hierarchy.Supertypes(value).Select(t => TypeHierarchy.Closing(taken, t, own)).FirstOrDefault(c => c is not null) ?? []).Where(open => !closed.ContainsKey(open.Key)));
 }

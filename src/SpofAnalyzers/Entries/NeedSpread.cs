@@ -97,7 +97,7 @@ internal sealed class NeedSpread(int number, (WorkNode From, Link Link)[] asking
                 _choices.Add(choice);
             }
 
-            if (link.When is null || link.When == search.When || search.When == SettingChoice.Several)
+            if (!ReferenceEquals(from.Ways?.Search, search) && (link.When is null || link.When == search.When || search.When == SettingChoice.Several))
             {
                 (open[(int)(behind?.Need < link.Need ? behind.Need : link.Need)] ??= new()).Enqueue((from, link, behind));
             }

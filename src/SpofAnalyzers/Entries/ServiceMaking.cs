@@ -52,8 +52,12 @@ internal sealed class ServiceMaking(ProgramCode code)
     /// <summary>The services that a class is handed when it is made.</summary>
     public static IEnumerable<CodeType> ParametersOf(CodeType type, ProgramCode code)
     {
-        var arguments = Frame.TypeArgumentsOf(type);
-        return (type.Declared!.PrimaryParameters ?? type.Declared.Constructor?.ParameterList)?.Parameters
-            .Select(p => code.Types.Read(p.Type, arguments)?.WithKey(ExpressionTypes.KeyOf(p.AttributeLists))).OfType<CodeType>() ?? [];
+        foreach (var parameter in (type.Declared!.PrimaryParameters ?? type.Declared.Constructor?.ParameterList)?.Parameters ?? default)
+        {
+            if (code.Types.Read(parameter.Type, type.ByParameter) is { } handed)
+            {
+                yield return handed.WithKey(ExpressionTypes.KeyOf(parameter.AttributeLists));
+            }
+        }
     }
 }

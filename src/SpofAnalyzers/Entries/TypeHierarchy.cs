@@ -10,6 +10,9 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
 
     private static readonly List<(MemberDeclarationSyntax, CodeType)> NoMembers = [];
 
+    /// <summary>Never filled: only parameters get arguments.</summary>
+    private static readonly Dictionary<string, CodeType> NoArguments = [];
+
     private readonly Dictionary<CodeType, CodeType[]> _supertypes = [];
     private readonly Dictionary<CodeType, IReadOnlyList<CodeType>> _implementers = [];
     private readonly Dictionary<string, ILookup<string, int>> _byFirstArgument = new(StringComparer.Ordinal);
@@ -90,14 +93,12 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
     /// <summary>The class with the type arguments by which it is a given type; null where it is not.</summary>
     public CodeType? ClosedAs(DeclaredType type, CodeType service)
     {
-        var parameters = type.TypeParameters;
         var open = types.Open(type);
         foreach (var parent in Supertypes(open))
         {
-            if (parent.Name == service.Name && parent.Declared == service.Declared && Closing(parent, service, parameters) is { } closing)
+            if (parent.Name == service.Name && parent.Declared == service.Declared && Closing(parent, service, type.TypeParameters) is { } closing)
             {
-                return new CodeType(type.Name, [.. parameters.Select(p => closing.TryGetValue(p, out var argument) ? argument : new CodeType(p))], type)
-                    .WithClient(open.Client);
+                return type.ClosedBy(closing).WithClient(open.Client);
             }
         }
 
@@ -107,7 +108,7 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
     /// <summary>What the parameters in a type stand for when it is another one; null when it cannot be. An argument that was left open fits all.</summary>
     public static Dictionary<string, CodeType>? Closing(CodeType open, CodeType closed, string[] parameters)
     {
-        var found = new Dictionary<string, CodeType>(StringComparer.Ordinal);
+        var found = parameters.Length == 0 ? NoArguments : new(StringComparer.Ordinal);
         return Fits(open, closed) ? found : null;
 
         bool Fits(CodeType a, CodeType b)

@@ -48,7 +48,7 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
 
     private CodeType OpenAnew(DeclaredType declared)
     {
-        var type = declared.Arity == 0 ? declared.Plain : new CodeType(declared.Name, Array.ConvertAll(declared.TypeParameters, p => new CodeType(p)), declared);
+        var type = declared.ClosedBy([]);
         return type.WithClient(clients.DependencyOf(type, declared.Parts[0]));
     }
 
@@ -168,9 +168,17 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
         }
     }
 
-    // typeof(IHandler<>) leaves them open.
-    private CodeType Closed(string name, TypeSyntax[] written, SyntaxNode at, ImmutableDictionary<string, CodeType> arguments) =>
-        Named(name, written is [OmittedTypeArgumentSyntax, ..] ? [] : Array.ConvertAll(written, a => Read(a, arguments) ?? new CodeType("?")), written.Length, at);
+    private CodeType Closed(string name, TypeSyntax[] written, SyntaxNode at, ImmutableDictionary<string, CodeType> arguments)
+    {
+        // typeof(IHandler<>) leaves them open.
+        var read = new CodeType[written is [OmittedTypeArgumentSyntax, ..] ? 0 : written.Length];
+        for (var i = 0; i < read.Length; i++)
+        {
+            read[i] = Read(written[i], arguments) ?? Plain("?");
+        }
+
+        return Named(name, read, written.Length, at);
+    }
 
     private CodeType Named(string name, CodeType[] arguments, int arity, SyntaxNode at)
     {
