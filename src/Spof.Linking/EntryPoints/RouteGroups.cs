@@ -20,6 +20,9 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
     /// <summary>By the id of a program; empty for one that stays whole.</summary>
     private readonly Dictionary<string, IReadOnlyList<RouteGroup>> _groups = new(StringComparer.Ordinal);
 
+    /// <summary>The same, for the programs whose routes are called.</summary>
+    private readonly Dictionary<string, RouteIndex<RouteGroup>> _called = new(StringComparer.Ordinal);
+
     private readonly List<(string Program, EntryPointSetting Setting)> _stated = [];
 
     /// <summary>By the id of a program whose consumers and jobs no entry point stands for.</summary>
@@ -182,7 +185,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 
         if (edge.Targets is [var only] && only.EndsWith(AnyRoute, StringComparison.Ordinal) && only[..^AnyRoute.Length] is var program)
         {
-            var called = needs.Select(n => (Need: n, Groups: CalledRoute.GroupsFor(_groups[program], n.Route))).ToArray();
+            var called = needs.Select(n => (Need: n, Groups: _called.GetOrAdd(program, id => new(_groups[id], g => g.Routes)).GroupsFor(n.Route))).ToArray();
             if (Array.TrueForAll(called, c => !c.Groups.IsEmpty))
             {
                 return called.SelectMany(c => c.Groups, (c, g) => (c.Need, Id: IdOf(program, g))).GroupBy(c => c.Id, StringComparer.Ordinal)

@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace Spof.Linking;
 
 /// <summary>Lets the edges to hosts lead to what answers in other repositories. What no repository, or several, provide is listed as a call that leads nobody knows where.</summary>
@@ -19,6 +21,7 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
         .GroupBy(c => c.Id, StringComparer.Ordinal).ToDictionary(same => same.Key, same => same.MaxBy(c => c.Evidence.Length)!, StringComparer.Ordinal);
 
     private readonly ILookup<string, ServedPart> _parts = fragments.SelectMany(f => f.Body.Parts).ToLookup(p => p.NodeId, StringComparer.Ordinal);
+    private readonly Dictionary<string, RouteIndex<ServedPart>> _routes = new(StringComparer.Ordinal);
     private readonly HashSet<(string Caller, string Host)> _counted = [];
 
     /// <summary>Adds an edge of a repository's own graph.</summary>
@@ -98,7 +101,7 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
             Route = null,
         };
         var behind = joined.Count > 0 && ids is [var only] ? _parts[only] : [];
-        var groups = CalledRoute.GroupsFor(behind, part => part.Routes, edge.Route);
+        var groups = behind.Any() && edge.Route is { } route ? _routes.GetOrAdd(ids[0], _ => new([.. behind], part => part.Routes)).GroupsFor(route) : [];
         foreach (var need in groups.IsEmpty ? [call] : groups.Select(group => call with { Targets = [group.PartId] }))
         {
             graph.AddDependency(need);

@@ -1,18 +1,19 @@
-using Microsoft.CodeAnalysis.Text;
-
 namespace SpofAnalyzers.Entries;
 
 /// <summary>The parameters, variables and local functions of each member that is asked about, by name.</summary>
 internal sealed class Declarations(CancellationToken cancellationToken)
 {
-    private readonly Dictionary<Identity, Dictionary<string, Declared>?> _inMember = [];
+    /// <summary>Null for a name that the member declares several times.</summary>
+    private readonly Dictionary<Identity, Dictionary<string, SyntaxNode?>?> _inMember = [];
+
+    /// <summary>Those, by their scope: one file may map thousands of routes, each with its own <c>id</c>.</summary>
+    private readonly Dictionary<NameAt, SyntaxNode> _inScope = [];
 
     /// <summary>Most questions are about the member that the one before was about.</summary>
-    private (SyntaxNode? Member, Dictionary<string, Declared>? Declared) _last;
+    private (SyntaxNode? Member, Dictionary<string, SyntaxNode?>? Declared) _last;
 
     /// <summary>What declares a name at a place; null where nothing in the member does.</summary>
-    public SyntaxNode? Find(string name, SyntaxNode at) =>
-        DeclaredAround(at) is not { } declared || !declared.TryGetValue(name, out var last) ? null : last.Before is null ? last.Node : Nearest(last, at.SpanStart);
+    public SyntaxNode? Find(string name, SyntaxNode at) => DeclaredAround(at) is { } declared && declared.TryGetValue(name, out var only) ? only ?? Nearest(name, at) : null;
 
     /// <summary>What a variable is set to where it is declared; null for what is no variable, and for one that is set later.</summary>
     public ExpressionSyntax? ValueOf(string name, SyntaxNode at) => Find(name, at) switch
@@ -35,18 +36,20 @@ internal sealed class Declarations(CancellationToken cancellationToken)
         }
     }
 
-    private static SyntaxNode? Nearest(Declared last, int position)
+    private SyntaxNode? Nearest(string name, SyntaxNode at)
     {
-        var nearest = default(Declared);
-        for (var one = last; one is not null; one = one.Before)
+        for (var scope = ScopeAround(at); scope is not null; scope = scope is MemberDeclarationSyntax ? null : ScopeAround(scope))
         {
-            nearest = one.Scope.Contains(position) && !(nearest?.Scope.Length < one.Scope.Length) ? one : nearest;
+            if (_inScope.TryGetValue(new(name, scope), out var declaration))
+            {
+                return declaration;
+            }
         }
 
-        return nearest?.Node;
+        return null;
     }
 
-    private Dictionary<string, Declared>? DeclaredAround(SyntaxNode node)
+    private Dictionary<string, SyntaxNode?>? DeclaredAround(SyntaxNode node)
     {
         for (var at = node; at is not null; at = at.Parent)
         {
@@ -67,9 +70,9 @@ internal sealed class Declarations(CancellationToken cancellationToken)
         return declared;
     }
 
-    private Dictionary<string, Declared>? DeclaredIn(SyntaxNode member)
+    private Dictionary<string, SyntaxNode?>? DeclaredIn(SyntaxNode member)
     {
-        Dictionary<string, Declared>? declared = null;
+        Dictionary<string, SyntaxNode?>? declared = null;
         var file = TreeNames.NamesInFile(member.SyntaxTree, cancellationToken);
         for (var (i, end) = file.IndexesInside(member); i < end; i++)
         {
@@ -85,7 +88,7 @@ internal sealed class Declarations(CancellationToken cancellationToken)
             };
             if (name.Length > 0)
             {
-                (declared ??= new(StringComparer.Ordinal))[name] = new(node, declared.TryGetValue(name, out var before) ? before : null);
+                Add(name, node, declared ??= new(StringComparer.Ordinal));
             }
             else if (node.Parent == member && node is MemberDeclarationSyntax and not GlobalStatementSyntax)
             {
@@ -96,27 +99,34 @@ internal sealed class Declarations(CancellationToken cancellationToken)
         return declared;
     }
 
-    private static SyntaxNode ScopeOf(SyntaxNode declaration)
+    private void Add(string name, SyntaxNode declaration, Dictionary<string, SyntaxNode?> declared)
     {
-        var at = declaration.Parent!;
-        while (at is not (BlockSyntax or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax or MemberDeclarationSyntax or CompilationUnitSyntax
-            or ForEachStatementSyntax or ForStatementSyntax or UsingStatementSyntax or CatchClauseSyntax or SwitchSectionSyntax))
+        var isFirst = !declared.TryGetValue(name, out var before);
+        declared[name] = isFirst ? declaration : null;
+        if (!isFirst)
         {
-            at = at.Parent!;
+            AddToScope(name, before);
+            AddToScope(name, declaration);
+        }
+    }
+
+    private void AddToScope(string name, SyntaxNode? declaration)
+    {
+        if (declaration is not null && new NameAt(name, declaration as ForEachStatementSyntax ?? ScopeAround(declaration)!) is var key && !_inScope.ContainsKey(key))
+        {
+            _inScope.Add(key, declaration);
+        }
+    }
+
+    private static SyntaxNode? ScopeAround(SyntaxNode node)
+    {
+        var at = node.Parent;
+        while (at is not (null or BlockSyntax or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax or (MemberDeclarationSyntax and not GlobalStatementSyntax)
+            or CompilationUnitSyntax or ForEachStatementSyntax or ForStatementSyntax or UsingStatementSyntax or CatchClauseSyntax or SwitchSectionSyntax))
+        {
+            at = at.Parent;
         }
 
         return at;
-    }
-
-    /// <summary>One declaration, and the one of the same name before it.</summary>
-    private sealed class Declared(SyntaxNode node, Declared? before)
-    {
-        private TextSpan? _scope;
-
-        public SyntaxNode Node { get; } = node;
-
-        public Declared? Before { get; } = before;
-
-        public TextSpan Scope => _scope ??= ScopeOf(Node).Span;
     }
 }

@@ -10,5 +10,5 @@ internal readonly struct NameAt(string name, SyntaxNode at) : IEquatable<NameAt>
 
     public override bool Equals(object? obj) => obj is NameAt other && Equals(other);
 
-    public override int GetHashCode() => _at.FullSpan.Start ^ _name.GetHashCode();
+    public override int GetHashCode() => _at.GetHashCode() ^ _name.GetHashCode();
 }

@@ -218,8 +218,8 @@ internal sealed class WorkLinks(ProgramCode code)
 
     /// <summary>A method of ours that is handed to a call runs with it, unless the call only keeps it.</summary>
     private Link[] OfMethodGroup(IdentifierNameSyntax name, Frame frame) =>
-        (frame.This ?? frame.Owner) is { } self && code.Hierarchy.Members(self, name.Identifier.ValueText) is [(MethodDeclarationSyntax method, var owner), ..]
-            && code.Locals.Find(name.Identifier.ValueText, name) is null
+        (frame.This ?? frame.Owner) is { } self && code.Locals.Find(name.Identifier.ValueText, name) is null
+            && code.Hierarchy.Members(self, name.Identifier.ValueText) is [(MethodDeclarationSyntax method, var owner), ..]
             && name.Parent?.Parent?.Parent is InvocationExpressionSyntax call && !PassingCalls.KeepsFunctions(TreeNames.NameOf(call) ?? "")
             ? [new Link(new Work(Frame.OfMember(method, owner, self)), null, Need.Hard, null, name)]
             : [];

@@ -29,6 +29,26 @@ public sealed class ContainerTests
             """));
 
     [Fact]
+    public async Task A_variable_of_the_file_is_not_a_parameter_of_the_same_name() => Assert.Equal(
+        "GET /kept: Ships\nGET /named:\nstart-up:",
+        await Harbour.NeedsAsync("", """
+            var ships = app.Services.GetRequiredService<NpgsqlDataSource>();
+            app.MapGet("/named", (string ships) => ships.Trim());
+            app.MapGet("/kept", () => ships.OpenConnection());
+            """));
+
+    [Fact]
+    public async Task Two_loops_may_call_their_elements_alike() => Assert.Equal(
+        "GET /all: Ships\nstart-up:",
+        await Harbour.NeedsAsync("", """
+            app.MapGet("/all", (string[] names, NpgsqlDataSource[] harbours) =>
+            {
+                foreach (var one in names) { one.Trim(); }
+                foreach (var one in harbours) { one.OpenConnection(); }
+            });
+            """));
+
+    [Fact]
     public async Task A_type_of_ours_is_not_that_of_a_library_with_the_same_name() => Assert.Equal(
         "GET /all:\nstart-up:",
         await Harbour.NeedsAsync("services.AddScoped<IDatabase, Shelf>();", """app.MapGet("/all", (IDatabase all) => all.CountAll());""",

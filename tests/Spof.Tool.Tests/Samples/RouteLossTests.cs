@@ -65,6 +65,17 @@ public sealed class RouteLossTests
     }
 
     [Fact]
+    public async Task A_route_that_is_named_shows_its_own_line_although_another_one_needs_the_same()
+    {
+        var target = await ScanAsync(
+            "app.MapGet(\"/rare\", (IConnectionMultiplexer ranks) => ranks.GetDatabase().StringGetAsync(\"rare\"));",
+            files: ("spof.yml", "entryPoints:\n  - { name: rarities, match: { node: checkout, path: /rare } }\n"));
+        var rare = target.EntryPoints.Single(e => e.Name == "rarities");
+
+        Assert.Equal(7, target.Dependencies.Single(d => d.From == rare.ComponentId && !d.Code.IsEmpty).Evidence[0].At.Line);
+    }
+
+    [Fact]
     public async Task Routes_that_all_need_the_same_stay_one()
     {
         var target = await ScanAsync("app.Use(async (context, next) => { await context.RequestServices.GetRequiredService<IConnectionMultiplexer>().GetDatabase().StringIncrementAsync(\"asked\"); await next(); });");
