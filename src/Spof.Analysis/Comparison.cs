@@ -61,9 +61,22 @@ public sealed class Comparison
                 Downtimes = source is null ? [] : [.. Downtimes(source).OrderByDescending(d => d.IsWorse).ThenByDescending(d => d.Now - d.Before)],
                 Parts = source is null ? [] : [.. Parts(source)],
                 Broken = [.. _now.System.Gaps.Where(g => g.IsError).ExceptBy(_before.Broken, g => g.At.Path)],
+                Dangling = [.. Dangling()],
                 KnownBefore = _now.System.Coverage.Missing > source?.System.Coverage.Missing && _now.System.Coverage.Share < source.System.Coverage.Share ? source.System.Coverage.Share : null,
             },
         };
+    }
+
+    /// <summary>A host is told by its first label, a part by its name and those of its services. A baseline of findings knows only the parts that have one.</summary>
+    private IEnumerable<UnlinkedEndpoint> Dangling()
+    {
+        var gone = (_before.Source is { } source ? NamesIn(source) : _before.Findings.Where(f => f.TargetId is not null).Select(f => f.NodeName)).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        gone.ExceptWith(NamesIn(_now));
+        return UnlinkedIn(_now).Where(u => gone.Contains(u.Text.Split('.')[0])).ExceptBy(_before.Source is null ? [] : UnlinkedIn(_before.Source).Select(u => u.Text), u => u.Text);
+
+        static IEnumerable<string> NamesIn(Assessment assessment) => PartsOf(assessment).SelectMany(p => p.Part.Aliases.Select(id => id[(id.LastIndexOf('/') + 1)..]).Append(p.Part.Name));
+
+        static IEnumerable<UnlinkedEndpoint> UnlinkedIn(Assessment assessment) => assessment.System.JudgedTargets.SelectMany(t => t.Unlinked).Where(u => u is { IsSoft: false, IsProject: false });
     }
 
     /// <summary>

@@ -34,7 +34,7 @@ internal static class ProgramEntries
             : [];
         var entries = facts.Select(e => dapr?.Complete(e) ?? e)
             .Where(e => e.Entry.Form is not (EntryForm.Route or EntryForm.Health) || source.Own.Contains(e.Entry.At.SyntaxTree) || (serves && !IsTopLevel(e.Entry.At)));
-        var (messages, hops) = (new MessageFacts(code), new SharedHops());
+        var (messages, hops) = (new MessageFacts(code), new SharedHops(facts.Count));
         return new ProgramWork
         {
             Gaps = gaps,

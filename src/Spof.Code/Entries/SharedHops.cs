@@ -4,9 +4,12 @@ using SpofAnalyzers.Entries;
 namespace Spof.Code.Entries;
 
 /// <summary>Makes the chains of a program, which pass the same places: each becomes a hop once. For one thread.</summary>
-internal sealed class SharedHops
+/// <param name="entries">How many there are.</param>
+internal sealed class SharedHops(int entries)
 {
-    private readonly Dictionary<Identity, Evidence> _hops = [];
+    private const int UsualHops = 4;
+
+    private readonly Dictionary<Identity, Evidence> _hops = new(entries * UsualHops);
     private readonly HashSet<(Identity File, int Line)> _lines = [];
     private readonly List<Evidence> _chain = [];
 

@@ -19,6 +19,8 @@ internal static class ShownCode
 
     private static readonly SearchValues<char> NameSigns = SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_ .,;()[]{}<>=!?:&|+-*%^~");
 
+    private static readonly SearchValues<char> PathSigns = SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/{}:*-");
+
     /// <summary>Calls whose first text is a name: of a client, a setting, a route, a queue.</summary>
     private static readonly string[] NamingCalls =
     [
@@ -86,15 +88,18 @@ internal static class ShownCode
                 return null;
             }
 
-            // Names are no secrets, and a path is shown only where a name stands, and without its own.
-            var literal = Shown(token);
-            hasValues |= !literal.StartsWith("\"/", StringComparison.Ordinal) || !IsName(token.Parent!, token.ValueText) || literal.Contains('=', StringComparison.Ordinal);
-            (shown, copied) = (string.Concat(shown, code.AsSpan(copied, at - copied), literal), at + token.Span.Length);
+            // Names are no secrets, and the path of a route is shown as its name too.
+            hasValues |= !IsRoutePath(token);
+            (shown, copied) = (string.Concat(shown, code.AsSpan(copied, at - copied), Shown(token)), at + token.Span.Length);
         }
 
         shown = copied == 0 ? code : string.Concat(shown, code.AsSpan(copied));
         return hasValues ? Redaction.CodeLine(shown) : shown;
     }
+
+    private static bool IsRoutePath(SyntaxToken literal) =>
+        literal.Parent!.Parent is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } && NameOf(call) is "MapGet" or "MapPost" or "MapPut" or "MapPatch" or "MapDelete"
+        && literal.ValueText is ['/', ..] path && !path.AsSpan().ContainsAnyExcept(PathSigns) && !path.Contains("//", StringComparison.Ordinal);
 
     /// <summary>Where a number, a second blank or a sign stands that may open a text or a comment.</summary>
     private static int EndOfNames(string code, int at)
@@ -186,7 +191,7 @@ internal static class ShownCode
         };
     }
 
-    private static bool IsNamingCall(string method) => method != "Add" && BeginsWith(method, NamingCalls) && !SpeaksOfSecret(method);
+    private static bool IsNamingCall(string method) => method is not ("Add" or "GetBytes") && BeginsWith(method, NamingCalls) && !SpeaksOfSecret(method);
 
     private static bool BeginsWith(string method, string[] starts) => Array.Exists(starts, start => method.StartsWith(start, StringComparison.Ordinal));
 

@@ -66,7 +66,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             return;
         }
 
-        var called = project.Entries.SelectMany(e => e.Needs).Where(n => n.Route is not null).Select(n => n.Dependency).ToHashSet(StringComparer.Ordinal);
+        var called = DependenciesOf(project.Entries.AsSpan(), n => n.Route is not null);
         foreach (var target in graph.DependenciesOf(program.Id).Where(d => d.Code.Any(called.Contains)).SelectMany(d => d.Targets).ToArray())
         {
             if (graph.Find(target) is { } other)
@@ -166,8 +166,25 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 
     private Dependency[] NamedNeeds(Component program, ProgramEntry[] entries, Phase phase)
     {
-        var named = entries.SelectMany(e => e.Needs).Where(n => n.Level > NeedLevel.Start).Select(n => n.Dependency).ToHashSet(StringComparer.Ordinal);
+        var named = DependenciesOf(entries, n => n.Level > NeedLevel.Start);
         return [.. graph.DependenciesOf(program.Id).Where(d => (d.Phase & phase) != 0 && d.Code.Any(named.Contains))];
+    }
+
+    private static HashSet<string> DependenciesOf(ReadOnlySpan<ProgramEntry> entries, Predicate<EntryNeed> counts)
+    {
+        HashSet<string> ids = [];
+        foreach (var entry in entries)
+        {
+            foreach (var need in entry.Needs)
+            {
+                if (counts(need))
+                {
+                    ids.Add(need.Dependency);
+                }
+            }
+        }
+
+        return ids;
     }
 
     private static string KeyOf(Dependency need) => (int)need.Strength + Text(need);

@@ -10,6 +10,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
 
     public void ApplyNodes(TargetGraph graph)
     {
+        AddOutside(graph);
         var fallbacks = new Dictionary<string, NodeSetting>(StringComparer.Ordinal);
         foreach (var node in settings.Nodes)
         {
@@ -38,13 +39,8 @@ internal sealed class SettingsOverlay(SpofSettings settings)
     {
         foreach (var link in settings.Links)
         {
-            var evidence = new Evidence(EvidenceLayer.Config, link.At, $"links: {link.From} → {link.To}");
+            var evidence = EvidenceOf(link);
             var from = Find(graph, link.At, link.From).ToHashSet(StringComparer.Ordinal);
-            if (from.Count > 0 && link.Strength is not null)
-            {
-                AddOutside(graph, link, evidence);
-            }
-
             var to = Find(graph, link.At, link.To).ToHashSet(StringComparer.Ordinal);
             if (link.Strength is not { } strength)
             {
@@ -108,13 +104,16 @@ internal sealed class SettingsOverlay(SpofSettings settings)
         });
     }
 
-    /// <summary>A host that the scan did not find is there because the user says so.</summary>
-    private static void AddOutside(TargetGraph graph, LinkSetting link, Evidence evidence)
+    private static Evidence EvidenceOf(LinkSetting link) => new(EvidenceLayer.Config, link.At, $"links: {link.From} → {link.To}");
+
+    /// <summary>A host that the scan did not find is there because a link says so; statements about nodes may mean it.</summary>
+    private void AddOutside(TargetGraph graph)
     {
         const string Host = "host:";
-        if (link.To.StartsWith(Host, StringComparison.Ordinal) && link.To.Length > Host.Length && !IdPattern.IsPattern(link.To))
+        foreach (var link in settings.Links.Where(l => l.Strength is not null && l.To.StartsWith(Host, StringComparison.Ordinal) && l.To.Length > Host.Length && !IdPattern.IsPattern(l.To)
+            && Find(graph, l.At, l.From).Any()))
         {
-            ExternalHosts.GetOrAddStated(graph, link.To[Host.Length..], evidence);
+            ExternalHosts.GetOrAddStated(graph, link.To[Host.Length..], EvidenceOf(link));
         }
     }
 

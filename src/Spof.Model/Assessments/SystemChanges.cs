@@ -17,11 +17,14 @@ public sealed record SystemChanges
     /// <summary>What is wrong with the inputs that could be read before, and cannot now. They hide findings, so that there is no verdict.</summary>
     public ImmutableArray<Gap> Broken { get; init; } = [];
 
+    /// <summary>Addresses that are still needed, of parts that the change removes or stops. What they lead to now is not known, so that there is no verdict.</summary>
+    public ImmutableArray<UnlinkedEndpoint> Dangling { get; init; } = [];
+
     /// <summary>Those of errors and warnings.</summary>
     public IEnumerable<FindingChange> Notable => Findings.Where(c => c.Level >= FindingLevel.Warning);
 
     /// <summary>True where a reviewer should stop and look.</summary>
-    public bool IsWorse => KnownBefore is not null || !Broken.IsEmpty || Downtimes.Any(d => d.IsWorse) || Notable.Any(c => c.Kind <= ChangeKind.Accepted);
+    public bool IsWorse => KnownBefore is not null || !Broken.IsEmpty || !Dangling.IsEmpty || Downtimes.Any(d => d.IsWorse) || Notable.Any(c => c.Kind <= ChangeKind.Accepted);
 
     /// <summary>True where there is nothing to tell a reviewer: notes, moved files and counts that decide nothing are none.</summary>
     public bool IsSilent => !IsWorse && Downtimes.IsEmpty && Notable.All(c => c.Kind == ChangeKind.Moved) && !Parts.Any(p => p is { Before: null, IsThirdParty: true });

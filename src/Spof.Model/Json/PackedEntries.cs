@@ -1,4 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -19,12 +22,21 @@ internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>
     /// <summary>Of one entry.</summary>
     private const int UsualBytes = 400;
 
+    /// <summary>The same entries are kept with their program and with the whole model.</summary>
+    private readonly ConditionalWeakTable<ProgramEntry[], MemoryStream> _packed = [];
+
     public override void Write(Utf8JsonWriter writer, ImmutableArray<ProgramEntry> value, JsonSerializerOptions options)
     {
-        using var bytes = new MemoryStream(value.Length * UsualBytes);
-        using var packer = new Packer(bytes);
-        packer.Pack(value, packer.Pack);
+        var bytes = _packed.GetValue(ImmutableCollectionsMarshal.AsArray(value)!, Pack);
         writer.WriteBase64StringValue(bytes.GetBuffer().AsSpan(0, (int)bytes.Length));
+    }
+
+    private static MemoryStream Pack(ProgramEntry[] entries)
+    {
+        var bytes = new MemoryStream(entries.Length * UsualBytes);
+        using var packer = new Packer(bytes);
+        packer.Pack(ImmutableCollectionsMarshal.AsImmutableArray(entries), packer.Pack);
+        return bytes;
     }
 
     public override ImmutableArray<ProgramEntry> Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
@@ -33,7 +45,7 @@ internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>
         return unpacker.Many(unpacker.Entry);
     }
 
-    private sealed class Packer(Stream output) : BinaryWriter(output)
+    private sealed class Packer(Stream output) : BinaryWriter(output, Encoding.UTF8, leaveOpen: true)
     {
         private readonly Dictionary<object, int> _numbers = new(ReferenceEqualityComparer.Instance);
 

@@ -3,6 +3,8 @@ namespace Spof.Reporting;
 /// <summary>What a change does, in the words that the terminal and the comment share.</summary>
 internal static class ChangeText
 {
+    private const int MostDangling = 5;
+
     /// <summary>Such as "1 new, 1 gone, 8 in all", of errors and warnings.</summary>
     public static string Counts(Assessment assessment, SystemChanges changes) => string.Join(", ", changes.Notable
         .GroupBy(c => c.Kind, (kind, same) => $"{same.Count()} {Words.Describe(kind)}").DefaultIfEmpty("nothing new")
@@ -40,6 +42,12 @@ internal static class ChangeText
         if (assessment.Changes?.Broken is [var broken, ..])
         {
             yield return $"No verdict: {broken.At} can no longer be read. {broken.Reason}";
+        }
+
+        foreach (var address in (assessment.Changes?.Dangling ?? []).Take(MostDangling))
+        {
+            yield return $"No verdict: '{address.Text}' no longer runs, and is still needed{(address.Evidence is [.., var named] ? $" at {named.At}" : "")}. "
+                + "Bring it back or change the address; where it now runs elsewhere, say so under 'links' in spof.yml.";
         }
 
         if (assessment.Changes?.KnownBefore is { } before)

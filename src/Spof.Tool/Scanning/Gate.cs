@@ -59,6 +59,11 @@ internal static class Gate
             return new GateResult(ExitCode.Incomplete, $"not judged: {SafeText.MakeSafe(broken.At.ToString())} can no longer be read");
         }
 
+        if (assessment.Changes?.Dangling is [var dangling, ..])
+        {
+            return new GateResult(ExitCode.Incomplete, $"not judged: '{SafeText.MakeSafe(dangling.Text)}' no longer runs, and is still needed");
+        }
+
         var open = assessment.OpenFindings.Where(f => !f.IsInBaseline).ToArray();
         var isNew = assessment.Changes is null ? "" : "new ";
         if (budget && NotEstimated(assessment) is { } unknown)

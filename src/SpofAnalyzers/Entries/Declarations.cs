@@ -3,6 +3,8 @@ namespace SpofAnalyzers.Entries;
 /// <summary>The parameters, variables and local functions of each member that is asked about, by name.</summary>
 internal sealed class Declarations(CancellationToken cancellationToken)
 {
+    private const int UsualNames = 7;
+
     /// <summary>Null for a name that the member declares several times.</summary>
     private readonly Dictionary<Identity, Dictionary<string, SyntaxNode?>?> _inMember = [];
 
@@ -84,11 +86,12 @@ internal sealed class Declarations(CancellationToken cancellationToken)
                 ForEachStatementSyntax loop => loop.Identifier.ValueText,
                 SingleVariableDesignationSyntax designation => designation.Identifier.ValueText,
                 LocalFunctionStatementSyntax function => function.Identifier.ValueText,
+                FromClauseSyntax range => range.Identifier.ValueText,
                 _ => "",
             };
             if (name.Length > 0)
             {
-                Add(name, node, declared ??= new(StringComparer.Ordinal));
+                Add(name, node, declared ??= new(UsualNames, StringComparer.Ordinal));
             }
             else if (node.Parent == member && node is MemberDeclarationSyntax and not GlobalStatementSyntax)
             {
@@ -121,12 +124,20 @@ internal sealed class Declarations(CancellationToken cancellationToken)
     private static SyntaxNode? ScopeAround(SyntaxNode node)
     {
         var at = node.Parent;
-        while (at is not (null or BlockSyntax or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax or (MemberDeclarationSyntax and not GlobalStatementSyntax)
-            or CompilationUnitSyntax or ForEachStatementSyntax or ForStatementSyntax or UsingStatementSyntax or CatchClauseSyntax or SwitchSectionSyntax))
+        while (at is not null && !IsScope(at))
         {
             at = at.Parent;
         }
 
         return at;
     }
+
+    /// <summary>What an <c>if</c> declares in its condition lasts to the end of its block; the statements of a file are one block.</summary>
+    private static bool IsScope(SyntaxNode node) => node switch
+    {
+        BlockSyntax or LocalFunctionStatementSyntax or CommonForEachStatementSyntax or ForStatementSyntax or WhileStatementSyntax or DoStatementSyntax or UsingStatementSyntax => true,
+        StatementSyntax => node.Parent is IfStatementSyntax or ElseClauseSyntax or LockStatementSyntax,
+        MemberDeclarationSyntax => node is not GlobalStatementSyntax,
+        _ => node is AnonymousFunctionExpressionSyntax or CompilationUnitSyntax or CatchClauseSyntax or SwitchSectionSyntax or SwitchExpressionArmSyntax or QueryExpressionSyntax,
+    };
 }

@@ -1,3 +1,5 @@
+using Microsoft.CodeAnalysis.Text;
+
 namespace SpofAnalyzers.Entries;
 
 /// <summary>Tells which dependency a type or a call asks.</summary>
@@ -6,6 +8,7 @@ internal sealed class DependencyClients
     private readonly Dictionary<string, List<CalledDependency>> _byType = new(StringComparer.Ordinal);
     private readonly Dictionary<Identity, Dictionary<int, List<string>>> _byCall = [];
     private readonly Dictionary<Identity, Dictionary<int, string>> _byPlace = [];
+    private readonly Dictionary<Identity, List<TextSpan>> _connectingLater = [];
 
     public DependencyClients(IReadOnlyList<CalledDependency> dependencies)
     {
@@ -15,6 +18,11 @@ internal sealed class DependencyClients
             if (dependency.MadeAt.SourceTree is { } tree && dependency.IsMadeThere)
             {
                 _byPlace.GetOrNew(new(tree))[dependency.MadeAt.SourceSpan.Start] = dependency.Id;
+            }
+
+            if (dependency is { ConnectsLater: true, MadeAt: { SourceTree: { } file, SourceSpan: var place } })
+            {
+                _connectingLater.GetOrNew(new(file)).Add(place);
             }
 
             foreach (var type in dependency.TypeNames)
@@ -65,8 +73,7 @@ internal sealed class DependencyClients
     public string? MadeBy(ExpressionSyntax made) => _byPlace.TryGetValue(made.SyntaxTree, out var inFile) && inFile.TryGetValue(NameOf(made).SpanStart, out var id) ? id : null;
 
     /// <summary>True for a call that only makes a client which connects when it is used.</summary>
-    public bool ConnectsLater(InvocationExpressionSyntax call) =>
-        All.Any(d => d.ConnectsLater && d.MadeAt.SourceTree == call.SyntaxTree && call.Span.Contains(d.MadeAt.SourceSpan));
+    public bool ConnectsLater(InvocationExpressionSyntax call) => _connectingLater.TryGetValue(call.SyntaxTree, out var places) && places.Exists(call.Span.Contains);
 
     /// <summary>Ids of the dependencies whose address an expression names: by a host, or by the last word of a configuration key.</summary>
     /// <param name="server">What is asked, by its name; null for any.</param>

@@ -200,6 +200,8 @@ internal sealed class ExpressionTypes(ProgramCode code)
                 return code.Types.Read(type, frame.Arguments) is { } declared && value?.SaysMoreThan(declared) != true ? declared : value;
             case ForEachStatementSyntax loop:
                 return code.Types.Read(loop.Type, frame.Arguments) ?? ElementOf(TypeOf(loop.Expression, frame));
+            case FromClauseSyntax range:
+                return code.Types.Read(range.Type, frame.Arguments) ?? ElementOf(TypeOf(range.Expression, frame));
             case SingleVariableDesignationSyntax { Parent: DeclarationPatternSyntax { Type: var type } }:
                 return code.Types.Read(type, frame.Arguments);
             case SingleVariableDesignationSyntax { Parent: DeclarationExpressionSyntax { Type: var type } }:

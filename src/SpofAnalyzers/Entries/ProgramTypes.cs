@@ -12,6 +12,9 @@ internal sealed class ProgramTypes
 
     private readonly Dictionary<string, List<InvocationExpressionSyntax>> _calls = new(StringComparer.Ordinal);
     private readonly Dictionary<Identity, DeclaredType> _byPart = [];
+
+    /// <summary>Only types whose name is declared more than once.</summary>
+    private readonly Dictionary<(string Name, string Space, int Arity), DeclaredType> _namesakes = [];
     private readonly HashSet<string> _computed = new(StringComparer.Ordinal);
 
     public ProgramTypes(IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
@@ -34,7 +37,7 @@ internal sealed class ProgramTypes
         }
 
         All = [.. _byName.Values.SelectMany(t => t)];
-        foreach (var type in inOrder.Where(t => t.Bases.Length > 0))
+        foreach (var type in inOrder.FindAll(t => t.Bases.Length > 0))
         {
             foreach (var name in type.Bases.Select(b => TreeNames.NameOf(b.Type)).OfType<string>().Distinct())
             {
@@ -137,7 +140,7 @@ internal sealed class ProgramTypes
     {
         var (name, arity) = (part.Identifier.ValueText, part.TypeParameterList?.Parameters.Count ?? 0);
         var named = _byName.GetOrAdd(name, static _ => new(1));
-        var type = named.Count == 0 ? null : Among(named, space, arity);
+        var type = named.Count == 0 ? null : Among(named, (name, space, arity));
         if (type is null)
         {
             named.Add(type = new(name, space));
@@ -169,5 +172,10 @@ internal sealed class ProgramTypes
         }
     }
 
-    private static DeclaredType? Among(List<DeclaredType> named, string space, int arity) => named.Find(t => t.Arity == arity && t.Namespace == space);
+    private DeclaredType? Among(List<DeclaredType> named, (string Name, string Space, int Arity) key)
+    {
+        var last = named[named.Count - 1];
+        _namesakes[(last.Name, last.Namespace, last.Arity)] = last;
+        return _namesakes.TryGetValue(key, out var type) ? type : null;
+    }
 }

@@ -8,7 +8,7 @@ internal sealed class RazorPages(ProgramCode code, EntryWork work) : IEntrySourc
 
     public IEnumerable<Entry> Find()
     {
-        var pages = Array.FindAll(code.Declared.All, t => !t.IsAbstract && !t.IsInterface && PathOf(t) is not null).ToLookup(t => PathOf(t)!, code.Types.Open, StringComparer.Ordinal);
+        var pages = Array.FindAll(code.Declared.Trees.Any(IsOfPage) ? code.Declared.All : [], t => !t.IsAbstract && !t.IsInterface && PathOf(t) is not null).ToLookup(t => PathOf(t)!, code.Types.Open, StringComparer.Ordinal);
         return pages.SelectMany(p => OfPage(p.Key, [.. p.Where(t => IsMarkup(t.Declared!))], [.. p
             .Where(t => code.Hierarchy.Supertypes(t).Any(s => s.Name == "PageModel"))]));
     }
@@ -36,6 +36,8 @@ internal sealed class RazorPages(ProgramCode code, EntryWork work) : IEntrySourc
         }
     }
 
+    private static bool IsOfPage(SyntaxTree file) => file.FilePath.IndexOf(".cshtml", StringComparison.OrdinalIgnoreCase) >= 0;
+
     private static bool IsMarkup(DeclaredType type) => type.Parts[0].SyntaxTree.FilePath.EndsWith(".cshtml", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>The calls that markup makes, and the services that they are made on.</summary>
@@ -48,11 +50,6 @@ internal sealed class RazorPages(ProgramCode code, EntryWork work) : IEntrySourc
     private static string? PathOf(DeclaredType type)
     {
         var file = type.Parts[0].SyntaxTree.FilePath;
-        if (file.IndexOf(".cshtml", StringComparison.OrdinalIgnoreCase) < 0)
-        {
-            return null;
-        }
-
         var normal = "/" + file.Replace('\\', '/');
         var at = normal.LastIndexOf(Folder, StringComparison.OrdinalIgnoreCase);
         if (at < 0)

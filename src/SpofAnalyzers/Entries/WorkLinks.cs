@@ -32,7 +32,7 @@ internal sealed class WorkLinks(ProgramCode code)
                     AddAsItRuns(found, node, frame, reachability, links);
                 }
             }
-            else if (node is not IdentifierNameSyntax && RunsElsewhere(node, frame))
+            else if (node is not (IdentifierNameSyntax or MemberAccessExpressionSyntax or ArgumentSyntax or ArgumentListSyntax or InvocationExpressionSyntax) && RunsElsewhere(node, frame))
             {
                 i = Math.Max(i, file.IndexAt(node.FullSpan.End) - 1);
             }
@@ -94,8 +94,8 @@ internal sealed class WorkLinks(ProgramCode code)
     private bool IsUsed(IdentifierNameSyntax value, Frame frame) => value.Parent switch
     {
         MemberAccessExpressionSyntax { Name: var name } when name == value => false,
+        MemberAccessExpressionSyntax access => access.Parent is not InvocationExpressionSyntax call || code.Calls.Find(call, frame).Bodies.Length == 0,
         ParameterSyntax or VariableDeclarationSyntax or ObjectCreationExpressionSyntax or MethodDeclarationSyntax => false,
-        MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax call } => code.Calls.Find(call, frame).Bodies.Length == 0,
         ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } => code.Calls.Find(call, frame).Bodies.Length == 0,
         ArgumentSyntax { Parent.Parent: BaseObjectCreationExpressionSyntax creation } => code.Types.Read(TreeNames.TypeOf(creation), frame.Arguments)?.Declared is null,
         AssignmentExpressionSyntax or EqualsValueClauseSyntax or BinaryExpressionSyntax or NameColonSyntax or NameEqualsSyntax or TypeSyntax or IsPatternExpressionSyntax => false,
@@ -225,7 +225,7 @@ internal sealed class WorkLinks(ProgramCode code)
             : [];
 
     private Link[] OfProperty(SimpleNameSyntax name, Frame frame) =>
-        code.Declared.HasComputedProperty(name.Identifier.ValueText) && code.Locals.Find(name.Identifier.ValueText, name) is null ? OfGetters(name, frame) : [];
+        name.Parent is not ParameterSyntax && code.Declared.HasComputedProperty(name.Identifier.ValueText) && code.Locals.Find(name.Identifier.ValueText, name) is null ? OfGetters(name, frame) : [];
 
     private Link[] OfGetters(SimpleNameSyntax name, Frame frame)
     {

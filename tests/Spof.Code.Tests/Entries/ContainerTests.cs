@@ -37,6 +37,17 @@ public sealed class ContainerTests
             app.MapGet("/kept", () => ships.OpenConnection());
             """));
 
+    [Theory]
+    [InlineData("foreach ((int n, TYPE one) in Find()) MAP;")]
+    [InlineData("_ = from TYPE one in Find() select MAP;")]
+    [InlineData("while (Find(out TYPE one)) MAP;")]
+    [InlineData("_ = Find() switch { TYPE one => MAP };")]
+    [InlineData("if (args.Length > 0) if (Find() is TYPE one) MAP;")]
+    public async Task Each_statement_of_the_file_may_have_its_own_variable(string statement) => Assert.Equal(
+        "GET /NpgsqlDataSource: Ships\nGET /string:\nstart-up:",
+        await Harbour.NeedsAsync("", string.Join('\n', "string NpgsqlDataSource".Split(' ').Select(type =>
+            statement.Replace("MAP", """app.MapGet("/TYPE", () => one.OpenConnection())""", StringComparison.Ordinal).Replace("TYPE", type, StringComparison.Ordinal)))));
+
     [Fact]
     public async Task Two_loops_may_call_their_elements_alike() => Assert.Equal(
         "GET /all: Ships\nstart-up:",

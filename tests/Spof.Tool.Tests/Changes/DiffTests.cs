@@ -203,6 +203,52 @@ public sealed class DiffTests : IDisposable
         Assert.Contains(said, error, StringComparison.Ordinal);
     }
 
+    private static string WithoutDatabase(string manifest) => manifest[..manifest.IndexOf("---\napiVersion: apps/v1\nkind: StatefulSet", StringComparison.Ordinal)];
+
+    [Theory]
+    [InlineData(true, "--since", "HEAD")]
+    [InlineData(false, "--since", "HEAD")]
+    [InlineData(true, "--new-only")]
+    [InlineData(false, "--new-only")]
+    public async Task A_store_that_is_deleted_or_stopped_while_it_is_needed_does_not_pass(bool isDeleted, params string[] compared)
+    {
+        _shop.Write("spof.yml", "gate: { coverage: 0 }");
+        await _shop.AskAsync("baseline", "create");
+        await Programs.CommitAsync(_shop.Folder);
+        _shop.Write(App, isDeleted ? WithoutDatabase(Shop.Manifest) : Shop.Manifest.Replace("replicas: 1\n  serviceName", "replicas: 0\n  serviceName", StringComparison.Ordinal));
+
+        var (code, text, error) = await _shop.ScanAsync(compared);
+
+        Assert.Equal((4, "gate: not judged: 'orders-db' no longer runs, and is still needed\n"), (code, error));
+        Assert.Contains("still needed at deploy/app.yaml:", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_store_is_told_by_the_name_of_its_service()
+    {
+        var manifest = Shop.Manifest.Replace("StatefulSet\nmetadata: { name: orders-db", "StatefulSet\nmetadata: { name: postgres", StringComparison.Ordinal);
+        _shop.Write("spof.yml", "gate: { coverage: 0 }");
+        _shop.Write(App, manifest);
+        await Programs.CommitAsync(_shop.Folder);
+        _shop.Write(App, WithoutDatabase(manifest));
+
+        Assert.Contains("'orders-db' no longer runs", (await _shop.ScanAsync("--since", "HEAD")).Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("orders.example.com", "", 0)]
+    [InlineData("other-db", "", 0)]
+    [InlineData("orders-db", "links: [{ from: web, to: 'host:orders-db', strength: hard }]\nnodes: [{ match: 'host:orders-db', sla: 99.99 }]", 1)]
+    public async Task A_store_that_goes_with_its_address_or_to_a_place_that_is_stated_is_judged(string host, string settings, int code)
+    {
+        await Programs.CommitAsync(_shop.Folder);
+        _shop.Write("spof.yml", "gate: { coverage: 0 }\n" + settings);
+        _shop.Write(App, WithoutDatabase(Shop.Manifest).Replace("//orders-db/", $"//{host}/", StringComparison.Ordinal));
+
+        // With --strict, a statement that does not apply would leave no verdict either.
+        Assert.Equal(code, (await _shop.ScanAsync("--since", "HEAD", "--strict")).Code);
+    }
+
     [Fact]
     public async Task A_baseline_passes_what_it_has_until_that_is_pruned()
     {
