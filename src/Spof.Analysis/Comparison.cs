@@ -71,8 +71,9 @@ public sealed class Comparison
     private IEnumerable<UnlinkedEndpoint> Dangling()
     {
         var gone = (_before.Source is { } source ? NamesIn(source) : _before.Findings.Where(f => f.TargetId is not null).Select(f => f.NodeName)).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        gone.ExceptWith(NamesIn(_now));
-        return UnlinkedIn(_now).Where(u => gone.Contains(u.Text.Split('.')[0])).ExceptBy(_before.Source is null ? [] : UnlinkedIn(_before.Source).Select(u => u.Text), u => u.Text);
+        var present = NamesIn(_now).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        gone.ExceptWith(present);
+        return UnlinkedIn(_now).Where(u => gone.Contains(u.Text.Split('.')[0]) && !present.Contains(u.Text)).ExceptBy(_before.Source is null ? [] : UnlinkedIn(_before.Source).Select(u => u.Text), u => u.Text);
 
         static IEnumerable<string> NamesIn(Assessment assessment) => PartsOf(assessment).SelectMany(p => p.Part.Aliases.Select(id => id[(id.LastIndexOf('/') + 1)..]).Append(p.Part.Name));
 

@@ -46,8 +46,9 @@ internal static class ChangeText
 
         foreach (var address in (assessment.Changes?.Dangling ?? []).Take(MostDangling))
         {
-            yield return $"No verdict: '{address.Text}' no longer runs, and is still needed{(address.Evidence is [.., var named] ? $" at {named.At}" : "")}. "
-                + "Bring it back or change the address; where it now runs elsewhere, say so under 'links' in spof.yml.";
+            var written = address.Evidence.LastOrDefault(hop => hop.Layer == EvidenceLayer.Config) ?? address.Evidence.LastOrDefault();
+            yield return $"No verdict: '{address.Text}' no longer runs, and is still needed{(written is null ? "" : $" at {written.At}")}. Bring it back, or change the address. "
+                + $"Where it runs elsewhere under the same name, say so in spof.yml: links: [{{ from: \"{address.From}\", to: \"host:{address.Text}\" }}].";
         }
 
         if (assessment.Changes?.KnownBefore is { } before)

@@ -223,6 +223,23 @@ public sealed class DiffTests : IDisposable
         Assert.Contains("still needed at deploy/app.yaml:", text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("orders-db")]
+    [InlineData("orders-db.shop.svc.cluster.local")]
+    public async Task The_link_that_is_offered_for_a_store_elsewhere_brings_a_verdict(string host)
+    {
+        var manifest = Shop.Manifest.Replace("//orders-db/", $"//{host}/", StringComparison.Ordinal);
+        _shop.Write("spof.yml", "gate: { coverage: 0 }");
+        _shop.Write(App, manifest);
+        await Programs.CommitAsync(_shop.Folder);
+        _shop.Write(App, WithoutDatabase(manifest));
+        var said = string.Join(' ', (await _shop.ScanAsync("--since", "HEAD")).Out.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
+
+        _shop.Write("spof.yml", "gate: { coverage: 0 }\n" + said[said.IndexOf("links: [", StringComparison.Ordinal)..(said.IndexOf("}].", StringComparison.Ordinal) + 2)]);
+
+        Assert.Equal(1, (await _shop.ScanAsync("--since", "HEAD")).Code);
+    }
+
     [Fact]
     public async Task A_store_is_told_by_the_name_of_its_service()
     {
