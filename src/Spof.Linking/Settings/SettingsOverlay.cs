@@ -37,6 +37,8 @@ internal sealed class SettingsOverlay(SpofSettings settings)
 
     public void ApplyLinks(TargetGraph graph)
     {
+        // Once more: what a link names stays, although a pattern of nodes ignores it.
+        AddOutside(graph);
         foreach (var link in settings.Links)
         {
             var evidence = EvidenceOf(link);

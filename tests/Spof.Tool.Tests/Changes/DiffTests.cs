@@ -256,6 +256,7 @@ public sealed class DiffTests : IDisposable
     [InlineData("orders.example.com", "", 0)]
     [InlineData("other-db", "", 0)]
     [InlineData("orders-db", "links: [{ from: web, to: 'host:orders-db', strength: hard }]\nnodes: [{ match: 'host:orders-db', sla: 99.99 }]", 1)]
+    [InlineData("orders-db", "links: [{ from: web, to: 'host:orders-db', strength: hard }]\nnodes: [{ match: 'host:*', ignore: true }]", 1)]
     public async Task A_store_that_goes_with_its_address_or_to_a_place_that_is_stated_is_judged(string host, string settings, int code)
     {
         await Programs.CommitAsync(_shop.Folder);
