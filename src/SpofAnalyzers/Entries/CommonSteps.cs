@@ -1,48 +1,68 @@
 namespace SpofAnalyzers.Entries;
 
-/// <summary>What every request of a kind passes before its own code: middleware, and interceptors of gRPC.</summary>
-internal sealed class CommonSteps(ProgramCode code, EntryWork work)
+/// <summary>What requests and messages pass before their own code, without that code saying so: middleware, interceptors of gRPC, filters of hubs and of consumers.</summary>
+internal sealed class CommonSteps(ProgramCode code, EntryWork work, Authentication authentication)
 {
+    public const string AddsMiddleware = "UseMiddleware";
+
+    private const string ForSome = "only some requests pass this step";
+
     private static readonly string[] Invoke = ["InvokeAsync", "Invoke"];
-    private static readonly string[] Intercept = ["UnaryServerHandler", "ServerStreamingServerHandler", "ClientStreamingServerHandler", "DuplexStreamingServerHandler"];
 
-    private readonly Lazy<Work[]> _middleware = new(() =>
+    /// <summary>The call that adds a class, the type of the library that the class is, its methods, and what they stand before.</summary>
+    private static readonly (string Call, string Base, string[] Methods, EntryForm Form)[] Filters =
     [
-        .. from call in code.Declared.CallsNamed("UseMiddleware")
-           let frame = work.FrameOf(call)
-           where RegistrationReader.TypeArgumentsOf(call) is { Arguments.Count: 1 } && IsForAll(call) && new Reachability(code, frame).MayRun(call)
-           let type = code.Types.Read(RegistrationReader.TypeArgumentsOf(call)!.Arguments[0], frame.Arguments)
-           where type?.Declared is not null
-           from name in Invoke
-           from step in work.OfMethods(type, name).Where(w => w.Body is not null) // The object is made once, before the first request.
-           select step,
-        .. from call in code.Declared.CallsNamed("Use")
-           where call.ArgumentList.Arguments is [{ Expression: AnonymousFunctionExpressionSyntax }] && IsForAll(call)
-           let frame = work.FrameOf(call)
-           where new Reachability(code, frame).MayRun(call)
-           from step in work.OfHandler(call.ArgumentList.Arguments[0].Expression, frame)
-           select step,
-    ]);
+        ("Add", "Interceptor", ["UnaryServerHandler", "ServerStreamingServerHandler", "ClientStreamingServerHandler", "DuplexStreamingServerHandler"], EntryForm.GrpcMethod),
+        ("AddFilter", "IHubFilter", ["InvokeMethodAsync"], EntryForm.HubMethod),
+        ("UseConsumeFilter", "IFilter", ["Send"], EntryForm.Consumer),
+    ];
 
-    private readonly Lazy<Work[]> _interceptors = new(() =>
-    [
-        .. from type in code.Hierarchy.Implementers(new CodeType("Interceptor"))
-           where code.Declared.CallsNamed("Add").Any(c => RegistrationReader.TypeArgumentsOf(c)?.Arguments is [var written] && TreeNames.NameOf(written) == type.Name)
-           from name in Intercept
-           from step in work.OfMethods(type, name)
-           select step,
-    ]);
+    private (Passage Passage, Work ForAll, Work ForSome)[]? _middleware;
+    private ILookup<EntryForm, Work>? _filters;
 
     /// <summary>The entry with what stands before it.</summary>
-    public Entry Before(Entry entry) => entry.Form switch
+    public Entry Before(Entry entry)
     {
-        EntryForm.Route or EntryForm.Health or EntryForm.HubMethod => With(entry, _middleware.Value),
-        EntryForm.GrpcMethod => With(entry, [.. _middleware.Value, .. _interceptors.Value]),
-        _ => entry,
-    };
+        List<Work> steps = [];
+        if (entry.Form is EntryForm.Route or EntryForm.Health or EntryForm.GrpcMethod or EntryForm.HubMethod)
+        {
+            foreach (var (passage, forAll, forSome) in _middleware ??= [.. Middleware()])
+            {
+                if (passage(entry) is var passes and not false)
+                {
+                    steps.Add(passes is null ? forSome : forAll);
+                }
+            }
 
-    private static Entry With(Entry entry, Work[] steps) => steps.Length == 0 ? entry : entry with { Work = [.. entry.Work, .. steps] };
+            steps.AddRange(entry.Form == EntryForm.Health ? [] : authentication.OfAnyRequest); // A probe brings no credentials.
+        }
 
-    /// <summary>False inside of a branch of the pipeline, such as <c>UseWhen</c>: only some requests go there.</summary>
-    private static bool IsForAll(SyntaxNode call) => !call.Ancestors().TakeWhile(a => a is not MemberDeclarationSyntax).Any(a => a is AnonymousFunctionExpressionSyntax);
+        if (entry.Form is EntryForm.GrpcMethod or EntryForm.HubMethod or EntryForm.Consumer)
+        {
+            steps.AddRange((_filters ??= FindFilters())[entry.Form]);
+        }
+
+        return steps.Count == 0 ? entry : entry with { Work = [.. entry.Work, .. steps] };
+    }
+
+    private IEnumerable<(Passage, Work, Work)> Middleware()
+    {
+        var branches = new PipelineBranches(code, work);
+        return from call in code.Declared.CallsNamed(AddsMiddleware).Concat(code.Declared.CallsNamed("Use"))
+               let steps = call.ArgumentList.Arguments is [{ Expression: var handler }] && TreeNames.NameOf(call) == "Use"
+                   ? [.. work.OfHandler(handler, work.FrameOf(call))]
+                   : work.OfStep(work.TypesGivenTo(call).FirstOrDefault(), Invoke) // The object is made once, before the first request.
+               where steps.Length > 0
+               select (branches.To(call), work.AddedBy(call, steps), work.AddedBy(call, steps, ForSome));
+    }
+
+    private ILookup<EntryForm, Work> FindFilters() =>
+        (from filter in Filters
+         where code.Declared.Extending(filter.Base).Count > 0
+         from call in work.SetUpCalls(filter.Call)
+         from type in work.TypesGivenTo(call)
+         where code.Hierarchy.As(type, filter.Base) is not null
+         let isForOneMessage = filter.Form == EntryForm.Consumer && type.Declared!.Arity == 0
+         select (filter.Form, Work: work.AddedBy(call, work.OfStep(type, filter.Methods), isForOneMessage ? "only some messages pass this filter" : null)))
+        .ToLookup(f => f.Form, f => f.Work);
 }

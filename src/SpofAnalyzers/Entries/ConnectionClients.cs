@@ -47,6 +47,11 @@ internal static class ConnectionClients
         return member;
     }
 
+    /// <summary>A distributed cache that is handed a multiplexer has no connection of its own: sessions, and the caches before it, ask that one.</summary>
+    public static IEnumerable<CalledDependency> WithCaches(IReadOnlyList<CalledDependency> dependencies, ProgramTypes program) =>
+        program.CallsNamed(ClientTypes.RedisCache).Count == 0 || dependencies.Any(d => d.TypeNames.Contains(ClientTypes.Session)) ? dependencies
+            : dependencies.Select(d => d.TypeNames.Contains("IDistributedCache") ? d with { TypeNames = [.. d.TypeNames.Union(ClientTypes.AskedThrough(Server.Redis, ClientTypes.RedisCache))] } : d);
+
     /// <summary>ASP.NET Core Identity asks the context that keeps its users.</summary>
     public static IReadOnlyList<CalledDependency> WithIdentities(IEnumerable<CalledDependency> dependencies, ProgramTypes program)
     {

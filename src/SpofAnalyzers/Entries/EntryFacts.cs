@@ -8,11 +8,14 @@ internal static class EntryFacts
     public static IReadOnlyList<EntryFact> Extract(ProgramCode code, IReadOnlyList<SyntaxTree> own)
     {
         var work = new EntryWork(code);
+        var authentication = new Authentication(code, work);
+        var guards = new RouteGuards(code, work, authentication);
         IEntrySource[] sources =
-            [
-                new MinimalRoutes(code, work), new ControllerRoutes(code, work), new RazorPages(code, work), new WorkerEntries(code, work), new QueuedJobs(code, work),
-                new FastEndpoints(code, work), new HealthPages(code, work), new StartUp(code, work, own)];
-        var common = new CommonSteps(code, work);
+        [
+            new MinimalRoutes(code, work, guards), new ControllerRoutes(code, work, guards), new RazorPages(code, work, guards), new WorkerEntries(code, work, guards),
+            new QueuedJobs(code, work), new FastEndpoints(code, work, guards), new HealthPages(code, work), new StartUp(code, work, own),
+        ];
+        var common = new CommonSteps(code, work, authentication);
         Entry[] entries = [.. sources.SelectMany(s => s.Find()).Select(common.Before)
             .Select(e => e.Form is EntryForm.Route or EntryForm.Health ? e with { Name = RouteText.NameToShow(e.Name) } : e)];
         var graph = new WorkGraph(code);

@@ -36,6 +36,34 @@ internal sealed class EntryWork(ProgramCode code)
         return body is null ? [] : [new Work(body), .. Handed(parameters, body.Arguments)];
     }
 
+    /// <summary>What runs for a step that a framework calls on an object of the class by one of some names; nothing where the class has no such method.</summary>
+    public Work[] OfStep(CodeType? type, params string[] names) =>
+        type?.Declared is null ? [] : [.. names.SelectMany(name => OfMethods(type, name)).Where(w => w.Body is not null)];
+
+    /// <summary>Steps as one piece of work, which leads through the line that adds them and counts where its settings do.</summary>
+    /// <param name="line">The call in the set-up.</param>
+    /// <param name="steps">What it adds.</param>
+    /// <param name="doubt">Why it is open whether they run; null where they do.</param>
+    public Work AddedBy(SyntaxNode line, Work[] steps, string? doubt = null)
+    {
+        var when = code.Choices.OfSetup(line);
+        return new(Body: null) { Steps = Array.ConvertAll(steps, step => new Link(step, null, doubt is null ? Need.Hard : Need.Unknown, doubt, line) { When = when }) };
+    }
+
+    /// <summary>The calls of that name in the set-up of a production system: not in a method that nobody calls, and not for development alone.</summary>
+    public IEnumerable<InvocationExpressionSyntax> SetUpCalls(string name) => code.Declared.CallsNamed(name).Where(IsSetUp);
+
+    public bool IsSetUp(SyntaxNode line) => code.Declared.IsCalled(Declarations.MemberAround(line)) && new Reachability(code, FrameOf(line)).MayRun(line);
+
+    /// <summary>The classes that a call names: <c>Add&lt;Audit>()</c>, <c>Add(typeof(Audit))</c>, <c>Add(new Audit())</c>.</summary>
+    public IEnumerable<CodeType> TypesGivenTo(InvocationExpressionSyntax call) =>
+        TypesAmong(RegistrationReader.TypeArgumentsOf(call), call.ArgumentList.Arguments.Select(a => a.Expression), FrameOf(call));
+
+    /// <summary>The types of ours among type arguments, and those that values name or are made of.</summary>
+    public IEnumerable<CodeType> TypesAmong(TypeArgumentListSyntax? written, IEnumerable<ExpressionSyntax> values, Frame frame) =>
+        (written?.Arguments ?? default).Concat(values.Select(v => (v as TypeOfExpressionSyntax)?.Type ?? (v as ObjectCreationExpressionSyntax)?.Type))
+            .Select(type => code.Types.Read(type, frame.Arguments)).OfType<CodeType>().Where(type => type.Declared is not null);
+
     /// <summary>The code around a node, on an object of the class that holds it.</summary>
     public Frame FrameOf(SyntaxNode node)
     {

@@ -150,14 +150,21 @@ internal sealed class ExpressionTypes(ProgramCode code)
             case SimpleNameSyntax name:
                 return code.Locals.Find(name.Identifier.ValueText, name) is { } declaration ? Variable(declaration, frame) : OwnMember(name.Identifier.ValueText, frame);
             case MemberAccessExpressionSyntax access:
-                return Named(access.Expression, frame) is { } type ? MemberOf(type, access.Name.Identifier.ValueText, frame)
-                    : TypeOf(access.Expression, frame) is { } value ? MemberOf(value, access.Name.Identifier.ValueText, frame) : null;
-            case MemberBindingExpressionSyntax { Name: var name } binding:
-                return ReceiverOf(binding, frame) is { } receiver ? MemberOf(receiver, name.Identifier.ValueText, frame) : null;
+                return Accessed(Named(access.Expression, frame) ?? TypeOf(access.Expression, frame), access.Name, frame);
+            case MemberBindingExpressionSyntax binding:
+                return Accessed(ReceiverOf(binding, frame), binding.Name, frame);
             default:
                 return null;
         }
     }
+
+    /// <summary>Bases and accessors of the framework hand the request out, so that its type is often not written.</summary>
+    private CodeType? Accessed(CodeType? owner, SimpleNameSyntax member, Frame frame) => (owner, member.Identifier.ValueText) switch
+    {
+        (null or { Name: "HttpContext" }, "Session") when code.Declared.CallsNamed("AddSession").Count > 0 => code.Types.OfLibrary(ClientTypes.Session, member),
+        (null, _) => null,
+        var (type, name) => MemberOf(type, name, frame),
+    };
 
     /// <summary>The type of what stands before a <c>?.</c>.</summary>
     public CodeType? ReceiverOf(MemberBindingExpressionSyntax binding, Frame frame) =>

@@ -55,6 +55,12 @@ internal sealed class MethodSearch(ProgramCode code)
     {
         string[] parameters = [.. method.TypeParameterList?.Parameters.Select(p => p.Identifier.ValueText) ?? []];
         var extended = code.Types.Read(method.ParameterList.Parameters[0].Type, ImmutableDictionary<string, CodeType>.Empty);
+        if (extended is { Declared: null, Client: not null } && receiver is null or { Declared: null, Client: null } && receiver?.Name != extended.Name)
+        {
+            // Its body would ask a server for a value that is no client.
+            return receiver is null && !PassingCalls.IsOfManyTypes(method.Identifier.ValueText);
+        }
+
         return receiver is null || extended is null || parameters.Contains(extended.Name)
             || code.Hierarchy.Supertypes(receiver)
                 .Any(t => t.Name == extended.Name || (t.Declared is null && extended.Declared is null && t.Name.TrimStart('I') == extended.Name.TrimStart('I')))
@@ -66,11 +72,11 @@ internal sealed class MethodSearch(ProgramCode code)
     private static bool MayRun(MemberDeclarationSyntax member, InvocationExpressionSyntax call) =>
         member is MethodDeclarationSyntax method && HasBody(method) && (call.ArgumentList.Arguments.Count <= method.ParameterList.Parameters.Count || TakesAnyNumber(method.ParameterList));
 
-    private static bool HasBody(MethodDeclarationSyntax method) => method.Body is not null || method.ExpressionBody is not null;
+    public static bool HasBody(MethodDeclarationSyntax method) => method.Body is not null || method.ExpressionBody is not null;
 
     private static bool TakesAnyNumber(ParameterListSyntax parameters) => parameters.Parameters.LastOrDefault()?.Modifiers.Any(SyntaxKind.ParamsKeyword) == true;
 
-    private static bool Takes(ParameterListSyntax parameters, int count) =>
+    public static bool Takes(ParameterListSyntax parameters, int count) =>
         (count <= parameters.Parameters.Count || TakesAnyNumber(parameters))
         && count >= parameters.Parameters.Count(p => p.Default is null && !p.Modifiers.Any(SyntaxKind.ParamsKeyword));
 

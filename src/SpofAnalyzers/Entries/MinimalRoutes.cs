@@ -1,43 +1,64 @@
 namespace SpofAnalyzers.Entries;
 
-/// <summary>Routes that code maps one by one: <c>app.MapGet("/orders", …)</c>, with the groups that they stand in, and those that are sent on to another server.</summary>
-internal sealed class MinimalRoutes(ProgramCode code, EntryWork work) : IEntrySource
+/// <summary>
+/// Routes that code maps one by one: <c>app.MapGet("/orders", …)</c>, with the groups that they stand in; those that are sent on to another server; and the ends
+/// of the pipeline and of its branches.
+/// </summary>
+internal sealed class MinimalRoutes(ProgramCode code, EntryWork work, RouteGuards guards) : IEntrySource
 {
+    private const string AnyPath = "{**path}";
+
     private static readonly (string Call, string Verb)[] Verbs =
     [
         ("MapGet", "GET"), ("MapPost", "POST"), ("MapPut", "PUT"), ("MapDelete", "DELETE"), ("MapPatch", "PATCH"), ("MapMethods", "ANY"), ("Map", "ANY"),
-            ("MapFallback", "ANY"),
-        ("MapForwarder", "ANY"),
+        ("MapFallback", "ANY"), ("MapForwarder", "ANY"), ("MapWhen", "ANY"), ("Run", "ANY"),
     ];
-
-    private readonly RouteGuards _guards = new(code, work);
 
     public IEnumerable<Entry> Find() =>
         from verb in Verbs
         from call in code.Declared.CallsNamed(verb.Call)
-        where call.Expression is MemberAccessExpressionSyntax && call.ArgumentList.Arguments.Count >= 2
+        where call.Expression is MemberAccessExpressionSyntax && call.ArgumentList.Arguments.Count > 0
         let entry = Read(call, verb.Verb)
         where entry is not null
         select entry;
 
+    /// <summary>True for <c>app.Run(context => …)</c> outside of a branch, which is a route itself.</summary>
+    public static bool AnswersTheRest(InvocationExpressionSyntax call, Frame frame, ProgramCode code) =>
+        call is { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Run", Expression: var pipeline }, ArgumentList.Arguments: [{ Expression: AnonymousFunctionExpressionSyntax }] }
+        && !call.Ancestors().Any(a => a is InvocationExpressionSyntax branch && TreeNames.NameOf(branch) is "Map" or "MapWhen")
+        && (code.Expressions.TypeOf(pipeline, frame)?.Name is "IApplicationBuilder" or "WebApplication" || RouteGroups.CallsOn(pipeline, code).Any(made => TreeNames.NameOf(made) == "Build"));
+
     private Entry? Read(InvocationExpressionSyntax call, string verb)
     {
         var frame = work.FrameOf(call);
-        var written = call.ArgumentList.Arguments[0].Expression;
-        var path = RouteText.TextOf(written, frame, code) ?? (TreeNames.NameOf(call) is "Map" or "MapFallback" ? null : "{" + written + "}");
-        if (path is null)
+        if (PathOf(call, frame) is not { } path)
         {
-            return null; // Many things are mapped; one without a path may be any of them.
+            return null;
         }
 
         var handler = call.ArgumentList.Arguments[call.ArgumentList.Arguments.Count - 1].Expression;
         var groups = RouteGroups.CallsOn(((MemberAccessExpressionSyntax)call.Expression).Expression, code).ToList();
         Work[] own = [.. work.OfHandler(handler, frame)];
         return new Entry(HealthProbe.IsPath(path) ? EntryForm.Health : EntryForm.Route, verb + " " + RouteText.Join(RouteGroups.PrefixOf(groups, frame, code), path), call,
-            _guards.BeforeMapping(call, groups, frame) is [_, ..] guards ? [.. own, .. guards] : own)
+            guards.BeforeMapping(call, groups, own is [var answering, ..] ? answering.Body!.Code : null, frame) is [_, ..] before ? [.. own, .. before] : own)
         {
             Unread = own.Length > 0 || TreeNames.NameOf(call) == "MapForwarder" ? null : "the code that answers was not found",
             Asks = TreeNames.NameOf(call) == "MapForwarder" ? code.Clients.Addressed(null, call.ArgumentList.Arguments[1]) : [],
+        };
+    }
+
+    /// <summary>Null for a call that maps no route: many things are mapped, and one without a path may be any of them.</summary>
+    private string? PathOf(InvocationExpressionSyntax call, Frame frame)
+    {
+        var (first, hasPath) = (call.ArgumentList.Arguments[0].Expression, call.ArgumentList.Arguments.Count > 1);
+        return TreeNames.NameOf(call) switch
+        {
+            "Run" => AnswersTheRest(call, frame, code) && work.IsSetUp(call) ? AnyPath : null,
+            "MapFallback" when !hasPath => AnyPath,
+            _ when !hasPath => null,
+            "MapWhen" => PipelineBranches.HasRoutes(call.ArgumentList) || !work.IsSetUp(call) ? null : RouteText.Join(new BranchPredicate(first, frame, code).Prefix ?? "", AnyPath),
+            "Map" or "MapFallback" => RouteText.TextOf(first, frame, code),
+            _ => RouteText.TextOf(first, frame, code) ?? "{" + first + "}",
         };
     }
 }

@@ -10,7 +10,7 @@ internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own,
     private static readonly HashSet<string> Aside = new(PassingCalls.Consumers, StringComparer.Ordinal)
     {
         "Migration", "ModelSnapshot", "IDesignTimeDbContextFactory", "Exception", "Attribute", "IHealthCheck", "ICommand", "Command",
-        "IHostedService", "BackgroundService", "IJob", "IInvocable", "IRequestHandler", "INotificationHandler", "IPipelineBehavior",
+        "IHostedService", "BackgroundService", "IJob", "IInvocable", "IRequestHandler", "INotificationHandler", "IPipelineBehavior", "IMiddleware",
     };
 
     /// <summary>Interfaces that say what a class can do, and not who starts it.</summary>
@@ -26,7 +26,7 @@ internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own,
         HashSet<string?> handedOver =
         [
             .. code.Declared.Trees.SelectMany(tree => TreeNames.NamesInFile(tree, code.CancellationToken).GenericCalls)
-                .Where(call => !RegistrationReader.Registers(call.Identifier.ValueText) && !PassingCalls.Providers.Contains(call.Identifier.ValueText))
+                .Where(call => call.Identifier.ValueText != CommonSteps.AddsMiddleware && !RegistrationReader.Registers(call.Identifier.ValueText) && !PassingCalls.Providers.Contains(call.Identifier.ValueText))
                 .SelectMany(call => call.TypeArgumentList.Arguments).Select(TreeNames.NameOf),
         ];
         return from declared in code.Declared.All

@@ -78,6 +78,11 @@ internal sealed class ProgramTypes
     /// <summary>All calls of methods of that name, in the order of the files.</summary>
     public IReadOnlyList<InvocationExpressionSyntax> CallsNamed(string name) => _calls.TryGetValue(name, out var calls) ? calls : Array.Empty<InvocationExpressionSyntax>();
 
+    /// <summary>False for a set-up method that the program never calls.</summary>
+    public bool IsCalled(SyntaxNode member) =>
+        member is not MethodDeclarationSyntax method || !method.Modifiers.Any(SyntaxKind.StaticKeyword) || method.Identifier.ValueText == "Main"
+        || _calls.ContainsKey(method.Identifier.ValueText);
+
     /// <summary>Names of all methods that are called.</summary>
     public IEnumerable<string> CallNames => _calls.Keys;
 

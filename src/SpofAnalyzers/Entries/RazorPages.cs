@@ -1,10 +1,12 @@
 namespace SpofAnalyzers.Entries;
 
 /// <summary>Razor pages with the handlers of their models: <c>GET /Cart</c>, <c>POST /Cart?handler=Remove</c>. The place of the file is the path.</summary>
-internal sealed class RazorPages(ProgramCode code, EntryWork work) : IEntrySource
+internal sealed class RazorPages(ProgramCode code, EntryWork work, RouteGuards guards) : IEntrySource
 {
     private const string Folder = "/Pages/";
     private static readonly string[] Verbs = ["Get", "Post", "Put", "Delete", "Patch"];
+
+    private readonly MvcFilters _filters = new(code, work, MvcFilters.OfPages);
 
     public IEnumerable<Entry> Find()
     {
@@ -15,7 +17,7 @@ internal sealed class RazorPages(ProgramCode code, EntryWork work) : IEntrySourc
 
     private IEnumerable<Entry> OfPage(string path, CodeType[] markup, CodeType[] models)
     {
-        Work[] shown = [.. markup.SelectMany(m => InMarkup(m, code))];
+        Work[] common = [.. markup.SelectMany(m => InMarkup(m, code)), .. _filters.Around(models.FirstOrDefault(), []), .. models.SelectMany(m => guards.BeforeMethod(m, []))];
         var isAsked = false;
         foreach (var type in models)
         {
@@ -24,7 +26,7 @@ internal sealed class RazorPages(ProgramCode code, EntryWork work) : IEntrySourc
                 if (method.Modifiers.Any(SyntaxKind.PublicKeyword) && NameOf(method) is { } name)
                 {
                     isAsked |= name == "GET {path}";
-                    yield return new Entry(EntryForm.Route, name.Replace("{path}", path), method, [.. work.OfMethod(type, method, owner), .. shown]);
+                    yield return new Entry(EntryForm.Route, name.Replace("{path}", path), method, [.. work.OfMethod(type, method, owner), .. common]);
                 }
             }
         }
@@ -32,7 +34,7 @@ internal sealed class RazorPages(ProgramCode code, EntryWork work) : IEntrySourc
         if (!isAsked && (models.Length > 0 || markup.Length > 0))
         {
             yield return new Entry(EntryForm.Route, "GET " + path, (models.Length > 0 ? models
-                : markup)[0].Declared!.Parts[0], [.. models.Select(m => new Work(null, m)), .. shown]);
+                : markup)[0].Declared!.Parts[0], [.. models.Select(m => new Work(null, m)), .. common]);
         }
     }
 

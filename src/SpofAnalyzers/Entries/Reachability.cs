@@ -48,14 +48,10 @@ internal sealed class Reachability(ProgramCode code, Frame frame)
             .Any(s => s is IfStatementSyntax { Else: null } guard && EndsWell(guard.Statement) && Holds(guard.Condition) is null)));
 
     /// <summary>What a condition says for certain; null where that is open.</summary>
-    private bool? Holds(ExpressionSyntax condition) => condition switch
+    private bool? Holds(ExpressionSyntax condition) => Condition.Holds(condition, PartHolds);
+
+    private bool? PartHolds(ExpressionSyntax part) => part switch
     {
-        ParenthesizedExpressionSyntax parenthesized => Holds(parenthesized.Expression),
-        PrefixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.LogicalNotExpression } not => !Holds(not.Operand),
-        BinaryExpressionSyntax { RawKind: (int)SyntaxKind.LogicalAndExpression } and =>
-            Holds(and.Left) == false || Holds(and.Right) == false ? false : Holds(and.Left) == true && Holds(and.Right) == true ? true : null,
-        BinaryExpressionSyntax { RawKind: (int)SyntaxKind.LogicalOrExpression } or =>
-            Holds(or.Left) == true || Holds(or.Right) == true ? true : Holds(or.Left) == false && Holds(or.Right) == false ? false : null,
         BinaryExpressionSyntax { RawKind: (int)SyntaxKind.IsExpression, Right: TypeSyntax type } test => Is(test.Left, type),
         IsPatternExpressionSyntax test => Fits(test.Expression, test.Pattern),
         InvocationExpressionSyntax call => IsDevelopmentOnly(call) ? false : null,

@@ -19,7 +19,7 @@ internal sealed class RegistrationReader(ProgramTypes program, TypeReader types)
     /// <summary>All registrations of the program, in the order of its files and their lines.</summary>
     public IEnumerable<Registration> Read() =>
         from call in Makers.Concat(Introducers).SelectMany(program.CallsNamed).GroupBy(c => c.SyntaxTree).SelectMany(g => g.OrderBy(c => c.Span.End))
-        where IsCalled(Declarations.MemberAround(call))
+        where program.IsCalled(Declarations.MemberAround(call))
         from arguments in TypeArgumentsAt(call)
         let registration = Read(call, arguments)
         where registration is not null
@@ -29,11 +29,6 @@ internal sealed class RegistrationReader(ProgramTypes program, TypeReader types)
         call.Ancestors().TakeWhile(a => a is not MemberDeclarationSyntax).Any(a => a is IfStatementSyntax or SwitchStatementSyntax);
 
     private IReadOnlyList<InvocationExpressionSyntax> CallsOf(MethodDeclarationSyntax method) => program.CallsNamed(method.Identifier.ValueText);
-
-    /// <summary>False for a set-up method that the program never calls.</summary>
-    private bool IsCalled(SyntaxNode member) =>
-        member is not MethodDeclarationSyntax method || !method.Modifiers.Any(SyntaxKind.StaticKeyword) || method.Identifier.ValueText == "Main"
-        || CallsOf(method).Count > 0;
 
     /// <summary>What the type parameters of a generic set-up method stand for: each call of it says so.</summary>
     private IReadOnlyList<ImmutableDictionary<string, CodeType>> TypeArgumentsAt(SyntaxNode at)

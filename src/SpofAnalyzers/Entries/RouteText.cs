@@ -50,6 +50,9 @@ internal static class RouteText
         var (before, after) => "/" + before + "/" + after,
     };
 
+    public static string WithoutEnd(string name, string end) =>
+        name.Length > end.Length && name.EndsWith(end, StringComparison.Ordinal) ? name.Substring(0, name.Length - end.Length) : name;
+
     /// <summary>The name of a route without what may be a secret in its path: segments that are no words, and what stands in the brackets of a constraint.</summary>
     public static string NameToShow(string name)
     {

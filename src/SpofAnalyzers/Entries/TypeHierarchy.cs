@@ -49,6 +49,9 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
     /// <summary>What the type is where a library or an interface of that name is asked for; null where it is none.</summary>
     public CodeType? As(CodeType type, string name) => Array.Find(Supertypes(type), t => t.Name == name);
 
+    /// <summary>Those of the type, then those of its bases.</summary>
+    public IEnumerable<AttributeSyntax> AttributesOf(CodeType type) => Supertypes(type).SelectMany(t => t.Declared?.Attributes ?? []);
+
     public bool Is(CodeType type, CodeType other) =>
         Array.Exists(Supertypes(type), t => t.Name == other.Name && (t.Equals(other) || (t.Declared == other.Declared && Closing(t, other, []) is not null)));
 

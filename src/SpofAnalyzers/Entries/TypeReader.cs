@@ -43,6 +43,9 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
         }
     }
 
+    /// <summary>The type of a library that a value has at a place, although it is not written there.</summary>
+    public CodeType OfLibrary(string name, SyntaxNode at) => Plain(name).WithClient(clients.DependencyOf(Plain(name), at));
+
     /// <summary>A type of ours, open over its type parameters.</summary>
     public CodeType Open(DeclaredType declared) => _open.TryGetValue(declared, out var known) ? known : _open[declared] = OpenAnew(declared);
 

@@ -1,14 +1,17 @@
 namespace SpofAnalyzers.Entries;
 
-/// <summary>Something that runs: a body of code, or the making of a service with all that it is handed.</summary>
-/// <param name="Body">The code; null for the making of a service.</param>
-/// <param name="Made">The service that the container makes; null for code.</param>
+/// <summary>Something that runs: a body of code, the making of a service with all that it is handed, or steps that a line of the set-up adds.</summary>
+/// <param name="Body">The code; null for other work.</param>
+/// <param name="Made">The service that the container makes; null for other work.</param>
 /// <param name="Asker">The decorator that is handed the service, whatever it is closed over; all other classes get the same.</param>
 internal sealed record Work(Frame? Body, CodeType? Made = null, CodeType? Asker = null)
 {
-    public bool Equals(Work? other) => other is not null && Body == other.Body && Equals(Made, other.Made) && Equals(Asker, other.Asker);
+    /// <summary>The steps; null for other work.</summary>
+    public Link[]? Steps { get; init; }
 
-    public override int GetHashCode() => Body?.GetHashCode() ?? ((Made?.GetHashCode() ?? 0) * 3) ^ (Asker?.GetHashCode() ?? 0);
+    public bool Equals(Work? other) => other is not null && Body == other.Body && Equals(Made, other.Made) && Equals(Asker, other.Asker) && Steps == other.Steps;
+
+    public override int GetHashCode() => Body?.GetHashCode() ?? Steps?.GetHashCode() ?? ((Made?.GetHashCode() ?? 0) * 3) ^ (Asker?.GetHashCode() ?? 0);
 }
 
 /// <summary>One thing that work leads to: more work, or a dependency.</summary>

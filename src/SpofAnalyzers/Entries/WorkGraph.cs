@@ -32,7 +32,7 @@ internal sealed class WorkGraph(ProgramCode code)
         {
             var node = open.Dequeue();
             var work = node.Work;
-            Types.Add(new((work.Made ?? work.Body!.This)?.Declared));
+            Types.Add(new((work.Made ?? work.Body?.This)?.Declared));
             Types.Add(new(work.Body?.Owner?.Declared));
             foreach (var link in _reader.Read(work))
             {

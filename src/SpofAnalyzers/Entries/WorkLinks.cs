@@ -6,9 +6,10 @@ internal sealed class WorkLinks(ProgramCode code)
     private readonly ServiceMaking _making = new(code);
     private readonly MessageDispatch _messages = new(code);
     private readonly CalledRoutes _routes = new(code);
+    private readonly UntypedCalls _untyped = new(code);
     private readonly Dictionary<CodeType, Work[]> _created = [];
 
-    public List<Link> Read(Work work) => work.Body is { } body ? InBody(body) : [.. _making.Read(work)];
+    public List<Link> Read(Work work) => work.Body is { } body ? InBody(body) : [.. work.Steps ?? _making.Read(work)];
 
     private List<Link> InBody(Frame frame)
     {
@@ -107,7 +108,7 @@ internal sealed class WorkLinks(ProgramCode code)
     {
         TypeDeclarationSyntax or LocalFunctionStatementSyntax or AttributeListSyntax => true,
         AnonymousFunctionExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } } =>
-            PassingCalls.KeepsFunctions(TreeNames.NameOf(call) ?? "") && code.Calls.Find(call, frame).Bodies.Length == 0,
+            (PassingCalls.KeepsFunctions(TreeNames.NameOf(call) ?? "") && code.Calls.Find(call, frame).Bodies.Length == 0) || MinimalRoutes.AnswersTheRest(call, frame, code),
         AnonymousFunctionExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: BaseObjectCreationExpressionSyntax creation } } =>
             TreeNames.TypeOf(creation) is { } type && TreeNames.NameOf(type) == "Lazy",
         AnonymousFunctionExpressionSyntax { Parent: AssignmentExpressionSyntax } => true,
@@ -140,8 +141,10 @@ internal sealed class WorkLinks(ProgramCode code)
         }
 
         return target.Receiver is { } receiver && PassingCalls.Mediators.Contains(receiver.Name) ? [.. _messages.Read(call, frame)]
+            : name == "GetMethod" ? _untyped.ByReflection(call, frame)
             : StartOf(call) is { } start && !PassingCalls.AtHand.Contains(name) && ClientsBehind(start, frame) is { Length: > 0 } behind && !FollowsSparedCall(call, frame)
                 ? LinksTo(behind, Need.Unknown, "nothing that was read tells whether this call asks it", call)
+            : target.Receiver is null ? _untyped.OnValue(call, name, frame)
             : [];
     }
 
@@ -196,6 +199,9 @@ internal sealed class WorkLinks(ProgramCode code)
                     break;
                 case ParenthesizedExpressionSyntax { Expression: var inner }:
                     at = inner;
+                    break;
+                case PostfixUnaryExpressionSyntax { Operand: var operand }:
+                    at = operand;
                     break;
                 case AwaitExpressionSyntax { Expression: var awaited }:
                     at = awaited;

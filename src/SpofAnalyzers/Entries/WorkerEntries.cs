@@ -1,7 +1,7 @@
 namespace SpofAnalyzers.Entries;
 
 /// <summary>Work that no request starts: hosted services, consumers of messages, scheduled jobs, methods of gRPC services and hubs, Azure Functions.</summary>
-internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySource
+internal sealed class WorkerEntries(ProgramCode code, EntryWork work, RouteGuards guards) : IEntrySource
 {
     /// <summary>What the sidecar of Dapr asks of a program for an actor, before its type.</summary>
     public const string ActorRoute = "PUT /actors/";
@@ -78,7 +78,8 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work) : IEntrySo
             foreach (var method in declared.Methods.Where(m => m.Modifiers.Any(SyntaxKind.PublicKeyword) && m.Modifiers.Any(SyntaxKind.OverrideKeyword) == isGrpc))
             {
                 var name = (isGrpc ? "grpc " : "hub ") + declared.Name + "/" + method.Identifier.ValueText;
-                yield return new Entry(isGrpc ? EntryForm.GrpcMethod : EntryForm.HubMethod, name, method, [.. work.OfMethod(type, method, type)]);
+                yield return new Entry(isGrpc ? EntryForm.GrpcMethod : EntryForm.HubMethod, name, method,
+                    [.. work.OfMethod(type, method, type), .. guards.BeforeMethod(type, Attributes.In(method.AttributeLists))]);
             }
         }
     }

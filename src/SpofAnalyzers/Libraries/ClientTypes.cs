@@ -12,6 +12,12 @@ internal static class ClientTypes
     /// <summary>The call that gives it a store of one's own, which names the context where it extends that of the library.</summary>
     public const string OwnIdentityStore = "AddUserStore";
 
+    /// <summary>The call that keeps sessions and cached values in Redis.</summary>
+    public const string RedisCache = "AddStackExchangeRedisCache";
+
+    /// <summary>The type of <c>HttpContext.Session</c>.</summary>
+    public const string Session = "ISession";
+
     /// <summary>Types of ASP.NET Core Identity that ask where its users are kept.</summary>
     public static string[] Identities { get; } = ["UserManager", "SignInManager", "RoleManager", "IUserStore", "IRoleStore"];
 

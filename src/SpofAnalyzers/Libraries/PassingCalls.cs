@@ -44,7 +44,11 @@ internal static class PassingCalls
     public const string Behaviour = "IPipelineBehavior";
 
     /// <summary>Interfaces of what runs around each message or request.</summary>
-    public static string[] Around { get; } = [Behaviour, "IMiddleware", "IRequestPreProcessor", "IRequestPostProcessor"];
+    public static string[] Around { get; } =
+    [
+        Behaviour, "IMiddleware", "IRequestPreProcessor", "IRequestPostProcessor", "ActionFilterAttribute", "ResultFilterAttribute",
+        .. from kind in new[] { "Authorization", "Resource", "Action", "Page", "Result" } from form in new[] { "I", "IAsync" } select form + kind + "Filter",
+    ];
 
     /// <summary>Types that only keep how something is made until it is asked for.</summary>
     public static HashSet<string> Openers { get; } = Words("Lazy Func");
@@ -61,6 +65,14 @@ internal static class PassingCalls
     /// <summary>Beginnings of the names of methods that keep the functions that they are given: they run later, if at all.</summary>
     private static string[] Keepers { get; } =
         ["Add", "TryAdd", "Map", "Use", "Configure", "PostConfigure", "Decorate", "With", "Register", "Enqueue", "Schedule", "ContinueJobWith", "Require", "Replace", "SetHandler"];
+
+    /// <summary>Further members of collections, texts and tasks.</summary>
+    private static HashSet<string> Common { get; } = Words("""
+        TryGetValue TryAdd TryRemove GetValueOrDefault Contains ContainsKey Any All Count ToList ToArray StartsWith EndsWith Replace Split Trim Dispose DisposeAsync Invoke
+        """);
+
+    /// <summary>True for a name that so many types of libraries have that it says nothing about an object whose type is not known.</summary>
+    public static bool IsOfManyTypes(string method) => Common.Contains(method) || Quiet.Contains(method) || AtHand.Contains(method) || Elements.Contains(method);
 
     public static bool KeepsFunctions(string method) => Array.Exists(Keepers, k => method.StartsWith(k, StringComparison.Ordinal));
 
