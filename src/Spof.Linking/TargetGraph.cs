@@ -171,9 +171,6 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
         };
     }
 
-    /// <summary>True where nobody knows whether requests fail without it; one value for each caller, whose code would say it.</summary>
-    private static bool IsOpen(Dependency dependency) => dependency is { Strength: Strength.Unknown } && (dependency.Phase & Phase.Request) != 0;
-
     private void Index(Dependency dependency)
     {
         var own = _dependenciesOf.GetOrNew(dependency.From);
@@ -182,19 +179,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 
     private Coverage Cover(ImmutableArray<Component> components, int unreached)
     {
-        var values = _unknowns.Count + unreached + _dependencies.Where(IsOpen).Select(d => d.From).Distinct(StringComparer.Ordinal).Count();
-        var known = 0;
-        foreach (var component in components.Where(c => c.CanFail && c.Kind != ComponentKind.ThirdParty))
-        {
-            values++;
-            known += component.Instances.Min is null ? 0 : 1;
-            if (component.Instances.Max is null or > 1 && component.Kind.IsStore())
-            {
-                values++;
-                known += component.Replication == ReplicationStyle.Unknown || component.Failover.Kind == FailoverKind.Unknown ? 0 : 1;
-            }
-        }
-
-        return new Coverage(_endpointsResolved, _endpoints, known, values);
+        Unknown?[] values = [.. DecidingValues.Of(components, _dependencies)];
+        return new Coverage(_endpointsResolved, _endpoints, values.Count(v => v is null), values.Length + _unknowns.Count + unreached);
     }
 }

@@ -93,7 +93,8 @@ internal sealed partial class DaprCalls
     }
 
     /// <summary>True for the route at which the sidecar asks for the subscriptions of the program.</summary>
-    public static bool ListsSubscriptions(Entry entry) => entry.Name.Split(' ', 2) is ["GET" or "ANY", var path] && path.Equals("/dapr/subscribe", StringComparison.OrdinalIgnoreCase);
+    public static bool ListsSubscriptions(Entry entry) =>
+        entry.Name.Equals("GET /dapr/subscribe", StringComparison.OrdinalIgnoreCase) || entry.Name.Equals("ANY /dapr/subscribe", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Takes up the subscriptions that such a route writes out. It stands itself for those that cannot be read, and then the answer is false.</summary>
     public bool AddSubscriptions(Entry page, IReadOnlyList<Entry> entries)

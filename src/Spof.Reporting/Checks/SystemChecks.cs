@@ -164,10 +164,10 @@ public sealed class SystemChecks
 
     private IEnumerable<SystemCheck> Values()
     {
-        var unknown = _judged.SelectMany(t => t.Unknowns).Select(Words.Describe).ToImmutableArray();
+        var unknown = _judged.SelectMany(t => t.Unknowns.Concat(DecidingValues.Of(t.Components, t.Dependencies).OfType<Unknown>())).Select(Words.Describe).ToImmutableArray();
         if (!unknown.IsEmpty)
         {
-            yield return new("values", CheckState.Warning, $"{unknown.Length} that decide something are unknown") { Details = unknown, Repair = "state them under 'nodes' in spof.yml" };
+            yield return new("values", CheckState.Warning, $"{unknown.Length} that decide something are unknown") { Details = unknown, Repair = "state them under 'nodes' and 'links' in spof.yml" };
         }
     }
 

@@ -18,6 +18,9 @@ internal sealed record EntryPointLine(string Name, IReadOnlyList<(string Words, 
     /// <summary>True where something runs of which nobody knows who needs it: it may be this one.</summary>
     public bool MayNeedMore { get; init; }
 
+    /// <summary>The routes that the name ends with; empty for an entry point that stands for a whole program.</summary>
+    public ImmutableArray<string> Routes { get; init; } = [];
+
     public const string ItsInstances = "its instances";
 
     public const string NotKnown = "not known";

@@ -66,6 +66,7 @@ internal sealed class EntryPointSummary
 
         return new EntryPointLine(SafeText.MakeSafe(entry.Name), parts, _answers.Contains(entry.Id))
         {
+            Routes = entry.Routes,
             MayNeedMore = !_target.Unreached.IsEmpty,
         };
 

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Spof.Reporting;
 
 /// <summary>The first lines of every answer: what was judged and how much of it is known, what is missing, and what stops which entry point.</summary>
@@ -6,7 +8,7 @@ namespace Spof.Reporting;
 /// <param name="screen">How it is shown.</param>
 /// <param name="commands">The commands that it names.</param>
 /// <param name="isFull">True where every entry point has a line of its own.</param>
-internal sealed class SystemSummary(TextWriter output, Assessment assessment, Screen screen, NextCommands commands, bool isFull = false)
+internal sealed partial class SystemSummary(TextWriter output, Assessment assessment, Screen screen, NextCommands commands, bool isFull = false)
 {
     private const int MostEntryPoints = 10;
     private const int WidestName = 30;
@@ -139,7 +141,7 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
     {
         var summary = new EntryPointSummary(assessment, target);
         var hasVerdict = assessment.Basis == AnswerBasis.Deployment;
-        var lines = Joined(WithShortNames([.. summary.Lines.Where(l => hasVerdict || l.SaysSomething)]));
+        var lines = Joined(WithShortNames([.. summary.Lines.Where(l => hasVerdict || l.SaysSomething).Select(WithOneRoute)]));
         if (lines.Count == 0 && summary.OfAll.Count == 0)
         {
             if (target.EntryPoints.IsEmpty)
@@ -191,6 +193,15 @@ internal sealed class SystemSummary(TextWriter output, Assessment assessment, Sc
                 .Select(g => g.Count() == 1 ? g.First() : g.First() with { Name = $"{Fitted(g.First().Name, WidestName - 12).TrimEnd()} and {g.Count() - 1} more" }),
         ];
     }
+
+    /// <summary>A long list of routes is told by its shortest, without constraints, and the number of the others: <c>checkout GET /orders/{id} +2</c>.</summary>
+    private static EntryPointLine WithOneRoute(EntryPointLine line) =>
+        line.Name.Length > WidestName && line.Routes is [var first, .. var others] && line.Name.IndexOf(" " + first, StringComparison.Ordinal) is > 0 and var start
+            ? line with { Name = $"{line.Name[..start]} {SafeText.MakeSafe(line.Routes.Select(r => Constraint().Replace(r, "}")).MinBy(r => r.Length)!)}{(others.IsEmpty ? "" : $" +{others.Length}")}" }
+            : line;
+
+    [GeneratedRegex(@":[^/{}]*\}")]
+    private static partial Regex Constraint();
 
     /// <summary>Routes of one host differ at the end of their long names: what they all begin with is left out.</summary>
     private static EntryPointLine[] WithShortNames(EntryPointLine[] lines)

@@ -45,8 +45,7 @@ internal sealed class CallAnswers(ProgramCode code, Frame frame)
     /// <summary>The type of a parameter of a function that writes none: an element of the sequence that the function is asked about, or what our own method says.</summary>
     public CodeType? ArgumentOf(ParameterSyntax parameter)
     {
-        if (parameter.Ancestors().OfType<AnonymousFunctionExpressionSyntax>()
-            .FirstOrDefault() is not { Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } argument } function)
+        if (parameter.FirstAncestorOrSelf<AnonymousFunctionExpressionSyntax>() is not { Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } argument } function)
         {
             return null;
         }

@@ -12,7 +12,7 @@ internal sealed class CalledRoutes(ProgramCode code)
     public string? RouteOf(InvocationExpressionSyntax call, string dependency, Frame frame)
     {
         var name = TreeNames.NameOf(call);
-        if (name is null || code.Clients.All.FirstOrDefault(d => d.Id == dependency) is not { } asked)
+        if (name is null || code.Clients.Find(dependency) is not { } asked)
         {
             return null;
         }
@@ -71,6 +71,6 @@ internal sealed class CalledRoutes(ProgramCode code)
 
         // The sidecar of Dapr is asked for "v1.0/invoke/APP/method/PATH".
         path = path.Split(['/'], 5) is ["v1.0", "invoke", _, "method", var inner] ? inner : path;
-        return path.Length == 0 ? null : RouteText.NameToShow(verb.ToUpperInvariant() + " /" + path);
+        return path.Length == 0 ? null : RouteText.NameToShow(verb.ToUpperInvariant() + " /" + path, []);
     }
 }

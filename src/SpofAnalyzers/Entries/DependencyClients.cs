@@ -5,6 +5,7 @@ namespace SpofAnalyzers.Entries;
 /// <summary>Tells which dependency a type or a call asks.</summary>
 internal sealed class DependencyClients
 {
+    private readonly Dictionary<string, CalledDependency> _byId = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<CalledDependency>> _byType = new(StringComparer.Ordinal);
     private readonly Dictionary<Identity, Dictionary<int, List<string>>> _byCall = [];
     private readonly Dictionary<Identity, Dictionary<int, string>> _byPlace = [];
@@ -15,6 +16,7 @@ internal sealed class DependencyClients
         All = dependencies;
         foreach (var dependency in dependencies)
         {
+            _byId[dependency.Id] = Find(dependency.Id) ?? dependency;
             if (dependency.MadeAt.SourceTree is { } tree && dependency.IsMadeThere)
             {
                 _byPlace.GetOrNew(new(tree))[dependency.MadeAt.SourceSpan.Start] = dependency.Id;
@@ -39,6 +41,8 @@ internal sealed class DependencyClients
 
     public IReadOnlyList<CalledDependency> All { get; }
 
+    public CalledDependency? Find(string id) => _byId.TryGetValue(id, out var dependency) ? dependency : null;
+
     /// <summary>Ids of what keeps messages until they are fetched.</summary>
     public IReadOnlyList<string> Brokers => [.. All.Where(d => d.IsBroker).Select(d => d.Id)];
 
@@ -46,7 +50,9 @@ internal sealed class DependencyClients
     /// Id of the dependency that an object of the type asks; null for none. Of several with such a client, the one that is made in the class that
     /// uses it; else it stays open which, and the ids stand together.
     /// </summary>
-    public string? DependencyOf(CodeType type, SyntaxNode at) => _byType.TryGetValue(type.Name, out var named) ? DependencyAmong(named, type, at) : null;
+    public string? DependencyOf(CodeType type, SyntaxNode at) => !_byType.TryGetValue(type.Name, out var named) ? null
+        : named is [var only] ? type.Declared is null || !only.AreTypesOfLibrary ? only.Id : null
+        : DependencyAmong(named, type, at);
 
     private static string? DependencyAmong(List<CalledDependency> named, CodeType type, SyntaxNode at)
     {

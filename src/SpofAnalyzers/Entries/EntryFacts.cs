@@ -16,8 +16,9 @@ internal static class EntryFacts
             new QueuedJobs(code, work), new FastEndpoints(code, work, guards), new HealthPages(code, work), new StartUp(code, work, own),
         ];
         var common = new CommonSteps(code, work, authentication);
+        Dictionary<string, string> segments = new(StringComparer.Ordinal);
         Entry[] entries = [.. sources.SelectMany(s => s.Find()).Select(common.Before)
-            .Select(e => e.Form is EntryForm.Route or EntryForm.Health ? e with { Name = RouteText.NameToShow(e.Name) } : e)];
+            .Select(e => e.Form is EntryForm.Route or EntryForm.Health ? e with { Name = RouteText.NameToShow(e.Name, segments) } : e)];
         var graph = new WorkGraph(code);
         var isCutOff = !graph.Follow(entries);
 
@@ -80,7 +81,7 @@ internal static class EntryFacts
         }
 
         return found.When == SettingChoice.Several
-            ? new(found.Dependency, Need.Unknown, "several settings decide: " + string.Join(", ", SettingsOn(found.Way).Distinct()), places) { Route = last.Route }
+            ? new(found.Dependency, Need.Unknown, ("several settings decide: " + string.Join(", ", SettingsOn(found.Way).Distinct())).TrimEnd(' ', ':'), places) { Route = last.Route }
             : new(found.Dependency, found.Need, weakest?.Reason, places) { When = found.When, Route = last.Route };
     }
 

@@ -54,12 +54,18 @@ internal static class RouteText
         name.Length > end.Length && name.EndsWith(end, StringComparison.Ordinal) ? name.Substring(0, name.Length - end.Length) : name;
 
     /// <summary>The name of a route without what may be a secret in its path: segments that are no words, and what stands in the brackets of a constraint.</summary>
-    public static string NameToShow(string name)
+    /// <param name="name">Method and path.</param>
+    /// <param name="shown">What is shown of the segments that have stood in other routes.</param>
+    public static string NameToShow(string name, Dictionary<string, string> shown)
     {
-        var start = name.IndexOf('/');
-        var end = name.IndexOf('?', Math.Max(0, start));
-        return start < 0 ? name : name.Substring(0, start) + string.Join("/", name.Substring(start, (end < 0 ? name.Length : end) - start).Split('/').Select(SegmentToShow))
-            + (end < 0 ? "" : name.Substring(end));
+        var end = name.IndexOf('?', Math.Max(0, name.IndexOf('/')));
+        var segments = (end < 0 ? name : name.Substring(0, end)).Split('/');
+        for (var i = 1; i < segments.Length; i++)
+        {
+            segments[i] = shown.GetOrAdd(segments[i], SegmentToShow);
+        }
+
+        return string.Join("/", segments) + (end < 0 ? "" : name.Substring(end));
     }
 
     private static string SegmentToShow(string segment)

@@ -43,7 +43,7 @@ internal sealed class SettingChoices(ProgramCode code)
 
     /// <summary>What a setting has to be for the client of a dependency to be made; null where no setting has a say.</summary>
     public SettingChoice? OfClient(string dependency) =>
-        code.Clients.All.First(d => d.Id == dependency).MadeAt is { SourceTree: { } tree, SourceSpan: var span } ? OfSetup(tree.GetRoot(code.CancellationToken).FindNode(span)) : null;
+        code.Clients.Find(dependency)!.MadeAt is { SourceTree: { } tree, SourceSpan: var span } ? OfSetup(tree.GetRoot(code.CancellationToken).FindNode(span)) : null;
 
     /// <summary>What a setting has to be for a line that sets the program up to run; null where no setting has a say.</summary>
     public SettingChoice? OfSetup(SyntaxNode line)

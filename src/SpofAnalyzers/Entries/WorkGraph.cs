@@ -21,7 +21,6 @@ internal sealed class WorkGraph(ProgramCode code)
     /// <returns>False when there was more than could be followed.</returns>
     public bool Follow(IEnumerable<Entry> entries)
     {
-        _isMarked = false;
         var open = new Queue<WorkNode>();
         foreach (var work in entries.SelectMany(e => e.Work))
         {
@@ -38,7 +37,9 @@ internal sealed class WorkGraph(ProgramCode code)
             {
                 if (link.When != SettingChoice.Never)
                 {
-                    (link.Next is null ? _asking : NodeOf(link.Next, open).LeadsHere).Add((node, link));
+                    var next = link.Next is null ? null : NodeOf(link.Next, open);
+                    (next?.LeadsHere ?? _asking).Add((node, link));
+                    _isMarked &= next is { Ways: null }; // Most of what comes later leads to no dependency.
                 }
             }
         }

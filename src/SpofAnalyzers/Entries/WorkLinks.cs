@@ -142,7 +142,7 @@ internal sealed class WorkLinks(ProgramCode code)
 
         return target.Receiver is { } receiver && PassingCalls.Mediators.Contains(receiver.Name) ? [.. _messages.Read(call, frame)]
             : name == "GetMethod" ? _untyped.ByReflection(call, frame)
-            : StartOf(call) is { } start && !PassingCalls.AtHand.Contains(name) && ClientsBehind(start, frame) is { Length: > 0 } behind && !FollowsSparedCall(call, frame)
+            : StartOf(call) is { } start && !PassingCalls.AtHand.Contains(name) && ClientsBehind(start, frame) is { Length: > 0 } behind && !FollowsAnswer(call, frame)
                 ? LinksTo(behind, Need.Unknown, "nothing that was read tells whether this call asks it", call)
             : target.Receiver is null ? _untyped.OnValue(call, name, frame)
             : [];
@@ -153,8 +153,8 @@ internal sealed class WorkLinks(ProgramCode code)
 
     private static Link[] LinksTo(string[] ids, Need need, string? reason, SyntaxNode at) => Array.ConvertAll(ids, id => new Link(null, id, need, reason, at));
 
-    /// <summary>True for a call on what another one has answered without its server: <c>cache.GetOrCreateAsync(…).AsTask()</c>.</summary>
-    private bool FollowsSparedCall(InvocationExpressionSyntax call, Frame frame)
+    /// <summary>True for a call on what another one has answered: without its server, as <c>cache.GetOrCreateAsync(…).AsTask()</c>, or as a list that code of ours has filled.</summary>
+    private bool FollowsAnswer(InvocationExpressionSyntax call, Frame frame)
     {
         var answer = (call.Expression as MemberAccessExpressionSyntax)?.Expression;
         while (answer is ParenthesizedExpressionSyntax or AwaitExpressionSyntax)
@@ -162,8 +162,10 @@ internal sealed class WorkLinks(ProgramCode code)
             answer = answer is AwaitExpressionSyntax awaited ? awaited.Expression : ((ParenthesizedExpressionSyntax)answer).Expression;
         }
 
-        return answer is InvocationExpressionSyntax before
-            && ((code.Calls.Find(before, frame).Receiver is { } on && ClientTypes.IsSpared(on.Name, TreeNames.NameOf(before) ?? "")) || FollowsSparedCall(before, frame));
+        return answer is InvocationExpressionSyntax before && code.Calls.Find(before, frame) is var target
+            && ((target.Receiver is { } on && ClientTypes.IsSpared(on.Name, TreeNames.NameOf(before) ?? ""))
+                || (target.Bodies.Length > 0 && code.Expressions.TypeOf(answer, frame)?.Name is "List" or "IList" or "IReadOnlyList" or "[]")
+                || FollowsAnswer(before, frame));
     }
 
     /// <summary>Ids of what a value may ask: by itself, or, for an object of ours whose method was not found, by what it was handed.</summary>

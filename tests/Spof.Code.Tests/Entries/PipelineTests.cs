@@ -78,16 +78,22 @@ public class PipelineTests
     [InlineData("""services.AddStackExchangeRedisCache(o => o.ConnectionMultiplexerFactory = () => Task.FromResult(Shared.Tides));""", "tides", "tides (Soft)")]
     [InlineData("""services.AddDistributedMemoryCache();""", "", "")]
     public async Task A_session_asks_the_cache_that_keeps_it(string cache, string loaded, string read) => Assert.Equal(
-        $"GET /Berths/Mine: {read}\nGET /loaded: {loaded}\nGET /name:\nGET /seen: {read}\nstart-up:".Replace(": \n", ":\n", StringComparison.Ordinal),
+        $"GET /Berths/Mine: {read}\nGET /loaded: {loaded}\nGET /name:\nGET /seen: {read}\nGET /seen/last: {read}\nstart-up:".Replace(": \n", ":\n", StringComparison.Ordinal),
         await Harbour.NeedsAsync("services.AddSession();" + cache,
             """
             app.UseSession();
             app.MapGet("/seen", (IHttpContextAccessor request) => request.HttpContext?.Session.GetString("seen"));
+            app.MapGet("/seen/last", (HttpContext http) => http.Session.Latest());
             app.MapGet("/loaded", (HttpContext http) => http.Session.LoadAsync());
             app.MapGet("/name", (Visit visit) => visit.Session.ToUpperInvariant());
             """,
             """
             public class Visit { public string Session { get; set; } = ""; }
+            public static class Seen
+            {
+                public static string Latest(this ISession session) => session.All().Prepend("none").Max()!;
+                public static List<string> All(this ISession session) => [.. session.GetString("seen")!.Split(',')];
+            }
             public static class Shared { public static IConnectionMultiplexer Tides { get; set; } = null!; }
             public class BerthsController : Controller { [HttpGet] public int? Mine() => HttpContext.Session.GetInt32("berth"); }
             """));

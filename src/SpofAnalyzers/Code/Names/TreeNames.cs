@@ -65,13 +65,16 @@ internal sealed class TreeNames
     /// <summary>All calls of methods, in the order in which they stand.</summary>
     public IEnumerable<InvocationExpressionSyntax> AllCalls => _calls.Values.SelectMany(c => c).OrderBy(c => c.SpanStart).ThenByDescending(c => c.Span.Length);
 
-    public IReadOnlyList<InvocationExpressionSyntax> Calls(string name) => _calls.TryGetValue(name, out var calls) ? calls : [];
+    public IReadOnlyList<InvocationExpressionSyntax> Calls(string name) => Named(_calls, name);
 
     /// <summary>Creations of a type by its simple name, also where the file gives it another; <c>new()</c> under the name that its declaration gives, else under "".</summary>
-    public IReadOnlyList<BaseObjectCreationExpressionSyntax> Creations(string name) => _creations.TryGetValue(name, out var creations) ? creations : [];
+    public IReadOnlyList<BaseObjectCreationExpressionSyntax> Creations(string name) => Named(_creations, name);
 
     /// <summary>Assignments to a member of that name, those in object initializers too.</summary>
-    public IReadOnlyList<AssignmentExpressionSyntax> Assignments(string name) => _assignments.TryGetValue(name, out var assignments) ? assignments : [];
+    public IReadOnlyList<AssignmentExpressionSyntax> Assignments(string name) => Named(_assignments, name);
+
+    /// <summary>Most questions find nothing, and <c>[]</c> would be a new list for each.</summary>
+    private static IReadOnlyList<T> Named<T>(Dictionary<string, List<T>> nodes, string name) => nodes.TryGetValue(name, out var found) ? found : Array.Empty<T>();
 
     /// <summary>Index of the first of <see cref="Nodes"/> that begins at a position of the text or behind it.</summary>
     public int IndexAt(int position)
