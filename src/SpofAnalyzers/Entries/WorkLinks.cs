@@ -157,9 +157,9 @@ internal sealed class WorkLinks(ProgramCode code)
     private bool FollowsAnswer(InvocationExpressionSyntax call, Frame frame)
     {
         var answer = (call.Expression as MemberAccessExpressionSyntax)?.Expression;
-        while (answer is ParenthesizedExpressionSyntax or AwaitExpressionSyntax)
+        while (answer is ParenthesizedExpressionSyntax or AwaitExpressionSyntax or PostfixUnaryExpressionSyntax)
         {
-            answer = answer is AwaitExpressionSyntax awaited ? awaited.Expression : ((ParenthesizedExpressionSyntax)answer).Expression;
+            answer = (ExpressionSyntax)answer.ChildNodes().First();
         }
 
         return answer is InvocationExpressionSyntax before && code.Calls.Find(before, frame) is var target
