@@ -10,7 +10,7 @@ internal static class RazorCalls
     private const string Name = "MarkupCall";
 
     // Without backtracking: the time to read a file grows with its length alone, whatever it holds.
-    private static readonly Regex Start = new(@"@(await[ \t]+)?(?<name>\w+)\.\w", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking);
+    private static readonly Regex Start = new(@"[^\w.](?<name>\w+)\.", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking);
 
     /// <summary>A property for each call, in the line where the markup has it; all other lines are empty.</summary>
     /// <param name="markup">Markup.</param>
@@ -23,7 +23,7 @@ internal static class RazorCalls
         foreach (Match call in Start.Matches(markup))
         {
             var name = call.Groups["name"];
-            if (call.Index < at || !injected.Contains(name.Value) || End(markup, name.Index) is not { } end)
+            if (name.Index < at || !injected.Contains(name.Value) || End(markup, name.Index) is not { } end)
             {
                 continue;
             }

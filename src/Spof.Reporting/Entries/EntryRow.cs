@@ -3,13 +3,17 @@ namespace Spof.Reporting;
 /// <summary>What one entry of a program needs of one dependency.</summary>
 /// <param name="Program">Name of the program.</param>
 /// <param name="Entry">The entry: method and path of a route, else its kind and the type that does the work.</param>
-/// <param name="Dependency">The technology, and the configuration key of the address, the host that the code names, or the client; <c>-</c> for none at all.</param>
+/// <param name="Dependency">The technology, and the configuration key of the address, the host that the code names, or the client; else <see cref="None"/> or <see cref="Any"/>.</param>
 /// <param name="Answer"><c>hard</c>, <c>soft</c>, <c>start</c>, <c>unknown</c>, or <c>none</c> where the entry asks nobody.</param>
 /// <param name="Reason">Why it is not hard; null for what is.</param>
 /// <param name="Way">The places that the call passes, the last one where it leaves the process.</param>
 public sealed record EntryRow(string Program, string Entry, string Dependency, string Answer, string? Reason, ImmutableArray<SourcePosition> Way)
 {
-    private const string None = "-";
+    /// <summary>Stands for the dependency where the entry asks nobody.</summary>
+    public const string None = "-";
+
+    /// <summary>Stands for the dependency where the entry was not followed to its end.</summary>
+    public const string Any = "*";
 
     /// <summary>The rows of a system, by program and entry; what is hard comes first.</summary>
     /// <param name="projects">All projects of the scan, the programs with the dependencies of the projects that they reference.</param>
@@ -22,11 +26,12 @@ public sealed record EntryRow(string Program, string Entry, string Dependency, s
                where program is null || project.AssemblyName.Equals(program, StringComparison.OrdinalIgnoreCase)
                let dependencies = project.Dependencies.GroupBy(d => d.Id).ToDictionary(g => g.Key, g => g.First())
                from entry in project.Entries
-               from row in entry.Needs.IsEmpty
-                   ? [new EntryRow(project.AssemblyName, entry.Name, None, "none", null, entry.At is { At: var at } ? [at] : [])]
-                   : entry.Needs.GroupBy(n => n.Dependency).Select(g => g.MaxBy(n => n.Level)!).Select(n => new EntryRow(
-                       project.AssemblyName, entry.Name, dependencies.TryGetValue(n.Dependency, out var d) ? NameOf(d)
-                           : n.Dependency, n.Level.ToString().ToLowerInvariant(), n.Reason, [.. n.Chain.Select(e => e.At)]))
+               let open = entry.Unknowns.Select(u => new EntryRow(project.AssemblyName, entry.Name, Any, "unknown", u.Reason, entry.At is { At: var at } ? [at] : []))
+               from row in entry.Needs.GroupBy(n => n.Dependency).Select(g => g.MaxBy(n => n.Level)!)
+                   .Select(n => new EntryRow(
+                       project.AssemblyName, entry.Name, dependencies.TryGetValue(n.Dependency, out var d) ? NameOf(d) : n.Dependency, n.Level.ToString().ToLowerInvariant(), n.Reason,
+                       [.. n.Chain.Select(e => e.At)]))
+                   .Concat(open).DefaultIfEmpty(new(project.AssemblyName, entry.Name, None, "none", null, entry.At is { At: var at } ? [at] : []))
                select row,
         ];
     }

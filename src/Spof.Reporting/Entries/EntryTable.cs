@@ -22,7 +22,7 @@ public static class EntryTable
                 var name = "  " + SafeText.MakeSafe(entry.Key, width).PadRight(width) + "  ";
                 foreach (var (answer, words) in Answers.Where(a => entry.Any(r => r.Answer == a.Answer)))
                 {
-                    var needed = entry.Where(r => r.Answer == answer && r.Dependency != "-").Select(r => r.Dependency).Distinct();
+                    var needed = entry.Where(r => r.Answer == answer && r.Dependency != EntryRow.None).Select(r => r.Dependency == EntryRow.Any ? $"anything: {r.Reason}" : r.Dependency).Distinct();
                     output.WriteFilled(name, words + string.Join(", ", needed), Width);
                     name = new string(' ', name.Length);
                 }

@@ -20,8 +20,15 @@ internal static class ConnectionNames
             }
         }
 
-        return operation.EnclosingSymbol()?.ContainingType is { } type && IsContext(type) ? type : null;
+        return operation.EnclosingSymbol()?.ContainingType is { } type && IsContext(type) ? type : WrittenAround(operation);
     }
+
+    /// <summary>One call in its function that does not bind, such as that of a package which is not at hand, leaves <c>AddDbContext&lt;T></c> unbound too.</summary>
+    private static INamedTypeSymbol? WrittenAround(IOperation operation) =>
+        operation.Syntax.Ancestors().OfType<InvocationExpressionSyntax>()
+            .Select(call => call.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax name } && name.Identifier.ValueText.Contains("DbContext")
+                ? operation.SemanticModel?.GetTypeInfo(name.TypeArgumentList.Arguments.Last()).Type as INamedTypeSymbol : null)
+            .FirstOrDefault(written => written is not null && IsContext(written));
 
     public static string NameOfConnection(IOperation operation, Server server, AddressFact address)
     {

@@ -23,7 +23,7 @@ internal sealed class BranchPredicate(ExpressionSyntax predicate, Frame frame, P
         }
 
         // What takes any method may take longer paths, too.
-        var open = template.IndexOf('{');
+        var open = entry.IsPathGuessed ? 0 : template.IndexOf('{');
         var path = open >= 0 ? template.Substring(0, open) : template.Split('?')[0].TrimEnd('/') + (verb == "ANY" ? "/" : End);
         return Condition.Holds(_answer, part => part switch
         {

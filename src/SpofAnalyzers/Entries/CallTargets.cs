@@ -39,7 +39,8 @@ internal sealed class CallTargets(ProgramCode code)
                 {
                     LocalFunctionStatementSyntax function => new(Body(frame.Inner(function)), false, null),
                     null when (frame.This ?? frame.Owner) is { } self => OnSelf(self, call, frame),
-                    var variable => new([], false, variable is null ? null : code.Expressions.TypeOf(name, frame)),
+                    null => Imported(call, frame) ?? Nowhere,
+                    _ => new([], false, code.Expressions.TypeOf(name, frame)),
                 };
             case MemberAccessExpressionSyntax { Expression: BaseExpressionSyntax } when frame is { This: { } self, Owner: { } owner }:
                 return new(Body(code.Methods.On(owner, call, frame, isBase: true)?.On(self)), false, self);
@@ -71,7 +72,20 @@ internal sealed class CallTargets(ProgramCode code)
         }
 
         // A delegate that the class keeps, or a method of a library's base class.
-        return new([], false, code.Expressions.TypeOf(call.Expression, frame) ?? self);
+        return Imported(call, frame) ?? new([], false, code.Expressions.TypeOf(call.Expression, frame) ?? self);
+    }
+
+    private CallTarget? Imported(InvocationExpressionSyntax call, Frame frame)
+    {
+        foreach (var type in code.Types.ImportedBy(call.SyntaxTree))
+        {
+            if (code.Methods.On(type, call, frame) is { } method)
+            {
+                return new(Body(method.On(null)), false, type);
+            }
+        }
+
+        return null;
     }
 
     private CallTarget OnObject(CodeType? receiver, InvocationExpressionSyntax call, Frame frame)

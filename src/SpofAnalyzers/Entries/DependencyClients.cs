@@ -7,7 +7,7 @@ internal sealed class DependencyClients
 {
     private readonly Dictionary<string, CalledDependency> _byId = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<CalledDependency>> _byType = new(StringComparer.Ordinal);
-    private readonly Dictionary<Identity, Dictionary<int, List<string>>> _byCall = [];
+    private readonly Dictionary<Identity, Dictionary<int, List<(string Id, int End)>>> _byCall = [];
     private readonly Dictionary<Identity, Dictionary<int, string>> _byPlace = [];
     private readonly Dictionary<Identity, List<TextSpan>> _connectingLater = [];
 
@@ -34,7 +34,7 @@ internal sealed class DependencyClients
 
             foreach (var call in dependency.Calls.Where(c => c.SourceTree is not null))
             {
-                _byCall.GetOrNew(new(call.SourceTree!)).GetOrNew(call.SourceSpan.Start).Add(dependency.Id);
+                _byCall.GetOrNew(new(call.SourceTree!)).GetOrNew(call.SourceSpan.Start).Add((dependency.Id, call.SourceSpan.End));
             }
         }
     }
@@ -93,9 +93,14 @@ internal sealed class DependencyClients
         return [.. (meant.Length > 0 || server is null ? meant : possible).Select(d => d.Id).Distinct()];
     }
 
-    /// <summary>Ids of the dependencies that a call is known to ask; null for none.</summary>
-    public List<string>? AskedBy(InvocationExpressionSyntax call) =>
-        _byCall.TryGetValue(call.SyntaxTree, out var inFile) && (inFile.TryGetValue(NameOf(call).SpanStart, out var asked) || inFile.TryGetValue(call.SpanStart, out asked)) ? asked : null;
+    /// <summary>Ids of the dependencies that a call is known to ask, by the place of its name or by its own; null for none.</summary>
+    public List<string>? AskedBy(InvocationExpressionSyntax call) => !_byCall.TryGetValue(call.SyntaxTree, out var inFile) ? null
+        : inFile.TryGetValue(NameOf(call).SpanStart, out var named) ? named.ConvertAll(c => c.Id)
+        : inFile.TryGetValue(call.SpanStart, out var chain) ? EndingAt(call.Span.End, chain)
+        : null;
+
+    /// <summary>All calls of a chain begin at one place.</summary>
+    private static List<string>? EndingAt(int end, List<(string Id, int End)> chain) => chain.FindAll(c => c.End == end) is [_, ..] own ? own.ConvertAll(c => c.Id) : null;
 
     private static SyntaxNode NameOf(ExpressionSyntax call) => call switch
     {

@@ -33,6 +33,9 @@ internal sealed record Entry(EntryForm Form, string Name, SyntaxNode At, IReadOn
     /// <summary>Dependencies of which it asks some by itself, and the code does not show which.</summary>
     public IReadOnlyList<string> MayAsk { get; init; } = [];
 
+    /// <summary>True where requests may come by another path than its name says.</summary>
+    public bool IsPathGuessed { get; init; }
+
     /// <summary>Why its own code is not among the work; null where it is.</summary>
     public string? Unread { get; init; }
 }

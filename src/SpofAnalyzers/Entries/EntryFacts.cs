@@ -9,11 +9,12 @@ internal static class EntryFacts
     {
         var work = new EntryWork(code);
         var authentication = new Authentication(code, work);
-        var guards = new RouteGuards(code, work, authentication);
+        var authorization = new Authorization(code, work, authentication);
+        var guards = new RouteGuards(code, work, authorization);
         IEntrySource[] sources =
         [
             new MinimalRoutes(code, work, guards), new ControllerRoutes(code, work, guards), new RazorPages(code, work, guards), new WorkerEntries(code, work, guards),
-            new QueuedJobs(code, work), new FastEndpoints(code, work, guards), new HealthPages(code, work), new StartUp(code, work, own),
+            new QueuedJobs(code, work), new FastEndpoints(code, work, authorization), new HealthPages(code, work), new StartUp(code, work, own),
         ];
         var common = new CommonSteps(code, work, authentication);
         Dictionary<string, string> segments = new(StringComparer.Ordinal);

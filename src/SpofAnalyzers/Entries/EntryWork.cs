@@ -25,6 +25,7 @@ internal sealed class EntryWork(ProgramCode code)
     /// <summary>The work of what is given to a call as a handler: a function, or a method by its name.</summary>
     public IEnumerable<Work> OfHandler(ExpressionSyntax handler, Frame frame)
     {
+        handler = (handler as CastExpressionSyntax)?.Expression ?? handler;
         var body = handler is AnonymousFunctionExpressionSyntax ? frame.Inner(handler) : MethodNamed(handler, frame);
         var parameters = body?.Code switch
         {
@@ -38,7 +39,9 @@ internal sealed class EntryWork(ProgramCode code)
 
     /// <summary>What runs for a step that a framework calls on an object of the class by one of some names; nothing where the class has no such method.</summary>
     public Work[] OfStep(CodeType? type, params string[] names) =>
-        type?.Declared is null ? [] : [.. names.SelectMany(name => OfMethods(type, name)).Where(w => w.Body is not null)];
+        type?.Declared is null ? [] : [.. ClassesFor(type).SelectMany(made => names.SelectMany(name => OfMethods(made, name))).Where(w => w.Body is not null)];
+
+    private IEnumerable<CodeType> ClassesFor(CodeType service) => service.IsConcrete ? service.Alone : code.Services.Provide(service, null).All.Select(p => p.Type).OfType<CodeType>();
 
     /// <summary>Steps as one piece of work, which leads through the line that adds them and counts where its settings do.</summary>
     /// <param name="line">The call in the set-up.</param>
@@ -83,7 +86,8 @@ internal sealed class EntryWork(ProgramCode code)
         }
     }
 
-    private Frame? MethodNamed(ExpressionSyntax handler, Frame frame)
+    /// <summary>The method or local function that a name stands for; null where it is a value.</summary>
+    public Frame? MethodNamed(ExpressionSyntax handler, Frame frame)
     {
         var name = (handler as SimpleNameSyntax ?? (handler as MemberAccessExpressionSyntax)?.Name)?.Identifier.ValueText;
         if (name is null)
@@ -91,14 +95,21 @@ internal sealed class EntryWork(ProgramCode code)
             return null;
         }
 
-        if (handler is SimpleNameSyntax && code.Locals.Find(name, handler) is LocalFunctionStatementSyntax local)
+        if (handler is SimpleNameSyntax && code.Locals.Find(name, handler) is { } local)
         {
-            return frame.Inner(local);
+            return local is LocalFunctionStatementSyntax ? frame.Inner(local) : null;
         }
 
         var owner = handler is MemberAccessExpressionSyntax { Expression: var target }
             ? code.Expressions.Named(target, frame) ?? code.Expressions.TypeOf(target, frame) : frame.This ?? frame.Owner;
-        return owner is null ? null : code.Hierarchy.Members(owner, name).Where(m => m.Member is MethodDeclarationSyntax)
-            .Select(m => Frame.OfMember(m.Member, m.Owner, owner)).FirstOrDefault();
+        foreach (var type in owner?.Declared is null ? [] : owner.Declared.IsInterface ? ClassesFor(owner) : owner.Alone)
+        {
+            if (code.Hierarchy.Members(type, name) is [(MethodDeclarationSyntax method, var of), ..])
+            {
+                return Frame.OfMember(method, of, type);
+            }
+        }
+
+        return null;
     }
 }

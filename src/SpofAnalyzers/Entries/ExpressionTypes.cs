@@ -111,6 +111,8 @@ internal sealed class ExpressionTypes(ProgramCode code)
                 return TypeOf(parenthesized.Expression, frame);
             case PostfixUnaryExpressionSyntax postfix:
                 return TypeOf(postfix.Operand, frame);
+            case WithExpressionSyntax copy:
+                return TypeOf(copy.Expression, frame);
             case AwaitExpressionSyntax await:
                 return Inner(Inner(TypeOf(await.Expression, frame), "Task"), "ValueTask");
             case CastExpressionSyntax cast:

@@ -3,42 +3,99 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Entries;
 
 /// <summary>Tells whether code goes on with an answer when a call in it fails. An error page, a log line in place of the work, and another try are none.</summary>
-internal sealed class FailureHandlers(ProgramCode code, Frame frame)
+/// <param name="code">The program.</param>
+/// <param name="frame">The code that the calls stand in.</param>
+/// <param name="server">The kind of server that is away; null for any.</param>
+internal sealed class FailureHandlers(ProgramCode code, Frame frame, string? server = null)
 {
     /// <summary>Exceptions that are thrown for other reasons than that a dependency is away.</summary>
     private static readonly HashSet<string> OwnAffairs = new(StringComparer.Ordinal)
     {
         "OperationCanceledException", "TaskCanceledException", "ArgumentException", "ArgumentNullException", "JsonException", "FormatException", "KeyNotFoundException",
         "InvalidOperationException", "NotSupportedException", "ValidationException", "DbUpdateConcurrencyException", "FileNotFoundException", "SecurityTokenException",
+        "UnauthorizedAccessException", "NotImplementedException", "ArgumentOutOfRangeException", "OverflowException",
     };
 
     /// <summary>Calls that end the work with an error, beside those that answer with one.</summary>
     private static readonly HashSet<string> Ends = new(StringComparer.Ordinal) { "Throw", "ThrowError", "AddError", "AddModelError", "SendErrorsAsync", "Exit", "FailFast",
-        "StopApplication" };
+        "StopApplication", "Unauthorized", "Forbid" };
+
+    private static readonly string[] Fallbacks = ["FallbackAsync", "AddFallback"];
 
     /// <summary>Types whose work is what they do with what they fetched: when that fails and is only written down, the work is not done.</summary>
     private static readonly string[] Workers = ["BackgroundService", "IHostedService", "IJob", "IConsumer", "IInvocable"];
 
+    /// <summary>True once a handler was met that takes the failures of some kinds of server alone.</summary>
+    public bool AreForSomeServers { get; private set; }
+
+    public static bool IsWorker(Frame frame, ProgramCode code) => (frame.This ?? frame.Owner) is { } owner && Array.Exists(code.Hierarchy.Supertypes(owner), t => Workers.Contains(t.Name));
+
     /// <summary>Soft where a handler around the node goes on with an answer, with the line that does; else hard.</summary>
     public (Need Need, string? Reason) Around(SyntaxNode node)
     {
+        var found = Nearest(node, isHanded: false);
+        return found.Need == Need.Hard && IsInHandler(node) ? (Need.Unknown, "it is asked only when something else has failed") : found;
+    }
+
+    private bool IsInHandler(SyntaxNode node)
+    {
+        for (var at = node; at != frame.Code && at is not null; at = at.Parent)
+        {
+            if (at is CatchClauseSyntax handler && Takes(handler))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private (Need Need, string? Reason) Nearest(SyntaxNode node, bool isHanded)
+    {
         for (SyntaxNode below = node, at = node.Parent!; below != frame.Code && at is not null; below = at, at = at.Parent!)
         {
-            if (at is TryStatementSyntax attempt && attempt.Block == below && !code.Passed.Contains((attempt.SyntaxTree, attempt.SpanStart))
-                && attempt.Catches.FirstOrDefault(Takes) is { } handler)
+            switch (at)
             {
-                return After(attempt, handler);
-            }
-
-            if (at is AnonymousFunctionExpressionSyntax { Parent.Parent.Parent: InvocationExpressionSyntax cached } && IsFailSafe(cached))
-            {
-                return (Need.Unknown, "the cache answers with the old value, where it has had one");
+                case TryStatementSyntax attempt when attempt.Block == below && !code.Passed.Contains((attempt.SyntaxTree, attempt.SpanStart)) && !FailsLater(node)
+                    && attempt.Catches.FirstOrDefault(Takes) is { } handler:
+                    return After(attempt, handler);
+                case AssignmentExpressionSyntax { Left: IdentifierNameSyntax { Identifier.ValueText: "_" }, Right: InvocationExpressionSyntax started }
+                    when TreeNames.NameOf(started) is { } name && (name == "Run" || IsAsync(name)) && !IsWorker(frame, code):
+                    return (Need.Soft, "nobody waits for it");
+                case AnonymousFunctionExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax taker } function } when !isHanded
+                    && InTaker(function, taker) is { Need: not Need.Hard } taken:
+                    return taken;
             }
         }
 
         return node is InvocationExpressionSyntax call && AsksItsAnswer(call)
             ? (Need.Unknown, "its failure stands in the answer, which the code looks at; what comes of that is not followed")
             : (Need.Hard, null);
+    }
+
+    private static bool IsAsync(string method) => method.EndsWith("Async", StringComparison.Ordinal);
+
+    /// <summary>True for a task that is returned as it is: its failure comes when the handlers are left.</summary>
+    private static bool FailsLater(SyntaxNode node) => node is InvocationExpressionSyntax { Parent: ReturnStatementSyntax } call && IsAsync(TreeNames.NameOf(call) ?? "");
+
+    /// <summary>What follows from the failure of a function where it is called: in a cache, a policy of Polly, or a method of ours.</summary>
+    private (Need Need, string? Reason) InTaker(ArgumentSyntax function, InvocationExpressionSyntax taker)
+    {
+        if (code.Calls.Find(taker, frame).Bodies is not [{ Body: { Code: MethodDeclarationSyntax method } body }])
+        {
+            return IsFailSafe(taker) ? (Need.Unknown, "the cache answers with the old value, where it has had one")
+                : TreeNames.NameOf(taker) == "ExecuteAsync" && Fallbacks.Any(name => TreeNames.NamesInFile(taker.SyntaxTree, code.CancellationToken).Calls(name).Count > 0)
+                    ? (Need.Unknown, "a fallback of Polly may answer in its place")
+                : (Need.Hard, null);
+        }
+
+        var at = taker.ArgumentList.Arguments.IndexOf(function) + (ProgramTypes.IsExtension(method) && !ProgramTypes.NamesByItsType(taker.Expression, method) ? 1 : 0);
+        var parameter = function.NameColon?.Name.Identifier.ValueText ?? method.ParameterList.Parameters.ElementAtOrDefault(at)?.Identifier.ValueText ?? "";
+        var inside = new FailureHandlers(code, body, server);
+        var found = TreeNames.NamesInFile(method.SyntaxTree, code.CancellationToken).Calls(parameter).Where(method.Contains).Select(call => inside.Nearest(call, isHanded: true))
+            .OrderByDescending(use => use.Need).DefaultIfEmpty((Need.Hard, null)).First();
+        AreForSomeServers |= inside.AreForSomeServers;
+        return found;
     }
 
     /// <summary>True where a call throws nothing, and the code asks its answer whether it went well, without ending in an error.</summary>
@@ -52,7 +109,11 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame)
     private static bool IsError(SyntaxNode node) => node switch
     {
         InvocationExpressionSyntax call => TreeNames.NameOf(call) is { } name && (FailureHandling.ErrorResults.Contains(name) || Ends.Contains(name)),
-        IdentifierNameSyntax { Identifier.ValueText: var name } => name is "Unhealthy" or "FailureStatus" || name.StartsWith("Status5", StringComparison.Ordinal),
+        IdentifierNameSyntax { Identifier.ValueText: var name } => name is "Unhealthy" or "FailureStatus" or "ServiceUnavailable" or "InternalServerError" or "BadGateway"
+            || name.StartsWith("Status5", StringComparison.Ordinal),
+        LiteralExpressionSyntax { Token.Value: "Error" or "/Error" or "/Home/Error", Parent.Parent.Parent: InvocationExpressionSyntax { Parent: ReturnStatementSyntax } } => true,
+        LiteralExpressionSyntax { Token.Value: false, Parent: AssignmentExpressionSyntax or AnonymousObjectMemberDeclaratorSyntax } denial =>
+            denial.GetFirstToken().GetPreviousToken().GetPreviousToken().ValueText.ToLowerInvariant() is "success" or "issuccess" or "succeeded" or "issuccessful",
         _ => node is ThrowStatementSyntax or ThrowExpressionSyntax or LiteralExpressionSyntax { Token.Value: >= 500 and < 600 },
     };
 
@@ -62,9 +123,22 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame)
             .Concat(code.Declared.Trees.SelectMany(t => TreeNames.NamesInFile(t, code.CancellationToken).Assignments("IsFailSafeEnabled")).Select(a => a.Right))
             .Any(value => !value.IsKind(SyntaxKind.FalseLiteralExpression));
 
-    private bool Takes(CatchClauseSyntax handler) =>
-        (handler.Declaration is null || (TreeNames.NameOf(handler.Declaration.Type) is { } type && !OwnAffairs.Contains(type) && code.Declared.Named(type).Count == 0))
-        && (handler.Filter is not { FilterExpression: var filter } || !ReadsDetails(filter, handler.Declaration?.Identifier.ValueText));
+    private bool Takes(CatchClauseSyntax handler) => (handler.Declaration is null || MayBe(handler.Declaration.Type) != false)
+        && (handler.Filter is not { FilterExpression: var filter } || (!ReadsDetails(filter, handler.Declaration?.Identifier.ValueText) && Condition.Holds(filter, IsOfType) != false));
+
+    private bool? IsOfType(ExpressionSyntax test) => test is BinaryExpressionSyntax { RawKind: (int)SyntaxKind.IsExpression, Right: TypeSyntax type } ? MayBe(type) : null;
+
+    /// <summary>False for an exception that is not the failure of the server; else null.</summary>
+    private bool? MayBe(TypeSyntax exception)
+    {
+        if (TreeNames.NameOf(exception) is not { } name || OwnAffairs.Contains(name) || code.Declared.Named(name).Count > 0)
+        {
+            return false;
+        }
+
+        AreForSomeServers |= ClientTypes.IsOfSomeServers(name);
+        return server is not null && ClientTypes.IsOfOtherServer(name, server) ? false : null;
+    }
 
     /// <summary>True for a filter that asks what went wrong, such as <c>when (e.StatusCode == NotFound)</c>: a server that is away says no such thing.</summary>
     private static bool ReadsDetails(ExpressionSyntax filter, string? exception) => filter.DescendantNodesAndSelf().Any(n =>
@@ -74,7 +148,7 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame)
     private (Need Need, string? Reason) After(TryStatementSyntax attempt, CatchClauseSyntax handler)
     {
         var inside = handler.Block.DescendantNodes(n => n is not AnonymousFunctionExpressionSyntax).ToArray();
-        if (inside.Any(IsError))
+        if (inside.Any(IsError) || EndsInError(attempt, handler))
         {
             return (Need.Hard, null);
         }
@@ -82,12 +156,17 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame)
         var exception = handler.Declaration?.Identifier.ValueText;
         var answers = inside.OfType<ReturnStatementSyntax>().Select(r => r.Expression).OfType<ExpressionSyntax>().ToArray();
         var goesOn = answers.Length > 0 ? !answers.All(a => IsApology(a, attempt.Block))
-            : inside.OfType<AssignmentExpressionSyntax>().Any() || !(IsWorker() || TriesAgain(attempt, handler));
+            : inside.OfType<AssignmentExpressionSyntax>().Any() || !(IsWorker(frame, code) || TriesAgain(attempt, handler));
         return !goesOn || (!string.IsNullOrEmpty(exception) && inside.Any(n => HandsOn(n, exception!))) ? (Need.Hard, null)
             : (answers.Length > 0 && Array.TrueForAll(answers, a => a.IsKind(SyntaxKind.FalseLiteralExpression))) || inside.OfType<InvocationExpressionSyntax>().Any(c => TellsOn(c, exception))
                 ? (Need.Unknown, "its failure is told on, and nothing that was read shows what comes of that")
             : (Need.Soft, "its failure is handled, and the work goes on without it");
     }
+
+    /// <summary>True where only a failure comes behind the statement, and the answer there is an error.</summary>
+    private static bool EndsInError(TryStatementSyntax attempt, CatchClauseSyntax handler) =>
+        attempt is { Block.Statements: [.., ReturnStatementSyntax], Parent: BlockSyntax { Statements: [.., var last] } } && last != attempt && !Reachability.EndsWell(handler.Block)
+        && last is ReturnStatementSyntax or ThrowStatementSyntax && last.DescendantNodesAndSelf().Any(IsError);
 
     /// <summary>True for a call that hands the error to code of ours: that makes an answer of it, or another error.</summary>
     private bool TellsOn(InvocationExpressionSyntax call, string? exception) =>
@@ -105,8 +184,6 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame)
         && work.DescendantNodes().OfType<ReturnStatementSyntax>().Any(r => r.Expression is InvocationExpressionSyntax done && TreeNames.NameOf(done) == name && !IsConstant(done));
 
     private static bool IsConstant(InvocationExpressionSyntax call) => call.ArgumentList.Arguments.All(a => a.Expression is LiteralExpressionSyntax);
-
-    private bool IsWorker() => frame.Owner is { } owner && code.Hierarchy.Supertypes(owner).Any(t => Workers.Contains(t.Name));
 
     /// <summary>A loop that is only left when the call succeeds.</summary>
     private static bool TriesAgain(TryStatementSyntax attempt, CatchClauseSyntax handler) =>

@@ -1,7 +1,7 @@
 namespace SpofAnalyzers.Entries;
 
 /// <summary>Classes of the library FastEndpoints, each of which handles the routes that its <c>Configure</c> names.</summary>
-internal sealed class FastEndpoints(ProgramCode code, EntryWork work, RouteGuards guards) : IEntrySource
+internal sealed class FastEndpoints(ProgramCode code, EntryWork work, Authorization authorization) : IEntrySource
 {
     private static readonly string[] Bases = ["Endpoint", "EndpointWithoutRequest"];
     private static readonly string[] Handlers = ["HandleAsync", "ExecuteAsync"];
@@ -20,7 +20,7 @@ internal sealed class FastEndpoints(ProgramCode code, EntryWork work, RouteGuard
     /// <summary>The processors that an endpoint names. Unless it says otherwise, its requests have to be signed in.</summary>
     private IEnumerable<Work> Around(ILookup<string, InvocationExpressionSyntax> said) =>
         Processors.SelectMany(name => said[name]).SelectMany(work.TypesGivenTo).SelectMany(processor => work.OfStep(processor, "PreProcessAsync", "PostProcessAsync"))
-            .Concat(said.Contains("AllowAnonymous") ? [] : guards.Authorizing(ArgumentsOf(said["AuthSchemes"]).FirstOrDefault(), ArgumentsOf(said["Policies"])));
+            .Concat(said.Contains("AllowAnonymous") ? [] : authorization.Of(ArgumentsOf(said["AuthSchemes"]).FirstOrDefault(), [.. ArgumentsOf(said["Policies"])]));
 
     private static IEnumerable<ExpressionSyntax> ArgumentsOf(IEnumerable<InvocationExpressionSyntax> calls) => calls.SelectMany(c => c.ArgumentList.Arguments).Select(a => a.Expression);
 }

@@ -18,7 +18,7 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
                 var filter = new HealthFilter(call, code, work);
                 var checks = Checks().Where(c => filter.CanFailBy(c) != false).ToArray();
                 var isSure = checks.ToLookup(c => filter.CanFailBy(c) == true && code.Choices.OfSetup(c) is null && IsAddressKnown(c));
-                var prefix = call.Expression is MemberAccessExpressionSyntax { Expression: var group } ? RouteGroups.PrefixOf(RouteGroups.CallsOn(group, code), frame, code) : "";
+                var prefix = call.Expression is MemberAccessExpressionSyntax { Expression: var group } ? RouteGroups.PrefixOf(RouteGroups.ChainsTo(group, code)[0], code) : "";
                 yield return new Entry(EntryForm.Health, "GET " + RouteText.Join(prefix, path), call, [.. checks.SelectMany(WorkOf)])
                 {
                     Asks = [.. isSure[true].SelectMany(AskedBy).Distinct()],

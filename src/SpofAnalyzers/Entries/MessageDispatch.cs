@@ -4,6 +4,8 @@ namespace SpofAnalyzers.Entries;
 internal sealed class MessageDispatch(ProgramCode code)
 {
     private const string HandlerMethod = "Handle";
+    private const string Open = "the type of the message is known only when it runs";
+
     private readonly Dictionary<(CodeType Taken, string Handler), CodeType[]> _handlers = [];
     private readonly Dictionary<DeclaredType, (string Parameter, CodeType Wanted)[]> _constraints = [];
     private readonly Dictionary<DeclaredType, bool> _registered = [];
@@ -12,18 +14,25 @@ internal sealed class MessageDispatch(ProgramCode code)
     /// <summary>The interfaces of handlers that the program has classes for.</summary>
     private readonly string[] _allHandlers = [.. PassingCalls.Handlers.Where(name => code.Declared.Extending(name).Count > 0)];
     private readonly string[] _eventHandlers = [.. PassingCalls.EventHandlers.Where(name => code.Declared.Extending(name).Count > 0)];
+    private Work? _ofAnyRequest;
 
     public IEnumerable<Link> Read(InvocationExpressionSyntax call, Frame frame)
     {
         var message = call.ArgumentList.Arguments.Select(a => code.Expressions.TypeOf(a.Expression, frame)).FirstOrDefault();
         if (message?.Declared is null)
         {
-            return [];
+            // The handlers of an event count where it is made.
+            return TreeNames.NameOf(call) == "Send" ? [new(_ofAnyRequest ??= OfAnyRequest(), null, Need.Unknown, Open, call)] : [];
         }
 
         return _sent.GetOrAdd(message, WorkFor).Select(work => message.IsConcrete
-            ? new Link(work, null, Need.Hard, null, call) : new Link(work, null, Need.Unknown, "the type of the message is known only when it runs", call));
+            ? new Link(work, null, Need.Hard, null, call) : new Link(work, null, Need.Unknown, Open, call));
     }
+
+    private Work OfAnyRequest() => new(Body: null)
+    {
+        Steps = [.. code.Declared.ClassesBelow(PassingCalls.Handlers[0]).SelectMany(handler => Run(code.Types.Open(handler)), (handler, step) => new Link(step, null, Need.Hard, null, handler.Parts[0]))],
+    };
 
     private Work[] WorkFor(CodeType message) =>
         !message.IsConcrete ? [.. _allHandlers.SelectMany(i => HandlersBelow(message, i)).SelectMany(Run)]
@@ -67,7 +76,7 @@ internal sealed class MessageDispatch(ProgramCode code)
         if (!_registered.TryGetValue(type, out var isNamed))
         {
             _registered.Add(type, isNamed = code.Declared.Trees
-                .Any(t => TreeSummary.SummaryOfFile(t, code.CancellationToken).MayMention(type.Name) && type.Parts.All(p => p.SyntaxTree != t)));
+                .Any(t => NameMentions.MentionsOfName(type.Name, t, code.CancellationToken).Any(name => !type.Parts.Exists(p => p.Contains(name)))));
         }
 
         return isNamed;

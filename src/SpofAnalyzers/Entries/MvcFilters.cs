@@ -30,23 +30,20 @@ internal sealed class MvcFilters(ProgramCode code, EntryWork work, string[] meth
         (_global ??= [.. Global()]).Concat(type is null ? [] : _ofClasses.GetOrAdd(type, OfClass)).Concat(own.SelectMany(OfAttribute));
 
     private IEnumerable<Work> Global() =>
-        from call in code.Declared.CallsNamed("Add").Concat(code.Declared.CallsNamed("AddService"))
+        from call in new[] { "Add", "AddService", "Insert" }.SelectMany(code.Declared.CallsNamed)
         where call.Expression is MemberAccessExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Filters" } } && work.IsSetUp(call)
-        from type in work.TypesGivenTo(call)
+        from type in NamedIn(call)
         select work.AddedBy(call, OfFilter(type));
 
     private Work[] OfClass(CodeType type) => [.. work.OfStep(type, methods), .. code.Hierarchy.AttributesOf(type).SelectMany(OfAttribute)];
 
-    private IEnumerable<Work> OfAttribute(AttributeSyntax attribute)
-    {
-        var name = Attributes.NameOf(attribute);
-        return Factories.Contains(name + Attributes.Suffix)
-            ? work.TypesAmong((attribute.Name as GenericNameSyntax)?.TypeArgumentList, attribute.ArgumentList?.Arguments.Select(a => a.Expression) ?? [], Frame.OfStatic(attribute)).SelectMany(OfFilter)
-            : (code.Types.Find(name + Attributes.Suffix, 0, attribute.Name) ?? code.Types.Find(name, 0, attribute.Name)) is { } declared ? OfFilter(code.Types.Open(declared))
-            : [];
-    }
+    private IEnumerable<Work> OfAttribute(AttributeSyntax attribute) =>
+        Factories.Contains(Attributes.NameOf(attribute) + Attributes.Suffix) ? NamedIn(attribute).SelectMany(OfFilter) : Attributes.TypeOf(attribute, code) is { } own ? OfFilter(own) : [];
 
-    private Work[] OfFilter(CodeType type) => [.. MadeBy(type).DefaultIfEmpty(type).SelectMany(t => code.Services.Provide(t, null).All).SelectMany(made => work.OfStep(made.Type, methods))];
+    private IEnumerable<CodeType> NamedIn(SyntaxNode written) =>
+        work.TypesAmong(written.DescendantNodes().OfType<TypeArgumentListSyntax>().FirstOrDefault(), written.DescendantNodes().OfType<ExpressionSyntax>(), work.FrameOf(written));
+
+    private Work[] OfFilter(CodeType type) => [.. MadeBy(type).DefaultIfEmpty(type).SelectMany(filter => work.OfStep(filter, methods))];
 
     /// <summary>The filters that an attribute of ours hands to its base: <c>AuditAttribute() : base(typeof(Audit))</c>.</summary>
     private IEnumerable<CodeType> MadeBy(CodeType attribute) => Array.Find(code.Hierarchy.Supertypes(attribute), t => Factories.Contains(t.Name)) is { } factory

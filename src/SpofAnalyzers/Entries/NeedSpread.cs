@@ -12,8 +12,9 @@ internal sealed record FoundNeed(SettingChoice? When, Way Way)
 
 /// <summary>How much all work needs one dependency; of another program, one of its routes.</summary>
 /// <param name="number">Its place among all of a program.</param>
+/// <param name="server">What kind of server it is.</param>
 /// <param name="asking">The links that ask the dependency.</param>
-internal sealed class NeedSpread(int number, (WorkNode From, Link Link)[] asking)
+internal sealed class NeedSpread(int number, string? server, (WorkNode From, Link Link)[] asking)
 {
     /// <summary>Settings that are told apart; more decide together.</summary>
     private const int MaxChoices = 24;
@@ -92,6 +93,11 @@ internal sealed class NeedSpread(int number, (WorkNode From, Link Link)[] asking
 
         void Open(WorkNode from, Link link, Way? behind)
         {
+            if (link.Server is not null && link.Server != server)
+            {
+                return;
+            }
+
             if (link.When is { } choice)
             {
                 _choices.Add(choice);

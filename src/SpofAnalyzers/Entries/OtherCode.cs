@@ -50,7 +50,7 @@ internal sealed class OtherCode(ProgramCode code, IReadOnlyList<SyntaxTree> own,
 
         var library = Array.FindAll(code.Hierarchy.Supertypes(code.Types.Open(declared)), t => t.Declared is null && !Abilities.Contains(t.Name));
         return !Array.Exists(library, t => Aside.Contains(t.Name))
-            && (library.Length > 0 || declared.Attributes.Any(a => TreeNames.NameOf(a.Name) is { } name && code.Declared.Named(name + "Attribute").Count == 0));
+            && (library.Length > 0 || RazorViews.IsMarkup(declared) || declared.Attributes.Any(a => TreeNames.NameOf(a.Name) is { } name && code.Declared.Named(name + "Attribute").Count == 0));
     }
 
     private static IEnumerable<Work> BodiesOf(CodeType type) =>

@@ -38,7 +38,7 @@ internal sealed class PipelineBranches(ProgramCode code, EntryWork work)
                 case LocalFunctionStatementSyntax function:
                     return ToMethod(function, function.Identifier.ValueText, isExtension: false);
                 case MethodDeclarationSyntax method:
-                    return ToMethod(method, method.Identifier.ValueText, method.ParameterList.Parameters is [{ Modifiers: var first }, ..] && first.Any(SyntaxKind.ThisKeyword));
+                    return ToMethod(method, method.Identifier.ValueText, ProgramTypes.IsExtension(method));
             }
         }
 
@@ -74,7 +74,7 @@ internal sealed class PipelineBranches(ProgramCode code, EntryWork work)
         _depth++;
         Passage[] ways =
         [
-            .. code.Declared.CallsNamed(name).Where(call => MayMean(call.Expression)).Select(To),
+            .. code.Declared.CallsNamed(name).Where(call => isExtension || ProgramTypes.NamesByItsType(call.Expression, method)).Select(To),
             .. Branching.SelectMany(code.Declared.CallsNamed).Where(call => call.ArgumentList.Arguments is [_, .., var handed] && MayMean(handed.Expression)).Select(call => Through(call, method)),
         ];
         _depth--;
@@ -84,12 +84,6 @@ internal sealed class PipelineBranches(ProgramCode code, EntryWork work)
         return _ofMethods[method] = ways.Length == 0 ? _ => !isExtension
             : entry => (ReferenceEquals(entry, last.Entry) ? last : last = (entry, ways.Aggregate((bool?)false, (any, way) => any | way(entry)))).Passes;
 
-        bool MayMean(ExpressionSyntax written) => written switch
-        {
-            SimpleNameSyntax own => own.Identifier.ValueText == name && (isExtension || method.Parent is GlobalStatementSyntax || method.Parent!.Contains(own)),
-            MemberAccessExpressionSyntax access => access.Name.Identifier.ValueText == name
-                && (isExtension || (method.Parent is TypeDeclarationSyntax type && access.Expression.GetLastToken().ValueText == type.Identifier.ValueText)),
-            _ => false,
-        };
+        bool MayMean(ExpressionSyntax written) => written.GetLastToken().ValueText == name && (isExtension || ProgramTypes.NamesByItsType(written, method));
     }
 }

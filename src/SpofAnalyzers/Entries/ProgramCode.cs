@@ -9,7 +9,7 @@ internal sealed class ProgramCode
         Passed = [.. dependencies.SelectMany(d => d.Passes).Select(t => (t.Tree, t.Start))];
         Locals = new Declarations(cancellationToken);
         Declared = new ProgramTypes(trees, cancellationToken);
-        Clients = new DependencyClients(GenericSetup.Close(ConnectionClients.WithIdentities(ConnectionClients.WithCaches(dependencies, Declared), Declared), trees, cancellationToken));
+        Clients = new DependencyClients(ConnectionClients.WithIdentities(ConnectionClients.WithCaches(GenericSetup.Close(dependencies, trees, cancellationToken), Declared), Declared));
         Types = new TypeReader(Declared, Clients);
         Hierarchy = new TypeHierarchy(Declared, Types);
         Methods = new MethodSearch(this);

@@ -103,6 +103,16 @@ internal sealed class ProgramTypes
         return property.ExpressionBody is not null;
     }
 
+    public static bool IsExtension(MethodDeclarationSyntax method) => method.ParameterList.Parameters is [var first, ..] && first.Modifiers.Any(SyntaxKind.ThisKeyword);
+
+    /// <summary>True where a method or local function is written by its name alone where that is in sight, or behind the name of its type.</summary>
+    public static bool NamesByItsType(ExpressionSyntax written, SyntaxNode method) => written switch
+    {
+        SimpleNameSyntax => (method.Parent is GlobalStatementSyntax top ? top.Parent : method.Parent)!.Contains(written),
+        MemberAccessExpressionSyntax access => method.Parent is TypeDeclarationSyntax type && access.Expression.GetLastToken().ValueText == type.Identifier.ValueText,
+        _ => false,
+    };
+
     /// <summary>The type that a declaration is a part of.</summary>
     public DeclaredType? DeclaredBy(TypeDeclarationSyntax part) => _byPart.TryGetValue(part, out var type) ? type : null;
 
@@ -162,7 +172,7 @@ internal sealed class ProgramTypes
                 case PropertyDeclarationSyntax property when IsComputed(property):
                     _computed.Add(property.Identifier.ValueText);
                     break;
-                case MethodDeclarationSyntax method when isStatic && method.ParameterList.Parameters.FirstOrDefault()?.Modifiers.Any(SyntaxKind.ThisKeyword) == true:
+                case MethodDeclarationSyntax method when isStatic && IsExtension(method):
                     _extensions.GetOrNew(method.Identifier.ValueText).Add(method);
                     break;
                 case TypeDeclarationSyntax:

@@ -7,17 +7,18 @@ internal sealed class RazorPages(ProgramCode code, EntryWork work, RouteGuards g
     private static readonly string[] Verbs = ["Get", "Post", "Put", "Delete", "Patch"];
 
     private readonly MvcFilters _filters = new(code, work, MvcFilters.OfPages);
+    private readonly RazorViews _views = new(code, work);
 
     public IEnumerable<Entry> Find()
     {
         var pages = Array.FindAll(code.Declared.Trees.Any(IsOfPage) ? code.Declared.All : [], t => !t.IsAbstract && !t.IsInterface && PathOf(t) is not null).ToLookup(t => PathOf(t)!, code.Types.Open, StringComparer.Ordinal);
-        return pages.SelectMany(p => OfPage(p.Key, [.. p.Where(t => IsMarkup(t.Declared!))], [.. p
+        return pages.SelectMany(p => OfPage(p.Key, [.. p.Where(t => RazorViews.IsMarkup(t.Declared!))], [.. p
             .Where(t => code.Hierarchy.Supertypes(t).Any(s => s.Name == "PageModel"))]));
     }
 
     private IEnumerable<Entry> OfPage(string path, CodeType[] markup, CodeType[] models)
     {
-        Work[] common = [.. markup.SelectMany(m => InMarkup(m, code)), .. _filters.Around(models.FirstOrDefault(), []), .. models.SelectMany(m => guards.BeforeMethod(m, []))];
+        Work[] common = [.. markup.SelectMany(_views.InMarkup), .. _views.Layouts, .. _filters.Around(models.FirstOrDefault(), []), .. models.SelectMany(m => guards.BeforeMethod(m, [], "MapRazorPages"))];
         var isAsked = false;
         foreach (var type in models)
         {
@@ -38,15 +39,7 @@ internal sealed class RazorPages(ProgramCode code, EntryWork work, RouteGuards g
         }
     }
 
-    private static bool IsOfPage(SyntaxTree file) => file.FilePath.IndexOf(".cshtml", StringComparison.OrdinalIgnoreCase) >= 0;
-
-    private static bool IsMarkup(DeclaredType type) => type.Parts[0].SyntaxTree.FilePath.EndsWith(".cshtml", StringComparison.OrdinalIgnoreCase);
-
-    /// <summary>The calls that markup makes, and the services that they are made on.</summary>
-    private static IEnumerable<Work> InMarkup(CodeType page, ProgramCode code) =>
-        page.Declared!.Parts.SelectMany(p => p.Members).OfType<PropertyDeclarationSyntax>().Select(p => ProgramTypes.IsComputed(p)
-            ? new Work(Frame.OfMember(p, page, page))
-            : new Work(null, code.Types.Read(p.Type, Frame.TypeArgumentsOf(page)))).Where(w => w.Body is not null || w.Made is not null);
+    private static bool IsOfPage(SyntaxTree file) => file.FilePath.IndexOf(RazorViews.Extension, StringComparison.OrdinalIgnoreCase) >= 0;
 
     /// <summary>The path of a page from the place of its file; null where it is in no folder of pages.</summary>
     private static string? PathOf(DeclaredType type)
@@ -60,7 +53,7 @@ internal sealed class RazorPages(ProgramCode code, EntryWork work, RouteGuards g
         }
 
         var page = normal.Substring(at + Folder.Length);
-        var end = page.IndexOf(".cshtml", StringComparison.OrdinalIgnoreCase);
+        var end = page.IndexOf(RazorViews.Extension, StringComparison.OrdinalIgnoreCase);
         if (end < 0)
         {
             return null;

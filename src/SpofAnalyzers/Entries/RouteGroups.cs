@@ -3,52 +3,68 @@ namespace SpofAnalyzers.Entries;
 /// <summary>The calls that lead to the object that a route is mapped on: <c>app.MapGroup("/api").AddEndpointFilter&lt;QuotaFilter>()</c>.</summary>
 internal static class RouteGroups
 {
-    /// <summary>The paths of all groups around a route, outermost first.</summary>
-    public static string PrefixOf(IEnumerable<InvocationExpressionSyntax> calls, Frame frame, ProgramCode code) =>
-        calls.Aggregate("", (inner, call) => TreeNames.NameOf(call) == "MapGroup" && call.ArgumentList.Arguments is [{ Expression: var path }, ..]
-            ? RouteText.Join(RouteText.TextOf(path, frame, code) ?? "", inner) : inner);
+    /// <summary>Calls, variables and parameters on all ways to one object; more than people write.</summary>
+    private const int MaxSteps = 500;
 
-    /// <summary>The chain of calls that made the target, last one first; through variables, and through the callers of a method that is handed it.</summary>
-    public static IEnumerable<InvocationExpressionSyntax> CallsOn(ExpressionSyntax? target, ProgramCode code)
+    /// <summary>The paths of all groups around a route, outermost first.</summary>
+    public static string PrefixOf(IEnumerable<InvocationExpressionSyntax> calls, ProgramCode code) =>
+        calls.Aggregate("", (inner, call) => TreeNames.NameOf(call) == "MapGroup" && call.ArgumentList.Arguments is [{ Expression: var path }, ..]
+            ? RouteText.Join(RouteText.TextOf(path, new EntryWork(code).FrameOf(call), code) ?? RouteText.HoleFor(path), inner) : inner);
+
+    /// <summary>
+    /// The chains of calls that made the target, each with its last call first; through variables, and through each caller of a method that is handed it, whose
+    /// call is among them.
+    /// </summary>
+    public static List<List<InvocationExpressionSyntax>> ChainsTo(ExpressionSyntax target, ProgramCode code)
     {
-        for (var steps = 0; target is not null && steps < 50; steps++)
+        var (chains, steps) = (new List<List<InvocationExpressionSyntax>>(1), 0);
+        Follow(target, [], chains, code, ref steps);
+        return chains;
+    }
+
+    private static void Follow(ExpressionSyntax? target, List<InvocationExpressionSyntax> chain, List<List<InvocationExpressionSyntax>> chains, ProgramCode code, ref int steps)
+    {
+        while (target is not null && ++steps < MaxSteps)
         {
-            switch (target)
+            switch (target is IdentifierNameSyntax name ? code.Locals.Find(name.Identifier.ValueText, name) : target)
             {
                 case InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access } call:
-                    yield return call;
+                    chain.Add(call);
                     target = access.Expression;
                     break;
                 case ParenthesizedExpressionSyntax parenthesized:
                     target = parenthesized.Expression;
                     break;
-                case IdentifierNameSyntax name:
-                    target = code.Locals.Find(name.Identifier.ValueText, name) switch
-                    {
-                        VariableDeclaratorSyntax variable => variable.Initializer?.Value,
-                        ParameterSyntax parameter => ArgumentOf(parameter, code),
-                        _ => null,
-                    };
+                case VariableDeclaratorSyntax variable:
+                    target = variable.Initializer?.Value;
                     break;
+                case ParameterSyntax { Parent.Parent: MethodDeclarationSyntax method } parameter when CallersOf(method, code).FindAll(c => !chain.Contains(c)) is [_, ..] callers:
+                    foreach (var caller in callers)
+                    {
+                        Follow(ArgumentOf(caller, method, parameter), [.. chain, caller], chains, code, ref steps);
+                    }
+
+                    return;
                 default:
                     target = null;
                     break;
             }
         }
+
+        chains.Add(chain);
     }
 
-    /// <summary>What the only call of a method hands to a parameter; null where there are several, or none.</summary>
-    private static ExpressionSyntax? ArgumentOf(ParameterSyntax parameter, ProgramCode code)
+    /// <summary>None where several calls may mean other methods of that name.</summary>
+    private static List<InvocationExpressionSyntax> CallersOf(MethodDeclarationSyntax method, ProgramCode code)
     {
-        if (parameter.Parent?.Parent is not MethodDeclarationSyntax method)
-        {
-            return null;
-        }
+        var named = code.Declared.CallsNamed(method.Identifier.ValueText);
+        return named.Count == 1 || (code.Declared.ExtensionsNamed(method.Identifier.ValueText) is [var only] && only == method) ? [.. named]
+            : [.. named.Where(call => ProgramTypes.NamesByItsType(call.Expression, method))];
+    }
 
-        var calls = code.Declared.CallsNamed(method.Identifier.ValueText);
-        var at = method.ParameterList.Parameters.IndexOf(parameter);
-        return calls is not [var call] ? null
-            : at == 0 && parameter.Modifiers.Any(m => m.ValueText == "this") ? (call.Expression as MemberAccessExpressionSyntax)?.Expression
-            : call.ArgumentList.Arguments.ElementAtOrDefault(at)?.Expression;
+    private static ExpressionSyntax? ArgumentOf(InvocationExpressionSyntax call, MethodDeclarationSyntax method, ParameterSyntax parameter)
+    {
+        var at = method.ParameterList.Parameters.IndexOf(parameter) - (ProgramTypes.IsExtension(method) && !ProgramTypes.NamesByItsType(call.Expression, method) ? 1 : 0);
+        return at < 0 ? (call.Expression as MemberAccessExpressionSyntax)?.Expression : call.ArgumentList.Arguments.ElementAtOrDefault(at)?.Expression;
     }
 }

@@ -1,17 +1,29 @@
+using System.Text;
+
 namespace SpofAnalyzers.Entries;
 
 /// <summary>Texts of routes, as far as the code writes them.</summary>
 internal static class RouteText
 {
-    /// <summary>Constants that are made of each other; more than people write.</summary>
-    private const int MaxHops = 20;
+    /// <summary>Constants and pieces that one text is made of; more than people write.</summary>
+    private const int MaxParts = 100;
+
+    private const string Handler = "?handler=";
 
     /// <summary>The constant text of an expression; what is filled in stands as <c>{…}</c>. Null where nothing of it is constant.</summary>
-    public static string? TextOf(ExpressionSyntax expression, Frame frame, ProgramCode code) => TextOf(expression, frame, code, MaxHops);
-
-    private static string? TextOf(ExpressionSyntax expression, Frame frame, ProgramCode code, int hops)
+    public static string? TextOf(ExpressionSyntax expression, Frame frame, ProgramCode code)
     {
-        if (hops == 0)
+        var left = MaxParts;
+        return TextOf(expression, frame, code, ref left);
+    }
+
+    /// <summary>What stands for a value that is not known: its name, or the key of its setting. Other texts in it may be secrets.</summary>
+    public static string HoleFor(ExpressionSyntax value) =>
+        value.DescendantTokens().Any(t => t.Parent is InterpolatedStringTextSyntax or LiteralExpressionSyntax { Parent.Parent: not BracketedArgumentListSyntax }) ? "{…}" : "{" + value + "}";
+
+    private static string? TextOf(ExpressionSyntax expression, Frame frame, ProgramCode code, ref int left)
+    {
+        if (--left < 0)
         {
             return null;
         }
@@ -21,22 +33,24 @@ internal static class RouteText
             case LiteralExpressionSyntax { Token.Value: string text }:
                 return text;
             case InterpolatedStringExpressionSyntax interpolated:
-                return string.Concat(interpolated.Contents.Select(c => c switch
+                var whole = new StringBuilder();
+                foreach (var part in interpolated.Contents)
                 {
-                    InterpolatedStringTextSyntax text => text.TextToken.ValueText.Replace("{{", "{").Replace("}}", "}"),
-                    InterpolationSyntax hole => TextOf(hole.Expression, frame, code, hops - 1) ?? "{" + hole.Expression + "}",
-                    _ => "",
-                }));
+                    whole.Append(part is InterpolationSyntax hole ? TextOf(hole.Expression, frame, code, ref left) ?? HoleFor(hole.Expression)
+                        : ((InterpolatedStringTextSyntax)part).TextToken.ValueText.Replace("{{", "{").Replace("}}", "}"));
+                }
+
+                return whole.ToString();
             case InvocationExpressionSyntax { Expression: IdentifierNameSyntax { Identifier.Text: "nameof" }, ArgumentList.Arguments: [var named] }:
                 return named.GetLastToken().ValueText;
             case BinaryExpressionSyntax sum:
-                return TextOf(sum.Left, frame, code, hops - 1) is { } left && TextOf(sum.Right, frame, code, hops - 1) is { } right ? left + right : null;
+                return TextOf(sum.Left, frame, code, ref left) is { } first && TextOf(sum.Right, frame, code, ref left) is { } second ? first + second : null;
             case SimpleNameSyntax name:
                 return code.Locals.ValueOf(name.Identifier.ValueText, name) is { } value
-                    ? TextOf(value, frame, code, hops - 1)
-                    : (frame.This ?? frame.Owner) is { } self ? OfMember(self, name.Identifier.ValueText, code, hops - 1) : null;
+                    ? TextOf(value, frame, code, ref left)
+                    : (frame.This ?? frame.Owner) is { } self ? OfMember(self, name.Identifier.ValueText, code, ref left) : null;
             case MemberAccessExpressionSyntax access when code.Expressions.Named(access.Expression, frame) is { } type:
-                return OfMember(type, access.Name.Identifier.ValueText, code, hops - 1);
+                return OfMember(type, access.Name.Identifier.ValueText, code, ref left);
             default:
                 return null;
         }
@@ -53,31 +67,37 @@ internal static class RouteText
     public static string WithoutEnd(string name, string end) =>
         name.Length > end.Length && name.EndsWith(end, StringComparison.Ordinal) ? name.Substring(0, name.Length - end.Length) : name;
 
-    /// <summary>The name of a route without what may be a secret in its path: segments that are no words, and what stands in the brackets of a constraint.</summary>
+    /// <summary>The name of a route without what may be a secret in its path: what is no word, a query, and the default or the brackets of a parameter.</summary>
     /// <param name="name">Method and path.</param>
     /// <param name="shown">What is shown of the segments that have stood in other routes.</param>
     public static string NameToShow(string name, Dictionary<string, string> shown)
     {
-        var end = name.IndexOf('?', Math.Max(0, name.IndexOf('/')));
+        var end = name.IndexOf(Handler, StringComparison.Ordinal);
         var segments = (end < 0 ? name : name.Substring(0, end)).Split('/');
         for (var i = 1; i < segments.Length; i++)
         {
             segments[i] = shown.GetOrAdd(segments[i], SegmentToShow);
         }
 
-        return string.Join("/", segments) + (end < 0 ? "" : name.Substring(end));
+        return string.Join("/", segments) + (end < 0 ? "" : Handler + SegmentToShow(name.Substring(end + Handler.Length)));
     }
 
     private static string SegmentToShow(string segment)
     {
-        var bracket = segment.IndexOf('(');
-        return segment.Length == 0 ? segment
-            : segment.IndexOf('{') < 0 ? PathText.PathOfUrl("/" + segment).Substring(1)
-            : bracket < 0 ? segment
-            : segment.Substring(0, bracket) + "}";
+        var (open, close) = (segment.IndexOf('{'), segment.LastIndexOf('}'));
+        if (open < 0)
+        {
+            return PathText.PathOfUrl("/" + segment).Substring(1);
+        }
+
+        var cut = segment.IndexOfAny(['(', '='], open);
+        return SegmentToShow(segment.Substring(0, open))
+            + (cut >= 0 ? segment.Substring(open, cut - open) + "}"
+                : close < open ? segment.Substring(open)
+                : string.Concat(segment.Substring(open).Split('}').Select(part => part.IndexOf('{') is >= 0 and var at ? SegmentToShow(part.Substring(0, at)) + part.Substring(at) + "}" : SegmentToShow(part))));
     }
 
-    private static string? OfMember(CodeType type, string name, ProgramCode code, int hops)
+    private static string? OfMember(CodeType type, string name, ProgramCode code, ref int left)
     {
         foreach (var (member, owner) in code.Hierarchy.Members(type, name))
         {
@@ -89,7 +109,7 @@ internal static class RouteText
             };
             if (value is not null)
             {
-                return TextOf(value, Frame.OfStatic(member, owner), code, hops - 1);
+                return TextOf(value, Frame.OfStatic(member, owner), code, ref left);
             }
         }
 

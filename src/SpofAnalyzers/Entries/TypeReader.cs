@@ -6,6 +6,7 @@ namespace SpofAnalyzers.Entries;
 internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
 {
     private readonly Dictionary<Identity, List<string>> _imports = [];
+    private readonly Dictionary<Identity, CodeType[]> _statics = [];
     private readonly Dictionary<NameAt, DeclaredType?> _found = [];
     private readonly Dictionary<Identity, CodeType> _open = [];
     private readonly Dictionary<string, CodeType> _plain = new(StringComparer.Ordinal);
@@ -58,6 +59,12 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
     /// <summary>The type of ours whose member holds a node; null for top-level code.</summary>
     public CodeType? Around(SyntaxNode node) =>
         Declarations.MemberAround(node).Parent is TypeDeclarationSyntax part && types.DeclaredBy(part) is { } declared ? Open(declared) : null;
+
+    /// <summary>The types of ours whose members a file may name alone, by <c>using static</c>.</summary>
+    public CodeType[] ImportedBy(SyntaxTree file) => _statics.TryGetValue(file, out var known) ? known : _statics[file] =
+    [
+        .. Usings(file, isGlobal: false).Concat(_everywhere.Value).SelectMany(name => types.Named(name.Substring(name.LastIndexOf('.') + 1)).Where(t => t.FullName == name)).Select(Open),
+    ];
 
     /// <summary>The declaration that a name means at a place; null for the type of a library, and for what is no type.</summary>
     public DeclaredType? Find(string name, int arity, SyntaxNode at)

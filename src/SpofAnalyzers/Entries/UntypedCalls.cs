@@ -15,9 +15,16 @@ internal sealed class UntypedCalls(ProgramCode code)
         PassingCalls.IsOfManyTypes(name) || !MayBeOurs(ReceiverOf(call), frame, MaxHops) ? []
             : LinksTo(name, [.. call.ArgumentList.Arguments.Select(a => code.Expressions.TypeOf(a.Expression, frame) ?? new CodeType("?"))], "nothing that was read tells the class of the object", call);
 
-    /// <summary>For <c>type.GetMethod("Handle")</c>.</summary>
+    /// <summary>For <c>type.GetMethod("Handle")</c> and <c>type.GetMethods().First(m => m.Name == "Handle")</c>.</summary>
     public Link[] ByReflection(InvocationExpressionSyntax search, Frame frame) =>
-        search.ArgumentList.Arguments is [var first, ..] && RouteText.TextOf(first.Expression, frame, code) is { } name ? LinksTo(name, null, "reflection looks for a method of this name", search) : [];
+    [
+        .. from written in TreeNames.NameOf(search) == "GetMethod" ? search.ArgumentList.Arguments.Take(1).Select(a => a.Expression)
+               : search.Parent?.Parent?.DescendantNodes().OfType<BinaryExpressionSyntax>().Where(test => test.Left.GetLastToken().ValueText == "Name").Select(test => test.Right) ?? []
+           let name = RouteText.TextOf(written, frame, code)
+           where name is not null
+           from link in LinksTo(name, null, "reflection looks for a method of this name", search)
+           select link,
+    ];
 
     private static ExpressionSyntax? ReceiverOf(InvocationExpressionSyntax? call) => call?.Expression switch
     {

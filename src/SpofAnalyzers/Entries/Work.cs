@@ -25,6 +25,9 @@ internal sealed record Link(Work? Next, string? Dependency, Need Need, string? R
     /// <summary>What a setting has to be for it to count; null where no setting has a say.</summary>
     public SettingChoice? When { get; init; }
 
+    /// <summary>The only kind of server that it counts on the way to, where handlers tell their failures apart; null for all.</summary>
+    public string? Server { get; init; }
+
     /// <summary>The route of another program that is asked; null where the code does not show it.</summary>
     public string? Route { get; init; }
 }

@@ -107,7 +107,8 @@ internal sealed class WorkGraph(ProgramCode code)
             node.Ways = null;
         }
 
-        foreach (var spread in _asking.GroupBy(l => (l.Link.Dependency, l.Link.Route)).OrderBy(links => links.Key.Dependency, StringComparer.Ordinal).Select((links, i) => new NeedSpread(i, [.. links])))
+        foreach (var spread in _asking.GroupBy(l => (l.Link.Dependency, l.Link.Route)).OrderBy(links => links.Key.Dependency, StringComparer.Ordinal)
+            .Select((links, i) => new NeedSpread(i, code.Clients.Find(links.Key.Dependency!)?.Server, [.. links])))
         {
             spread.Mark();
         }

@@ -7,6 +7,8 @@ internal sealed class WorkLinks(ProgramCode code)
     private readonly MessageDispatch _messages = new(code);
     private readonly CalledRoutes _routes = new(code);
     private readonly UntypedCalls _untyped = new(code);
+    private readonly HandedFunctions _functions = new(code);
+    private readonly LibraryCallbacks _callbacks = new(code);
     private readonly Dictionary<CodeType, Work[]> _created = [];
 
     public List<Link> Read(Work work) => work.Body is { } body ? InBody(body) : [.. work.Steps ?? _making.Read(work)];
@@ -21,7 +23,8 @@ internal sealed class WorkLinks(ProgramCode code)
         for (var (i, end) = file.IndexesInside(frame.Code); i < end; i++)
         {
             var node = file.Nodes[i];
-            if (node is IdentifierNameSyntax value && IsUsed(value, frame) && code.Expressions.TypeOf(value, frame)?.Client is { } own)
+            if (node is IdentifierNameSyntax value && IsUsed(value, frame) && code.Expressions.TypeOf(value, frame)?.Client is { } own
+                && !(value.Parent!.Parent is ArgumentSyntax handed && _functions.OfMethodGroup(handed, frame).Length > 0))
             {
                 (held ??= []).Add((own, value));
             }
@@ -72,7 +75,8 @@ internal sealed class WorkLinks(ProgramCode code)
     {
         InvocationExpressionSyntax call => OfCall(call, frame),
         IdentifierNameSyntax name => OfProperty(name, frame),
-        ArgumentSyntax { Expression: IdentifierNameSyntax handed } => OfMethodGroup(handed, frame),
+        ArgumentSyntax { Expression: IdentifierNameSyntax or MemberAccessExpressionSyntax } handed => _functions.OfMethodGroup(handed, frame),
+        AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression } subscription => _functions.OfEventHandler(subscription, frame),
         ObjectCreationExpressionSyntax or ImplicitObjectCreationExpressionSyntax => OfCreation((BaseObjectCreationExpressionSyntax)node, frame),
         ForEachStatementSyntax loop when code.Expressions.TypeOf(loop.Expression, frame)?.Client is { } client => Asked(client, loop.Expression),
         _ => null,
@@ -81,13 +85,31 @@ internal sealed class WorkLinks(ProgramCode code)
     /// <summary>Adds links as weak as the conditions, handlers and settings around their place make them.</summary>
     private void AddAsItRuns(Link[] found, SyntaxNode node, Frame frame, Reachability reachability, List<Link> links)
     {
-        var (need, reason) = reachability.IsForSome(node) ? (Need.Unknown, "only some requests get there") : new FailureHandlers(code, frame).Around(node);
         var choice = code.Choices.Around(node, frame);
-        foreach (var link in found)
+        var handlers = new FailureHandlers(code, frame);
+        var isForSome = reachability.IsForSome(node);
+        var (need, reason) = handlers.Around(node);
+        if (!handlers.AreForSomeServers)
         {
-            var route = link.Dependency is { } id && node is InvocationExpressionSyntax request ? _routes.RouteOf(request, id, frame) : null;
-            var weakened = link.Need <= need ? link : link with { Need = need, Reason = reason };
-            links.Add(choice is null && route is null ? weakened : weakened with { When = choice?.And(link.When) ?? link.When, Route = route });
+            AddWeakened(need, reason, null);
+            return;
+        }
+
+        foreach (var server in code.Clients.All.Select(d => d.Server).Distinct())
+        {
+            (need, reason) = new FailureHandlers(code, frame, server).Around(node);
+            AddWeakened(need, reason, server);
+        }
+
+        void AddWeakened(Need most, string? why, string? server)
+        {
+            (most, why) = isForSome && most > Need.Unknown ? (Need.Unknown, "only some requests get there") : (most, why);
+            foreach (var link in found)
+            {
+                var route = link.Dependency is { } id && node is InvocationExpressionSyntax request ? _routes.RouteOf(request, id, frame) : null;
+                var weakened = link.Need <= most ? link : link with { Need = most, Reason = why };
+                links.Add(choice is null && route is null && server is null ? weakened : weakened with { When = choice?.And(link.When) ?? link.When, Route = route, Server = server });
+            }
         }
     }
 
@@ -95,7 +117,8 @@ internal sealed class WorkLinks(ProgramCode code)
     private bool IsUsed(IdentifierNameSyntax value, Frame frame) => value.Parent switch
     {
         MemberAccessExpressionSyntax { Name: var name } when name == value => false,
-        MemberAccessExpressionSyntax access => access.Parent is not InvocationExpressionSyntax call || code.Calls.Find(call, frame).Bodies.Length == 0,
+        MemberAccessExpressionSyntax access => access.Parent is not InvocationExpressionSyntax call
+            || (code.Calls.Find(call, frame).Bodies.Length == 0 && (call.Parent is MemberAccessExpressionSyntax || !PassingCalls.AtHand.Contains(access.Name.Identifier.ValueText))),
         ParameterSyntax or VariableDeclarationSyntax or ObjectCreationExpressionSyntax or MethodDeclarationSyntax => false,
         ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } => code.Calls.Find(call, frame).Bodies.Length == 0,
         ArgumentSyntax { Parent.Parent: BaseObjectCreationExpressionSyntax creation } => code.Types.Read(TreeNames.TypeOf(creation), frame.Arguments)?.Declared is null,
@@ -108,7 +131,7 @@ internal sealed class WorkLinks(ProgramCode code)
     {
         TypeDeclarationSyntax or LocalFunctionStatementSyntax or AttributeListSyntax => true,
         AnonymousFunctionExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } } =>
-            (PassingCalls.KeepsFunctions(TreeNames.NameOf(call) ?? "") && code.Calls.Find(call, frame).Bodies.Length == 0) || MinimalRoutes.AnswersTheRest(call, frame, code),
+            (HandedFunctions.AreKeptBy(call) && code.Calls.Find(call, frame).Bodies.Length == 0) || MinimalRoutes.AnswersTheRest(call, frame, code),
         AnonymousFunctionExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: BaseObjectCreationExpressionSyntax creation } } =>
             TreeNames.TypeOf(creation) is { } type && TreeNames.NameOf(type) == "Lazy",
         AnonymousFunctionExpressionSyntax { Parent: AssignmentExpressionSyntax } => true,
@@ -119,7 +142,7 @@ internal sealed class WorkLinks(ProgramCode code)
     {
         if (code.Clients.AskedBy(call) is { } known)
         {
-            return Asked(known, call);
+            return _callbacks.WithHandlers(Asked(known, call));
         }
 
         var name = TreeNames.NameOf(call) ?? "Invoke";
@@ -131,17 +154,19 @@ internal sealed class WorkLinks(ProgramCode code)
 
         if (PassingCalls.Providers.Contains(name) || target.Receiver?.Name == "Func")
         {
-            return code.Expressions.TypeOf(call, frame) is { } service ? [new Link(new Work(null, service, frame.Owner), null, Need.Hard, null, call)] : [];
+            return [.. code.Expressions.TypeOf(call, frame) is { } service ? [new Link(new Work(null, service, frame.Owner), null, Need.Hard, null, call)] : Array.Empty<Link>(), .. _functions.OfStored(call, frame)];
         }
 
         if (target.Receiver is { Client: { } client } receiving)
         {
             return ClientTypes.IsSpared(receiving.Name, name) ? Array.ConvertAll(Asked(client, call), l => l with { Need = Need.Soft, Reason = "the library answers without it, only later" })
-                : PassingCalls.Quiet.Contains(name) || PassingCalls.AtHand.Contains(name) || code.Clients.ConnectsLater(call) ? [] : Asked(client, call);
+                : PassingCalls.Quiet.Contains(name) || PassingCalls.AtHand.Contains(name) || code.Clients.ConnectsLater(call) ? [] : _callbacks.WithHandlers(Asked(client, call));
         }
 
         return target.Receiver is { } receiver && PassingCalls.Mediators.Contains(receiver.Name) ? [.. _messages.Read(call, frame)]
-            : name == "GetMethod" ? _untyped.ByReflection(call, frame)
+            : target.Receiver is { Declared: null } library && _callbacks.OfCall(library, call, frame) is { } back ? back
+            : target.Receiver?.Name is "Action" or "EventHandler" ? [.. _functions.OfStored(call, frame)]
+            : name is "GetMethod" or "GetMethods" ? _untyped.ByReflection(call, frame)
             : StartOf(call) is { } start && !PassingCalls.AtHand.Contains(name) && ClientsBehind(start, frame) is { Length: > 0 } behind && !FollowsAnswer(call, frame)
                 ? LinksTo(behind, Need.Unknown, "nothing that was read tells whether this call asks it", call)
             : target.Receiver is null ? _untyped.OnValue(call, name, frame)
@@ -223,14 +248,6 @@ internal sealed class WorkLinks(ProgramCode code)
             : [];
 
     private Work[] WorkOfCreating(CodeType made) => [.. _making.Bodies(made).Select(body => new Work(body)), .. _messages.OfEvent(made)];
-
-    /// <summary>A method of ours that is handed to a call runs with it, unless the call only keeps it.</summary>
-    private Link[] OfMethodGroup(IdentifierNameSyntax name, Frame frame) =>
-        (frame.This ?? frame.Owner) is { } self && code.Locals.Find(name.Identifier.ValueText, name) is null
-            && code.Hierarchy.Members(self, name.Identifier.ValueText) is [(MethodDeclarationSyntax method, var owner), ..]
-            && name.Parent?.Parent?.Parent is InvocationExpressionSyntax call && !PassingCalls.KeepsFunctions(TreeNames.NameOf(call) ?? "")
-            ? [new Link(new Work(Frame.OfMember(method, owner, self)), null, Need.Hard, null, name)]
-            : [];
 
     private Link[] OfProperty(SimpleNameSyntax name, Frame frame) =>
         name.Parent is not ParameterSyntax && code.Declared.HasComputedProperty(name.Identifier.ValueText) && code.Locals.Find(name.Identifier.ValueText, name) is null ? OfGetters(name, frame) : [];

@@ -75,11 +75,12 @@ internal sealed class WorkerEntries(ProgramCode code, EntryWork work, RouteGuard
                 continue;
             }
 
-            foreach (var method in declared.Methods.Where(m => m.Modifiers.Any(SyntaxKind.PublicKeyword) && m.Modifiers.Any(SyntaxKind.OverrideKeyword) == isGrpc))
+            foreach (var method in declared.Methods.Where(m => m.Modifiers.Any(SyntaxKind.PublicKeyword)
+                && (m.Modifiers.Any(SyntaxKind.OverrideKeyword) == isGrpc || m.Identifier.ValueText == "OnConnectedAsync")))
             {
                 var name = (isGrpc ? "grpc " : "hub ") + declared.Name + "/" + method.Identifier.ValueText;
                 yield return new Entry(isGrpc ? EntryForm.GrpcMethod : EntryForm.HubMethod, name, method,
-                    [.. work.OfMethod(type, method, type), .. guards.BeforeMethod(type, Attributes.In(method.AttributeLists))]);
+                    [.. work.OfMethod(type, method, type), .. guards.BeforeMethod(type, Attributes.In(method.AttributeLists), "MapGrpcService", "MapHub")]);
             }
         }
     }

@@ -35,6 +35,22 @@ internal static class ClientTypes
 
     private static readonly List<ServerCalls> Returning = [.. LibraryTable.Rows.Select(l => l.ReturningFailure).OfType<ServerCalls>()];
 
+    /// <summary>How the names of the exceptions begin that the clients of some servers throw, and no client of the others here.</summary>
+    private static readonly (string Start, Server[] Servers)[] Exceptions =
+    [
+        ("Redis", [Server.Redis]), ("Npgsql", [Server.PostgreSql]), ("Postgres", [Server.PostgreSql]), ("SqlException", [Server.SqlServer]), ("MySql", [Server.MySql]),
+        ("Db", [Server.PostgreSql, Server.SqlServer, Server.MySql]), ("Mongo", [Server.MongoDb]), ("RpcException", [Server.Grpc]), ("HttpRequestException", [Server.Http]),
+    ];
+
+    /// <summary>True for an exception, by its simple name, that only the clients of some servers throw.</summary>
+    public static bool IsOfSomeServers(string exception) => ThrowersOf(exception) is not null;
+
+    /// <summary>True where it is known that the client of that server does not throw it.</summary>
+    public static bool IsOfOtherServer(string exception, string server) =>
+        ThrowersOf(exception)?.All(s => s.Name != server) == true && Array.Exists(Exceptions, e => e.Servers[0].Name == server);
+
+    private static Server[]? ThrowersOf(string exception) => Array.Find(Exceptions, e => exception.StartsWith(e.Start, StringComparison.Ordinal)).Servers;
+
     /// <summary>Simple names of the types through which code asks what a member of a library connects to.</summary>
     /// <param name="server">The server.</param>
     /// <param name="member">The method or type that makes the client, by its simple name.</param>

@@ -11,8 +11,9 @@ internal static class PassingCalls
 
     /// <summary>Members of clients that give what is at hand: neither they nor what they give ask the server.</summary>
     public static HashSet<string> AtHand { get; } = Words("""
-        Entry Local ChangeTracker Model Entries ToString GetType Equals GetHashCode
-        Store Insert DeleteWhere Append StartStream Clear ClearChangeTracker Detach
+        Entry Local ChangeTracker Model Entries ToString GetType Equals GetHashCode Wait GetAwaiter GetResult
+        Store Insert DeleteWhere Append StartStream Clear ClearChangeTracker Detach IsSignedIn GetUserId GetUserName
+        GetExternalAuthenticationSchemesAsync ConfigureExternalAuthenticationProperties
         """);
 
     /// <summary>Members of clients that prepare a call: without the server they answer all the same, and what they give asks it.</summary>
@@ -46,7 +47,7 @@ internal static class PassingCalls
     /// <summary>Interfaces of what runs around each message or request.</summary>
     public static string[] Around { get; } =
     [
-        Behaviour, "IMiddleware", "IRequestPreProcessor", "IRequestPostProcessor", "ActionFilterAttribute", "ResultFilterAttribute",
+        Behaviour, "IMiddleware", "IRequestPreProcessor", "IRequestPostProcessor", "DelegatingHandler", "ActionFilterAttribute", "ResultFilterAttribute",
         .. from kind in new[] { "Authorization", "Resource", "Action", "Page", "Result" } from form in new[] { "I", "IAsync" } select form + kind + "Filter",
     ];
 

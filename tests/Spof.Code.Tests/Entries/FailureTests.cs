@@ -29,6 +29,16 @@ public sealed class FailureTests
     [InlineData("catch (Exception) { return false; }", " (Unknown)")]
     [InlineData("catch (Exception e) { Tell(e); return s_last; } static void Tell(Exception e) { }", " (Unknown)")]
     [InlineData("catch (Exception e) { return new { Success = false, e.Message }; }", "")]
+    [InlineData("catch { return new { Success = false }; }", "")]
+    [InlineData("catch { return new { IsFresh = false }; }", " (Soft)")]
+    [InlineData("catch { return Results.RedirectToRoute(\"Error\"); }", "")]
+    [InlineData("catch { Console.WriteLine(\"Error\"); return 0; }", " (Soft)")]
+    [InlineData("catch { return HttpStatusCode.ServiceUnavailable; }", "")]
+    [InlineData("catch { Console.WriteLine(); } return Results.Problem();", "")]
+    [InlineData("catch { Console.WriteLine(); } return s_last;", " (Soft)")]
+    [InlineData("catch (RedisConnectionException) { return s_last; }", "")]
+    [InlineData("catch (RedisException) { throw; } catch (DbException) { return s_last; }", " (Soft)")]
+    [InlineData("catch (Exception e) when (e is JsonException) { return s_last; }", "")]
     [InlineData("finally { s_last = null; }", "")]
     public async Task An_error_answer_is_no_substitute(string handler, string level) =>
         Assert.Equal($"GET /ships: Ships{level}\nstart-up:", await WithHandler(handler));
@@ -48,4 +58,27 @@ public sealed class FailureTests
         await Harbour.NeedsAsync(
             "services.AddSingleton(all => { all.GetRequiredService<NpgsqlDataSource>().OpenConnection(); return new Names(); });",
             """app.MapGet("/names", (Names names) => names.All);""", "public class Names { public string[] All => []; }"));
+
+    [Theory]
+    [InlineData("try { return await Both(ships, weather); } catch (HttpRequestException) { return 0; }", "Ships, Weather (Soft)")]
+    [InlineData("try { return await ships.CountAsync(); } catch { return await weather.NowAsync(); }", "Weather (Unknown), Ships (Soft)")]
+    [InlineData("try { return await ships.CountAsync(); } catch (KeyNotFoundException) { return await weather.NowAsync(); }", "Ships, Weather")]
+    [InlineData("return await Unwaited(ships);", "Ships")]
+    [InlineData("return await Safely(() => ships.CountAsync());", "Ships (Soft)")]
+    [InlineData("return await Twice(() => ships.CountAsync());", "Ships")]
+    [InlineData("_ = ships.CountAsync(); return 0;", "Ships (Soft)")]
+    [InlineData("_ = await ships.CountAsync(); return 0;", "Ships")]
+    [InlineData("return await Policy<object>.Handle<Exception>().FallbackAsync(0).ExecuteAsync(() => ships.CountAsync());", "Ships (Unknown)")]
+    public async Task A_handler_counts_for_the_failures_that_come_to_it(string body, string needs) => Assert.Equal(
+        $"GET /ships: {needs}\nstart-up:",
+        await Harbour.NeedsAsync("", """app.MapGet("/ships", Port.AskAsync);""", $$"""
+            public static class Port
+            {
+                public static async Task<object?> AskAsync(NpgsqlDataSource ships, Weather weather) { {{body}} }
+                static async Task<object?> Both(NpgsqlDataSource ships, Weather weather) => (await ships.CountAsync(), await weather.NowAsync());
+                static Task<object?> Unwaited(NpgsqlDataSource ships) { try { return ships.CountAsync(); } catch { return Task.FromResult<object?>(0); } }
+                static async Task<object?> Safely(Func<Task<object?>> ask) { try { return await ask(); } catch { return 0; } }
+                static async Task<object?> Twice(Func<Task<object?>> ask) { try { return await ask(); } catch { Console.WriteLine(); } return await ask(); }
+            }
+            """));
 }

@@ -25,6 +25,15 @@ public class GuardTests
 
         """;
 
+    private const string Crew = """
+        public class Crew : IAuthorizationRequirement;
+        public class CrewCheck(NpgsqlDataSource ships) : AuthorizationHandler<Crew>
+        {
+            protected override Task HandleRequirementAsync(AuthorizationHandlerContext context, Crew requirement) => ships.CountAsync();
+        }
+
+        """;
+
     private const string OwnScheme = ".AddScheme<AuthenticationSchemeOptions, Passes>(Passes.Name, null)";
 
     [Theory]
@@ -143,5 +152,69 @@ public class GuardTests
                 public override Task HandleAsync(CancellationToken cancellation) => Task.CompletedTask;
             }
             public class Wind(Weather weather) : IPreProcessor<EmptyRequest> { public Task PreProcessAsync(IPreProcessorContext<EmptyRequest> context, CancellationToken cancellation) => weather.NowAsync(); }
+            """));
+
+    [Theory]
+    [InlineData("""var docks = app.MapGroup("/"); docks.AddEndpointFilter<Quota>(); docks.MapGet("/docks", () => "all");""")]
+    [InlineData("""var docks = app.MapGet("/docks", () => "all"); docks.AddEndpointFilter(new Quota(null!));""")]
+    [InlineData("""app.MapGet("/docks", () => "all").WithName("docks").WithQuota(); Quotas.WithQuota(app.MapGroup("/other"));""")]
+    [InlineData("""app.MapGroup("/").MapDocks().WithQuota();""")]
+    public async Task A_filter_counts_wherever_it_is_said_on_a_route_or_its_group(string routes) => Assert.Equal(
+        "GET /docks: Ships\nGET /name:\nstart-up:",
+        await Harbour.NeedsAsync("", routes + """app.MapGet("/name", () => "west");""", $$"""
+            public class Quota(NpgsqlDataSource ships) : IEndpointFilter
+            {
+                public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next) => await ships.CountAsync();
+            }
+            public static class Quotas
+            {
+                public static T WithQuota<T>(this T routes) where T : IEndpointConventionBuilder => routes.AddEndpointFilter<Quota>();
+                {{(routes.Contains("MapDocks", StringComparison.Ordinal) ? """public static RouteGroupBuilder MapDocks(this RouteGroupBuilder on) { on.MapGet("/docks", () => "all"); return on; }""" : "")}}
+            }
+            """));
+
+    [Theory]
+    [InlineData("", ".RequireAuthorization(p => p.AddRequirements(new Crew()))", "", " Ships", "")]
+    [InlineData("o.DefaultPolicy = new AuthorizationPolicyBuilder().AddRequirements(new Crew()).Build();", "", "[Authorize]", " Ships", "")]
+    [InlineData("o.FallbackPolicy = new AuthorizationPolicyBuilder().AddRequirements(new Crew()).Build();", "", "[AllowAnonymous]", "", " Ships")]
+    [InlineData("""o.AddPolicy("crew", p => p.RequireAssertion(c => ((NpgsqlDataSource)c.Resource!).CountAsync().IsCompleted));""", """.RequireAuthorization("crew")""", "", " Ships", "")]
+    [InlineData("foreach (var rank in args) { o.AddPolicy(rank, p => p.AddRequirements(new Crew())); }", "", """[Authorize("mate")]""", " Ships (Unknown)", "")]
+    [InlineData("", "", """[Rank("mate")]""", " Ships (Unknown)", "")]
+    public async Task A_requirement_counts_however_its_policy_is_made(string options, string convention, string attribute, string guarded, string other) => Assert.StartsWith(
+        $"GET /Docks/List:{guarded}\nGET /name:{other}\nstart-up:",
+        await Harbour.NeedsAsync($"services.AddAuthorization(o => {{ {options} }});", $"""app.MapControllers(){convention}; app.MapGet("/name", () => "west");""", Crew + $$"""
+            public class RankAttribute(string rank) : AuthorizeAttribute(rank);
+            public class DocksController : Controller { [HttpGet] {{attribute}} public string List() => "all"; }
+            """),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public async Task What_a_library_calls_back_is_on_the_way() => Assert.Equal(
+        """
+        GET /allowed: Ships
+        GET /named: Ships (Unknown)
+        GET /pilots: pilots, tides
+        GET /weather: Weather
+        POST /valid: Weather
+        start-up:
+        """,
+        await Harbour.NeedsAsync("""services.AddHttpClient("pilots", c => c.BaseAddress = new Uri("http://pilots")).AddHttpMessageHandler<Signature>();""",
+            """
+            app.MapGet("/allowed", (IAuthorizationService rights, HttpContext c) => rights.AuthorizeAsync(c.User, null, new Crew()));
+            app.MapGet("/named", (IAuthorizationService rights, HttpContext c) => rights.AuthorizeAsync(c.User, "mate"));
+            app.MapGet("/pilots", (IHttpClientFactory clients) => clients.CreateClient("pilots").GetStringAsync("free"));
+            app.MapGet("/weather", (Weather weather) => weather.NowAsync());
+            app.MapPost("/valid", (Crew crew, IValidator<Crew> rules) => rules.ValidateAsync(crew));
+            """,
+            Crew + """
+            public class Rules : AbstractValidator<Crew> { public Rules(Weather weather) { RuleFor(c => c).MustAsync(async (_, _) => await weather.NowAsync() == "calm"); } }
+            public class Signature(IConnectionMultiplexer tides) : DelegatingHandler
+            {
+                protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellation)
+                {
+                    await tides.GetDatabase().StringGetAsync("token");
+                    return await base.SendAsync(request, cancellation);
+                }
+            }
             """));
 }

@@ -202,4 +202,66 @@ public sealed class RouteTests
     [Fact]
     public async Task Constants_that_are_made_of_each_other_end() => Assert.Equal(
         "GET /{Paths.A}:\nstart-up:", await Harbour.NeedsAsync("", "app.MapGet(Paths.A, () => 1);", "public static class Paths { public static string A => B; public static string B => A; }"));
+
+    [Fact]
+    public async Task An_override_takes_the_route_of_its_base_and_a_controller_needs_no_base() => Assert.Equal(
+        "GET /docks/{id}: Weather\nGET /locks/a:\nGET /locks/b:\nstart-up:",
+        await Harbour.NeedsAsync("", "", """
+            public abstract class Lists(NpgsqlDataSource ships) : ControllerBase { [HttpGet("{id}")] public virtual async Task<object?> One(int id) => await ships.CountAsync(); }
+            [Route("docks")] public class Docks(Weather weather) : Lists(null!) { public override async Task<object?> One(int id) => await weather.NowAsync(); }
+            [ApiController, Route("locks")] public class Locks { [HttpGet, Route("a"), Route("b")] public string All() => "all"; }
+            """));
+
+    [Fact]
+    public async Task Routes_that_are_mapped_on_two_groups_are_on_both() => Assert.Equal(
+        "GET /v1/docks:\nGET /v2/docks:\nGET /v2/locks:\nstart-up:",
+        await Harbour.NeedsAsync("", """app.MapGroup("/v1").MapDocks(); var second = app.MapGroup("/v2"); second.MapDocks(); Locks.Add(second); Cranes.Add(app.MapGroup("/v3"));""", """
+            public static class Docks { public static void MapDocks(this RouteGroupBuilder on) => on.MapGet("/docks", () => "all"); }
+            public static class Locks { public static void Add(RouteGroupBuilder on) => on.MapGet("/locks", () => "all"); }
+            public static class Cranes { public static void Add(RouteGroupBuilder on) { } }
+            """));
+
+    [Fact]
+    public async Task An_action_needs_what_its_view_and_the_layout_ask() => Assert.Equal(
+        """
+        GET /Docks/Count:
+        GET /Docks/List: Ships, Weather
+        GET /Docks/Row: Ships
+        GET /Docks/Rules: Weather
+        start-up:
+        class _Tide: tides
+        """,
+        await Harbour.NeedsAsync("", "",
+            """
+            public class DocksController : Controller
+            {
+                [HttpGet] public object List() => View(); [HttpGet] public object Row() => PartialView("List"); [HttpGet] public object Rules() => View(); [HttpGet] public int Count() => 3;
+            }
+            """,
+            ("Views/Docks/List.cshtml", "@inject NpgsqlDataSource Ships\n@{ var count = await Ships.CountAsync(); }"),
+            ("Views/Shared/_Layout.cshtml", "@inject Weather Weather\n<p>@(await Weather.NowAsync())</p>"),
+            ("Views/Shared/_Tide.cshtml", "@inject IConnectionMultiplexer Tides\n<p>@Tides.GetDatabase().StringGet(\"now\")</p>")));
+
+    [Theory]
+    [InlineData("""$"/hook/{settings["Key"] ?? "Zk81xQ93LmPa77vTw2"}" """, "/hook/{…}")]
+    [InlineData("""string.Format("/hook/{0}", "Zk81xQ93LmPa77vTw2")""", "/{…}")]
+    [InlineData(""" "/hook/Zk81xQ93LmPa77vTw2-{id}" """, "/hook/***{id}")]
+    [InlineData(""" "/hook/{key=Zk81xQ93LmPa77vTw2}" """, "/hook/{key}")]
+    [InlineData(""" "/hook/{id?}/Zk81xQ93LmPa77vTw2" """, "/hook/{id?}/***")]
+    [InlineData(""" "/hook?key=Zk81xQ93LmPa77vTw2" """, "/hook")]
+    [InlineData(""" "/files/{name}.{kind?}" """, "/files/{name}.{kind?}")]
+    public async Task A_secret_beside_a_parameter_is_not_shown(string path, string shown) => Assert.Equal(
+        $"POST {shown}:\nstart-up:", await Harbour.NeedsAsync("", $"app.MapPost({path}, () => 0);"));
+
+    [Fact]
+    public async Task A_text_that_holds_itself_many_times_ends() => Assert.StartsWith(
+        "GET /{Path}",
+        await Harbour.NeedsAsync("", "app.MapGet(Texts.Path, () => 0);", $$"""public static class Texts { public static string Path = $"{{string.Concat(Enumerable.Repeat("{Path}", 9))}}"; }"""),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public async Task A_context_is_known_although_a_call_beside_its_connection_is_not() => Assert.Equal(
+        "POST /save: crews\nstart-up:",
+        await Harbour.NeedsAsync("""services.AddDbContext<Crews>(o => o.UseNpgsql("Host=crews").UseSnakeCaseNamingConvention());""",
+            """app.MapPost("/save", (Crews crews) => crews.SaveChangesAsync());""", "public class Crews(DbContextOptions<Crews> options) : DbContext(options);"));
 }

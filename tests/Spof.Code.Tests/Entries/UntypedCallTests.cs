@@ -18,6 +18,7 @@ public class UntypedCallTests
     [InlineData("foreach (var pair in all.ByName.Values.Zip(all.ByName.Keys)) { await pair.First?.HandleAsync(new Arrival()); }", "Ships (Unknown)")]
     [InlineData("dynamic handler = all.Last(), message = all.Last(); await handler.HandleAsync(message);", "Ships (Unknown), Weather (Unknown)")]
     [InlineData("await (Task)Type.GetType(name).GetMethod(nameof(IHandler.HandleAsync)).Invoke(all.Last(), [null]);", "Ships (Unknown), Weather (Unknown)")]
+    [InlineData("typeof(IHandler).GetMethods().Single(m => m.Name == \"HandleAsync\").Invoke(all.Last(), [null]);", "Ships (Unknown), Weather (Unknown)")]
     [InlineData("dynamic handler = all.Last(); await handler.HandleAsync(new Arrival(), name);", "")]
     [InlineData("var ofLibrary = c.Features.First(); await ofLibrary.Value.HandleAsync(new Arrival());", "")]
     public async Task A_call_on_an_object_of_an_unknown_class_may_run_each_method_that_fits(string body, string needs) => Assert.Equal(

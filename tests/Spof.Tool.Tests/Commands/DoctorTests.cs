@@ -73,6 +73,17 @@ public sealed class DoctorTests : IDisposable
     }
 
     [Fact]
+    public async Task What_lowers_the_coverage_is_listed()
+    {
+        var sample = Repository.Sample("ResilientShop");
+        var (_, screen, _) = await Shop.RunAsync("scan", sample);
+        var (_, text, _) = await Shop.RunAsync("doctor", "--path", sample);
+
+        Assert.Contains("What is not known: spof doctor", screen, StringComparison.Ordinal);
+        Assert.Contains("1 that decide something are unknown\n       - whether 'orders POST /orders' needs 'shop-queue': its failure is told on", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Programs_get_the_same_checks()
     {
         using var document = JsonDocument.Parse((await DoctorAsync("--format", "json")).Out);

@@ -44,6 +44,14 @@ public sealed class RoutesTests : IDisposable
     }
 
     [Fact]
+    public async Task A_route_whose_code_was_not_found_may_need_anything()
+    {
+        _shop.Write("src/Program.cs", """var app = WebApplication.Create(args); app.MapGet("/bills", Elsewhere.Bills); app.Run();""");
+
+        Assert.Contains("GET /bills  perhaps needs anything: the code that answers was not found", (await RoutesAsync()).Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_scan_that_leaves_routes_out_for_a_measurement_says_so()
     {
         var (_, without, _) = await Shop.RunAsync(["scan", _shop.Folder, "--format", "json", "--no-routes"]);

@@ -36,6 +36,14 @@ public sealed class SampleTests
     }
 
     [Fact]
+    public async Task Many_routes_of_one_entry_point_are_told_by_the_shortest()
+    {
+        var (_, screen, _) = await Commands.Shop.RunAsync("scan", Repository.Sample("ResilientShop"));
+
+        Assert.Contains("\n  home GET /carts/{id} +2 ", screen, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task ResilientShop_has_none_at_instance_third_party_host_and_zone_level()
     {
         var findings = (await Scanned.SampleAsync("ResilientShop")).Findings.Where(f => f.TargetRole == TargetRole.Judged);
