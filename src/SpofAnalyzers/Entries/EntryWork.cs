@@ -102,7 +102,7 @@ internal sealed class EntryWork(ProgramCode code)
 
         var owner = handler is MemberAccessExpressionSyntax { Expression: var target }
             ? code.Expressions.Named(target, frame) ?? code.Expressions.TypeOf(target, frame) : frame.This ?? frame.Owner;
-        foreach (var type in owner?.Declared is null ? [] : owner.Declared.IsInterface ? ClassesFor(owner) : owner.Alone)
+        foreach (var type in owner?.Declared is null ? [] : owner.Declared.IsInterface ? [.. ClassesFor(owner)] : owner.Alone)
         {
             if (code.Hierarchy.Members(type, name) is [(MethodDeclarationSyntax method, var of), ..])
             {

@@ -63,7 +63,7 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
     /// <summary>The types of ours whose members a file may name alone, by <c>using static</c>.</summary>
     public CodeType[] ImportedBy(SyntaxTree file) => _statics.TryGetValue(file, out var known) ? known : _statics[file] =
     [
-        .. Usings(file, isGlobal: false).Concat(_everywhere.Value).SelectMany(name => types.Named(name.Substring(name.LastIndexOf('.') + 1)).Where(t => t.FullName == name)).Select(Open),
+        .. ImportsOf(file).Concat(_everywhere.Value).SelectMany(name => types.Named(name.Substring(name.LastIndexOf('.') + 1)).Where(t => t.FullName == name)).Select(Open),
     ];
 
     /// <summary>The declaration that a name means at a place; null for the type of a library, and for what is no type.</summary>
@@ -134,15 +134,9 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
             : inSight ?? imported ?? (count == 1 && types.Named(only!.Namespace.Substring(only.Namespace.LastIndexOf('.') + 1)).Count > 0 ? only : null);
     }
 
-    private bool IsImported(string space, SyntaxTree tree)
-    {
-        if (!_imports.TryGetValue(tree, out var imports))
-        {
-            _imports.Add(tree, imports = Usings(tree, isGlobal: false));
-        }
+    private bool IsImported(string space, SyntaxTree tree) => ImportsOf(tree).Contains(space) || _everywhere.Value.Contains(space);
 
-        return imports.Contains(space) || _everywhere.Value.Contains(space);
-    }
+    private List<string> ImportsOf(SyntaxTree tree) => _imports.TryGetValue(tree, out var known) ? known : _imports[tree] = Usings(tree, isGlobal: false);
 
     /// <summary>They stand before all others.</summary>
     private static bool HasGlobalUsings(SyntaxTree tree) => tree.GetRoot() is CompilationUnitSyntax { Usings: [var first, ..] } && first.GlobalKeyword.IsKind(SyntaxKind.GlobalKeyword);
