@@ -12,6 +12,7 @@ internal sealed class ControllerRoutes(ProgramCode code, EntryWork work, RouteGu
             ["HttpOptions"] = "OPTIONS",
     };
 
+    /// <summary>The first maps the actions that have templates.</summary>
     private static readonly string[] Mappings = ["MapControllers", "MapControllerRoute", "MapDefaultControllerRoute", "MapAreaControllerRoute"];
 
     private readonly MvcFilters _filters = new(code, work, MvcFilters.OfActions);
@@ -26,9 +27,8 @@ internal sealed class ControllerRoutes(ProgramCode code, EntryWork work, RouteGu
         from type in code.Hierarchy.ClassesBelowLibrary(Bases).Union(Array.FindAll(code.Declared.All, IsMarked).Select(code.Types.Open))
         where type.Arguments.Length == 0
         from action in ActionsOf(type)
-        let all = WorkOf(type, action)
         from route in RoutesOf(type, action)
-        select new Entry(EntryForm.Route, route.Name, action.Method, all) { IsPathGuessed = route.IsConventional && HasOwnConvention };
+        select new Entry(EntryForm.Route, route.Name, action.Method, WorkOf(type, action, route.IsConventional ? Mappings : [Mappings[0]])) { IsPathGuessed = route.IsConventional && HasOwnConvention };
 
     private static bool IsMarked(DeclaredType type) => type.Parts[0].AttributeLists.Count > 0 && !type.IsAbstract && type.Attributes.Any(a => Attributes.NameOf(a) is "ApiController" or Suffix);
 
@@ -42,7 +42,7 @@ internal sealed class ControllerRoutes(ProgramCode code, EntryWork work, RouteGu
             foreach (var method in owner.Declared!.Methods.Where(m => m.Modifiers.Any(SyntaxKind.PublicKeyword) && !m.Modifiers.Any(SyntaxKind.StaticKeyword)))
             {
                 var attributes = Attributes.In(method.AttributeLists);
-                var over = actions.FindIndex(0, nearer, a => a.Method.Modifiers.Any(SyntaxKind.OverrideKeyword) && a.Method.Identifier.ValueText == method.Identifier.ValueText
+                var over = !method.Modifiers.Any(m => m.ValueText is "virtual" or "abstract" or "override") ? -1 : actions.FindIndex(0, nearer, a => a.Method.Modifiers.Any(SyntaxKind.OverrideKeyword) && a.Method.Identifier.ValueText == method.Identifier.ValueText
                     && a.Method.ParameterList.Parameters.Count == method.ParameterList.Parameters.Count);
                 if (over < 0)
                 {
@@ -60,9 +60,9 @@ internal sealed class ControllerRoutes(ProgramCode code, EntryWork work, RouteGu
 
     private static bool SaysRoute(AttributeSyntax attribute) => Attributes.NameOf(attribute) is var name && (name == "Route" || Verbs.ContainsKey(name));
 
-    private Work[] WorkOf(CodeType type, ControllerAction action) =>
+    private Work[] WorkOf(CodeType type, ControllerAction action, string[] mappings) =>
     [
-        .. work.OfMethod(type, action.Method, action.Owner), .. _filters.Around(type, action.Attributes), .. guards.BeforeMethod(type, action.Attributes, Mappings),
+        .. work.OfMethod(type, action.Method, action.Owner), .. _filters.Around(type, action.Attributes), .. guards.BeforeMethod(type, action.Attributes, mappings),
         .. _views.ShownBy(action.Method, RouteText.WithoutEnd(type.Name, Suffix), AreaOf(type)),
     ];
 

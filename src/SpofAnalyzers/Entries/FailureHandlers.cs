@@ -60,8 +60,8 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame, string? ser
                     && attempt.Catches.FirstOrDefault(Takes) is { } handler:
                     return After(attempt, handler);
                 case AssignmentExpressionSyntax { Left: IdentifierNameSyntax { Identifier.ValueText: "_" }, Right: InvocationExpressionSyntax started }
-                    when TreeNames.NameOf(started) is { } name && (name == "Run" || IsAsync(name)) && !IsWorker(frame, code):
-                    return (Need.Soft, "nobody waits for it");
+                    when RunsUnwaited(node, started) && !IsWorker(frame, code):
+                    return (Need.Unknown, "nobody waits for it, and nothing that was read tells whether the work is done without it");
                 case AnonymousFunctionExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax taker } function } when !isHanded
                     && InTaker(function, taker) is { Need: not Need.Hard } taken:
                     return taken;
@@ -73,10 +73,15 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame, string? ser
             : (Need.Hard, null);
     }
 
-    private static bool IsAsync(string method) => method.EndsWith("Async", StringComparison.Ordinal);
+    private static bool IsAsync(InvocationExpressionSyntax call) => TreeNames.NameOf(call)?.EndsWith("Async", StringComparison.Ordinal) == true;
+
+    /// <summary>True for a task that is started, and for the functions that it is given; its other arguments come before.</summary>
+    private static bool RunsUnwaited(SyntaxNode node, InvocationExpressionSyntax started) =>
+        (IsAsync(started) || started.Expression.ToString() == "Task.Run") && (node == started || started.Contains(node.FirstAncestorOrSelf<AnonymousFunctionExpressionSyntax>()));
 
     /// <summary>True for a task that is returned as it is: its failure comes when the handlers are left.</summary>
-    private static bool FailsLater(SyntaxNode node) => node is InvocationExpressionSyntax { Parent: ReturnStatementSyntax } call && IsAsync(TreeNames.NameOf(call) ?? "");
+    private bool FailsLater(SyntaxNode node) => node is InvocationExpressionSyntax { Parent: ReturnStatementSyntax } call
+        && (IsAsync(call) || (frame.Code is MethodDeclarationSyntax method && !method.Modifiers.Any(SyntaxKind.AsyncKeyword) && TreeNames.NameOf(method.ReturnType) is "Task" or "ValueTask"));
 
     /// <summary>What follows from the failure of a function where it is called: in a cache, a policy of Polly, or a method of ours.</summary>
     private (Need Need, string? Reason) InTaker(ArgumentSyntax function, InvocationExpressionSyntax taker)
@@ -92,7 +97,8 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame, string? ser
         var at = taker.ArgumentList.Arguments.IndexOf(function) + (ProgramTypes.IsExtension(method) && !ProgramTypes.NamesByItsType(taker.Expression, method) ? 1 : 0);
         var parameter = function.NameColon?.Name.Identifier.ValueText ?? method.ParameterList.Parameters.ElementAtOrDefault(at)?.Identifier.ValueText ?? "";
         var inside = new FailureHandlers(code, body, server);
-        var found = TreeNames.NamesInFile(method.SyntaxTree, code.CancellationToken).Calls(parameter).Where(method.Contains).Select(call => inside.Nearest(call, isHanded: true))
+        var found = method.DescendantNodes().OfType<IdentifierNameSyntax>().Where(use => use.Identifier.ValueText == parameter)
+            .Select(use => use.Parent is InvocationExpressionSyntax call ? inside.Nearest(call, isHanded: true) : (Need: Need.Hard, Reason: null))
             .OrderByDescending(use => use.Need).DefaultIfEmpty((Need.Hard, null)).First();
         AreForSomeServers |= inside.AreForSomeServers;
         return found;

@@ -4,6 +4,7 @@ namespace SpofAnalyzers.Entries;
 internal sealed class HandedFunctions(ProgramCode code)
 {
     private readonly EntryWork _work = new(code);
+    private readonly Dictionary<(SyntaxTree File, CodeType? Owner, string Name), Work> _stored = [];
 
     /// <summary>True for a call of a library whose functions run later, if at all. A result that is mapped takes nothing but its function.</summary>
     public static bool AreKeptBy(InvocationExpressionSyntax call) =>
@@ -24,7 +25,7 @@ internal sealed class HandedFunctions(ProgramCode code)
         : [new(new Work(handler), null, Need.Unknown, "it runs when an event is raised", subscription)];
 
     /// <summary>For the call of a delegate: the functions that its file puts into that field or variable, or into the collection that it is taken from.</summary>
-    public IEnumerable<Link> OfStored(InvocationExpressionSyntax call, Frame frame)
+    public Link[] OfStored(InvocationExpressionSyntax call, Frame frame)
     {
         var start = call.Expression is MemberBindingExpressionSyntax ? call.FirstAncestorOrSelf<ConditionalAccessExpressionSyntax>()! : call.Expression;
         if (start.GetFirstToken().Parent is not IdentifierNameSyntax { Identifier.ValueText: var name } kept || code.Locals.Find(name, kept) is ParameterSyntax)
@@ -32,9 +33,19 @@ internal sealed class HandedFunctions(ProgramCode code)
             return [];
         }
 
-        var declared = frame.Owner is { } owner && code.Locals.Find(name, kept) is null ? code.Hierarchy.Members(owner, name).Select(m => (SyntaxNode)m.Member) : [];
-        return from written in declared.Concat(TreeNames.NamesInFile(call.SyntaxTree, code.CancellationToken).Assignments(name)).Where(n => n is not MethodDeclarationSyntax)
-               from function in written.DescendantNodes(n => n is not AnonymousFunctionExpressionSyntax).OfType<AnonymousFunctionExpressionSyntax>()
-               select new Link(new Work(frame.Inner(function)), null, Need.Unknown, "nothing that was read tells which function is kept there", call);
+        var owner = code.Locals.Find(name, kept) is null ? frame.Owner : null;
+        return [new(_stored.GetOrAdd((call.SyntaxTree, owner, name), StoredIn), null, Need.Unknown, "nothing that was read tells which function is kept there", call)];
     }
+
+    private Work StoredIn((SyntaxTree File, CodeType? Owner, string Name) place) => new(Body: null)
+    {
+        Steps =
+        [
+            .. from written in (place.Owner is null ? [] : code.Hierarchy.Members(place.Owner, place.Name).Select(m => (SyntaxNode)m.Member))
+                   .Concat(TreeNames.NamesInFile(place.File, code.CancellationToken).Assignments(place.Name))
+               where written is not MethodDeclarationSyntax
+               from function in written.DescendantNodes(n => n is not AnonymousFunctionExpressionSyntax).OfType<AnonymousFunctionExpressionSyntax>()
+               select new Link(new Work(_work.FrameOf(function).Inner(function)), null, Need.Hard, null, function),
+        ],
+    };
 }

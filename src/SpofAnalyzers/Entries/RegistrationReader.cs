@@ -25,7 +25,7 @@ internal sealed class RegistrationReader(ProgramTypes program, TypeReader types)
         where registration is not null
         select registration;
 
-    private static bool IsInBranch(SyntaxNode call) =>
+    public static bool IsInBranch(SyntaxNode call) =>
         call.Ancestors().TakeWhile(a => a is not MemberDeclarationSyntax).Any(a => a is IfStatementSyntax or SwitchStatementSyntax);
 
     private IReadOnlyList<InvocationExpressionSyntax> CallsOf(MethodDeclarationSyntax method) => program.CallsNamed(method.Identifier.ValueText);

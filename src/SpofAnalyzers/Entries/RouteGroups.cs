@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Entries;
 /// <summary>The calls that lead to the object that a route is mapped on: <c>app.MapGroup("/api").AddEndpointFilter&lt;QuotaFilter>()</c>.</summary>
 internal static class RouteGroups
 {
-    /// <summary>Calls, variables and parameters on all ways to one object; more than people write.</summary>
+    /// <summary>Calls, variables and parameters on the ways through one caller; more than people write.</summary>
     private const int MaxSteps = 500;
 
     /// <summary>The paths of all groups around a route, outermost first.</summary>
@@ -24,6 +24,7 @@ internal static class RouteGroups
 
     private static void Follow(ExpressionSyntax? target, List<InvocationExpressionSyntax> chain, List<List<InvocationExpressionSyntax>> chains, ProgramCode code, ref int steps)
     {
+        var isInFirstMethod = steps == 0;
         while (target is not null && ++steps < MaxSteps)
         {
             switch (target is IdentifierNameSyntax name ? code.Locals.Find(name.Identifier.ValueText, name) : target)
@@ -38,10 +39,11 @@ internal static class RouteGroups
                 case VariableDeclaratorSyntax variable:
                     target = variable.Initializer?.Value;
                     break;
-                case ParameterSyntax { Parent.Parent: MethodDeclarationSyntax method } parameter when CallersOf(method, code).FindAll(c => !chain.Contains(c)) is [_, ..] callers:
-                    foreach (var caller in callers)
+                case ParameterSyntax { Parent.Parent: MethodDeclarationSyntax method } parameter when CallersOf(method, code) is [var first, ..] callers && !chain.Contains(first):
+                    for (var i = 0; i < callers.Count && (isInFirstMethod || steps < MaxSteps); i++)
                     {
-                        Follow(ArgumentOf(caller, method, parameter), [.. chain, caller], chains, code, ref steps);
+                        steps = isInFirstMethod ? 1 : steps; // One method may be called for each route.
+                        Follow(ArgumentOf(callers[i], method, parameter), [.. chain, callers[i]], chains, code, ref steps);
                     }
 
                     return;
@@ -54,12 +56,12 @@ internal static class RouteGroups
         chains.Add(chain);
     }
 
-    /// <summary>None where several calls may mean other methods of that name.</summary>
+    /// <summary>Other than itself; none where several calls may mean other methods of that name.</summary>
     private static List<InvocationExpressionSyntax> CallersOf(MethodDeclarationSyntax method, ProgramCode code)
     {
         var named = code.Declared.CallsNamed(method.Identifier.ValueText);
-        return named.Count == 1 || (code.Declared.ExtensionsNamed(method.Identifier.ValueText) is [var only] && only == method) ? [.. named]
-            : [.. named.Where(call => ProgramTypes.NamesByItsType(call.Expression, method))];
+        var isOnly = named.Count == 1 || (code.Declared.ExtensionsNamed(method.Identifier.ValueText) is [var only] && only == method);
+        return [.. named.Where(call => !(call.SyntaxTree == method.SyntaxTree && method.Span.Contains(call.Span)) && (isOnly || ProgramTypes.NamesByItsType(call.Expression, method)))];
     }
 
     private static ExpressionSyntax? ArgumentOf(InvocationExpressionSyntax call, MethodDeclarationSyntax method, ParameterSyntax parameter)

@@ -10,21 +10,25 @@ internal sealed class RouteGuards(ProgramCode code, EntryWork work, Authorizatio
 
     private ILookup<Identity, InvocationExpressionSyntax>? _said;
 
-    /// <summary>The conventions by the call that maps what they are said on, however many variables and methods lie between the two.</summary>
+    /// <summary>The conventions by the calls that map what they are said on, however many variables and methods lie between the two.</summary>
     private ILookup<Identity, InvocationExpressionSyntax> Said => _said ??=
         (from convention in Conventions.SelectMany(code.Declared.CallsNamed)
-         where convention.Expression is MemberAccessExpressionSyntax
+         where convention.Expression is MemberAccessExpressionSyntax && new Reachability(code, work.FrameOf(convention)).MayRun(convention)
+         where TreeNames.NameOf(convention) != Anonymous || !RegistrationReader.IsInBranch(convention)
          from chain in RouteGroups.ChainsTo(((MemberAccessExpressionSyntax)convention.Expression).Expression, code)
-         let mapping = chain.Find(call => TreeNames.NameOf(call)!.StartsWith("Map", StringComparison.Ordinal))
-         where mapping is not null
-         select (mapping, convention)).ToLookup(s => (Identity)s.mapping, s => s.convention);
+         from subject in SubjectsAmong(chain.FindAll(call => TreeNames.NameOf(call)!.StartsWith("Map", StringComparison.Ordinal))).Prepend(convention)
+         select (subject, convention)).Distinct().ToLookup(s => (Identity)s.subject, s => s.convention);
+
+    /// <summary>The nearest, and methods of ours that hand their group on to it.</summary>
+    private IEnumerable<InvocationExpressionSyntax> SubjectsAmong(List<InvocationExpressionSyntax> mappings) =>
+        mappings.Take(1).Union(mappings.TakeWhile(call => code.Declared.ExtensionsNamed(TreeNames.NameOf(call)!).Count > 0));
 
     /// <summary>What stands before a mapped route.</summary>
     /// <param name="mapping">The call.</param>
     /// <param name="groups">The calls that lead to what it is made on.</param>
     /// <param name="handler">Its code; null where that was not found.</param>
     public Work[] BeforeMapping(InvocationExpressionSyntax mapping, List<InvocationExpressionSyntax> groups, SyntaxNode? handler) => Before(
-        Said.Count == 0 ? [] : [.. groups.Append(mapping).SelectMany(call => Said[call])],
+        Said.Count == 0 ? [] : [.. groups.Append(mapping).SelectMany(call => Said[call]).Distinct()],
         Attributes.In((handler as LambdaExpressionSyntax)?.AttributeLists ?? (handler as MemberDeclarationSyntax)?.AttributeLists ?? (handler as StatementSyntax)?.AttributeLists ?? default));
 
     /// <summary>What stands before a method of a class: an action, the handler of a page, a method of gRPC or of a hub.</summary>

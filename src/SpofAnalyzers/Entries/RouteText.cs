@@ -19,7 +19,8 @@ internal static class RouteText
 
     /// <summary>What stands for a value that is not known: its name, or the key of its setting. Other texts in it may be secrets.</summary>
     public static string HoleFor(ExpressionSyntax value) =>
-        value.DescendantTokens().Any(t => t.Parent is InterpolatedStringTextSyntax or LiteralExpressionSyntax { Parent.Parent: not BracketedArgumentListSyntax }) ? "{…}" : "{" + value + "}";
+        value.DescendantTokens().Where(t => t.Parent is InterpolatedStringTextSyntax or LiteralExpressionSyntax)
+            .All(text => text.Parent!.Parent!.Parent is BracketedArgumentListSyntax && text.ValueText.Split(':').All(PathText.IsName)) ? "{" + value + "}" : "{…}";
 
     private static string? TextOf(ExpressionSyntax expression, Frame frame, ProgramCode code, ref int left)
     {
@@ -84,17 +85,22 @@ internal static class RouteText
 
     private static string SegmentToShow(string segment)
     {
-        var (open, close) = (segment.IndexOf('{'), segment.LastIndexOf('}'));
+        var open = segment.IndexOf('{');
         if (open < 0)
         {
             return PathText.PathOfUrl("/" + segment).Substring(1);
         }
 
-        var cut = segment.IndexOfAny(['(', '='], open);
-        return SegmentToShow(segment.Substring(0, open))
-            + (cut >= 0 ? segment.Substring(open, cut - open) + "}"
-                : close < open ? segment.Substring(open)
-                : string.Concat(segment.Substring(open).Split('}').Select(part => part.IndexOf('{') is >= 0 and var at ? SegmentToShow(part.Substring(0, at)) + part.Substring(at) + "}" : SegmentToShow(part))));
+        // Behind brackets and defaults, where a parameter ends is not known.
+        var (shown, at) = (new StringBuilder(), 0);
+        for (; open >= 0; open = segment.IndexOf('{', at))
+        {
+            var end = segment.IndexOfAny(['}', '(', '='], open);
+            shown.Append(SegmentToShow(segment.Substring(at, open - at))).Append(segment, open, end < 0 ? 1 : end - open).Append('}');
+            at = end >= 0 && segment[end] == '}' ? end + 1 : segment.Length;
+        }
+
+        return shown.Append(SegmentToShow(segment.Substring(at))).ToString();
     }
 
     private static string? OfMember(CodeType type, string name, ProgramCode code, ref int left)

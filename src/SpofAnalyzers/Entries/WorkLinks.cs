@@ -154,24 +154,29 @@ internal sealed class WorkLinks(ProgramCode code)
 
         if (PassingCalls.Providers.Contains(name) || target.Receiver?.Name == "Func")
         {
-            return [.. code.Expressions.TypeOf(call, frame) is { } service ? [new Link(new Work(null, service, frame.Owner), null, Need.Hard, null, call)] : Array.Empty<Link>(), .. _functions.OfStored(call, frame)];
+            Link[] made = code.Expressions.TypeOf(call, frame) is { } service ? [new Link(new Work(null, service, frame.Owner), null, Need.Hard, null, call)] : [];
+            return target.Receiver?.Name == "Func" ? [.. made, .. _functions.OfStored(call, frame)] : made;
         }
 
         if (target.Receiver is { Client: { } client } receiving)
         {
             return ClientTypes.IsSpared(receiving.Name, name) ? Array.ConvertAll(Asked(client, call), l => l with { Need = Need.Soft, Reason = "the library answers without it, only later" })
-                : PassingCalls.Quiet.Contains(name) || PassingCalls.AtHand.Contains(name) || code.Clients.ConnectsLater(call) ? [] : _callbacks.WithHandlers(Asked(client, call));
+                : AsksNobody(name, receiving) || code.Clients.ConnectsLater(call) ? [] : _callbacks.WithHandlers(Asked(client, call));
         }
 
         return target.Receiver is { } receiver && PassingCalls.Mediators.Contains(receiver.Name) ? [.. _messages.Read(call, frame)]
             : target.Receiver is { Declared: null } library && _callbacks.OfCall(library, call, frame) is { } back ? back
-            : target.Receiver?.Name is "Action" or "EventHandler" ? [.. _functions.OfStored(call, frame)]
+            : target.Receiver?.Name is "Action" or "EventHandler" ? _functions.OfStored(call, frame)
             : name is "GetMethod" or "GetMethods" ? _untyped.ByReflection(call, frame)
             : StartOf(call) is { } start && !PassingCalls.AtHand.Contains(name) && ClientsBehind(start, frame) is { Length: > 0 } behind && !FollowsAnswer(call, frame)
                 ? LinksTo(behind, Need.Unknown, "nothing that was read tells whether this call asks it", call)
             : target.Receiver is null ? _untyped.OnValue(call, name, frame)
             : [];
     }
+
+    /// <summary>The methods of a client of gRPC are those of its service, whatever they are called.</summary>
+    private bool AsksNobody(string method, CodeType client) => (PassingCalls.Quiet.Contains(method) || PassingCalls.AtHand.Contains(method))
+        && !(code.Clients.Find(client.Client!) is { } asked && asked.Server == Server.Grpc.Name && asked.TypeNames.Contains(client.Name));
 
     private static Link[] Into(CallTarget target, InvocationExpressionSyntax call) => Array.ConvertAll(target.Bodies, b =>
         new Link(new Work(b.Body), null, target.IsOpen ? Need.Unknown : Need.Hard, target.IsOpen ? "nothing that was read tells which class does it" : null, call) { When = b.When });

@@ -66,7 +66,9 @@ public sealed class FailureTests
     [InlineData("return await Unwaited(ships);", "Ships")]
     [InlineData("return await Safely(() => ships.CountAsync());", "Ships (Soft)")]
     [InlineData("return await Twice(() => ships.CountAsync());", "Ships")]
-    [InlineData("_ = ships.CountAsync(); return 0;", "Ships (Soft)")]
+    [InlineData("_ = ships.CountAsync(); return 0;", "Ships (Unknown)")]
+    [InlineData("return await Again(() => ships.CountAsync(), 3);", "Ships")]
+    [InlineData("_ = Console.Out.WriteLineAsync(await weather.NowAsync()); return 0;", "Weather")]
     [InlineData("_ = await ships.CountAsync(); return 0;", "Ships")]
     [InlineData("return await Policy<object>.Handle<Exception>().FallbackAsync(0).ExecuteAsync(() => ships.CountAsync());", "Ships (Unknown)")]
     public async Task A_handler_counts_for_the_failures_that_come_to_it(string body, string needs) => Assert.Equal(
@@ -78,6 +80,7 @@ public sealed class FailureTests
                 static async Task<object?> Both(NpgsqlDataSource ships, Weather weather) => (await ships.CountAsync(), await weather.NowAsync());
                 static Task<object?> Unwaited(NpgsqlDataSource ships) { try { return ships.CountAsync(); } catch { return Task.FromResult<object?>(0); } }
                 static async Task<object?> Safely(Func<Task<object?>> ask) { try { return await ask(); } catch { return 0; } }
+                static async Task<object?> Again(Func<Task<object?>> ask, int left) { try { return await ask(); } catch when (left > 0) { return await Again(ask, left - 1); } }
                 static async Task<object?> Twice(Func<Task<object?>> ask) { try { return await ask(); } catch { Console.WriteLine(); } return await ask(); }
             }
             """));

@@ -158,6 +158,7 @@ public class GuardTests
     [InlineData("""var docks = app.MapGroup("/"); docks.AddEndpointFilter<Quota>(); docks.MapGet("/docks", () => "all");""")]
     [InlineData("""var docks = app.MapGet("/docks", () => "all"); docks.AddEndpointFilter(new Quota(null!));""")]
     [InlineData("""app.MapGet("/docks", () => "all").WithName("docks").WithQuota(); Quotas.WithQuota(app.MapGroup("/other"));""")]
+    [InlineData("""var docks = app.NewVersionedApi().AddEndpointFilter<Quota>(); docks.MapGet("/docks", () => "all");""")]
     [InlineData("""app.MapGroup("/").MapDocks().WithQuota();""")]
     public async Task A_filter_counts_wherever_it_is_said_on_a_route_or_its_group(string routes) => Assert.Equal(
         "GET /docks: Ships\nGET /name:\nstart-up:",
@@ -173,12 +174,19 @@ public class GuardTests
             }
             """));
 
+    [Fact]
+    public async Task A_method_that_guards_many_routes_guards_the_last_too() => Assert.Equal(300,
+        (await Harbour.NeedsAsync("", string.Concat(Enumerable.Range(0, 300).Select(i => $"""app.MapGet("/docks/{i}", () => 0).ForCrew();""")),
+            Crew + "public static class Rights { public static void ForCrew(this RouteHandlerBuilder route) => route.RequireAuthorization(p => p.AddRequirements(new Crew())); }"))
+        .Split('\n').Count(line => line.EndsWith(": Ships", StringComparison.Ordinal)));
+
     [Theory]
     [InlineData("", ".RequireAuthorization(p => p.AddRequirements(new Crew()))", "", " Ships", "")]
     [InlineData("o.DefaultPolicy = new AuthorizationPolicyBuilder().AddRequirements(new Crew()).Build();", "", "[Authorize]", " Ships", "")]
     [InlineData("o.FallbackPolicy = new AuthorizationPolicyBuilder().AddRequirements(new Crew()).Build();", "", "[AllowAnonymous]", "", " Ships")]
     [InlineData("""o.AddPolicy("crew", p => p.RequireAssertion(c => ((NpgsqlDataSource)c.Resource!).CountAsync().IsCompleted));""", """.RequireAuthorization("crew")""", "", " Ships", "")]
     [InlineData("foreach (var rank in args) { o.AddPolicy(rank, p => p.AddRequirements(new Crew())); }", "", """[Authorize("mate")]""", " Ships (Unknown)", "")]
+    [InlineData("", "; if (args.Length > 0) app.MapControllers().AllowAnonymous()", """[Rank("mate")]""", " Ships (Unknown)", "")]
     [InlineData("", "", """[Rank("mate")]""", " Ships (Unknown)", "")]
     public async Task A_requirement_counts_however_its_policy_is_made(string options, string convention, string attribute, string guarded, string other) => Assert.StartsWith(
         $"GET /Docks/List:{guarded}\nGET /name:{other}\nstart-up:",

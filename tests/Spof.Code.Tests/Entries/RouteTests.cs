@@ -205,9 +205,13 @@ public sealed class RouteTests
 
     [Fact]
     public async Task An_override_takes_the_route_of_its_base_and_a_controller_needs_no_base() => Assert.Equal(
-        "GET /docks/{id}: Weather\nGET /locks/a:\nGET /locks/b:\nstart-up:",
+        "GET /docks/called/{name}:\nGET /docks/{id}: Weather\nGET /locks/a:\nGET /locks/b:\nstart-up:",
         await Harbour.NeedsAsync("", "", """
-            public abstract class Lists(NpgsqlDataSource ships) : ControllerBase { [HttpGet("{id}")] public virtual async Task<object?> One(int id) => await ships.CountAsync(); }
+            public abstract class Lists(NpgsqlDataSource ships) : ControllerBase
+            {
+                [HttpGet("{id}")] public virtual async Task<object?> One(int id) => await ships.CountAsync();
+                [HttpGet("called/{name}")] public string One(string name) => name;
+            }
             [Route("docks")] public class Docks(Weather weather) : Lists(null!) { public override async Task<object?> One(int id) => await weather.NowAsync(); }
             [ApiController, Route("locks")] public class Locks { [HttpGet, Route("a"), Route("b")] public string All() => "all"; }
             """));
@@ -249,6 +253,8 @@ public sealed class RouteTests
     [InlineData(""" "/hook/{key=Zk81xQ93LmPa77vTw2}" """, "/hook/{key}")]
     [InlineData(""" "/hook/{id?}/Zk81xQ93LmPa77vTw2" """, "/hook/{id?}/***")]
     [InlineData(""" "/hook?key=Zk81xQ93LmPa77vTw2" """, "/hook")]
+    [InlineData(""" "/hook/{id}-Zk81xQ93LmPa77vTw2-{v=1}" """, "/hook/{id}***{v}")]
+    [InlineData("""settings["Zk81xQ93LmPa77vTw2"]""", "/{…}")]
     [InlineData(""" "/files/{name}.{kind?}" """, "/files/{name}.{kind?}")]
     public async Task A_secret_beside_a_parameter_is_not_shown(string path, string shown) => Assert.Equal(
         $"POST {shown}:\nstart-up:", await Harbour.NeedsAsync("", $"app.MapPost({path}, () => 0);"));
