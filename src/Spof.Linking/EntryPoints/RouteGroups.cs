@@ -86,7 +86,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             _groups[program.Id] = groups;
             TakeApart(program, asked, groups, []);
         }
-        else if ((work.Length > 0 && asked.Length > 0) || (groups is [var all] && all.Needs.Any(n => n.Route is not null)))
+        else if ((work.Length > 0 && asked.Length > 0) || (groups is [var all] && all.Needs.Any(IsOfOneRoute)))
         {
             // Its routes stay one entry point, and its work does not stop with what they alone need, nor they with other routes of what they call.
             TakeApart(program, asked, [], groups is [var only] ? only.Needs : asked.Select(d => d with { Phase = Phase.Request }));
@@ -97,6 +97,10 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             AddWork(program, group, Array.FindAll(work, e => group.Routes.Contains(e.Name)));
         }
     }
+
+    /// <summary>True for the need of a route in another repository, or of a group of routes in this one.</summary>
+    private bool IsOfOneRoute(Dependency need) =>
+        need.Route is not null || (need.Targets is [var only] && graph.Find(only)?.PartOf is not null && !only.EndsWith(AnyRoute, StringComparison.Ordinal));
 
     private void AddWork(Component program, RouteGroup group, ProgramEntry[] entries)
     {
@@ -218,7 +222,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
     private static Dependency NeedOf(EntryNeed need, Dependency edge)
     {
         // Of several that stand in for each other, each is asked in vain first.
-        var strength = edge.Code.Length > 1 ? edge.Strength : Weaker(edge.Strength, EntryNeeds.StrengthOf(need.Level));
+        var strength = edge.Code.Length > 1 || (edge.IsStated && need.Level == NeedLevel.Unknown) ? edge.Strength : Weaker(edge.Strength, EntryNeeds.StrengthOf(need.Level));
         return edge with
         {
             Strength = strength,

@@ -55,7 +55,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             {
                 var meant = from.Contains(d.From) ? d.Targets.Where(to.Contains).ToArray() : [];
                 found.UnionWith(meant.Select(t => (d.From, t)));
-                return meant.Length > 0 ? d with { Strength = strength, Evidence = d.Evidence.Add(evidence), Unknowns = [] } : d;
+                return meant.Length > 0 ? d with { Strength = strength, IsStated = true, Evidence = d.Evidence.Add(evidence), Unknowns = [] } : d;
             });
             foreach (var missing in from.SelectMany(_ => to, (f, t) => (From: f, To: t)).Where(pair => !found.Contains(pair)))
             {

@@ -160,6 +160,10 @@ public sealed record Dependency
     [JsonIgnore]
     public bool IsOfOwnEndpoints { get; init; }
 
+    /// <summary>True where the user says its strength, which settles what the code leaves open. For linking alone.</summary>
+    [JsonIgnore]
+    public bool IsStated { get; init; }
+
     /// <summary>
     /// Where the address points when the store has roles: a reader address of a primary/replica store is served by any copy,
     /// a writer address only by the primary. <see cref="Access.Both"/> means the address reaches whatever the store offers.

@@ -167,7 +167,7 @@ public sealed class SystemChecks
         var unknown = _judged.SelectMany(t => t.Unknowns.Concat(DecidingValues.Of(t.Components, t.Dependencies).OfType<Unknown>())).Select(Words.Describe).ToImmutableArray();
         if (!unknown.IsEmpty)
         {
-            yield return new("values", CheckState.Warning, $"{unknown.Length} that decide something are unknown") { Details = unknown, Repair = "state them under 'nodes' and 'links' in spof.yml" };
+            yield return new("values", CheckState.Warning, $"{unknown.Length} that decide something are unknown") { Details = unknown, Repair = "state them under 'nodes' in spof.yml; a need under 'links', from the whole program" };
         }
     }
 

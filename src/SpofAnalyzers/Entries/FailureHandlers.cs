@@ -165,7 +165,7 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame, string? ser
             : inside.OfType<AssignmentExpressionSyntax>().Any() || !(IsWorker(frame, code) || TriesAgain(attempt, handler));
         return !goesOn || (!string.IsNullOrEmpty(exception) && inside.Any(n => HandsOn(n, exception!))) ? (Need.Hard, null)
             : (answers.Length > 0 && Array.TrueForAll(answers, a => a.IsKind(SyntaxKind.FalseLiteralExpression))) || inside.OfType<InvocationExpressionSyntax>().Any(c => TellsOn(c, exception))
-                ? (Need.Unknown, "its failure is told on, and nothing that was read shows what comes of that")
+                ? (Need.Unknown, "a handler reports its failure to other code, and nothing that was read shows what that does")
             : (Need.Soft, "its failure is handled, and the work goes on without it");
     }
 

@@ -80,7 +80,10 @@ public sealed class DoctorTests : IDisposable
         var (_, text, _) = await Shop.RunAsync("doctor", "--path", sample);
 
         Assert.Contains("What is not known: spof doctor", screen, StringComparison.Ordinal);
-        Assert.Contains("1 that decide something are unknown\n       - whether 'orders POST /orders' needs 'shop-queue': its failure is told on", text, StringComparison.Ordinal);
+        Assert.Contains("- whether 'orders POST /orders' needs 'shop-queue': a handler reports", text, StringComparison.Ordinal);
+
+        _shop.Write("stated.yml", "version: 1\nlinks:\n  - { from: \"code:Orders\", to: shop-queue, strength: hard }\n");
+        Assert.DoesNotContain("whether", (await Shop.RunAsync("doctor", "--path", sample, "--config", _shop.Path("stated.yml"))).Out, StringComparison.Ordinal);
     }
 
     [Fact]

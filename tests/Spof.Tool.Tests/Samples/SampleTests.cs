@@ -43,6 +43,17 @@ public sealed class SampleTests
         Assert.Contains("\n  home GET /carts/{id} +2 ", screen, StringComparison.Ordinal);
     }
 
+    /// <summary>The storefront asks <c>GET /orders</c> alone, which needs the database and not the inventory.</summary>
+    [Theory]
+    [InlineData("orders-db", true)]
+    [InlineData("inventory", false)]
+    public async Task A_caller_whose_routes_are_all_alike_misses_only_the_route_that_it_calls(string lost, bool isMissed)
+    {
+        var (_, answer, _) = await Commands.Shop.RunAsync("fail", lost, "--path", Repository.Sample("FragileShop"));
+
+        Assert.Equal(isMissed, answer.Split('\n').Any(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [_, "degraded", "home", ..]));
+    }
+
     [Fact]
     public async Task ResilientShop_has_none_at_instance_third_party_host_and_zone_level()
     {
