@@ -10,9 +10,9 @@ internal sealed class UntypedCalls(ProgramCode code)
     private readonly Dictionary<CodeType, Work?> _fitting = [];
     private ILookup<string, (DeclaredType Owner, MethodDeclarationSyntax Method)>? _methods;
 
-    /// <summary>For a call on a value whose type is not known.</summary>
+    /// <summary>For a call on a value whose type is not known. Inside of a chain, a name that every collection has is taken for that of a collection.</summary>
     public Link[] OnValue(InvocationExpressionSyntax call, string name, Frame frame) =>
-        PassingCalls.IsOfManyTypes(name) || !MayBeOurs(ReceiverOf(call), frame, MaxHops) ? []
+        (PassingCalls.IsOfManyTypes(name) && ReceiverOf(call) is not (IdentifierNameSyntax or ParenthesizedExpressionSyntax)) || !MayBeOurs(ReceiverOf(call), frame, MaxHops) ? []
             : LinksTo(name, [.. call.ArgumentList.Arguments.Select(a => code.Expressions.TypeOf(a.Expression, frame) ?? new CodeType("?"))], "nothing that was read tells the class of the object", call);
 
     /// <summary>For <c>type.GetMethod("Handle")</c> and <c>type.GetMethods().First(m => m.Name == "Handle")</c>.</summary>
@@ -25,6 +25,18 @@ internal sealed class UntypedCalls(ProgramCode code)
            from link in LinksTo(name, null, "reflection looks for a method of this name", search)
            select link,
     ];
+
+    /// <summary>For a call on a <c>MethodInfo</c> that a field or property keeps: where that was looked for.</summary>
+    public Link[] OnKeptMethod(InvocationExpressionSyntax call, Frame frame) =>
+    [
+        .. from kept in frame.Owner is { } owner && ReceiverOf(call) is IdentifierNameSyntax name ? code.Hierarchy.Members(owner, name.Identifier.ValueText) : []
+           from search in kept.Member.DescendantNodes().OfType<InvocationExpressionSyntax>()
+           where IsSearch(TreeNames.NameOf(search))
+           from link in ByReflection(search, Frame.OfStatic(kept.Member, kept.Owner))
+           select link with { At = call },
+    ];
+
+    public static bool IsSearch(string? method) => method is "GetMethod" or "GetMethods";
 
     private static ExpressionSyntax? ReceiverOf(InvocationExpressionSyntax? call) => call?.Expression switch
     {

@@ -167,7 +167,8 @@ internal sealed class WorkLinks(ProgramCode code)
         return target.Receiver is { } receiver && PassingCalls.Mediators.Contains(receiver.Name) ? [.. _messages.Read(call, frame)]
             : target.Receiver is { Declared: null } library && _callbacks.OfCall(library, call, frame) is { } back ? back
             : target.Receiver?.Name is "Action" or "EventHandler" ? _functions.OfStored(call, frame)
-            : name is "GetMethod" or "GetMethods" ? _untyped.ByReflection(call, frame)
+            : UntypedCalls.IsSearch(name) ? _untyped.ByReflection(call, frame)
+            : target.Receiver?.Name == "MethodInfo" ? _untyped.OnKeptMethod(call, frame)
             : StartOf(call) is { } start && !PassingCalls.AtHand.Contains(name) && ClientsBehind(start, frame) is { Length: > 0 } behind && !FollowsAnswer(call, frame)
                 ? LinksTo(behind, Need.Unknown, "nothing that was read tells whether this call asks it", call)
             : target.Receiver is null ? _untyped.OnValue(call, name, frame)

@@ -6,7 +6,8 @@ public class UntypedCallTests
     private const string Handlers = """
         public record Arrival; public record Storm;
         public interface IHandler { Task HandleAsync(Arrival arrival); }
-        public class Register(NpgsqlDataSource ships) : IHandler { public Task HandleAsync(Arrival arrival) => ships.CountAsync(); }
+        public class Register(NpgsqlDataSource ships) : IHandler { public Task HandleAsync(Arrival arrival) => ships.CountAsync(); public Task GetAsync() => ships.CountAsync(); }
+        public static class Kept { static readonly MethodInfo Get = typeof(Register).GetMethod("GetAsync")!; public static void Run(object on) => Get.Invoke(on, []); }
         public class Warn(Weather weather) { public Task HandleAsync(Storm storm) => weather.NowAsync(); private Task HandleAsync(Arrival arrival) => weather.NowAsync(); }
         public class Handlers { public Dictionary<string, IHandler> ByName { get; } = []; public object Last() => null!; }
         """;
@@ -19,6 +20,8 @@ public class UntypedCallTests
     [InlineData("dynamic handler = all.Last(), message = all.Last(); await handler.HandleAsync(message);", "Ships (Unknown), Weather (Unknown)")]
     [InlineData("await (Task)Type.GetType(name).GetMethod(nameof(IHandler.HandleAsync)).Invoke(all.Last(), [null]);", "Ships (Unknown), Weather (Unknown)")]
     [InlineData("typeof(IHandler).GetMethods().Single(m => m.Name == \"HandleAsync\").Invoke(all.Last(), [null]);", "Ships (Unknown), Weather (Unknown)")]
+    [InlineData("dynamic handler = all.Last(); await handler.GetAsync();", "Ships (Unknown)")]
+    [InlineData("Kept.Run(all.Last());", "Ships (Unknown)")]
     [InlineData("dynamic handler = all.Last(); await handler.HandleAsync(new Arrival(), name);", "")]
     [InlineData("var ofLibrary = c.Features.First(); await ofLibrary.Value.HandleAsync(new Arrival());", "")]
     public async Task A_call_on_an_object_of_an_unknown_class_may_run_each_method_that_fits(string body, string needs) => Assert.Equal(
