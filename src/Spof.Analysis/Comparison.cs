@@ -15,54 +15,103 @@ public sealed class Comparison
     {
         (_now, _before) = (now, before);
         _targets = [.. now.System.JudgedTargets.Select(t => t.Id)];
-        _entryPoints = now.System.JudgedTargets.SelectMany(t => t.EntryPoints, (t, e) => (Key: ((string?)t.Id, e.Id), e)).DistinctBy(e => e.Key).ToDictionary();
+        _entryPoints = now
+            .System.JudgedTargets.SelectMany(t => t.EntryPoints, (t, e) => (Key: ((string?)t.Id, e.Id), e))
+            .DistinctBy(e => e.Key)
+            .ToDictionary();
         _known = before.EntryPoints.ToLookup(e => ((string?)e.TargetId, WholeOf(e.Id, e.Routes)));
         _named = before.EntryPoints.ToLookup(e => e.Name.Split(' ')[0], StringComparer.Ordinal);
-        _today = Baseline.FromAssessment(now).Findings.DistinctBy(f => f.Fingerprint).ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
+        _today = Baseline
+            .FromAssessment(now)
+            .Findings.DistinctBy(f => f.Fingerprint)
+            .ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
     }
 
     /// <summary>The assessment with its <see cref="Assessment.Changes"/>, and with a mark on each finding that the baseline has.</summary>
     public static Assessment Compare(Assessment now, Baseline before) => new Comparison(now, before).Run();
 
     /// <summary>The id of all that answers there, of which an entry point may be some routes.</summary>
-    private static string WholeOf(string id, ImmutableArray<string> routes) => routes.IsEmpty ? id : id[..Math.Max(0, id.LastIndexOf('#'))];
+    private static string WholeOf(string id, ImmutableArray<string> routes) =>
+        routes.IsEmpty ? id : id[..Math.Max(0, id.LastIndexOf('#'))];
 
     /// <summary>The name of some routes is that of the whole with theirs behind it.</summary>
-    private static bool IsCalledAlike(KnownEntryPoint before, EntryPoint now) => (before.Routes.IsEmpty, now.Routes.IsEmpty) switch
-    {
-        (true, true) => before.Name == now.Name,
-        (true, false) => now.Name.StartsWith(before.Name + " ", StringComparison.Ordinal),
-        (false, true) => before.Name.StartsWith(now.Name + " ", StringComparison.Ordinal),
-        _ => true,
-    };
+    private static bool IsCalledAlike(KnownEntryPoint before, EntryPoint now) =>
+        (before.Routes.IsEmpty, now.Routes.IsEmpty) switch
+        {
+            (true, true) => before.Name == now.Name,
+            (true, false) => now.Name.StartsWith(before.Name + " ", StringComparison.Ordinal),
+            (false, true) => before.Name.StartsWith(now.Name + " ", StringComparison.Ordinal),
+            _ => true,
+        };
 
     private static IEnumerable<(string Target, Component Part)> PartsOf(Assessment assessment) =>
         assessment.System.JudgedTargets.SelectMany(t => t.Components.Where(c => c.CanFail), (t, c) => (t.Id, c));
 
     /// <summary>The worse of reading and writing.</summary>
-    private static Dictionary<(string? Target, string Id), (double? Minutes, bool IsStated)> DowntimesOf(Assessment assessment) => assessment.Targets
-        .SelectMany(t => t.Availability?.EntryPoints ?? [], (t, e) => (Key: ((string?)t.TargetId, e.EntryPointId), Estimate: e))
-        .GroupBy(e => e.Key, e => e.Estimate)
-        .ToDictionary(modes => modes.Key, modes => (modes.All(e => e.Percent is not null) ? EntryPointAvailability.MinutesPerYear(modes.Min(e => e.Percent!.Value)) : (double?)null, modes.All(e => e.IsStated)));
+    private static Dictionary<(string? Target, string Id), (double? Minutes, bool IsStated)> DowntimesOf(Assessment assessment) =>
+        assessment
+            .Targets.SelectMany(
+                t => t.Availability?.EntryPoints ?? [],
+                (t, e) => (Key: ((string?)t.TargetId, e.EntryPointId), Estimate: e)
+            )
+            .GroupBy(e => e.Key, e => e.Estimate)
+            .ToDictionary(
+                modes => modes.Key,
+                modes =>
+                    (
+                        modes.All(e => e.Percent is not null)
+                            ? EntryPointAvailability.MinutesPerYear(modes.Min(e => e.Percent!.Value))
+                            : (double?)null,
+                        modes.All(e => e.IsStated)
+                    )
+            );
 
     private Assessment Run()
     {
         var earlier = Match();
-        var changes = _now.JudgedFindings.Select(f => ChangeOf(f, earlier.GetValueOrDefault(f.Fingerprint))).OfType<FindingChange>().ToList();
-        var counting = changes.Where(c => c.Kind <= ChangeKind.Worse).Select(c => c.Now!.Fingerprint).ToHashSet(StringComparer.Ordinal);
-        changes.AddRange(_before.Findings.ExceptBy(earlier.Values.Select(f => f.Fingerprint), f => f.Fingerprint).OrderByDescending(f => f.Level).Select(f => new FindingChange(ChangeKind.Gone, null, f, [])));
+        var changes = _now
+            .JudgedFindings.Select(f => ChangeOf(f, earlier.GetValueOrDefault(f.Fingerprint)))
+            .OfType<FindingChange>()
+            .ToList();
+        var counting = changes
+            .Where(c => c.Kind <= ChangeKind.Worse)
+            .Select(c => c.Now!.Fingerprint)
+            .ToHashSet(StringComparer.Ordinal);
+        changes.AddRange(
+            _before
+                .Findings.ExceptBy(earlier.Values.Select(f => f.Fingerprint), f => f.Fingerprint)
+                .OrderByDescending(f => f.Level)
+                .Select(f => new FindingChange(ChangeKind.Gone, null, f, []))
+        );
         var source = _before.Source;
         return _now with
         {
-            Findings = [.. _now.Findings.Select(f => f with { IsInBaseline = earlier.ContainsKey(f.Fingerprint) && !counting.Contains(f.Fingerprint) && (f.Acceptance is null || f.IsAccepted) })],
+            Findings =
+            [
+                .. _now.Findings.Select(f =>
+                    f with
+                    {
+                        IsInBaseline =
+                            earlier.ContainsKey(f.Fingerprint)
+                            && !counting.Contains(f.Fingerprint)
+                            && (f.Acceptance is null || f.IsAccepted),
+                    }
+                ),
+            ],
             Changes = new()
             {
                 Findings = [.. changes.OrderBy(c => c.Kind)],
-                Downtimes = source is null ? [] : [.. Downtimes(source).OrderByDescending(d => d.IsWorse).ThenByDescending(d => d.Now - d.Before)],
+                Downtimes = source is null
+                    ? []
+                    : [.. Downtimes(source).OrderByDescending(d => d.IsWorse).ThenByDescending(d => d.Now - d.Before)],
                 Parts = source is null ? [] : [.. Parts(source)],
                 Broken = [.. _now.System.Gaps.Where(g => g.IsError).ExceptBy(_before.Broken, g => g.At.Path)],
                 Dangling = [.. Dangling()],
-                KnownBefore = _now.System.Coverage.Missing > source?.System.Coverage.Missing && _now.System.Coverage.Share < source.System.Coverage.Share ? source.System.Coverage.Share : null,
+                KnownBefore =
+                    _now.System.Coverage.Missing > source?.System.Coverage.Missing
+                    && _now.System.Coverage.Share < source.System.Coverage.Share
+                        ? source.System.Coverage.Share
+                        : null,
             },
         };
     }
@@ -70,14 +119,22 @@ public sealed class Comparison
     /// <summary>A host is told by its first label, a part by its name and those of its services. A baseline of findings knows only the parts that have one.</summary>
     private IEnumerable<UnlinkedEndpoint> Dangling()
     {
-        var gone = (_before.Source is { } source ? NamesIn(source) : _before.Findings.Where(f => f.TargetId is not null).Select(f => f.NodeName)).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var gone = (
+            _before.Source is { } source
+                ? NamesIn(source)
+                : _before.Findings.Where(f => f.TargetId is not null).Select(f => f.NodeName)
+        ).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var present = NamesIn(_now).ToHashSet(StringComparer.OrdinalIgnoreCase);
         gone.ExceptWith(present);
-        return UnlinkedIn(_now).Where(u => gone.Contains(u.Text.Split('.')[0]) && !present.Contains(u.Text)).ExceptBy(_before.Source is null ? [] : UnlinkedIn(_before.Source).Select(u => u.Text), u => u.Text);
+        return UnlinkedIn(_now)
+            .Where(u => gone.Contains(u.Text.Split('.')[0]) && !present.Contains(u.Text))
+            .ExceptBy(_before.Source is null ? [] : UnlinkedIn(_before.Source).Select(u => u.Text), u => u.Text);
 
-        static IEnumerable<string> NamesIn(Assessment assessment) => PartsOf(assessment).SelectMany(p => p.Part.Aliases.Select(id => id[(id.LastIndexOf('/') + 1)..]).Append(p.Part.Name));
+        static IEnumerable<string> NamesIn(Assessment assessment) =>
+            PartsOf(assessment).SelectMany(p => p.Part.Aliases.Select(id => id[(id.LastIndexOf('/') + 1)..]).Append(p.Part.Name));
 
-        static IEnumerable<UnlinkedEndpoint> UnlinkedIn(Assessment assessment) => assessment.System.JudgedTargets.SelectMany(t => t.Unlinked).Where(u => u is { IsSoft: false, IsProject: false });
+        static IEnumerable<UnlinkedEndpoint> UnlinkedIn(Assessment assessment) =>
+            assessment.System.JudgedTargets.SelectMany(t => t.Unlinked).Where(u => u is { IsSoft: false, IsProject: false });
     }
 
     /// <summary>
@@ -85,12 +142,26 @@ public sealed class Comparison
     /// </summary>
     private Dictionary<string, KnownFinding> Match()
     {
-        var earlier = _before.Findings.Where(f => _today.ContainsKey(f.Fingerprint)).DistinctBy(f => f.Fingerprint).ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
+        var earlier = _before
+            .Findings.Where(f => _today.ContainsKey(f.Fingerprint))
+            .DistinctBy(f => f.Fingerprint)
+            .ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
         var lasting = _before.EntryPoints.Select(e => (string?)e.TargetId).Where(_targets.Contains).ToHashSet();
-        var orphans = _before.Findings.Where(f => f.TargetId is not null && !_today.ContainsKey(f.Fingerprint)).ToLookup(Likeness);
-        foreach (var same in _today.Values.Where(f => f.TargetId is not null && !earlier.ContainsKey(f.Fingerprint)).ToLookup(Likeness).Where(same => same.Count() == orphans[same.Key].Count()))
+        var orphans = _before
+            .Findings.Where(f => f.TargetId is not null && !_today.ContainsKey(f.Fingerprint))
+            .ToLookup(Likeness);
+        foreach (
+            var same in _today
+                .Values.Where(f => f.TargetId is not null && !earlier.ContainsKey(f.Fingerprint))
+                .ToLookup(Likeness)
+                .Where(same => same.Count() == orphans[same.Key].Count())
+        )
         {
-            foreach (var (now, before) in same.OrderBy(f => f.Level).Zip(orphans[same.Key].OrderBy(f => f.Level)).Where(pair => (pair.First.TargetId, pair.First.NodeId) != (pair.Second.TargetId, pair.Second.NodeId)))
+            foreach (
+                var (now, before) in same.OrderBy(f => f.Level)
+                    .Zip(orphans[same.Key].OrderBy(f => f.Level))
+                    .Where(pair => (pair.First.TargetId, pair.First.NodeId) != (pair.Second.TargetId, pair.Second.NodeId))
+            )
             {
                 earlier.Add(now.Fingerprint, before);
             }
@@ -98,43 +169,64 @@ public sealed class Comparison
 
         return earlier;
 
-        (string, string, FailureClass?, string?) Likeness(KnownFinding finding) => (finding.RuleId, finding.NodeName, finding.Class, lasting.Contains(finding.TargetId) ? finding.TargetId : null);
+        (string, string, FailureClass?, string?) Likeness(KnownFinding finding) =>
+            (finding.RuleId, finding.NodeName, finding.Class, lasting.Contains(finding.TargetId) ? finding.TargetId : null);
     }
 
     private FindingChange? ChangeOf(Finding now, KnownFinding? before)
     {
         var stopped = (before?.Stops ?? []).ToHashSet(StringComparer.Ordinal);
-        ImmutableArray<string> alsoStops = before is null ? [] :
-        [
-            .. from id in now.Stops
-               let entryPoint = _entryPoints.GetValueOrDefault((now.TargetId, id))
-               where entryPoint is not null && Earlier(before.TargetId, entryPoint).Any(e => !stopped.Contains(e.Id))
-               select entryPoint.Name,
-        ];
-        ChangeKind? kind = now.IsAccepted ? (before?.IsAccepted == true && alsoStops.IsEmpty ? null : ChangeKind.Accepted)
+        ImmutableArray<string> alsoStops = before is null
+            ? []
+            :
+            [
+                .. from id in now.Stops
+                let entryPoint = _entryPoints.GetValueOrDefault((now.TargetId, id))
+                where entryPoint is not null && Earlier(before.TargetId, entryPoint).Any(e => !stopped.Contains(e.Id))
+                select entryPoint.Name,
+            ];
+        ChangeKind? kind =
+            now.IsAccepted ? (before?.IsAccepted == true && alsoStops.IsEmpty ? null : ChangeKind.Accepted)
             : before is null or { IsAccepted: true } ? ChangeKind.New
             : now.Level < before.Level ? (now.Verdict == Verdict.Possible ? ChangeKind.Uncertain : ChangeKind.Better)
-            : now.Level > before.Level || !alsoStops.IsEmpty || (now.StopsAlone && _today[now.Fingerprint].Instances < before.Instances) ? ChangeKind.Worse
+            : now.Level > before.Level
+            || !alsoStops.IsEmpty
+            || (now.StopsAlone && _today[now.Fingerprint].Instances < before.Instances)
+                ? ChangeKind.Worse
             : now.Place?.At.Path != before.Path ? ChangeKind.Moved
             : null;
         return kind is { } changed ? new(changed, now, before, alsoStops) : null;
     }
 
     /// <summary>The entry points that took some of the same requests: by their ids, and where those have changed, by their names.</summary>
-    private IEnumerable<KnownEntryPoint> Earlier(string? target, EntryPoint now) => _known[(target, WholeOf(now.Id, now.Routes))]
-        .DefaultIfEmpty().SelectMany(known => known is not null ? [known] : _named[now.Name.Split(' ')[0]].Where(e => e.TargetId == target && IsCalledAlike(e, now)))
-        .Where(e => e.Routes.IsEmpty || now.Routes.IsEmpty || e.Routes.Intersect(now.Routes).Any());
+    private IEnumerable<KnownEntryPoint> Earlier(string? target, EntryPoint now) =>
+        _known[(target, WholeOf(now.Id, now.Routes))]
+            .DefaultIfEmpty()
+            .SelectMany(known =>
+                known is not null
+                    ? [known]
+                    : _named[now.Name.Split(' ')[0]].Where(e => e.TargetId == target && IsCalledAlike(e, now))
+            )
+            .Where(e => e.Routes.IsEmpty || now.Routes.IsEmpty || e.Routes.Intersect(now.Routes).Any());
 
     private IEnumerable<DowntimeChange> Downtimes(Assessment source)
     {
         var (before, now) = (DowntimesOf(source), DowntimesOf(_now));
         return from entryPoint in _entryPoints
-               let earlier = Earlier(entryPoint.Key.Target, entryPoint.Value).Select(e => before.GetValueOrDefault((e.TargetId, e.Id))).OrderBy(e => e.Minutes ?? double.MaxValue).ToArray()
-               where earlier.Length > 0
-               let estimate = now.GetValueOrDefault(entryPoint.Key)
-               let change = new DowntimeChange(entryPoint.Value.Name, earlier[0].Minutes, estimate.Minutes, earlier[0].IsStated && estimate.IsStated)
-               where Downtime.InYear(change.Before, change.IsStated) != Downtime.InYear(change.Now, change.IsStated)
-               select change;
+            let earlier = Earlier(entryPoint.Key.Target, entryPoint.Value)
+                .Select(e => before.GetValueOrDefault((e.TargetId, e.Id)))
+                .OrderBy(e => e.Minutes ?? double.MaxValue)
+                .ToArray()
+            where earlier.Length > 0
+            let estimate = now.GetValueOrDefault(entryPoint.Key)
+            let change = new DowntimeChange(
+                entryPoint.Value.Name,
+                earlier[0].Minutes,
+                estimate.Minutes,
+                earlier[0].IsStated && estimate.IsStated
+            )
+            where Downtime.InYear(change.Before, change.IsStated) != Downtime.InYear(change.Now, change.IsStated)
+            select change;
     }
 
     private IEnumerable<PartChange> Parts(Assessment source)
@@ -142,11 +234,17 @@ public sealed class Comparison
         var areSeveral = _targets.Count > 1;
         var (before, now) = (PartsOf(source).ToLookup(Key, p => p.Part), PartsOf(_now).ToLookup(Key, p => p.Part));
         return from key in now.Concat(before).Select(same => same.Key).Distinct()
-               let was = before[key].FirstOrDefault()
-               let part = now[key].FirstOrDefault()
-               where $"{was?.Instances}" != $"{part?.Instances}"
-               let either = part ?? was!
-               select new PartChange(either.Id, either.Name, either.Kind == ComponentKind.ThirdParty, was?.Instances, part?.Instances);
+            let was = before[key].FirstOrDefault()
+            let part = now[key].FirstOrDefault()
+            where $"{was?.Instances}" != $"{part?.Instances}"
+            let either = part ?? was!
+            select new PartChange(
+                either.Id,
+                either.Name,
+                either.Kind == ComponentKind.ThirdParty,
+                was?.Instances,
+                part?.Instances
+            );
 
         (string?, string) Key((string Target, Component Part) one) => (areSeveral ? one.Target : null, one.Part.Name);
     }

@@ -14,28 +14,36 @@ internal static class LeftOutParts
         where estimate.Percent is null
         group estimate.EntryPointId by estimate.WhyNotExact into same
         let count = same.Distinct().Count()
-        select new LeftOut(AnswerPart.Availability, $"The availability of {Number(count)} {(count == 1 ? "entry point" : "entry points")} is not estimated: {same.Key}.");
+        select new LeftOut(
+            AnswerPart.Availability,
+            $"The availability of {Number(count)} {(count == 1 ? "entry point" : "entry points")} is not estimated: {same.Key}."
+        );
 
     /// <summary>No change was tried out.</summary>
-    public static LeftOut AllAdvice(TargetIndex index, AnalysisOptions options) => new(
-        AnswerPart.Advice,
-        options.Advice
-            ? $"What to change is not tried out, because the target has more than {Number(options.MostComponentsForAdvice)} components ({Number(index.Components.Length)}); 'spof advise' does it."
-            : "What to change was not asked for.");
+    public static LeftOut AllAdvice(TargetIndex index, AnalysisOptions options) =>
+        new(
+            AnswerPart.Advice,
+            options.Advice
+                ? $"What to change is not tried out, because the target has more than {Number(options.MostComponentsForAdvice)} components ({Number(index.Components.Length)}); 'spof advise' does it."
+                : "What to change was not asked for."
+        );
 
     public static IEnumerable<LeftOut> OfAdvice(Adviser adviser)
     {
         if (adviser.NodesLeftOut > 0)
         {
             yield return new LeftOut(
-                AnswerPart.Advice, $"What to change is tried out for the most urgent single points of failure, and not for {Number(adviser.NodesLeftOut)} more.");
+                AnswerPart.Advice,
+                $"What to change is tried out for the most urgent single points of failure, and not for {Number(adviser.NodesLeftOut)} more."
+            );
         }
 
         if (adviser.NotShownToBeNeeded is { IsEmpty: false } names)
         {
             yield return new LeftOut(
                 AnswerPart.Advice,
-                $"Nothing is advised about {Messages.Names([.. names.Select(n => $"'{n}'")])}: only an address in the settings of a caller speaks for the need.");
+                $"Nothing is advised about {Messages.Names([.. names.Select(n => $"'{n}'")])}: only an address in the settings of a caller speaks for the need."
+            );
         }
     }
 

@@ -7,9 +7,19 @@ public static class LoadScale
     public static SystemModel Apply(SystemModel system, decimal factor)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(factor);
-        return factor == 1 ? system : system with { Targets = [.. system.Targets.Select(t => t with { Components = [.. t.Components.Select(Scaled)] })] };
+        return factor == 1
+            ? system
+            : system with
+            {
+                Targets = [.. system.Targets.Select(t => t with { Components = [.. t.Components.Select(Scaled)] })],
+            };
 
         Component Scaled(Component component) =>
-            component.Capacity is { } capacity ? component with { Capacity = capacity with { Load = capacity.Load * factor } } : component;
+            component.Capacity is { } capacity
+                ? component with
+                {
+                    Capacity = capacity with { Load = capacity.Load * factor },
+                }
+                : component;
     }
 }

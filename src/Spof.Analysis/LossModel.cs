@@ -24,13 +24,28 @@ public sealed class LossModel
         Whole = [.. index.Components.Select(c => LostNodes.InstancesOf(c.Id, c, today))];
         Domains = Array.ConvertAll(domains, index.Domains.IdOf);
         DomainParents = Array.ConvertAll(domains, index.Domains.ParentOf);
-        Layouts = [.. Enumerable.Range(0, Components.Length).SelectMany(c => index.Shares[c].AllLayouts, (c, layout) => new DomainLayout(c, layout.Domains, layout.Instances, layout.IsComplete))];
+        Layouts =
+        [
+            .. Enumerable
+                .Range(0, Components.Length)
+                .SelectMany(
+                    c => index.Shares[c].AllLayouts,
+                    (c, layout) => new DomainLayout(c, layout.Domains, layout.Instances, layout.IsComplete)
+                ),
+        ];
         EntryPoints = [.. target.EntryPoints.Select(e => index.IndexOf(e.ComponentId))];
-        Held = [.. index.Components.Select((part, c) => new HeldPart(c, [.. LostNodes.HoldersOf(index, part)])).Where(held => held.Holders.Length > 0)];
+        Held =
+        [
+            .. index
+                .Components.Select((part, c) => new HeldPart(c, [.. LostNodes.HoldersOf(index, part)]))
+                .Where(held => held.Holders.Length > 0),
+        ];
         Unreached = [.. target.Unreached];
         var reading = WalksOf(Mode.Read);
         Walks = [reading, index.WritesAsItReads ? reading : WalksOf(Mode.Write), WalksOf(Mode.Start)];
-        Loads = Array.Exists(index.Components, c => c.Capacity is not null) ? [.. new[] { Reading.Favourable, Reading.Unfavourable }.Select(how => new CascadeWalk(index, how).Describe(WalkOf))] : [];
+        Loads = Array.Exists(index.Components, c => c.Capacity is not null)
+            ? [.. new[] { Reading.Favourable, Reading.Unfavourable }.Select(how => new CascadeWalk(index, how).Describe(WalkOf))]
+            : [];
         Open = new OpenWays(index).Describe();
 
         LossWalk[] WalksOf(Mode mode) => Array.ConvertAll(Scenario.GraphsOf(index, mode), WalkOf);
@@ -67,9 +82,18 @@ public sealed class LossModel
 
     public OpenModel Open { get; }
 
-    private LossWalk WalkOf(FunctionGraph graph) => new(
-        Keep(graph.ComponentOf), Keep(graph.PrimaryOf), Keep([.. Enumerable.Range(0, graph.FunctionCount).Select(f => LeafFamilies.DomainThreshold(graph, f))]),
-        Keep(graph.NeedStart), Keep(graph.NeedChild), Keep(graph.GateStart), Keep(graph.GateThreshold), Keep(graph.GateChildStart), Keep(graph.GateChild));
+    private LossWalk WalkOf(FunctionGraph graph) =>
+        new(
+            Keep(graph.ComponentOf),
+            Keep(graph.PrimaryOf),
+            Keep([.. Enumerable.Range(0, graph.FunctionCount).Select(f => LeafFamilies.DomainThreshold(graph, f))]),
+            Keep(graph.NeedStart),
+            Keep(graph.NeedChild),
+            Keep(graph.GateStart),
+            Keep(graph.GateThreshold),
+            Keep(graph.GateChildStart),
+            Keep(graph.GateChild)
+        );
 
     private int Keep(int[] list)
     {
@@ -80,7 +104,17 @@ public sealed class LossModel
 }
 
 /// <summary>One graph of functions, by positions in <see cref="LossModel.Lists"/>. A function is down by itself from its threshold of lost instances on.</summary>
-public sealed record LossWalk(int ComponentOf, int PrimaryOf, int Threshold, int NeedStart, int NeedChild, int GateStart, int GateThreshold, int GateChildStart, int GateChild);
+public sealed record LossWalk(
+    int ComponentOf,
+    int PrimaryOf,
+    int Threshold,
+    int NeedStart,
+    int NeedChild,
+    int GateStart,
+    int GateThreshold,
+    int GateChildStart,
+    int GateChild
+);
 
 /// <summary>A pod, queue or topic that may go with any instance of its holders.</summary>
 public sealed record HeldPart(int Component, int[] Holders);

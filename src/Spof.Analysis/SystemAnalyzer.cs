@@ -18,10 +18,18 @@ public static class SystemAnalyzer
     public static Assessment Analyse(SystemModel system, AnalysisOptions options, CancellationToken cancellation)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(options.MaxOrder, 1);
-        var targets = LoadScale.Apply(system, options.LoadFactor).Targets.Select(t => TargetAnalysis.AnalyzeTarget(t, options, cancellation)).ToArray();
+        var targets = LoadScale
+            .Apply(system, options.LoadFactor)
+            .Targets.Select(t => TargetAnalysis.AnalyzeTarget(t, options, cancellation))
+            .ToArray();
         var findings = SystemFindings.FindInSystem(system, targets);
         TargetAssessment[] answers = [.. targets.Select(t => WithAdvice(t, system, findings, options, cancellation))];
-        return new Assessment { System = system, Targets = [.. answers], Findings = [.. findings.Select(f => WithAdvice(f, answers))] };
+        return new Assessment
+        {
+            System = system,
+            Targets = [.. answers],
+            Findings = [.. findings.Select(f => WithAdvice(f, answers))],
+        };
     }
 
     /// <summary>The same with what the user decides: the levels of rules, the risks that somebody took, and how much must be known for a verdict.</summary>
@@ -30,15 +38,22 @@ public static class SystemAnalyzer
     /// <param name="risks">Accepted risks; one that does not apply becomes a remark.</param>
     /// <param name="today">Day of the scan, for the end of acceptances.</param>
     public static Assessment JudgeBySettings(Assessment assessment, SpofSettings settings, AcceptedRisks risks, DateOnly today) =>
-        RiskAcceptance.Apply(ManifestSuppressions.Apply(StatedLevels.Apply(assessment, settings)), risks, today) with { LeastCoverage = settings.LeastCoverage };
+        RiskAcceptance.Apply(ManifestSuppressions.Apply(StatedLevels.Apply(assessment, settings)), risks, today) with
+        {
+            LeastCoverage = settings.LeastCoverage,
+        };
 
     /// <summary>The same for a merged system: the levels and the risks of each repository hold for what stops no entry point of another.</summary>
     /// <param name="assessment">An assessed system.</param>
     /// <param name="fragments">What it was merged of.</param>
     /// <param name="risks">What was accepted for the whole system, whatever it stops.</param>
     /// <param name="today">Day of the merge, for the end of acceptances.</param>
-    public static Assessment JudgeByRepositories(Assessment assessment, IReadOnlyCollection<Fragment> fragments, AcceptedRisks risks, DateOnly today) =>
-        RepositoryDecisions.Apply(assessment, fragments, risks, today);
+    public static Assessment JudgeByRepositories(
+        Assessment assessment,
+        IReadOnlyCollection<Fragment> fragments,
+        AcceptedRisks risks,
+        DateOnly today
+    ) => RepositoryDecisions.Apply(assessment, fragments, risks, today);
 
     /// <summary>What to change in one target, by prices and with a budget of the user.</summary>
     /// <param name="assessment">An assessed system.</param>
@@ -48,7 +63,12 @@ public static class SystemAnalyzer
     /// <param name="cancellation">Ends the work early.</param>
     /// <exception cref="ArgumentException">There is no such target.</exception>
     public static (ImmutableArray<Advice> Advice, AdvicePlan? Plan) Advise(
-        Assessment assessment, string targetId, PriceList prices, double? budget, CancellationToken cancellation)
+        Assessment assessment,
+        string targetId,
+        PriceList prices,
+        double? budget,
+        CancellationToken cancellation
+    )
     {
         var target = assessment.System.Targets.FirstOrDefault(t => t.Id == targetId)
             ?? throw new ArgumentException($"There is no target '{targetId}'.", nameof(targetId));
@@ -66,7 +86,12 @@ public static class SystemAnalyzer
             : null;
 
     private static TargetAssessment WithAdvice(
-        TargetAnalysis analysis, SystemModel system, ImmutableArray<Finding> findings, AnalysisOptions options, CancellationToken cancellation)
+        TargetAnalysis analysis,
+        SystemModel system,
+        ImmutableArray<Finding> findings,
+        AnalysisOptions options,
+        CancellationToken cancellation
+    )
     {
         var (index, answer) = (analysis.Index, analysis.Assessment);
         var missing = LeftOutParts.OfAvailability(answer.Availability);
@@ -87,8 +112,14 @@ public static class SystemAnalyzer
     /// <summary>A finding names the best of the changes that remove it, in the words of the advice.</summary>
     private static Finding WithAdvice(Finding finding, TargetAssessment[] answers) =>
         Adviser.IsCurable(finding)
-        && answers.FirstOrDefault(t => t.TargetId == finding.TargetId)?.Advice
-            .FirstOrDefault(a => a.NodeId == finding.NodeId && a.Effect.Removes.Contains(finding.NodeId)) is { } best
-            ? finding with { Advice = best.Id, Fix = $"{best.Text} {best.Caution}" }
+        && answers
+            .FirstOrDefault(t => t.TargetId == finding.TargetId)
+            ?.Advice.FirstOrDefault(a => a.NodeId == finding.NodeId && a.Effect.Removes.Contains(finding.NodeId))
+            is { } best
+            ? finding with
+            {
+                Advice = best.Id,
+                Fix = $"{best.Text} {best.Caution}",
+            }
             : finding;
 }

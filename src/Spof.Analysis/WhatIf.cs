@@ -18,12 +18,21 @@ public static class WhatIf
     /// <param name="nodeOrDomainIds">Ids or aliases of components, ids of domains.</param>
     /// <param name="fixIds">Ids of advice that is taken first; what it adds to a component is not lost with the component.</param>
     /// <exception cref="ArgumentException">There is no such target, component, domain or fix.</exception>
-    public static WhatIfResult Lose(SystemModel system, string targetId, IReadOnlyList<string> nodeOrDomainIds, params IReadOnlyList<string> fixIds) =>
-        Lose(system, targetId, [.. nodeOrDomainIds.Select(id => new LostNode(id))], fixIds);
+    public static WhatIfResult Lose(
+        SystemModel system,
+        string targetId,
+        IReadOnlyList<string> nodeOrDomainIds,
+        params IReadOnlyList<string> fixIds
+    ) => Lose(system, targetId, [.. nodeOrDomainIds.Select(id => new LostNode(id))], fixIds);
 
     /// <summary>The same with some instances of a component instead of all: the others carry its load, as far as they can.</summary>
     /// <inheritdoc cref="Lose(SystemModel, string, IReadOnlyList{string}, IReadOnlyList{string})"/>
-    public static WhatIfResult Lose(SystemModel system, string targetId, IReadOnlyList<LostNode> nodes, params IReadOnlyList<string> fixIds)
+    public static WhatIfResult Lose(
+        SystemModel system,
+        string targetId,
+        IReadOnlyList<LostNode> nodes,
+        params IReadOnlyList<string> fixIds
+    )
     {
         var target = system.Targets.FirstOrDefault(t => t.Id == targetId)
             ?? throw new ArgumentException($"There is no target '{targetId}'.", nameof(targetId));
@@ -44,7 +53,13 @@ public static class WhatIf
         // What runs is needed by something: where that was not found, it may be any of them.
         var leadsUnseen = lost.Ids.Any(target.Unreached.Contains);
         var outcomes = entryPoints
-            .SelectMany(e => Modes.All.Select(m => new EntryPointOutcome(e.Id, m, WithOpen(scenarios[m].StateOfEntry(e), leadsUnseen || isOpen.Contains(e.Id)))))
+            .SelectMany(e =>
+                Modes.All.Select(m => new EntryPointOutcome(
+                    e.Id,
+                    m,
+                    WithOpen(scenarios[m].StateOfEntry(e), leadsUnseen || isOpen.Contains(e.Id))
+                ))
+            )
             .ToImmutableArray();
         var worst = outcomes
             .Where(o => o.Mode != Mode.Start)
@@ -55,7 +70,13 @@ public static class WhatIf
         {
             TargetId = targetId,
             Lost = lost.Ids,
-            Partly = [.. lost.Components.OrderBy(l => index.Components[l.Key].Id, StringComparer.Ordinal).Select(l => Partly(index, l.Key, l.Value)).OfType<PartialLoss>()],
+            Partly =
+            [
+                .. lost
+                    .Components.OrderBy(l => index.Components[l.Key].Id, StringComparer.Ordinal)
+                    .Select(l => Partly(index, l.Key, l.Value))
+                    .OfType<PartialLoss>(),
+            ],
             Outcomes = outcomes,
             Steps = Steps(index, scenarios),
             Overloads = lost.Overloads.Steps,
@@ -65,7 +86,8 @@ public static class WhatIf
         };
     }
 
-    private static EntryPointState WithOpen(EntryPointState known, bool isOpen) => isOpen && known < EntryPointState.NotKnown ? EntryPointState.NotKnown : known;
+    private static EntryPointState WithOpen(EntryPointState known, bool isOpen) =>
+        isOpen && known < EntryPointState.NotKnown ? EntryPointState.NotKnown : known;
 
     /// <summary>The target once this advice is taken.</summary>
     /// <exception cref="ArgumentException">There is no such fix.</exception>
@@ -73,8 +95,11 @@ public static class WhatIf
         fixIds.Count == 0 ? target : Change(system, new TargetIndex(target), fixIds);
 
     /// <summary>Ids of the fixes that can be tried out for these components and domains.</summary>
-    public static ImmutableArray<string> FixesFor(SystemModel system, DeploymentTarget target, IEnumerable<string> nodeOrDomainIds) =>
-        [.. nodeOrDomainIds.SelectMany(new FixCatalogue(new TargetIndex(target), system.Projects).For).Select(f => f.Id)];
+    public static ImmutableArray<string> FixesFor(
+        SystemModel system,
+        DeploymentTarget target,
+        IEnumerable<string> nodeOrDomainIds
+    ) => [.. nodeOrDomainIds.SelectMany(new FixCatalogue(new TargetIndex(target), system.Projects).For).Select(f => f.Id)];
 
     /// <summary>Ids of the components and domains that a person may mean by this text, as <see cref="NodeNames.Find"/> says.</summary>
     public static ImmutableArray<string> Find(DeploymentTarget target, string text) =>
@@ -90,7 +115,11 @@ public static class WhatIf
     {
         var component = index.Components[number];
         var instances = component.Instances;
-        if (!component.CanFail || Redundancy.IsThirdParty(component) || lost >= (instances.Min ?? instances.Max ?? Redundancy.Many))
+        if (
+            !component.CanFail
+            || Redundancy.IsThirdParty(component)
+            || lost >= (instances.Min ?? instances.Max ?? Redundancy.Many)
+        )
         {
             return null;
         }
@@ -104,8 +133,8 @@ public static class WhatIf
         var steps = new List<WhatIfStep>();
         for (var c = 0; c < index.Components.Length; c++)
         {
-            var falls = Modes.Serving
-                .Select(m => (Mode: m, Fall: scenarios[m].FallOf(c)))
+            var falls = Modes
+                .Serving.Select(m => (Mode: m, Fall: scenarios[m].FallOf(c)))
                 .Where(f => f.Fall.State != EntryPointState.Up)
                 .ToArray();
             if (falls.Length == 0)
@@ -116,12 +145,15 @@ public static class WhatIf
             var state = falls.Max(f => f.Fall.State);
             var worst = falls.Where(f => f.Fall.State == state).ToArray();
             var first = worst.MinBy(f => f.Fall.Round);
-            steps.Add(new WhatIfStep(
-                first.Fall.Round,
-                index.Components[c].Id,
-                state,
-                [.. worst.Select(f => f.Mode)],
-                first.Fall.Cause < 0 ? null : index.Components[first.Fall.Cause].Id));
+            steps.Add(
+                new WhatIfStep(
+                    first.Fall.Round,
+                    index.Components[c].Id,
+                    state,
+                    [.. worst.Select(f => f.Mode)],
+                    first.Fall.Cause < 0 ? null : index.Components[first.Fall.Cause].Id
+                )
+            );
         }
 
         return [.. steps.OrderBy(s => s.Round).ThenByDescending(s => s.State).ThenBy(s => s.ComponentId, StringComparer.Ordinal)];

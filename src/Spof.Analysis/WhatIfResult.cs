@@ -56,4 +56,10 @@ public sealed record EntryPointOutcome(string EntryPointId, Mode Mode, EntryPoin
 /// <param name="State">Stopped, possibly stopped or degraded.</param>
 /// <param name="Modes">The functions that fall: read, write or both.</param>
 /// <param name="BecauseOf">The component whose fall brings this one down; null in round 0.</param>
-public sealed record WhatIfStep(int Round, string ComponentId, EntryPointState State, ImmutableArray<Mode> Modes, string? BecauseOf);
+public sealed record WhatIfStep(
+    int Round,
+    string ComponentId,
+    EntryPointState State,
+    ImmutableArray<Mode> Modes,
+    string? BecauseOf
+);

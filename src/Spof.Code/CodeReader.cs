@@ -17,7 +17,11 @@ public sealed class CodeReader
     /// <param name="cancellationToken">Stops the reading.</param>
     /// <exception cref="InvalidDataException">The binary log that was given cannot be read or tells of none of the projects.</exception>
     /// <exception cref="DirectoryNotFoundException">The root or the scanned folder does not exist.</exception>
-    public async Task<CodeModel> ReadAsync(CodeReaderOptions options, IProgress<CodeProgress>? progress, CancellationToken cancellationToken)
+    public async Task<CodeModel> ReadAsync(
+        CodeReaderOptions options,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    )
     {
         var root = new ScanRoot(options.RootPath, options.FolderPath);
         if (!Directory.Exists(root.Path) || !Directory.Exists(root.Folder))
@@ -28,10 +32,20 @@ public sealed class CodeReader
         // Before all else: what it restores is an input.
         var notRestored = options.Restores ? await PackageRestore.RunAsync(root, options, cancellationToken) : [];
         var model = await ReadAsync(root, options, progress, cancellationToken);
-        return notRestored.IsEmpty ? model : model with { Gaps = [.. model.Gaps.Concat(notRestored).OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal)] };
+        return notRestored.IsEmpty
+            ? model
+            : model with
+            {
+                Gaps = [.. model.Gaps.Concat(notRestored).OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal)],
+            };
     }
 
-    private static async Task<CodeModel> ReadAsync(ScanRoot root, CodeReaderOptions options, IProgress<CodeProgress>? progress, CancellationToken cancellationToken)
+    private static async Task<CodeModel> ReadAsync(
+        ScanRoot root,
+        CodeReaderOptions options,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    )
     {
         var cache = CodeModelCache.For(root, options, cancellationToken);
         if (cache?.Find() is { } known)
@@ -52,14 +66,18 @@ public sealed class CodeReader
     }
 
     /// <summary>What is known of a folder without C#. To load the compiler for it would cost more time than to read its manifests.</summary>
-    private static CodeModel WithoutProjects(ScanRoot root, ProjectDiscovery discovery) => new()
-    {
-        Solutions = [.. discovery.Solutions.Select(root.Relative)],
-        Gaps = [.. discovery.Gaps.Distinct().OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal)],
-    };
+    private static CodeModel WithoutProjects(ScanRoot root, ProjectDiscovery discovery) =>
+        new()
+        {
+            Solutions = [.. discovery.Solutions.Select(root.Relative)],
+            Gaps = [.. discovery.Gaps.Distinct().OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal)],
+        };
 
     // By itself, because the runtime loads the compiler with the method that names its types.
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static Task<CodeModel> ReadProjectsAsync(CodeReading reading, ProjectDiscovery discovery, IReadOnlyList<DiscoveredProject> discovered) =>
-        reading.RunAsync(discovery, discovered);
+    private static Task<CodeModel> ReadProjectsAsync(
+        CodeReading reading,
+        ProjectDiscovery discovery,
+        IReadOnlyList<DiscoveredProject> discovered
+    ) => reading.RunAsync(discovery, discovered);
 }

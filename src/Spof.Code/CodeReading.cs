@@ -26,7 +26,12 @@ internal sealed class CodeReading
     private readonly ConcurrentBag<Gap> _gaps = [];
     private readonly Dictionary<string, ProjectReading> _readings = new(ScanRoot.PathComparer);
 
-    public CodeReading(ScanRoot root, CodeReaderOptions options, IProgress<CodeProgress>? progress, CancellationToken cancellationToken)
+    public CodeReading(
+        ScanRoot root,
+        CodeReaderOptions options,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    )
     {
         _root = root;
         _options = options;
@@ -53,23 +58,37 @@ internal sealed class CodeReading
         RegisteredElsewhere.LeaveOut(order, _readings);
         UnusedClients.AskOthers(order, _readings, _parallel.CancellationToken);
         Parallel.ForEach(_readings.Values, _parallel, reading => Guarded(reading.File, reading.Map));
-        Parallel.ForEach(_readings.Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console), _parallel, reading => Guarded(reading.File, () =>
-        {
-            reading.Work = WorkOf(reading, order);
-            reading.LeaveOutIdleClients();
-        }));
+        Parallel.ForEach(
+            _readings.Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console),
+            _parallel,
+            reading => Guarded(reading.File, () =>
+                {
+                    reading.Work = WorkOf(reading, order);
+                    reading.LeaveOutIdleClients();
+                })
+        );
 
         return new CodeModel
         {
             Projects = [.. _readings.Values.Select(r => Project(r, discovery)).OrderBy(p => p.Path, StringComparer.Ordinal)],
             Solutions = [.. discovery.Solutions.Select(_root.Relative)],
             Findings = SharedFindings.Join(_readings.Values.SelectMany(r => r.Findings)),
-            OpenFindings = [.. _readings.Values.OrderBy(r => r.File.Path, StringComparer.Ordinal).SelectMany(r => r.OpenFindings)],
+            OpenFindings =
+            [
+                .. _readings.Values.OrderBy(r => r.File.Path, StringComparer.Ordinal).SelectMany(r => r.OpenFindings),
+            ],
             Assumptions = [.. new[] { Suppressions.Note(_readings.Values.SelectMany(r => r.Suppressed)) }.OfType<Assumption>()],
             Gaps =
             [
-                .. _gaps.Concat(discovery.Gaps).Concat(order.Gaps).Concat(_readings.Values.SelectMany(r => r.Gaps)).Concat(UnknownCalls()).Concat(VendorCalls()).Distinct()
-                    .OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal),
+                .. _gaps
+                    .Concat(discovery.Gaps)
+                    .Concat(order.Gaps)
+                    .Concat(_readings.Values.SelectMany(r => r.Gaps))
+                    .Concat(UnknownCalls())
+                    .Concat(VendorCalls())
+                    .Distinct()
+                    .OrderBy(g => g.At)
+                    .ThenBy(g => g.Reason, StringComparer.Ordinal),
             ],
         };
     }
@@ -101,7 +120,8 @@ internal sealed class CodeReading
         var projects = files.Read(discovered, _parallel.CancellationToken);
         files.ReportUnlisted(_root.Target(_options.TargetPath), discovery.Unlisted);
         var exact = new ExactProjects(_root, _gaps, projects);
-        projects = _options.BinaryLog is { } log ? exact.FromLog(Path.GetFullPath(log), _parallel.CancellationToken)
+        projects =
+            _options.BinaryLog is { } log ? exact.FromLog(Path.GetFullPath(log), _parallel.CancellationToken)
             : _options.IsExact ? await exact.EvaluateAsync(_parallel.CancellationToken)
             : projects;
 
@@ -133,15 +153,20 @@ internal sealed class CodeReading
         var analyzerConfigs = new AnalyzerConfigFiles(_root, _isExcluded);
         var catalogues = new CatalogueFiles(_root, _isExcluded);
         Parallel.ForEach(projects, _parallel, project => Guarded(project, () =>
-        {
-            var reading = _readings[project.Path];
-            reading.References = resolver.Resolve(project, order.ClosureOf(project));
-            reading.Sources = sources.Parse(project, _parallel.CancellationToken);
-            reading.AnalyzerConfig = analyzerConfigs.ReadForProject(project);
-            reading.Catalogues = catalogues.ReadForProject(project, reading.References.Packages);
-            reading.Configuration = ConfigurationFiles.Read(
-                _root, project.Directory, project.AssemblyName, _isExcluded, AddedConfiguration.In(reading.Sources.Written, _parallel.CancellationToken));
-        }));
+            {
+                var reading = _readings[project.Path];
+                reading.References = resolver.Resolve(project, order.ClosureOf(project));
+                reading.Sources = sources.Parse(project, _parallel.CancellationToken);
+                reading.AnalyzerConfig = analyzerConfigs.ReadForProject(project);
+                reading.Catalogues = catalogues.ReadForProject(project, reading.References.Packages);
+                reading.Configuration = ConfigurationFiles.Read(
+                    _root,
+                    project.Directory,
+                    project.AssemblyName,
+                    _isExcluded,
+                    AddedConfiguration.In(reading.Sources.Written, _parallel.CancellationToken)
+                );
+            }));
     }
 
     /// <summary>Only sets the compilations up, referenced ones first; binding happens when facts ask.</summary>
@@ -150,7 +175,9 @@ internal sealed class CodeReading
         foreach (var project in projects)
         {
             Guarded(project, () =>
-                _readings[project.Path].Compile(order.ClosureOf(project).Select(p => _readings[p.Path].Compilation).OfType<CSharpCompilation>()));
+                _readings[project.Path]
+                    .Compile(order.ClosureOf(project).Select(p => _readings[p.Path].Compilation).OfType<CSharpCompilation>())
+            );
         }
     }
 
@@ -174,29 +201,43 @@ internal sealed class CodeReading
             ResilienceMethods = _options.ResilienceMethods,
         };
         var progress = new ProjectProgress(_progress, _readings.Count);
-        Parallel.ForEach(_readings.Values, _parallel, reading => progress.Run(
-            _root.Relative(reading.File.Path),
-            () => Guarded(reading.File, () => reading.Extract(facts, _options.Environment, users.UsersOfLibrary(reading), _parallel.CancellationToken))));
+        Parallel.ForEach(_readings.Values, _parallel, reading =>
+            progress.Run(_root.Relative(reading.File.Path), () =>
+                Guarded(reading.File, () =>
+                    reading.Extract(facts, _options.Environment, users.UsersOfLibrary(reading), _parallel.CancellationToken)
+                )
+            )
+        );
     }
 
     private ProgramWork WorkOf(ProjectReading program, ProjectOrder order)
     {
         if (_options.SkipsEntries)
         {
-            return new() { Gaps = [new(_root.At(program.File.Path), "Its routes, messages and calls through Dapr were not followed, as asked.")] };
+            return new()
+            {
+                Gaps =
+                [
+                    new(_root.At(program.File.Path), "Its routes, messages and calls through Dapr were not followed, as asked."),
+                ],
+            };
         }
 
         var source = ProgramSource.OfParts([program, .. order.ClosureOf(program.File).Select(p => _readings[p.Path])]);
-        return ProgramWorkCache.FindOrFollow(_options.CacheFolder, program.File.Path, source, () => ProgramEntries.Follow(source, _parallel.CancellationToken));
+        return ProgramWorkCache.FindOrFollow(_options.CacheFolder, program.File.Path, source, () =>
+            ProgramEntries.Follow(source, _parallel.CancellationToken)
+        );
     }
 
     /// <summary>Names the calls that the linker counts as endpoints that lead nowhere.</summary>
     private IEnumerable<Gap> UnknownCalls() =>
         from reading in _readings.Values
         where reading.UnknownCalls > 0
-        select new Gap(_root.At(reading.File.Path),
+        select new Gap(
+            _root.At(reading.File.Path),
             $"{reading.UnknownCalls} of {reading.Facts.Candidates} calls that may reach another service could not be understood, not even by their names; they count as endpoints that are not linked.",
-            GapKind.Note);
+            GapKind.Note
+        );
 
     /// <summary>Vendors that a program calls through packages of theirs, which name no address.</summary>
     private IEnumerable<Gap> VendorCalls() =>
@@ -205,8 +246,10 @@ internal sealed class CodeReading
         from package in reading.File.Packages
         from library in LibraryTable.Rows
         where library.Vendor is { Types: [] } && library.Packages.Contains(package.Id, StringComparer.OrdinalIgnoreCase)
-        select new Gap(_root.At(reading.File.Path),
-            $"Calls through '{package.Id}' are not followed: what stops without {library.Vendor!.Host} is not known; 'links' in spof.yml can say it.");
+        select new Gap(
+            _root.At(reading.File.Path),
+            $"Calls through '{package.Id}' are not followed: what stops without {library.Vendor!.Host} is not known; 'links' in spof.yml can say it."
+        );
 
     /// <summary>One project that cannot be read must not cost the others: whatever went wrong becomes a gap that names it.</summary>
     private void Guarded(ProjectFile project, Action read)
@@ -217,38 +260,53 @@ internal sealed class CodeReading
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            _gaps.Add(new Gap(_root.At(project.Path), $"Project '{project.AssemblyName}' could not be read to the end: {Reasons.ReasonOfException(e)}.", GapKind.Error));
+            _gaps.Add(
+                new Gap(
+                    _root.At(project.Path),
+                    $"Project '{project.AssemblyName}' could not be read to the end: {Reasons.ReasonOfException(e)}.",
+                    GapKind.Error
+                )
+            );
         }
     }
 
-    private CodeProject Project(ProjectReading reading, ProjectDiscovery discovery) => new()
-    {
-        Id = "code:" + reading.File.LogicalName,
-        AssemblyName = reading.File.AssemblyName,
-        RootNamespace = reading.File.RootNamespace,
-        Path = _root.Relative(reading.File.Path),
-        Kind = reading.File.Kind,
-        References = [.. reading.File.ProjectReferences.Select(_root.Relative).Order(StringComparer.Ordinal)],
-        Packages = [.. reading.File.Packages.Select(p => p.Id).Distinct(StringComparer.OrdinalIgnoreCase).Order(StringComparer.Ordinal)],
-        Solutions = [.. discovery.SolutionsOf(reading.File.Path).Select(_root.Relative)],
-        Dependencies = reading.Dependencies.RemoveAll(d => reading.Work.SidecarClients.Contains(d.Id)).AddRange(reading.Work.ThroughSidecar),
-        State = reading.State,
-        Entries = reading.Work.Entries,
-        Messages = reading.Work.Messages,
-        AsksForQuorumQueues = reading.Work.AsksForQuorumQueues,
-        OwnEndpoint = reading.Facts.OwnEndpoint is { } endpoint ? EvidenceMap.ToEvidence(endpoint) : null,
-        Configuration = reading.Configuration.Files,
-        Load = new LoadQuality
+    private CodeProject Project(ProjectReading reading, ProjectDiscovery discovery) =>
+        new()
         {
-            Loader = reading.File.Loader,
-            LoaderReason = reading.File.LoaderReason,
-            Files = reading.File.Sources.Length,
-            PackagesResolved = reading.References.PackagesResolved,
-            PackagesMissing = reading.References.PackagesMissing,
-            PackagesStubbed = reading.References.PackagesStubbed,
-            Candidates = reading.Facts.Candidates,
-            Bound = reading.Facts.Bound,
-            MatchedByName = reading.Facts.MatchedByName,
-        },
-    };
+            Id = "code:" + reading.File.LogicalName,
+            AssemblyName = reading.File.AssemblyName,
+            RootNamespace = reading.File.RootNamespace,
+            Path = _root.Relative(reading.File.Path),
+            Kind = reading.File.Kind,
+            References = [.. reading.File.ProjectReferences.Select(_root.Relative).Order(StringComparer.Ordinal)],
+            Packages =
+            [
+                .. reading
+                    .File.Packages.Select(p => p.Id)
+                    .Distinct(StringComparer.OrdinalIgnoreCase)
+                    .Order(StringComparer.Ordinal),
+            ],
+            Solutions = [.. discovery.SolutionsOf(reading.File.Path).Select(_root.Relative)],
+            Dependencies = reading
+                .Dependencies.RemoveAll(d => reading.Work.SidecarClients.Contains(d.Id))
+                .AddRange(reading.Work.ThroughSidecar),
+            State = reading.State,
+            Entries = reading.Work.Entries,
+            Messages = reading.Work.Messages,
+            AsksForQuorumQueues = reading.Work.AsksForQuorumQueues,
+            OwnEndpoint = reading.Facts.OwnEndpoint is { } endpoint ? EvidenceMap.ToEvidence(endpoint) : null,
+            Configuration = reading.Configuration.Files,
+            Load = new LoadQuality
+            {
+                Loader = reading.File.Loader,
+                LoaderReason = reading.File.LoaderReason,
+                Files = reading.File.Sources.Length,
+                PackagesResolved = reading.References.PackagesResolved,
+                PackagesMissing = reading.References.PackagesMissing,
+                PackagesStubbed = reading.References.PackagesStubbed,
+                Candidates = reading.Facts.Candidates,
+                Bound = reading.Facts.Bound,
+                MatchedByName = reading.Facts.MatchedByName,
+            },
+        };
 }

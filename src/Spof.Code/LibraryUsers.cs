@@ -32,7 +32,12 @@ internal sealed class LibraryUsers
 
     /// <summary>Empty for a program: nobody calls into it.</summary>
     public IEnumerable<ProjectReading> UsersOfLibrary(ProjectReading library) =>
-        library.File.OutputKind == OutputKind.DynamicallyLinkedLibrary && _together.TryGetValue(library.File.Path, out var together)
-            ? together.Where(p => !ScanRoot.PathComparer.Equals(p, library.File.Path)).Order(StringComparer.Ordinal).Select(p => _readings[p]).Where(r => r.HasFacts)
+        library.File.OutputKind == OutputKind.DynamicallyLinkedLibrary
+        && _together.TryGetValue(library.File.Path, out var together)
+            ? together
+                .Where(p => !ScanRoot.PathComparer.Equals(p, library.File.Path))
+                .Order(StringComparer.Ordinal)
+                .Select(p => _readings[p])
+                .Where(r => r.HasFacts)
             : [];
 }

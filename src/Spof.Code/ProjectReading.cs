@@ -46,14 +46,27 @@ internal sealed class ProjectReading(ProjectFile file)
     public bool RunsInServer { get; set; }
 
     /// <summary>Tests depend on nothing that a system in production would miss, and the rules about an app host need its library.</summary>
-    public bool HasFacts => File.Kind != ProjectKind.Test && (File.Kind != ProjectKind.AppHost || References.References.Any(r => Path.GetFileName(r.Display) == "Aspire.Hosting.dll"));
+    public bool HasFacts =>
+        File.Kind != ProjectKind.Test
+        && (
+            File.Kind != ProjectKind.AppHost
+            || References.References.Any(r => Path.GetFileName(r.Display) == "Aspire.Hosting.dll")
+        );
 
     /// <summary>Calls that may name an endpoint and could neither be bound to a symbol nor told by their name.</summary>
     public int UnknownCalls => Facts.Candidates - Facts.Bound - Facts.MatchedByName;
 
     /// <summary>An app host is evaluated without its packages.</summary>
     public IEnumerable<Gap> Gaps =>
-        [.. File.Gaps, .. References.Gaps.Where(_ => File.Kind != ProjectKind.AppHost), .. Sources.Gaps, .. Configuration.Gaps, .. AnalyzerConfig?.Gaps ?? [], .. Catalogues.Gaps, .. Work.Gaps];
+        [
+            .. File.Gaps,
+            .. References.Gaps.Where(_ => File.Kind != ProjectKind.AppHost),
+            .. Sources.Gaps,
+            .. Configuration.Gaps,
+            .. AnalyzerConfig?.Gaps ?? [],
+            .. Catalogues.Gaps,
+            .. Work.Gaps,
+        ];
 
     public void Compile(IEnumerable<CSharpCompilation> referenced) =>
         Compilation = CSharpCompilation.Create(
@@ -65,14 +78,20 @@ internal sealed class ProjectReading(ProjectFile file)
                 allowUnsafe: File.AllowsUnsafe,
                 specificDiagnosticOptions: File.NoWarn.Select(id => KeyValuePair.Create(id, ReportDiagnostic.Suppress)),
                 concurrentBuild: false,
-                nullableContextOptions: File.IsNullable ? NullableContextOptions.Enable : NullableContextOptions.Disable)
-                .WithSyntaxTreeOptionsProvider(AnalyzerConfig?.Severities));
+                nullableContextOptions: File.IsNullable ? NullableContextOptions.Enable : NullableContextOptions.Disable
+            ).WithSyntaxTreeOptionsProvider(AnalyzerConfig?.Severities)
+        );
 
     /// <param name="defaults">Settings that hold where the project's own files say nothing.</param>
     /// <param name="environment">The environment asked for, whose files are evidence whatever else is said.</param>
     /// <param name="users">Projects that run this one, where it is a library, with all that runs together with them.</param>
     /// <param name="cancellationToken">Stops the search.</param>
-    public void Extract(FactOptions defaults, string? environment, IEnumerable<ProjectReading> users, CancellationToken cancellationToken)
+    public void Extract(
+        FactOptions defaults,
+        string? environment,
+        IEnumerable<ProjectReading> users,
+        CancellationToken cancellationToken
+    )
     {
         if (!HasFacts || Compilation is null)
         {
@@ -80,34 +99,63 @@ internal sealed class ProjectReading(ProjectFile file)
         }
 
         var options = OptionsOf(defaults with { ApplicationKind = FactMap.ApplicationKindOf(File.Kind, RunsInServer) });
-        var ignored = options.IgnoredEnvironments.Where(e => !e.Equals(environment, StringComparison.OrdinalIgnoreCase)).ToArray();
+        var ignored = options
+            .IgnoredEnvironments.Where(e => !e.Equals(environment, StringComparison.OrdinalIgnoreCase))
+            .ToArray();
         var context = new FactContext(
-            Compilation, ConfigurationView.FromFiles(Configuration.Texts, ignored), options with { IgnoredEnvironments = ignored },
-            [.. users.Select(u => u.Compilation).OfType<CSharpCompilation>()])
+            Compilation,
+            ConfigurationView.FromFiles(Configuration.Texts, ignored),
+            options with
+            {
+                IgnoredEnvironments = ignored,
+            },
+            [.. users.Select(u => u.Compilation).OfType<CSharpCompilation>()]
+        )
         {
             PackagesReferenced = References.PackagesReferenced,
             MajorsAskedFor = References.MajorsAskedFor,
         };
         Facts = FactExtractor.Extract(context, Sources.Written, cancellationToken);
         State = FactMap.StateOf(Facts, File);
-        var judged = options.ApplicationKind == ApplicationKind.Client ? []
-            : CatalogueJudge.JudgeCompilation(context, Facts, Sources.Written, Configuration.Texts.Select(t => t.Path), cancellationToken)
-                .Select(f => f.In(Compilation)).OfType<RuleFinding>().ToArray();
+        var judged =
+            options.ApplicationKind == ApplicationKind.Client
+                ? []
+                : CatalogueJudge
+                    .JudgeCompilation(context, Facts, Sources.Written, Configuration.Texts.Select(t => t.Path), cancellationToken)
+                    .Select(f => f.In(Compilation))
+                    .OfType<RuleFinding>()
+                    .ToArray();
         var shown = judged.Select(f => Suppressions.Apply(f, Compilation)).ToArray();
         Suppressed = [.. judged.Where((f, i) => shown[i] is null && !f.IsOpen).Select(f => f.Rule.Id)];
-        var mapped = shown.OfType<RuleFinding>()
-            .Select(f => (Said: f, Finding: FindingMap.ToCodeFinding(f, File.LogicalName) with
-            {
-                Stated = FindingMap.StatedOf(AcceptanceInCode.AcceptanceAt(f.Rule.Id, f.Location, Compilation, context.Model, cancellationToken)),
-            }))
-            .OrderBy(f => f.Finding.RuleId, StringComparer.Ordinal).ThenBy(f => f.Finding.Evidence.FirstOrDefault()?.At).ToArray();
+        var mapped = shown
+            .OfType<RuleFinding>()
+            .Select(f =>
+                (
+                    Said: f,
+                    Finding: FindingMap.ToCodeFinding(f, File.LogicalName) with
+                    {
+                        Stated = FindingMap.StatedOf(
+                            AcceptanceInCode.AcceptanceAt(f.Rule.Id, f.Location, Compilation, context.Model, cancellationToken)
+                        ),
+                    }
+                )
+            )
+            .OrderBy(f => f.Finding.RuleId, StringComparer.Ordinal)
+            .ThenBy(f => f.Finding.Evidence.FirstOrDefault()?.At)
+            .ToArray();
         var open = new OpenFindingMap(Compilation, cancellationToken);
         Findings = [.. mapped.Where(f => !f.Said.IsOpen).Select(f => f.Finding)];
         OpenFindings = [.. mapped.Select(f => open.ToOpenFinding(f.Said, f.Finding)).OfType<OpenFinding>()];
     }
 
     private FactOptions OptionsOf(FactOptions defaults) =>
-        AnalyzerConfig is null ? defaults : FactOptionsReader.Read(new OptionReader(AnalyzerConfig.Options, Sources.Written.FirstOrDefault()), Catalogues.Catalogues, defaults);
+        AnalyzerConfig is null
+            ? defaults
+            : FactOptionsReader.Read(
+                new OptionReader(AnalyzerConfig.Options, Sources.Written.FirstOrDefault()),
+                Catalogues.Catalogues,
+                defaults
+            );
 
     /// <summary>Once it is known what the other projects use.</summary>
     public void Map() => Dependencies = FactMap.DependenciesOf(Facts, File);
@@ -124,7 +172,10 @@ internal sealed class ProjectReading(ProjectFile file)
         }
 
         var needed = Work.Entries.SelectMany(e => e.Needs).Select(n => n.Dependency).ToHashSet();
-        var idle = Facts.Clients.Where(c => c.Registration is not null && !Dependencies.Any(d => d.Name == c.Name && needed.Contains(d.Id))).Select(c => c.Name).ToHashSet();
+        var idle = Facts
+            .Clients.Where(c => c.Registration is not null && !Dependencies.Any(d => d.Name == c.Name && needed.Contains(d.Id)))
+            .Select(c => c.Name)
+            .ToHashSet();
         Findings = Findings.RemoveAll(f => f.Properties.TryGetValue("clientName", out var client) && idle.Contains(client));
     }
 }

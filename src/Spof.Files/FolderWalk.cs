@@ -71,7 +71,10 @@ internal sealed class FolderWalk(ScanRoot root, ICollection<Gap> gaps)
     {
         try
         {
-            List<FileSystemInfo> entries = [.. new DirectoryInfo(folder).EnumerateFileSystemInfos().OrderBy(e => e.Name, StringComparer.Ordinal)];
+            List<FileSystemInfo> entries =
+            [
+                .. new DirectoryInfo(folder).EnumerateFileSystemInfos().OrderBy(e => e.Name, StringComparer.Ordinal),
+            ];
 
             // The runtime has no full path for an entry whose path is longer than the system allows.
             if (entries.RemoveAll(e => e.FullName.Length == 0) > 0)
@@ -89,7 +92,10 @@ internal sealed class FolderWalk(ScanRoot root, ICollection<Gap> gaps)
     }
 
     private bool IsWalked(FileSystemInfo folder) =>
-        (WithHidden || !folder.Name.StartsWith('.')) && !ToolFolders.IsOne(folder.Name) && !Skip(folder.FullName) && IsInside(folder, "folder");
+        (WithHidden || !folder.Name.StartsWith('.'))
+        && !ToolFolders.IsOne(folder.Name)
+        && !Skip(folder.FullName)
+        && IsInside(folder, "folder");
 
     private bool IsInside(FileSystemInfo entry, string word)
     {

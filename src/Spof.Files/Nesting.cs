@@ -45,8 +45,18 @@ internal static class Nesting
                 }
                 else if (!char.IsWhiteSpace(c))
                 {
-                    depth += c switch { '(' or '[' or '{' => 1, ')' or ']' or '}' when depth > 0 => -1, _ => 0 };
-                    links[depth] = c switch { ')' => links[depth] + 1, ',' or ';' or '(' or '[' or '{' or '}' or '+' or '-' or '*' or '&' or '|' => 0, _ => links[depth] };
+                    depth += c switch
+                    {
+                        '(' or '[' or '{' => 1,
+                        ')' or ']' or '}' when depth > 0 => -1,
+                        _ => 0,
+                    };
+                    links[depth] = c switch
+                    {
+                        ')' => links[depth] + 1,
+                        ',' or ';' or '(' or '[' or '{' or '}' or '+' or '-' or '*' or '&' or '|' => 0,
+                        _ => links[depth],
+                    };
                     angles = c switch
                     {
                         '<' => angles + 1,

@@ -14,8 +14,12 @@ internal sealed class PathPatterns
     private readonly Regex[] _patterns;
 
     public PathPatterns(ImmutableArray<string> patterns) =>
-        _patterns = [.. patterns.Select(p => new Regex(
-            Translate(p), RegexOptions.NonBacktracking | RegexOptions.CultureInvariant | RegexOptions.IgnoreCase))];
+        _patterns = [
+            .. patterns.Select(p => new Regex(
+                Translate(p),
+                RegexOptions.NonBacktracking | RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+            )),
+        ];
 
     public bool IsEmpty => _patterns.Length == 0;
 
@@ -54,7 +58,14 @@ internal sealed class PathPatterns
             }
             else
             {
-                regex.Append(pattern[i] switch { '*' => "[^/]*", '?' => "[^/]", var c => Regex.Escape(c.ToString()) });
+                regex.Append(
+                    pattern[i] switch
+                    {
+                        '*' => "[^/]*",
+                        '?' => "[^/]",
+                        var c => Regex.Escape(c.ToString()),
+                    }
+                );
             }
         }
 

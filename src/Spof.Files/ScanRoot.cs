@@ -33,8 +33,7 @@ internal sealed class ScanRoot
     public static StringComparer PathComparer { get; } = StringComparer.FromComparison(PathComparison);
 
     /// <summary>True when the path lies below the root, links resolved.</summary>
-    public bool Contains(string fullPath) =>
-        IsBelow(Path, fullPath) && IsBelow(_realPath, RealPath(fullPath));
+    public bool Contains(string fullPath) => IsBelow(Path, fullPath) && IsBelow(_realPath, RealPath(fullPath));
 
     /// <summary>Path relative to the scanned folder with forward slashes; only the file name when it lies outside of the root.</summary>
     public string Relative(string fullPath)
@@ -53,7 +52,11 @@ internal sealed class ScanRoot
     /// <summary>The nearest file of that name in the folder or above, not beyond the root; null when there is none.</summary>
     public string? FileAbove(string file, string folder)
     {
-        for (var at = System.IO.Path.TrimEndingDirectorySeparator(folder); at is not null && Contains(at); at = System.IO.Path.GetDirectoryName(at))
+        for (
+            var at = System.IO.Path.TrimEndingDirectorySeparator(folder);
+            at is not null && Contains(at);
+            at = System.IO.Path.GetDirectoryName(at)
+        )
         {
             if (System.IO.Path.Join(at, file) is var path && File.Exists(path))
             {
@@ -74,8 +77,12 @@ internal sealed class ScanRoot
 
     /// <summary>True for a folder itself and for what lies in it at any depth, as the full paths say.</summary>
     public static bool IsBelow(string root, string path) =>
-        path.StartsWith(root, PathComparison) &&
-        (path.Length == root.Length || root.EndsWith(System.IO.Path.DirectorySeparatorChar) || path[root.Length] == System.IO.Path.DirectorySeparatorChar);
+        path.StartsWith(root, PathComparison)
+        && (
+            path.Length == root.Length
+            || root.EndsWith(System.IO.Path.DirectorySeparatorChar)
+            || path[root.Length] == System.IO.Path.DirectorySeparatorChar
+        );
 
     private string RealPath(string fullPath)
     {
@@ -104,14 +111,14 @@ internal sealed class ScanRoot
     }
 
     private string RealDirectory(string directory) => _realDirectories.GetOrAdd(directory, path =>
-    {
-        if (Target(new DirectoryInfo(path)) is { } target)
         {
-            path = target;
-        }
+            if (Target(new DirectoryInfo(path)) is { } target)
+            {
+                path = target;
+            }
 
-        return System.IO.Path.GetDirectoryName(path) is { } parent
-            ? System.IO.Path.Join(RealDirectory(parent), System.IO.Path.GetFileName(path))
-            : path;
-    });
+            return System.IO.Path.GetDirectoryName(path) is { } parent
+                ? System.IO.Path.Join(RealDirectory(parent), System.IO.Path.GetFileName(path))
+                : path;
+        });
 }

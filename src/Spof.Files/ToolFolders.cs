@@ -25,7 +25,14 @@ internal static partial class ToolFolders
 
     private static readonly HashSet<string> Names = new(StringComparer.OrdinalIgnoreCase)
     {
-        ".git", ".hg", ".svn", ".vs", ".idea", ".terraform", ".aws-sam", "node_modules",
+        ".git",
+        ".hg",
+        ".svn",
+        ".vs",
+        ".idea",
+        ".terraform",
+        ".aws-sam",
+        "node_modules",
     };
 
     private static readonly string[] BuildEndings = [".dll", ".exe", ".pdb", ".cache", ".deps.json", ".FileListAbsolute.txt"];
@@ -37,11 +44,21 @@ internal static partial class ToolFolders
     /// <param name="above">The same of the folder that it lies in.</param>
     /// <param name="name">Its name.</param>
     public static FolderUse UseOf(FolderUse above, string name) =>
-        IsHome(name) ? name.Equals("packages", StringComparison.OrdinalIgnoreCase) ? FolderUse.Packages : FolderUse.BuildOutput : above;
+        IsHome(name)
+            ? name.Equals("packages", StringComparison.OrdinalIgnoreCase)
+                ? FolderUse.Packages
+                : FolderUse.BuildOutput
+            : above;
 
     /// <summary>Full paths of what is read in a folder although a tool has filled it.</summary>
     public static IEnumerable<string> Synthesised(string folder, IEnumerable<FileSystemInfo> entries) =>
-        entries.Where(e => Path.GetFileName(folder) == CdkOutput && e is FileInfo { LinkTarget: null } && e.Name.EndsWith(".template.json", StringComparison.Ordinal)).Select(e => e.FullName);
+        entries
+            .Where(e =>
+                Path.GetFileName(folder) == CdkOutput
+                && e is FileInfo { LinkTarget: null }
+                && e.Name.EndsWith(".template.json", StringComparison.Ordinal)
+            )
+            .Select(e => e.FullName);
 
     /// <summary>Tells from what lies in a folder whether a tool filled it: with what a build writes, or with a restored package.</summary>
     /// <param name="use">What it may hold.</param>
@@ -51,7 +68,11 @@ internal static partial class ToolFolders
     /// Whether its files are no sources, and what the folders in it may hold: null when they are part of what the tool wrote. Beside the
     /// output in <c>bin</c> itself, somebody's folders may stand; a folder with a project in it is a home of sources from there on.
     /// </returns>
-    public static (bool IsFilled, FolderUse? Below) JudgeFolder(FolderUse use, string name, IReadOnlyCollection<FileSystemInfo> entries)
+    public static (bool IsFilled, FolderUse? Below) JudgeFolder(
+        FolderUse use,
+        string name,
+        IReadOnlyCollection<FileSystemInfo> entries
+    )
     {
         if (name == CdkOutput)
         {
@@ -69,26 +90,31 @@ internal static partial class ToolFolders
         }
 
         var isHome = IsHome(name);
-        var isFilled = use == FolderUse.BuildOutput
-            ? entries.Any(e => IsBuilt(e.Name))
-            : !isHome && (RestoredName().IsMatch(name) || entries.Any(e => IsOfPackage(e.Name)));
+        var isFilled =
+            use == FolderUse.BuildOutput
+                ? entries.Any(e => IsBuilt(e.Name))
+                : !isHome && (RestoredName().IsMatch(name) || entries.Any(e => IsOfPackage(e.Name)));
         return (isFilled, isFilled && !isHome ? null : use);
     }
 
     /// <summary>True for a folder whose own name says what it may hold.</summary>
     private static bool IsHome(string name) =>
-        name.Equals("bin", StringComparison.OrdinalIgnoreCase) || name.Equals("obj", StringComparison.OrdinalIgnoreCase)
-        || name.Equals("artifacts", StringComparison.OrdinalIgnoreCase) || name.Equals("packages", StringComparison.OrdinalIgnoreCase);
+        name.Equals("bin", StringComparison.OrdinalIgnoreCase)
+        || name.Equals("obj", StringComparison.OrdinalIgnoreCase)
+        || name.Equals("artifacts", StringComparison.OrdinalIgnoreCase)
+        || name.Equals("packages", StringComparison.OrdinalIgnoreCase);
 
     private static bool IsProject(string name) => name.EndsWith("proj", StringComparison.OrdinalIgnoreCase);
 
     // ".g." is what MSBuild and Visual Studio put into the names of generated files, "docker-compose.vs.debug.g.yml" among them.
     private static bool IsBuilt(string name) =>
-        Array.Exists(BuildEndings, e => name.EndsWith(e, StringComparison.OrdinalIgnoreCase)) || name.Contains(".g.", StringComparison.OrdinalIgnoreCase)
+        Array.Exists(BuildEndings, e => name.EndsWith(e, StringComparison.OrdinalIgnoreCase))
+        || name.Contains(".g.", StringComparison.OrdinalIgnoreCase)
         || name.Equals("project.assets.json", StringComparison.OrdinalIgnoreCase);
 
     private static bool IsOfPackage(string name) =>
-        name.EndsWith(".nupkg", StringComparison.OrdinalIgnoreCase) || name.EndsWith(".nuspec", StringComparison.OrdinalIgnoreCase)
+        name.EndsWith(".nupkg", StringComparison.OrdinalIgnoreCase)
+        || name.EndsWith(".nuspec", StringComparison.OrdinalIgnoreCase)
         || name.Equals(".nupkg.metadata", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>"Newtonsoft.Json.13.0.3", as <c>packages.config</c> restores it.</summary>

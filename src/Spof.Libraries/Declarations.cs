@@ -10,9 +10,14 @@ internal static class Declarations
     /// <exception cref="InvalidOperationException">It does not compile.</exception>
     public static void Compile(string source, IEnumerable<string> references, string path)
     {
-        var emitted = CSharpCompilation.Create(
-            Path.GetFileNameWithoutExtension(source), [CSharpSyntaxTree.ParseText(File.ReadAllText(source))],
-            references.Select(r => MetadataReference.CreateFromFile(r)), new(OutputKind.DynamicallyLinkedLibrary)).Emit(path);
+        var emitted = CSharpCompilation
+            .Create(
+                Path.GetFileNameWithoutExtension(source),
+                [CSharpSyntaxTree.ParseText(File.ReadAllText(source))],
+                references.Select(r => MetadataReference.CreateFromFile(r)),
+                new(OutputKind.DynamicallyLinkedLibrary)
+            )
+            .Emit(path);
         if (!emitted.Success)
         {
             throw new InvalidOperationException(source + ": " + string.Join('\n', emitted.Diagnostics));

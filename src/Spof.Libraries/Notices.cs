@@ -17,18 +17,29 @@ internal static class Notices
         """;
 
     /// <summary>Licences that were read because the packages state no name of one.</summary>
-    private static readonly Dictionary<string, string> Read = new() { ["starkbank-ecdsa"] = "MIT", ["Stripe.net"] = "Apache-2.0" };
+    private static readonly Dictionary<string, string> Read = new()
+    {
+        ["starkbank-ecdsa"] = "MIT",
+        ["Stripe.net"] = "Apache-2.0",
+    };
 
     /// <param name="packages">The packages that travel with the tool.</param>
     /// <param name="licences">Folder with the texts of the licences that let them.</param>
     /// <exception cref="InvalidOperationException">The licence of a package is not among them.</exception>
     public static string Write(IEnumerable<RestoredPackage> packages, string licences)
     {
-        var licensed = packages.OrderBy(p => p.Id, StringComparer.OrdinalIgnoreCase).ThenBy(p => p.Version, StringComparer.Ordinal)
-            .Select(p => (Package: p, Licence: LicenceOf(p, licences))).ToArray();
+        var licensed = packages
+            .OrderBy(p => p.Id, StringComparer.OrdinalIgnoreCase)
+            .ThenBy(p => p.Version, StringComparer.Ordinal)
+            .Select(p => (Package: p, Licence: LicenceOf(p, licences)))
+            .ToArray();
         var list = licensed.Select(l =>
-            $"{l.Package.Id} {l.Package.Version}: {l.Licence}. {OwnerOf(l.Package)}. {l.Package.About("projectUrl")?.Value}");
-        var texts = licensed.Select(l => l.Licence).Distinct().Order(StringComparer.Ordinal)
+            $"{l.Package.Id} {l.Package.Version}: {l.Licence}. {OwnerOf(l.Package)}. {l.Package.About("projectUrl")?.Value}"
+        );
+        var texts = licensed
+            .Select(l => l.Licence)
+            .Distinct()
+            .Order(StringComparer.Ordinal)
             .Select(l => $"{new string('-', 80)}\n{l}\n\n{File.ReadAllText(TextOf(l, licences))}");
         return $"{Head}\n\n{string.Join('\n', list)}\n\n{string.Join('\n', texts)}";
     }
@@ -37,12 +48,15 @@ internal static class Notices
     {
         // Of several to choose from, the first is taken.
         var licence = Read.GetValueOrDefault(package.Id) ?? package.About("license")?.Value.Split(" OR ")[0];
-        return licence is not null && File.Exists(TextOf(licence, licences)) ? licence
+        return licence is not null && File.Exists(TextOf(licence, licences))
+            ? licence
             : throw new InvalidOperationException(
-                $"{package.Id}: the licence '{licence}' is not among those that let its assemblies travel with the tool. Read it first.");
+                $"{package.Id}: the licence '{licence}' is not among those that let its assemblies travel with the tool. Read it first."
+            );
     }
 
     private static string TextOf(string licence, string licences) => Path.Combine(licences, licence + ".txt");
 
-    private static string OwnerOf(RestoredPackage package) => (package.About("copyright") ?? package.About("authors"))!.Value.Trim().TrimEnd('.');
+    private static string OwnerOf(RestoredPackage package) =>
+        (package.About("copyright") ?? package.About("authors"))!.Value.Trim().TrimEnd('.');
 }

@@ -16,8 +16,10 @@ foreach (var folder in references.Concat(packages.SelectMany(p => p.Assemblies))
 
 // The libraries, and the packages whose types their public surfaces mention.
 var byId = packages.ToLookup(p => p.Id, StringComparer.OrdinalIgnoreCase);
-var byAssembly = packages.SelectMany(p => p.Assemblies, (p, a) => (Package: p, Name: Path.GetFileNameWithoutExtension(a)))
-    .DistinctBy(p => p.Name).ToDictionary(p => p.Name, p => p.Package);
+var byAssembly = packages
+    .SelectMany(p => p.Assemblies, (p, a) => (Package: p, Name: Path.GetFileNameWithoutExtension(a)))
+    .DistinctBy(p => p.Name)
+    .ToDictionary(p => p.Name, p => p.Package);
 var shipped = new HashSet<RestoredPackage>();
 var open = new Queue<RestoredPackage>(packages.Where(p => p.IsLibrary));
 while (open.TryDequeue(out var package))
@@ -45,8 +47,14 @@ File.WriteAllText(Path.Combine(output, "THIRD-PARTY-NOTICES.txt"), Notices.Write
 
 // One package a line: id, version, assemblies, and the packages that come with it.
 var shippedIds = shipped.Select(p => p.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
-var lines = shipped.Select(p => Line(p.Id, p.Version, p.Assemblies.Select(a => FileOf(p, a)), Brought(p.Dependencies)))
-    .Concat(StandIns.Declared.SelectMany(d => d.Value, (d, id) => Line(id, "0", [d.Key + ".dll"], StandIns.Brings.GetValueOrDefault(id, []))))
+var lines = shipped
+    .Select(p => Line(p.Id, p.Version, p.Assemblies.Select(a => FileOf(p, a)), Brought(p.Dependencies)))
+    .Concat(
+        StandIns.Declared.SelectMany(
+            d => d.Value,
+            (d, id) => Line(id, "0", [d.Key + ".dll"], StandIns.Brings.GetValueOrDefault(id, []))
+        )
+    )
     .Concat(StandIns.Brings.Where(b => !StandIns.Declared.ContainsKey(b.Key)).Select(b => Line(b.Key, "", [], b.Value)));
 File.WriteAllLines(Path.Combine(output, "index.txt"), lines.Order(StringComparer.Ordinal));
 

@@ -12,7 +12,12 @@ internal static class ReferenceAssembly
     /// <returns>Names of the assemblies that its public surface mentions.</returns>
     public static IReadOnlySet<string> Write(string assembly, IAssemblyResolver resolver, string path)
     {
-        using (var module = ModuleDefinition.ReadModule(assembly, new ReaderParameters(ReadingMode.Immediate) { AssemblyResolver = resolver }))
+        using (
+            var module = ModuleDefinition.ReadModule(
+                assembly,
+                new ReaderParameters(ReadingMode.Immediate) { AssemblyResolver = resolver }
+            )
+        )
         {
             Reduce(module);
             module.Write(path);
@@ -81,7 +86,14 @@ internal static class ReferenceAssembly
             }
         }
 
-        ICustomAttributeProvider[] members = [.. type.Fields, .. type.Methods, .. type.Properties, .. type.Events, .. type.Interfaces];
+        ICustomAttributeProvider[] members =
+        [
+            .. type.Fields,
+            .. type.Methods,
+            .. type.Properties,
+            .. type.Events,
+            .. type.Interfaces,
+        ];
         foreach (var member in members)
         {
             KeepAttributes(member);
@@ -90,9 +102,12 @@ internal static class ReferenceAssembly
 
     /// <summary>What the compiler puts into an assembly for its own attributes and modifiers is internal, and mentioned by what is public.</summary>
     private static bool IsKept(TypeDefinition type) =>
-        type.Name == "<Module>" || type.Namespace == "System.Runtime.CompilerServices"
-        || ((type.IsPublic || type.IsNestedPublic || type.IsNestedFamily || type.IsNestedFamilyOrAssembly)
-            && (type.DeclaringType is null || IsKept(type.DeclaringType)));
+        type.Name == "<Module>"
+        || type.Namespace == "System.Runtime.CompilerServices"
+        || (
+            (type.IsPublic || type.IsNestedPublic || type.IsNestedFamily || type.IsNestedFamilyOrAssembly)
+            && (type.DeclaringType is null || IsKept(type.DeclaringType))
+        );
 
     private static bool IsVisible(MethodDefinition method) => method.IsPublic || method.IsFamily || method.IsFamilyOrAssembly;
 
@@ -107,10 +122,12 @@ internal static class ReferenceAssembly
 
     private static bool DecidesBinding(TypeReference attribute) =>
         attribute.FullName is "System.ParamArrayAttribute" or "System.Reflection.DefaultMemberAttribute"
-        || (attribute.Namespace == "System.Runtime.CompilerServices"
+        || (
+            attribute.Namespace == "System.Runtime.CompilerServices"
             && !attribute.Name.StartsWith("Nullable", StringComparison.Ordinal)
             && !attribute.Name.EndsWith("StateMachineAttribute", StringComparison.Ordinal)
-            && attribute.Name is not ("CompilerGeneratedAttribute" or "InternalsVisibleToAttribute"));
+            && attribute.Name is not ("CompilerGeneratedAttribute" or "InternalsVisibleToAttribute")
+        );
 
     private static void Keep<T>(ICollection<T> items, Func<T, bool> isKept)
     {

@@ -12,9 +12,21 @@ namespace Spof.Libraries;
 internal sealed record RestoredPackage(string Id, string Version, string Folder, string[] Assemblies, bool IsLibrary)
 {
     /// <summary>The frameworks whose assemblies a project for .NET 10 can read, best first.</summary>
-    private static readonly string[] Frameworks = ["net10.0", "net9.0", "net8.0", "net7.0", "net6.0", "netstandard2.1", "netstandard2.0"];
+    private static readonly string[] Frameworks =
+    [
+        "net10.0",
+        "net9.0",
+        "net8.0",
+        "net7.0",
+        "net6.0",
+        "netstandard2.1",
+        "netstandard2.0",
+    ];
 
-    private readonly XElement[] _manifest = [.. XDocument.Load(Path.Combine(Folder, Id.ToLowerInvariant() + ".nuspec")).Descendants()];
+    private readonly XElement[] _manifest =
+    [
+        .. XDocument.Load(Path.Combine(Folder, Id.ToLowerInvariant() + ".nuspec")).Descendants(),
+    ];
 
     /// <summary>Ids of the packages that it depends on, whatever the framework.</summary>
     public IEnumerable<string> Dependencies =>
@@ -32,19 +44,38 @@ internal sealed record RestoredPackage(string Id, string Version, string Folder,
         var assets = document.RootElement;
         var roots = assets.GetProperty("packageFolders").EnumerateObject().Select(f => f.Name).ToArray();
         var project = assets.GetProperty("project").GetProperty("frameworks").EnumerateObject().Single().Value;
-        var libraries = project.GetProperty("dependencies").EnumerateObject()
-            .Where(d => !d.Value.TryGetProperty("suppressParent", out _)).Select(d => d.Name).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var libraries = project
+            .GetProperty("dependencies")
+            .EnumerateObject()
+            .Where(d => !d.Value.TryGetProperty("suppressParent", out _))
+            .Select(d => d.Name)
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
 
         var packages = new List<RestoredPackage>();
 
         // Who publishes for a runtime restores a second target, "net10.0/linux-x64".
-        foreach (var package in assets.GetProperty("targets").EnumerateObject().Single(t => !t.Name.Contains('/')).Value.EnumerateObject())
+        foreach (
+            var package in assets
+                .GetProperty("targets")
+                .EnumerateObject()
+                .Single(t => !t.Name.Contains('/'))
+                .Value.EnumerateObject()
+        )
         {
             var (id, version) = (package.Name.Split('/')[0], package.Name.Split('/')[1]);
             var folder = FolderOf(id, version);
             var files = package.Value.TryGetProperty("compile", out var compile)
-                ? compile.EnumerateObject().Select(f => Path.Combine(folder, f.Name)) : [];
-            packages.Add(new RestoredPackage(id, version, folder, [.. files.Where(f => Path.GetExtension(f) == ".dll")], libraries.Contains(id)));
+                ? compile.EnumerateObject().Select(f => Path.Combine(folder, f.Name))
+                : [];
+            packages.Add(
+                new RestoredPackage(
+                    id,
+                    version,
+                    folder,
+                    [.. files.Where(f => Path.GetExtension(f) == ".dll")],
+                    libraries.Contains(id)
+                )
+            );
         }
 
         foreach (var download in project.GetProperty("downloadDependencies").EnumerateArray())

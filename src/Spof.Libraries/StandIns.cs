@@ -6,7 +6,15 @@ internal static class StandIns
     /// <summary>Declarations written by hand, and the packages that they declare: their licences do not let us bring the assemblies along, or no registry that we build with has them.</summary>
     public static readonly Dictionary<string, string[]> Declared = new()
     {
-        ["Hangfire.Core"] = ["Hangfire", "Hangfire.AspNetCore", "Hangfire.Core", "Hangfire.InMemory", "Hangfire.MemoryStorage", "Hangfire.NetCore"],
+        ["Hangfire.Core"] =
+        [
+            "Hangfire",
+            "Hangfire.AspNetCore",
+            "Hangfire.Core",
+            "Hangfire.InMemory",
+            "Hangfire.MemoryStorage",
+            "Hangfire.NetCore",
+        ],
         ["MongoDB.Entities"] = ["MongoDB.Entities"],
         ["MySql.Data"] = ["MySql.Data"],
         ["MySql.EntityFrameworkCore"] = ["MySql.EntityFrameworkCore"],

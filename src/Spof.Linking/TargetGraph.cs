@@ -34,7 +34,14 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 
     /// <summary>Those that answer to an app id, which a namespace may follow; those of the caller's scope before all others.</summary>
     public List<WorkloadDeclaration> DaprAppsCalled(string appId, string? scope) =>
-        [.. DaprApps.Where(app => app.Dapr!.AppId == appId || $"{app.Dapr.AppId}.{app.Scope}" == appId).GroupBy(app => app.Scope == scope).OrderBy(same => same.Key).TakeLast(1).SelectMany(same => same)];
+        [
+            .. DaprApps
+                .Where(app => app.Dapr!.AppId == appId || $"{app.Dapr.AppId}.{app.Scope}" == appId)
+                .GroupBy(app => app.Scope == scope)
+                .OrderBy(same => same.Key)
+                .TakeLast(1)
+                .SelectMany(same => same),
+        ];
 
     public void AddComponent(Component component)
     {
@@ -53,7 +60,8 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     /// <summary>Keeps what runs in a component, with its entries as they are configured there.</summary>
     public void SetProgram(string id, CodeProject program) => _programs[id] = program;
 
-    public CodeProject? ProgramOf(Component component) => component.Projects.Length == 1 ? _programs.GetValueOrDefault(component.Id) : null;
+    public CodeProject? ProgramOf(Component component) =>
+        component.Projects.Length == 1 ? _programs.GetValueOrDefault(component.Id) : null;
 
     public void Replace(Component component) => _components[component.Id] = component;
 
@@ -81,10 +89,12 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             _components.Remove(id);
         }
 
-        ReplaceDependencies(d => ids.Contains(d.From) ? null
+        ReplaceDependencies(d =>
+            ids.Contains(d.From) ? null
             : !d.Targets.Any(ids.Contains) ? d
             : d.Targets.RemoveAll(ids.Contains) is var rest && rest.Length >= d.Needed ? d with { Targets = rest }
-            : null);
+            : null
+        );
     }
 
     /// <summary>Ids of the components, routes aside, that a host name may have been meant for, best first.</summary>
@@ -119,7 +129,8 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     }
 
     /// <summary>Those that a part of the graph met when it was linked by itself.</summary>
-    public void CountEndpoints(Coverage part) => (_endpoints, _endpointsResolved) = (_endpoints + part.Endpoints, _endpointsResolved + part.EndpointsResolved);
+    public void CountEndpoints(Coverage part) =>
+        (_endpoints, _endpointsResolved) = (_endpoints + part.Endpoints, _endpointsResolved + part.EndpointsResolved);
 
     /// <summary>Calls that may name an endpoint and could not be understood: endpoints that were met and lead nowhere.</summary>
     public void CountUnboundCalls(int calls) => _endpoints += calls;
@@ -128,7 +139,8 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     public bool HasUnlinked(string from) => _unlinked.Keys.Any(u => u.From == from);
 
     /// <summary>True when the endpoint is listed already, and as needed as that.</summary>
-    public bool IsUnlinked(string from, string text, bool isSoft) => _unlinked.TryGetValue((from, text), out var listed) && (isSoft || !listed.IsSoft);
+    public bool IsUnlinked(string from, string text, bool isSoft) =>
+        _unlinked.TryGetValue((from, text), out var listed) && (isSoft || !listed.IsSoft);
 
     /// <summary>Lists an endpoint that leads nowhere; of several with one text from one component, the first that a request needs.</summary>
     public void AddUnlinked(UnlinkedEndpoint endpoint)
@@ -142,7 +154,13 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     /// <summary>The user says what a component needs: that is where its calls to such a thing lead of which nobody knew it.</summary>
     public void Answer(string from, Component to)
     {
-        foreach (var call in _unlinked.Values.Where(u => u.From == from && (u.Kind is not { } meant || meant == to.Kind || !(meant.IsStore() || to.Kind.IsStore()))).ToArray())
+        foreach (
+            var call in _unlinked
+                .Values.Where(u =>
+                    u.From == from && (u.Kind is not { } meant || meant == to.Kind || !(meant.IsStore() || to.Kind.IsStore()))
+                )
+                .ToArray()
+        )
         {
             _unlinked.Remove((call.From, call.Text));
             _endpointsResolved++;
@@ -161,10 +179,18 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             Role = role,
             Variant = Declaration.Variant,
             Components = components,
-            Dependencies = [.. _dependencies.OrderBy(d => d.From, StringComparer.Ordinal).ThenBy(d => string.Join(' ', d.Targets), StringComparer.Ordinal)],
+            Dependencies =
+            [
+                .. _dependencies
+                    .OrderBy(d => d.From, StringComparer.Ordinal)
+                    .ThenBy(d => string.Join(' ', d.Targets), StringComparer.Ordinal),
+            ],
             Domains = [.. _domains.Values.OrderBy(d => d.Id, StringComparer.Ordinal)],
             EntryPoints = entryPoints,
-            Unlinked = [.. _unlinked.Values.OrderBy(u => u.From, StringComparer.Ordinal).ThenBy(u => u.Text, StringComparer.Ordinal)],
+            Unlinked =
+            [
+                .. _unlinked.Values.OrderBy(u => u.From, StringComparer.Ordinal).ThenBy(u => u.Text, StringComparer.Ordinal),
+            ],
             Unknowns = [.. _unknowns],
             Unreached = unreached,
             Coverage = Cover(components, unreached.Length),
@@ -180,6 +206,11 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     private Coverage Cover(ImmutableArray<Component> components, int unreached)
     {
         Unknown?[] values = [.. DecidingValues.Of(components, _dependencies)];
-        return new Coverage(_endpointsResolved, _endpoints, values.Count(v => v is null), values.Length + _unknowns.Count + unreached);
+        return new Coverage(
+            _endpointsResolved,
+            _endpoints,
+            values.Count(v => v is null),
+            values.Length + _unknowns.Count + unreached
+        );
     }
 }

@@ -2,7 +2,12 @@ namespace Spof.Linking;
 
 /// <summary>Links one deployment target: workloads to components, code to workloads, addresses to components.</summary>
 internal sealed class TargetLinker(
-    CodeModel code, ProjectMatcher matcher, LinkOptions options, SettingsOverlay overlay, ImmutableArray<CodeProject> notDeployed)
+    CodeModel code,
+    ProjectMatcher matcher,
+    LinkOptions options,
+    SettingsOverlay overlay,
+    ImmutableArray<CodeProject> notDeployed
+)
 {
     private readonly ProjectClosure _closure = new(code.Projects);
     private readonly Dictionary<string, CodeProject> _projects = ByIdOf(code.Projects);
@@ -19,7 +24,10 @@ internal sealed class TargetLinker(
     {
         var graph = NewGraph(declaration);
         var deployed = declaration.Workloads.ToDictionary(w => w.Id, Deployed, StringComparer.Ordinal);
-        var runs = deployed.Values.SelectMany(d => d).GroupBy(d => d.Project.Id, StringComparer.Ordinal).ToDictionary(g => g.Key, g => g.Count(), StringComparer.Ordinal);
+        var runs = deployed
+            .Values.SelectMany(d => d)
+            .GroupBy(d => d.Project.Id, StringComparer.Ordinal)
+            .ToDictionary(g => g.Key, g => g.Count(), StringComparer.Ordinal);
         foreach (var workload in declaration.Workloads)
         {
             var projects = deployed[workload.Id].Select(d => d.Project).DistinctBy(p => p.Id).ToImmutableArray();
@@ -46,7 +54,14 @@ internal sealed class TargetLinker(
         }
 
         // Where a cloud declares only what programs use, they are deployed in some other way.
-        foreach (var project in notDeployed.Where(p => role == TargetRole.Judged && declaration.IsCloud && declaration.Workloads.All(w => w.Containers.IsEmpty) && graph.Find(p.Id) is null))
+        foreach (
+            var project in notDeployed.Where(p =>
+                role == TargetRole.Judged
+                && declaration.IsCloud
+                && declaration.Workloads.All(w => w.Containers.IsEmpty)
+                && graph.Find(p.Id) is null
+            )
+        )
         {
             graph.AddComponent(ComponentFactory.OfProject(project));
             runs[project.Id] = 1;
@@ -71,8 +86,14 @@ internal sealed class TargetLinker(
 
     private ILookup<string, CodeFinding> SingleCopies(TargetGraph graph)
     {
-        var byProject = code.Findings.Where(f => f.Stated is null && f.Properties.ContainsKey("destination")).ToLookup(f => f.ProjectId, StringComparer.Ordinal);
-        return graph.Components.SelectMany(c => c.Projects.SelectMany(id => _closure.WithReferences(_projects[id])).SelectMany(p => byProject[p.Id]), (c, f) => (c.Id, Finding: f))
+        var byProject = code
+            .Findings.Where(f => f.Stated is null && f.Properties.ContainsKey("destination"))
+            .ToLookup(f => f.ProjectId, StringComparer.Ordinal);
+        return graph
+            .Components.SelectMany(
+                c => c.Projects.SelectMany(id => _closure.WithReferences(_projects[id])).SelectMany(p => byProject[p.Id]),
+                (c, f) => (c.Id, Finding: f)
+            )
             .ToLookup(made => made.Id, made => made.Finding, StringComparer.Ordinal);
     }
 
@@ -83,26 +104,56 @@ internal sealed class TargetLinker(
         {
             if (unknown is { LeadsFrom: { } id, At: { } at } && graph.Find(id) is { } component)
             {
-                graph.AddUnlinked(new UnlinkedEndpoint($"{component.Name}'s configuration", unknown.Reason, component.Id, [], [new Evidence(EvidenceLayer.Manifest, at, component.Name)]));
+                graph.AddUnlinked(
+                    new UnlinkedEndpoint(
+                        $"{component.Name}'s configuration",
+                        unknown.Reason,
+                        component.Id,
+                        [],
+                        [new Evidence(EvidenceLayer.Manifest, at, component.Name)]
+                    )
+                );
             }
         }
     }
 
     /// <summary>Where no code shows what a program calls, its variables do; a list of them that is not here may lead anywhere.</summary>
-    private static void AddOpenEnvironment(TargetGraph graph, Component component, WorkloadDeclaration workload, ContainerDeclaration container)
+    private static void AddOpenEnvironment(
+        TargetGraph graph,
+        Component component,
+        WorkloadDeclaration workload,
+        ContainerDeclaration container
+    )
     {
-        if (workload.Unknowns.FirstOrDefault(u => u.What == Unknown.Environment) is { At: { } at } missing
-            && container is { IsInit: false, Image: { } image } && ProductImages.ProductFromImage(image) is null && graph.ProgramOf(component) is null)
+        if (
+            workload.Unknowns.FirstOrDefault(u => u.What == Unknown.Environment) is { At: { } at } missing
+            && container is { IsInit: false, Image: { } image }
+            && ProductImages.ProductFromImage(image) is null
+            && graph.ProgramOf(component) is null
+        )
         {
             graph.CountEndpoint(resolved: false);
-            graph.AddUnlinked(new($"{workload.Name}'s environment", missing.Reason, component.Id, [], [new(EvidenceLayer.Manifest, at, "envFrom")]));
+            graph.AddUnlinked(
+                new(
+                    $"{workload.Name}'s environment",
+                    missing.Reason,
+                    component.Id,
+                    [],
+                    [new(EvidenceLayer.Manifest, at, "envFrom")]
+                )
+            );
         }
     }
 
     /// <summary>Programs that no manifest runs, and what their code and configuration files name.</summary>
     public DeploymentTarget LinkCodeAlone(string id, ImmutableArray<CodeProject> programs, TargetRole role)
     {
-        var declaration = new TargetDeclaration { Id = id, Kind = TargetKind.Code, Name = id };
+        var declaration = new TargetDeclaration
+        {
+            Id = id,
+            Kind = TargetKind.Code,
+            Name = id,
+        };
         var graph = NewGraph(declaration);
         foreach (var project in programs)
         {
@@ -112,7 +163,12 @@ internal sealed class TargetLinker(
             }
         }
 
-        var linker = new AddressLinker(graph, new HostResolver(graph), ImmutableDictionary<string, string>.Empty, new NamedProjects(graph, matcher));
+        var linker = new AddressLinker(
+            graph,
+            new HostResolver(graph),
+            ImmutableDictionary<string, string>.Empty,
+            new NamedProjects(graph, matcher)
+        );
         var codeEdges = new CodeEdges(graph, linker);
         foreach (var project in programs)
         {
@@ -136,11 +192,19 @@ internal sealed class TargetLinker(
     private string? Environment => options.Environment ?? options.Settings.Environment;
 
     private ImmutableArray<DeployedProject> Deployed(WorkloadDeclaration workload) =>
-        [.. workload.Containers.Select(c => matcher.Match(workload, c)).OfType<DeployedProject>().Select(run => run with { Project = DaprEdges.WithSubscriptions(run.Project, workload.Dapr) })];
+        [
+            .. workload
+                .Containers.Select(c => matcher.Match(workload, c))
+                .OfType<DeployedProject>()
+                .Select(run => run with { Project = DaprEdges.WithSubscriptions(run.Project, workload.Dapr) }),
+        ];
 
     /// <summary>The code names a component that alone runs it in this target; else the manifest does.</summary>
-    private static string IdOf(WorkloadDeclaration workload, ImmutableArray<CodeProject> projects, Dictionary<string, int> runs) =>
-        projects is [var only] && runs[only.Id] == 1 ? only.Id : workload.Id;
+    private static string IdOf(
+        WorkloadDeclaration workload,
+        ImmutableArray<CodeProject> projects,
+        Dictionary<string, int> runs
+    ) => projects is [var only] && runs[only.Id] == 1 ? only.Id : workload.Id;
 
     /// <summary>What a project that nothing deploys needs, by its code and its own configuration files.</summary>
     private void AddEdges(TargetGraph graph, CodeProject project, string scope, CodeEdges codeEdges)
@@ -148,11 +212,22 @@ internal sealed class TargetLinker(
         var closure = _closure.WithReferences(project).ToArray();
         var configuration = new EffectiveConfiguration(closure.Reverse().SelectMany(p => p.Configuration), null, Environment);
         graph.Ends?.AddProgram(project.Id, scope, closure, configuration);
-        codeEdges.AddCodeEdges(graph.Find(project.Id)!, scope, new DeployedProject(project, new ContainerDeclaration { Name = project.AssemblyName }, []), closure, configuration);
+        codeEdges.AddCodeEdges(
+            graph.Find(project.Id)!,
+            scope,
+            new DeployedProject(project, new ContainerDeclaration { Name = project.AssemblyName }, []),
+            closure,
+            configuration
+        );
     }
 
     private void AddEdges(
-        TargetGraph graph, WorkloadDeclaration workload, ImmutableArray<DeployedProject> deployed, CodeEdges codeEdges, EnvironmentEdges environmentEdges)
+        TargetGraph graph,
+        WorkloadDeclaration workload,
+        ImmutableArray<DeployedProject> deployed,
+        CodeEdges codeEdges,
+        EnvironmentEdges environmentEdges
+    )
     {
         foreach (var container in workload.Containers)
         {
@@ -164,14 +239,19 @@ internal sealed class TargetLinker(
             if (run is not null)
             {
                 var closure = _closure.WithReferences(run.Project).ToArray();
-                var configuration = new EffectiveConfiguration(closure.Reverse().SelectMany(p => p.Configuration), container, Environment);
+                var configuration = new EffectiveConfiguration(
+                    closure.Reverse().SelectMany(p => p.Configuration),
+                    container,
+                    Environment
+                );
                 read.UnionWith(codeEdges.AddCodeEdges(component, workload.Scope, run, closure, configuration));
                 ProbeEdges.AddProbeEdges(graph, component, container);
                 graph.Ends?.AddProgram(component.Id, workload.Scope, closure, configuration);
                 _running.Add(new RunningProgram(graph, workload, closure, configuration));
 
                 // An address that was not found may be in any variable that nothing else uses.
-                var isUnderstood = closure.All(p => p.Load is { Unknown: 0, PackagesMissing.IsEmpty: true }) && !graph.HasUnlinked(component.Id);
+                var isUnderstood =
+                    closure.All(p => p.Load is { Unknown: 0, PackagesMissing.IsEmpty: true }) && !graph.HasUnlinked(component.Id);
                 understood = isUnderstood ? run.Project.AssemblyName : null;
             }
 
@@ -182,7 +262,15 @@ internal sealed class TargetLinker(
             }
 
             var called = graph.Dependencies.Skip(edges).SelectMany(d => d.Targets).ToHashSet(StringComparer.Ordinal);
-            environmentEdges.AddVariableEdges(component, workload, container, new ReadCode(run is not null, understood, read, called) { HasAllAddresses = run is not null && !graph.HasUnlinked(component.Id) });
+            environmentEdges.AddVariableEdges(
+                component,
+                workload,
+                container,
+                new ReadCode(run is not null, understood, read, called)
+                {
+                    HasAllAddresses = run is not null && !graph.HasUnlinked(component.Id),
+                }
+            );
         }
 
         if (workload.Dapr is not null)
@@ -199,7 +287,9 @@ internal sealed class TargetLinker(
         foreach (var project in missing)
         {
             var at = new Evidence(EvidenceLayer.Code, new SourcePosition(project.Path, 1), project.AssemblyName);
-            graph.AddUnlinked(new UnlinkedEndpoint(project.AssemblyName, "no workload of this target runs the project", project.Id, [], [at]));
+            graph.AddUnlinked(
+                new UnlinkedEndpoint(project.AssemblyName, "no workload of this target runs the project", project.Id, [], [at])
+            );
         }
 
         var own = new OwnEndpoints(graph, _projects);
@@ -222,13 +312,24 @@ internal sealed class TargetLinker(
         var counted = new HashSet<string>(StringComparer.Ordinal);
         foreach (var component in graph.Components.Where(c => !c.Projects.IsEmpty).ToArray())
         {
-            var projects = component.Projects.SelectMany(id => _closure.WithReferences(_projects[id])).DistinctBy(p => p.Path).ToArray();
+            var projects = component
+                .Projects.SelectMany(id => _closure.WithReferences(_projects[id]))
+                .DistinctBy(p => p.Path)
+                .ToArray();
             graph.CountUnboundCalls(projects.Where(p => counted.Add(p.Path)).Sum(p => p.Load.Unknown));
             var (unknown, calls) = (projects.Sum(p => p.Load.Unknown), projects.Sum(p => p.Load.Candidates));
             if (unknown * 2 > calls)
             {
                 var at = new Evidence(EvidenceLayer.Code, new SourcePosition(projects[0].Path, 1), projects[0].AssemblyName);
-                graph.AddUnlinked(new UnlinkedEndpoint($"{unknown} of {calls} calls", "what they call could not be understood, not even by their names", component.Id, [], [at]));
+                graph.AddUnlinked(
+                    new UnlinkedEndpoint(
+                        $"{unknown} of {calls} calls",
+                        "what they call could not be understood, not even by their names",
+                        component.Id,
+                        [],
+                        [at]
+                    )
+                );
             }
         }
     }

@@ -21,18 +21,32 @@ public static class ManifestReader
 
         var (paths, gaps, links) = ManifestFiles.List(options, cancellation);
         var systemName = options.SystemName ?? new DirectoryInfo(options.Root).Name;
-        var reading = new ManifestReading(new FileSet(options.Root, paths, options.MaxFileSize) { Links = links }, options.Environment, systemName)
+        var reading = new ManifestReading(
+            new FileSet(options.Root, paths, options.MaxFileSize) { Links = links },
+            options.Environment,
+            systemName
+        )
         {
-            Stated = options.Stated, ChecksWorkloads = options.ChecksWorkloads, Cancellation = cancellation,
+            Stated = options.Stated,
+            ChecksWorkloads = options.ChecksWorkloads,
+            Cancellation = cancellation,
         };
         reading.AddGaps(gaps);
 
         var formats = ManifestFormats.All;
 
         // On one thread: the parsers of YamlDotNet 18.1.0 share one pool of buffers, so that two of them take twice the CPU time and end no sooner.
-        var owners = paths.ConvertAll(path => Classify(path, reading.Files, Chart.IsPart(path, reading.Files) ? [] : formats, cancellation));
+        var owners = paths.ConvertAll(path =>
+            Classify(path, reading.Files, Chart.IsPart(path, reading.Files) ? [] : formats, cancellation)
+        );
         var ofTests = owners.Where(o => o.Format is not null && Chart.IsTest(o.Path, reading.Files)).ToHashSet();
-        reading.AddGaps(ofTests.Select(o => new Gap(new(o.Path, 1), "Helm: not deployed, because it lies among the tests of a chart", GapKind.Note)));
+        reading.AddGaps(
+            ofTests.Select(o => new Gap(
+                new(o.Path, 1),
+                "Helm: not deployed, because it lies among the tests of a chart",
+                GapKind.Note
+            ))
+        );
         owners.RemoveAll(ofTests.Contains);
         foreach (var format in formats)
         {
@@ -47,16 +61,26 @@ public static class ManifestReader
         }
 
         Clouds.AzureDeveloperProject.All(reading).ToList().ForEach(project => project.Join());
-        var unused = Clouds.CloudFormat.UnusedStatements([.. owners.Where(o => o.Format is Clouds.CloudFormat).Select(o => o.File!)], reading);
+        var unused = Clouds.CloudFormat.UnusedStatements(
+            [.. owners.Where(o => o.Format is Clouds.CloudFormat).Select(o => o.File!)],
+            reading
+        );
         var unclaimed = owners.Where(o => o.Format is null).Select(o => o.Path);
         var unread = unclaimed.Where(path => !Chart.IsPart(path, reading.Files) && !reading.WasRead(path)).ToList();
-        var manifestFolders = owners.Where(o => o.Format is not null).Select(o => o.File!.Folder).ToHashSet(StringComparer.Ordinal);
+        var manifestFolders = owners
+            .Where(o => o.Format is not null)
+            .Select(o => o.File!.Folder)
+            .ToHashSet(StringComparer.Ordinal);
         reading.AddGaps(UnreadFormats.Gaps(unread, reading.Files, manifestFolders, reading.HasCluster));
         return reading.ToModel() with { UnusedStatements = [.. unused] };
     }
 
     private static (string Path, ManifestFile? File, IManifestFormat? Format) Classify(
-        string path, FileSet files, IReadOnlyList<IManifestFormat> formats, CancellationToken cancellation)
+        string path,
+        FileSet files,
+        IReadOnlyList<IManifestFormat> formats,
+        CancellationToken cancellation
+    )
     {
         cancellation.ThrowIfCancellationRequested();
         var format = formats.FirstOrDefault(f => f.IsCandidate(path) && files.Open(path) is { } file && f.Claims(file));

@@ -12,12 +12,24 @@ public static class InvisibleText
     /// <summary>Letters and marks without a shape, which the categories of Unicode do not tell apart.</summary>
     private static readonly (int First, int Last)[] WithoutShape =
     [
-        (0x034F, 0x034F), (0x115F, 0x1160), (0x17B4, 0x17B5), (0x180B, 0x180F), (0x2800, 0x2800), (0x3164, 0x3164), (0xFE00, 0xFE0F), (0xFFA0, 0xFFA0), (0xE0100, 0xE01EF),
+        (0x034F, 0x034F),
+        (0x115F, 0x1160),
+        (0x17B4, 0x17B5),
+        (0x180B, 0x180F),
+        (0x2800, 0x2800),
+        (0x3164, 0x3164),
+        (0xFE00, 0xFE0F),
+        (0xFFA0, 0xFFA0),
+        (0xE0100, 0xE01EF),
     ];
 
     /// <summary>True for a sign without a shape of its own; blanks are none.</summary>
     public static bool Contains(Rune sign) =>
-        Rune.GetUnicodeCategory(sign) is UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator
+        Rune.GetUnicodeCategory(sign)
+            is UnicodeCategory.Control
+                or UnicodeCategory.Format
+                or UnicodeCategory.LineSeparator
+                or UnicodeCategory.ParagraphSeparator
         || Array.Exists(WithoutShape, range => sign.Value >= range.First && sign.Value <= range.Last);
 
     /// <summary>Index of the first such sign of the basic plane, or -1.</summary>

@@ -3,7 +3,8 @@ namespace Spof.Reporting;
 /// <summary>Comma-separated values (RFC 4180).</summary>
 internal static class Csv
 {
-    public static void WriteRow(this TextWriter output, params IEnumerable<string?> cells) => output.Write(string.Join(',', cells.Select(Cell)) + "\n");
+    public static void WriteRow(this TextWriter output, params IEnumerable<string?> cells) =>
+        output.Write(string.Join(',', cells.Select(Cell)) + "\n");
 
     /// <summary>A table program takes a cell that begins so for a formula.</summary>
     private static string Cell(string? text)

@@ -9,10 +9,17 @@ namespace Spof.Tool;
 internal static class CommandLine
 {
     public static string Version { get; } =
-        typeof(CommandLine).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion.Split('+')[0];
+        typeof(CommandLine).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion.Split('+')[
+            0
+        ];
 
     /// <summary>Runs one command; every way out has an exit code of <see cref="ExitCode"/>.</summary>
-    public static async Task<int> RunAsync(string[] args, TextWriter output, TextWriter error, CancellationToken cancellationToken = default)
+    public static async Task<int> RunAsync(
+        string[] args,
+        TextWriter output,
+        TextWriter error,
+        CancellationToken cancellationToken = default
+    )
     {
         var root = Create(output, error);
         if (args.Length == 0)
@@ -39,7 +46,12 @@ internal static class CommandLine
 
         try
         {
-            var configuration = new InvocationConfiguration { Output = output, Error = error, EnableDefaultExceptionHandler = false };
+            var configuration = new InvocationConfiguration
+            {
+                Output = output,
+                Error = error,
+                EnableDefaultExceptionHandler = false,
+            };
             return await parsed.InvokeAsync(configuration, cancellationToken);
         }
         catch (OperationCanceledException problem)
@@ -60,7 +72,10 @@ internal static class CommandLine
         catch (Exception problem)
         {
             // Whatever else is thrown is a fault of the tool: the user gets one line and an exit code that is none of a finding.
-            await SayAsync(error, $"internal error: {problem.GetType().Name}: {problem.Message.Trim()}; please report it. Run with -v diagnostic for the stack trace");
+            await SayAsync(
+                error,
+                $"internal error: {problem.GetType().Name}: {problem.Message.Trim()}; please report it. Run with -v diagnostic for the stack trace"
+            );
             if (ScanOptions.IsDiagnostic(parsed))
             {
                 await error.WriteLineAsync(problem.ToString());
@@ -71,11 +86,23 @@ internal static class CommandLine
     }
 
     // One line, whatever it quotes: messages hold paths and values of scanned files.
-    private static Task SayAsync(TextWriter error, string message) => error.WriteLineAsync("spof: " + SafeText.MakeSafe(string.Join(' ', message.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)), 2000));
+    private static Task SayAsync(TextWriter error, string message) =>
+        error.WriteLineAsync(
+            "spof: "
+                + SafeText.MakeSafe(
+                    string.Join(
+                        ' ',
+                        message.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+                    ),
+                    2000
+                )
+        );
 
     internal static RootCommand Create(TextWriter output, TextWriter error)
     {
-        var root = new RootCommand("If this disappears, does the system stop? Finds the single points of failure of .NET systems.")
+        var root = new RootCommand(
+            "If this disappears, does the system stop? Finds the single points of failure of .NET systems."
+        )
         {
             ScanCommand.Create(output, error),
             FailCommand.Create(output, error),
@@ -107,8 +134,17 @@ internal static class CommandLine
         output.WriteLine($"spof {Version}: if this disappears, does the system stop?");
         foreach (var command in root.Subcommands)
         {
-            var heading = command.Name switch { "scan" => "Look", "diff" => "Decide", "init" => "Set up", "fragment" => "Scale and machines", _ => null };
-            output.WriteLine($"{(heading is null ? "" : output.NewLine + heading + output.NewLine)}  {command.Name,-13}{command.Description}");
+            var heading = command.Name switch
+            {
+                "scan" => "Look",
+                "diff" => "Decide",
+                "init" => "Set up",
+                "fragment" => "Scale and machines",
+                _ => null,
+            };
+            output.WriteLine(
+                $"{(heading is null ? "" : output.NewLine + heading + output.NewLine)}  {command.Name, -13}{command.Description}"
+            );
         }
 
         output.WriteLine(
@@ -118,6 +154,7 @@ internal static class CommandLine
               spof scan                  the solution and manifests below this folder
               spof scan -o report.html   a page to click through and pass around
               spof fail orders-db        what stops without it, and what does not
-            """);
+            """
+        );
     }
 }

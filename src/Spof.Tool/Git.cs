@@ -16,7 +16,12 @@ internal static class Git
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             StandardOutputEncoding = Encoding.UTF8,
-            Environment = { ["GIT_NO_LAZY_FETCH"] = "1", ["GIT_ALLOW_PROTOCOL"] = "none", ["GIT_OPTIONAL_LOCKS"] = "0" },
+            Environment =
+            {
+                ["GIT_NO_LAZY_FETCH"] = "1",
+                ["GIT_ALLOW_PROTOCOL"] = "none",
+                ["GIT_OPTIONAL_LOCKS"] = "0",
+            },
         };
         try
         {

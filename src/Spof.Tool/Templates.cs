@@ -8,7 +8,18 @@ internal static class Templates
     public static string Read(string name)
     {
         var assembly = typeof(Templates).Assembly;
-        using var reader = new StreamReader(assembly.GetManifestResourceStream(assembly.GetManifestResourceNames().Single(known => known.Replace('\\', '/') == name))!);
-        return reader.ReadToEnd().ReplaceLineEndings("\n").Replace("OWNER/REPOSITORY@VERSION", $"{new Uri(RuleBook.Home).AbsolutePath.Trim('/')}@v{CommandLine.Version}", StringComparison.Ordinal);
+        using var reader = new StreamReader(
+            assembly.GetManifestResourceStream(
+                assembly.GetManifestResourceNames().Single(known => known.Replace('\\', '/') == name)
+            )!
+        );
+        return reader
+            .ReadToEnd()
+            .ReplaceLineEndings("\n")
+            .Replace(
+                "OWNER/REPOSITORY@VERSION",
+                $"{new Uri(RuleBook.Home).AbsolutePath.Trim('/')}@v{CommandLine.Version}",
+                StringComparison.Ordinal
+            );
     }
 }

@@ -28,12 +28,20 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange)
     /// <param name="node">The innermost node that it covers.</param>
     /// <param name="model">The document's.</param>
     /// <param name="title">The only kind wanted; null for either.</param>
-    public (LiteralExpressionSyntax Address, ExpressionSyntax Read, string Title)? Next(Diagnostic diagnostic, SyntaxNode node, SemanticModel model, string? title = null)
+    public (LiteralExpressionSyntax Address, ExpressionSyntax Read, string Title)? Next(
+        Diagnostic diagnostic,
+        SyntaxNode node,
+        SemanticModel model,
+        string? title = null
+    )
     {
         node = node is ArgumentSyntax argument ? argument.Expression : node;
-        if (node is not LiteralExpressionSyntax { RawKind: (int)SyntaxKind.StringLiteralExpression } literal
-            || !diagnostic.Properties.TryGetValue("host", out var host) || host is null
-            || ConfigurationInScope.Find(literal, model) is not { } configuration)
+        if (
+            node is not LiteralExpressionSyntax { RawKind: (int)SyntaxKind.StringLiteralExpression } literal
+            || !diagnostic.Properties.TryGetValue("host", out var host)
+            || host is null
+            || ConfigurationInScope.Find(literal, model) is not { } configuration
+        )
         {
             return null;
         }
@@ -41,7 +49,12 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange)
         // A connection string with a password belongs into a secret store, not into a file of the repository.
         var text = literal.Token.ValueText;
         var (section, name) = (Section(text), Name(host));
-        if (canChange && Settings is not null && Redaction.Text(text) == text && AppSettings.With(Settings, section, name, text, _defaults) is var (changed, moved))
+        if (
+            canChange
+            && Settings is not null
+            && Redaction.Text(text) == text
+            && AppSettings.With(Settings, section, name, text, _defaults) is var (changed, moved)
+        )
         {
             if (title is not null and not Move)
             {
@@ -63,7 +76,9 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange)
     }
 
     private static string Section(string text) =>
-        text.IndexOf("://", StringComparison.Ordinal) >= 0 ? "Endpoints" : text.IndexOf('=') >= 0 ? "ConnectionStrings" : "Hosts";
+        text.IndexOf("://", StringComparison.Ordinal) >= 0 ? "Endpoints"
+        : text.IndexOf('=') >= 0 ? "ConnectionStrings"
+        : "Hosts";
 
     /// <summary><c>Orders</c> of <c>orders.contoso.com</c>, <c>WarehousePartner</c> of <c>api.warehouse-partner.de</c>.</summary>
     private static string Name(string host)

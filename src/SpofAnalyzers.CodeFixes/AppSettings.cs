@@ -11,11 +11,14 @@ internal static class AppSettings
 
     /// <summary>The base file of the project, where it is one of the additional files.</summary>
     public static TextDocument? SettingsOfProject(Project project) =>
-        project.AdditionalDocuments.Where(d => d.Name.Equals("appsettings.json", StringComparison.OrdinalIgnoreCase))
-            .OrderBy(d => d.FilePath?.Length ?? 0).FirstOrDefault();
+        project
+            .AdditionalDocuments.Where(d => d.Name.Equals("appsettings.json", StringComparison.OrdinalIgnoreCase))
+            .OrderBy(d => d.FilePath?.Length ?? 0)
+            .FirstOrDefault();
 
     /// <summary>False for hosts that write source files only, as <c>dotnet format</c> does: a value that moved to the file would be lost.</summary>
-    public static bool CanChange(Project project) => project.Solution.Workspace.CanApplyChange(ApplyChangesKind.ChangeAdditionalDocument);
+    public static bool CanChange(Project project) =>
+        project.Solution.Workspace.CanApplyChange(ApplyChangesKind.ChangeAdditionalDocument);
 
     /// <summary>
     /// The text with the value, and the key that it has there: the wanted one, or one with a number when that is taken by another value. Null when
@@ -26,20 +29,35 @@ internal static class AppSettings
     /// <param name="name">Wanted name.</param>
     /// <param name="value">The value.</param>
     /// <param name="others">Keys that code gives a default to, with that default; none of them may be taken.</param>
-    public static (SourceText Text, string Key)? With(SourceText text, string section, string name, string value, IReadOnlyDictionary<string, string> others)
+    public static (SourceText Text, string Key)? With(
+        SourceText text,
+        string section,
+        string name,
+        string value,
+        IReadOnlyDictionary<string, string> others
+    )
     {
         var source = text.ToString();
-        if (JsonReader.Parse(source).Root is not { Kind: JsonKind.Object } root
+        if (
+            JsonReader.Parse(source).Root is not { Kind: JsonKind.Object } root
             || Members(root, section) is { Kind: not JsonKind.Object }
-            || KeyFor(Members(root, section), section, name, value, others) is not var (key, isThere))
+            || KeyFor(Members(root, section), section, name, value, others) is not var (key, isThere)
+        )
         {
             return null;
         }
 
         var quoted = JsonInsertion.Quoted(value);
-        return (isThere ? text
-            : text.WithChanges(Members(root, section) is { } known ? JsonInsertion.Member(source, known, quoted, key) : JsonInsertion.Member(source, root, quoted, section, key)),
-            section + ":" + key);
+        return (
+            isThere
+                ? text
+                : text.WithChanges(
+                    Members(root, section) is { } known
+                        ? JsonInsertion.Member(source, known, quoted, key)
+                        : JsonInsertion.Member(source, root, quoted, section, key)
+                ),
+            section + ":" + key
+        );
     }
 
     /// <summary>The key for a value that stays in the code as the default: one that nothing gives another value.</summary>
@@ -48,9 +66,18 @@ internal static class AppSettings
     /// <param name="name">Wanted name.</param>
     /// <param name="value">The value.</param>
     /// <param name="others">Keys that code gives a default to, with that default.</param>
-    public static string FreeKey(SourceText? text, string section, string name, string value, IReadOnlyDictionary<string, string> others)
+    public static string FreeKey(
+        SourceText? text,
+        string section,
+        string name,
+        string value,
+        IReadOnlyDictionary<string, string> others
+    )
     {
-        var known = text is not null && JsonReader.Parse(text.ToString()).Root is { Kind: JsonKind.Object } root ? Members(root, section) : null;
+        var known =
+            text is not null && JsonReader.Parse(text.ToString()).Root is { Kind: JsonKind.Object } root
+                ? Members(root, section)
+                : null;
         return section + ":" + (KeyFor(known, section, name, value, others)?.Name ?? name);
     }
 
@@ -58,7 +85,13 @@ internal static class AppSettings
         root.Members.LastOrDefault(m => m.Name.Equals(section, StringComparison.OrdinalIgnoreCase))?.Value;
 
     /// <summary>The first name, with a number where needed, that no other value has.</summary>
-    private static (string Name, bool IsThere)? KeyFor(JsonValue? known, string section, string name, string value, IReadOnlyDictionary<string, string> others)
+    private static (string Name, bool IsThere)? KeyFor(
+        JsonValue? known,
+        string section,
+        string name,
+        string value,
+        IReadOnlyDictionary<string, string> others
+    )
     {
         for (var number = 1; number < MaxSameNames; number++)
         {

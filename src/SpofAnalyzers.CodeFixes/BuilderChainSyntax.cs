@@ -14,10 +14,18 @@ internal static class BuilderChainSyntax
 
     /// <summary>The call that the chain applies to this one; null at its end.</summary>
     public static InvocationExpressionSyntax? Next(ExpressionSyntax call) =>
-        call.Parent is MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax next } access && access.Expression == call && next.Expression == access ? next : null;
+        call.Parent is MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax next } access
+        && access.Expression == call
+        && next.Expression == access
+            ? next
+            : null;
 
     /// <summary>The last call of the chain that still is a client builder; null when the first one is none.</summary>
-    public static InvocationExpressionSyntax? LastBuilder(InvocationExpressionSyntax call, SemanticModel model, CancellationToken cancellationToken)
+    public static InvocationExpressionSyntax? LastBuilder(
+        InvocationExpressionSyntax call,
+        SemanticModel model,
+        CancellationToken cancellationToken
+    )
     {
         InvocationExpressionSyntax? last = null;
         for (InvocationExpressionSyntax? at = call; at is not null && IsBuilder(at, model, cancellationToken); at = Next(at))
@@ -45,19 +53,29 @@ internal static class BuilderChainSyntax
         return (at, links);
     }
 
-    public static string NameOf(InvocationExpressionSyntax link) => ((MemberAccessExpressionSyntax)link.Expression).Name.Identifier.ValueText;
+    public static string NameOf(InvocationExpressionSyntax link) =>
+        ((MemberAccessExpressionSyntax)link.Expression).Name.Identifier.ValueText;
 
     /// <summary>The links applied to another receiver.</summary>
     public static ExpressionSyntax Apply(ExpressionSyntax receiver, IEnumerable<InvocationExpressionSyntax> links) =>
         links.Aggregate(receiver, (at, link) =>
-            link.WithExpression(((MemberAccessExpressionSyntax)link.Expression).WithExpression(at)).WithoutTrivia());
+            link.WithExpression(((MemberAccessExpressionSyntax)link.Expression).WithExpression(at)).WithoutTrivia()
+        );
 
     /// <summary>True where the value of the expression is dropped, so that it may become one of another type.</summary>
-    public static bool IsDropped(ExpressionSyntax expression, SemanticModel model, CancellationToken cancellationToken) => expression.Parent switch
-    {
-        ExpressionStatementSyntax => true,
-        LambdaExpressionSyntax lambda => model.GetSymbolInfo(lambda, cancellationToken).Symbol is IMethodSymbol { ReturnsVoid: true },
-        ArrowExpressionClauseSyntax { Parent: MethodDeclarationSyntax { ReturnType: PredefinedTypeSyntax { Keyword.RawKind: (int)SyntaxKind.VoidKeyword } } } => true,
-        _ => false,
-    };
+    public static bool IsDropped(ExpressionSyntax expression, SemanticModel model, CancellationToken cancellationToken) =>
+        expression.Parent switch
+        {
+            ExpressionStatementSyntax => true,
+            LambdaExpressionSyntax lambda => model.GetSymbolInfo(lambda, cancellationToken).Symbol
+                is IMethodSymbol { ReturnsVoid: true },
+            ArrowExpressionClauseSyntax
+            {
+                Parent: MethodDeclarationSyntax
+                {
+                    ReturnType: PredefinedTypeSyntax { Keyword.RawKind: (int)SyntaxKind.VoidKeyword }
+                }
+            } => true,
+            _ => false,
+        };
 }

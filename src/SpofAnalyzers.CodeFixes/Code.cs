@@ -13,7 +13,9 @@ internal static class Code
     private static T Finished<T>(T node)
         where T : SyntaxNode =>
         node.ReplaceNodes(
-                node.DescendantNodesAndSelf().Where(n => n is MemberAccessExpressionSyntax or NameSyntax { Parent: not NameSyntax }),
-                (_, name) => name.WithAdditionalAnnotations(Simplifier.Annotation))
+                node.DescendantNodesAndSelf()
+                    .Where(n => n is MemberAccessExpressionSyntax or NameSyntax { Parent: not NameSyntax }),
+                (_, name) => name.WithAdditionalAnnotations(Simplifier.Annotation)
+            )
             .WithAdditionalAnnotations(Formatter.Annotation);
 }

@@ -8,7 +8,8 @@ internal static class DiscoveryOrder
 {
     private const string Discovery = "AddServiceDiscovery";
 
-    public static bool Holds(IEnumerable<InvocationExpressionSyntax> links) => links.Any(l => BuilderChainSyntax.NameOf(l) == Discovery);
+    public static bool Holds(IEnumerable<InvocationExpressionSyntax> links) =>
+        links.Any(l => BuilderChainSyntax.NameOf(l) == Discovery);
 
     /// <summary>The statements that stand for the chain; null when discovery is not part of it.</summary>
     /// <param name="chain">Outermost call.</param>
@@ -16,7 +17,11 @@ internal static class DiscoveryOrder
     /// <param name="added">Makes the resilience call from the builder where the chain has none.</param>
     /// <param name="model">Model of the document.</param>
     public static IReadOnlyList<StatementSyntax>? Statements(
-        InvocationExpressionSyntax chain, Func<InvocationExpressionSyntax, bool> isResilience, Func<ExpressionSyntax, ExpressionSyntax>? added, SemanticModel model)
+        InvocationExpressionSyntax chain,
+        Func<InvocationExpressionSyntax, bool> isResilience,
+        Func<ExpressionSyntax, ExpressionSyntax>? added,
+        SemanticModel model
+    )
     {
         var (head, links) = BuilderChainSyntax.Links(chain);
         var discovery = links.FindIndex(l => BuilderChainSyntax.NameOf(l) == Discovery);
@@ -51,7 +56,9 @@ internal static class DiscoveryOrder
     {
         const string name = "client";
         var taken = new HashSet<string>(model.LookupSymbols(at.SpanStart).Select(s => s.Name), StringComparer.Ordinal);
-        taken.UnionWith(at.SyntaxTree.GetRoot().DescendantNodes().OfType<VariableDeclaratorSyntax>().Select(v => v.Identifier.ValueText));
+        taken.UnionWith(
+            at.SyntaxTree.GetRoot().DescendantNodes().OfType<VariableDeclaratorSyntax>().Select(v => v.Identifier.ValueText)
+        );
         return taken.Contains(name) ? Enumerable.Range(2, 1000).Select(i => name + i).First(n => !taken.Contains(n)) : name;
     }
 }

@@ -20,17 +20,25 @@ internal sealed class FixAllAddresses : FixAllProvider
             .ToLookup(p => p.Document!.Project.Id);
 
         // Who asks without a kind takes what each place offers.
-        var title = fixAllContext.CodeActionEquivalenceKey is AddressMoves.Move or AddressMoves.Default ? fixAllContext.CodeActionEquivalenceKey : null;
+        var title = fixAllContext.CodeActionEquivalenceKey is AddressMoves.Move or AddressMoves.Default
+            ? fixAllContext.CodeActionEquivalenceKey
+            : null;
         var solution = fixAllContext.Solution;
         foreach (var ofProject in places)
         {
             var project = fixAllContext.Solution.GetProject(ofProject.Key)!;
             var moves = await MovesOfAsync(project, cancellationToken).ConfigureAwait(false);
-            foreach (var ofDocument in ofProject.ToLookup(p => p.Document!.Id, p => p.Diagnostic).OrderBy(d => project.GetDocument(d.Key)!.Name, StringComparer.Ordinal))
+            foreach (
+                var ofDocument in ofProject
+                    .ToLookup(p => p.Document!.Id, p => p.Diagnostic)
+                    .OrderBy(d => project.GetDocument(d.Key)!.Name, StringComparer.Ordinal)
+            )
             {
                 var document = project.GetDocument(ofDocument.Key)!;
-                if (await document.GetSyntaxRootAsync(cancellationToken).ConfigureAwait(false) is { } root
-                    && await document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false) is { } model)
+                if (
+                    await document.GetSyntaxRootAsync(cancellationToken).ConfigureAwait(false) is { } root
+                    && await document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false) is { } model
+                )
                 {
                     solution = solution.WithDocumentSyntaxRoot(ofDocument.Key, Moved(root, model, ofDocument, moves, title));
                 }
@@ -39,24 +47,44 @@ internal sealed class FixAllAddresses : FixAllProvider
             solution = WithSettings(solution, project, moves);
         }
 
-        return solution == fixAllContext.Solution ? null : CodeAction.Create(title ?? AddressMoves.Default, _ => Task.FromResult(solution), title ?? AddressMoves.Default);
+        return solution == fixAllContext.Solution
+            ? null
+            : CodeAction.Create(title ?? AddressMoves.Default, _ => Task.FromResult(solution), title ?? AddressMoves.Default);
     }
 
     /// <summary>The keys of a project, none of them given yet.</summary>
     public static async Task<AddressMoves> MovesOfAsync(Project project, CancellationToken cancellationToken) =>
-        new(AppSettings.SettingsOfProject(project) is { } file ? await file.GetTextAsync(cancellationToken).ConfigureAwait(false) : null, AppSettings.CanChange(project));
+        new(
+            AppSettings.SettingsOfProject(project) is { } file
+                ? await file.GetTextAsync(cancellationToken).ConfigureAwait(false)
+                : null,
+            AppSettings.CanChange(project)
+        );
 
     /// <summary>The solution with what has moved to the project's file.</summary>
     public static Solution WithSettings(Solution solution, Project project, AddressMoves moves) =>
-        AppSettings.SettingsOfProject(project) is { } file && file.TryGetText(out var before) && moves.Settings is { } settings && settings != before
-            ? solution.WithAdditionalDocumentText(file.Id, settings) : solution;
+        AppSettings.SettingsOfProject(project) is { } file
+        && file.TryGetText(out var before)
+        && moves.Settings is { } settings
+        && settings != before
+            ? solution.WithAdditionalDocumentText(file.Id, settings)
+            : solution;
 
-    private static SyntaxNode Moved(SyntaxNode root, SemanticModel model, IEnumerable<Diagnostic> diagnostics, AddressMoves moves, string? title)
+    private static SyntaxNode Moved(
+        SyntaxNode root,
+        SemanticModel model,
+        IEnumerable<Diagnostic> diagnostics,
+        AddressMoves moves,
+        string? title
+    )
     {
         var reads = new Dictionary<SyntaxNode, ExpressionSyntax>();
         foreach (var diagnostic in diagnostics.OrderBy(d => d.Location.SourceSpan.Start))
         {
-            if (moves.Next(diagnostic, root.FindNode(diagnostic.Location.SourceSpan, getInnermostNodeForTie: true), model, title) is var (address, read, _))
+            if (
+                moves.Next(diagnostic, root.FindNode(diagnostic.Location.SourceSpan, getInnermostNodeForTie: true), model, title)
+                is var (address, read, _)
+            )
             {
                 reads[address] = read;
             }

@@ -26,7 +26,8 @@ internal sealed class FixAllPlaces : FixAllProvider
         }
 
         return await FirstKeyAsync(fixAllContext).ConfigureAwait(false) is { } key
-            ? await Batch.GetFixAsync(WithKey(fixAllContext, key)).ConfigureAwait(false) : null;
+            ? await Batch.GetFixAsync(WithKey(fixAllContext, key)).ConfigureAwait(false)
+            : null;
     }
 
     private static bool IsRepeatable(string? key) => key is not null and not OnePlace;
@@ -41,7 +42,12 @@ internal sealed class FixAllPlaces : FixAllProvider
             }
 
             var keys = new List<string?>();
-            var offer = new CodeFixContext(document, diagnostic, (action, _) => keys.Add(action.EquivalenceKey), context.CancellationToken);
+            var offer = new CodeFixContext(
+                document,
+                diagnostic,
+                (action, _) => keys.Add(action.EquivalenceKey),
+                context.CancellationToken
+            );
             await context.CodeFixProvider.RegisterCodeFixesAsync(offer).ConfigureAwait(false);
             if (keys.Find(IsRepeatable) is { } key)
             {
@@ -75,19 +81,41 @@ internal sealed class FixAllPlaces : FixAllProvider
     {
         var diagnostics = new SameDiagnostics(context);
         return context.Document is { } document
-            ? new FixAllContext(document, context.CodeFixProvider, context.Scope, key, context.DiagnosticIds, diagnostics, context.CancellationToken)
-            : new FixAllContext(context.Project, context.CodeFixProvider, context.Scope, key, context.DiagnosticIds, diagnostics, context.CancellationToken);
+            ? new FixAllContext(
+                document,
+                context.CodeFixProvider,
+                context.Scope,
+                key,
+                context.DiagnosticIds,
+                diagnostics,
+                context.CancellationToken
+            )
+            : new FixAllContext(
+                context.Project,
+                context.CodeFixProvider,
+                context.Scope,
+                key,
+                context.DiagnosticIds,
+                diagnostics,
+                context.CancellationToken
+            );
     }
 
     private sealed class SameDiagnostics(FixAllContext context) : FixAllContext.DiagnosticProvider
     {
-        public override async Task<IEnumerable<Diagnostic>> GetAllDiagnosticsAsync(Project project, CancellationToken cancellationToken) =>
-            await context.GetAllDiagnosticsAsync(project).ConfigureAwait(false);
+        public override async Task<IEnumerable<Diagnostic>> GetAllDiagnosticsAsync(
+            Project project,
+            CancellationToken cancellationToken
+        ) => await context.GetAllDiagnosticsAsync(project).ConfigureAwait(false);
 
-        public override async Task<IEnumerable<Diagnostic>> GetDocumentDiagnosticsAsync(Document document, CancellationToken cancellationToken) =>
-            await context.GetDocumentDiagnosticsAsync(document).ConfigureAwait(false);
+        public override async Task<IEnumerable<Diagnostic>> GetDocumentDiagnosticsAsync(
+            Document document,
+            CancellationToken cancellationToken
+        ) => await context.GetDocumentDiagnosticsAsync(document).ConfigureAwait(false);
 
-        public override async Task<IEnumerable<Diagnostic>> GetProjectDiagnosticsAsync(Project project, CancellationToken cancellationToken) =>
-            await context.GetProjectDiagnosticsAsync(project).ConfigureAwait(false);
+        public override async Task<IEnumerable<Diagnostic>> GetProjectDiagnosticsAsync(
+            Project project,
+            CancellationToken cancellationToken
+        ) => await context.GetProjectDiagnosticsAsync(project).ConfigureAwait(false);
     }
 }

@@ -17,9 +17,14 @@ internal static class Imports
             return root;
         }
 
-        var import = SyntaxFactory.UsingDirective(SyntaxFactory.ParseName(imported)).NormalizeWhitespace().WithTrailingTrivia(StatementSplit.LineEnd(root))
+        var import = SyntaxFactory
+            .UsingDirective(SyntaxFactory.ParseName(imported))
+            .NormalizeWhitespace()
+            .WithTrailingTrivia(StatementSplit.LineEnd(root))
             .WithAdditionalAnnotations(Formatter.Annotation);
-        var after = unit.Usings.LastOrDefault(u => u.Alias is null && u.StaticKeyword.IsKind(SyntaxKind.None) && string.CompareOrdinal(u.Name?.ToString(), imported) < 0);
+        var after = unit.Usings.LastOrDefault(u =>
+            u.Alias is null && u.StaticKeyword.IsKind(SyntaxKind.None) && string.CompareOrdinal(u.Name?.ToString(), imported) < 0
+        );
         if (after is not null)
         {
             return unit.InsertNodesAfter(after, [import]);

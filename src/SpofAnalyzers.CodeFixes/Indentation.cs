@@ -5,10 +5,13 @@ internal static class Indentation
 {
     /// <summary>The statement one level deeper.</summary>
     public static StatementSyntax Deeper(StatementSyntax statement) =>
-        statement.ReplaceTokens(statement.DescendantTokens(), (token, _) => token.WithLeadingTrivia(Deeper(token.LeadingTrivia, StartsLine(token))));
+        statement.ReplaceTokens(statement.DescendantTokens(), (token, _) =>
+            token.WithLeadingTrivia(Deeper(token.LeadingTrivia, StartsLine(token)))
+        );
 
     /// <summary>What one level adds to blanks like these.</summary>
-    public static string Step(SyntaxTrivia blanks) => blanks.ToString().StartsWith("\t", StringComparison.Ordinal) ? "\t" : "    ";
+    public static string Step(SyntaxTrivia blanks) =>
+        blanks.ToString().StartsWith("\t", StringComparison.Ordinal) ? "\t" : "    ";
 
     private static bool StartsLine(SyntaxToken token) => token.GetPreviousToken().TrailingTrivia.Any(SyntaxKind.EndOfLineTrivia);
 

@@ -31,7 +31,10 @@ internal static class JsonInsertion
         }
 
         var indent = Indent(source, last.At.Offset);
-        var step = indent.Length > outer.Length && indent.StartsWith(outer, StringComparison.Ordinal) ? indent.Substring(outer.Length) : "  ";
+        var step =
+            indent.Length > outer.Length && indent.StartsWith(outer, StringComparison.Ordinal)
+                ? indent.Substring(outer.Length)
+                : "  ";
         return new TextChange(end, "," + newLine + indent + Text(value, names, 0, newLine, indent, step));
     }
 
@@ -62,7 +65,15 @@ internal static class JsonInsertion
         var name = Quoted(names[at]) + ": ";
         return at + 1 == names.Length ? name + value
             : newLine is null ? name + "{ " + Text(value, names, at + 1, null, "", "") + " }"
-            : name + "{" + newLine + indent + step + Text(value, names, at + 1, newLine, indent + step, step) + newLine + indent + "}";
+            : name
+                + "{"
+                + newLine
+                + indent
+                + step
+                + Text(value, names, at + 1, newLine, indent + step, step)
+                + newLine
+                + indent
+                + "}";
     }
 
     /// <summary>The blanks that the line starts with.</summary>

@@ -7,7 +7,9 @@ public abstract class SettingRemovalCodeFix(string rule, string title) : SpofCod
 {
     protected sealed override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
-        var setting = node.FirstAncestorOrSelf<ExpressionSyntax>(n => n is AssignmentExpressionSyntax or InvocationExpressionSyntax);
+        var setting = node.FirstAncestorOrSelf<ExpressionSyntax>(n =>
+            n is AssignmentExpressionSyntax or InvocationExpressionSyntax
+        );
         if (setting is not null && SettingRemoval.Without(root, setting) is { } without)
         {
             Offer(context, diagnostic, title, () => without);

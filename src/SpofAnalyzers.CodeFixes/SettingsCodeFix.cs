@@ -33,7 +33,13 @@ public abstract class SettingsCodeFix(string rule, string title) : CodeFixProvid
             if (Change(source, root, diagnostic) is { } change)
             {
                 context.RegisterCodeFix(
-                    CodeAction.Create(title, _ => Task.FromResult(file.Project.Solution.WithAdditionalDocumentText(file.Id, text.WithChanges(change))), title), diagnostic);
+                    CodeAction.Create(
+                        title,
+                        _ => Task.FromResult(file.Project.Solution.WithAdditionalDocumentText(file.Id, text.WithChanges(change))),
+                        title
+                    ),
+                    diagnostic
+                );
             }
         }
     }

@@ -15,10 +15,14 @@ public sealed class Spof1001CodeFix() : SpofCodeFix("SPOF1001")
     {
         var project = context.Document.Project;
         var moves = await FixAllAddresses.MovesOfAsync(project, context.CancellationToken).ConfigureAwait(false);
-        if (await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is { } model
-            && moves.Next(diagnostic, node, model) is var (address, read, title))
+        if (
+            await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is { } model
+            && moves.Next(diagnostic, node, model) is var (address, read, title)
+        )
         {
-            var solution = context.Document.WithSyntaxRoot(root.ReplaceNode(address, read.WithTriviaFrom(address))).Project.Solution;
+            var solution = context
+                .Document.WithSyntaxRoot(root.ReplaceNode(address, read.WithTriviaFrom(address)))
+                .Project.Solution;
             var changed = FixAllAddresses.WithSettings(solution, project, moves);
             context.RegisterCodeFix(CodeAction.Create(title, _ => Task.FromResult(changed), title), diagnostic);
         }

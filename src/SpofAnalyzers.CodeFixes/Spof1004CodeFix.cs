@@ -13,7 +13,9 @@ public sealed class Spof1004CodeFix() : SpofCodeFix("SPOF1004")
     /// <summary>Parts of the names of the fields: <c>EUWest1</c> is <c>eu-west-1</c>.</summary>
     private static readonly Regex Field = new(
         "^(?<area>US|EU|AP|SA|CA|AF|ME|IL|MX)(?<side>North|South|East|West|Central|Northeast|Northwest|Southeast|Southwest)(?<number>[0-9])$",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1));
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,
+        TimeSpan.FromSeconds(1)
+    );
 
     protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
@@ -22,8 +24,10 @@ public sealed class Spof1004CodeFix() : SpofCodeFix("SPOF1004")
             node = argument.Expression;
         }
 
-        if (await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || ConfigurationInScope.Find(node, model) is not { } configuration)
+        if (
+            await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
+            || ConfigurationInScope.Find(node, model) is not { } configuration
+        )
         {
             return;
         }
@@ -32,10 +36,16 @@ public sealed class Spof1004CodeFix() : SpofCodeFix("SPOF1004")
         {
             case MemberAccessExpressionSyntax { Name.Identifier.ValueText: var field } when SystemName(field) is { } name:
                 var read = ConfigurationInScope.Or(configuration, Key, "\"" + name + "\"");
-                OfferReplacement(context, diagnostic, Title, root, node, () => Code.Expression("global::Amazon.RegionEndpoint.GetBySystemName(" + read + ")").WithTriviaFrom(node));
+                OfferReplacement(context, diagnostic, Title, root, node, () =>
+                    Code.Expression("global::Amazon.RegionEndpoint.GetBySystemName(" + read + ")").WithTriviaFrom(node)
+                );
                 break;
-            case LiteralExpressionSyntax literal when literal.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "GetBySystemName" } }:
-                OfferReplacement(context, diagnostic, Title, root, node, () => ConfigurationInScope.ReadOr(configuration, Key, literal).WithTriviaFrom(node));
+            case LiteralExpressionSyntax literal
+                when literal.FirstAncestorOrSelf<InvocationExpressionSyntax>()
+                    is { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "GetBySystemName" } }:
+                OfferReplacement(context, diagnostic, Title, root, node, () =>
+                    ConfigurationInScope.ReadOr(configuration, Key, literal).WithTriviaFrom(node)
+                );
                 break;
         }
     }

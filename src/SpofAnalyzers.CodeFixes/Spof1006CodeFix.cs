@@ -12,7 +12,11 @@ public sealed class Spof1006CodeFix() : SpofCodeFix("SPOF1006")
     protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
         // A health check does not help a cluster of one, and settings that are written out are the owner's.
-        if (node is BaseObjectCreationExpressionSyntax { Initializer: { } initializer } && !Sets(initializer, "HealthCheck") && Entries(initializer) > 1)
+        if (
+            node is BaseObjectCreationExpressionSyntax { Initializer: { } initializer }
+            && !Sets(initializer, "HealthCheck")
+            && Entries(initializer) > 1
+        )
         {
             OfferReplacement(context, diagnostic, Title, root, initializer, () => WithCheck(initializer));
         }
@@ -23,27 +27,46 @@ public sealed class Spof1006CodeFix() : SpofCodeFix("SPOF1006")
     private static InitializerExpressionSyntax WithCheck(InitializerExpressionSyntax initializer)
     {
         var last = initializer.Expressions.Last();
-        var check = SyntaxFactory.AssignmentExpression(
-            SyntaxKind.SimpleAssignmentExpression, SyntaxFactory.IdentifierName("HealthCheck"), Code.Expression(Check))
-            .WithLeadingTrivia(last.GetLeadingTrivia()).WithTrailingTrivia(last.GetTrailingTrivia());
-        var separator = SyntaxFactory.Token(SyntaxKind.CommaToken).WithTrailingTrivia(
-            last.GetLeadingTrivia().Count == 0 ? SyntaxFactory.TriviaList(SyntaxFactory.Space) : SyntaxFactory.TriviaList(SyntaxFactory.ElasticLineFeed));
+        var check = SyntaxFactory
+            .AssignmentExpression(
+                SyntaxKind.SimpleAssignmentExpression,
+                SyntaxFactory.IdentifierName("HealthCheck"),
+                Code.Expression(Check)
+            )
+            .WithLeadingTrivia(last.GetLeadingTrivia())
+            .WithTrailingTrivia(last.GetTrailingTrivia());
+        var separator = SyntaxFactory
+            .Token(SyntaxKind.CommaToken)
+            .WithTrailingTrivia(
+                last.GetLeadingTrivia().Count == 0
+                    ? SyntaxFactory.TriviaList(SyntaxFactory.Space)
+                    : SyntaxFactory.TriviaList(SyntaxFactory.ElasticLineFeed)
+            );
         var separators = initializer.Expressions.GetSeparators().ToList();
         if (separators.Count < initializer.Expressions.Count)
         {
             separators.Add(separator);
         }
 
-        return initializer.WithExpressions(SyntaxFactory.SeparatedList(
-            [.. initializer.Expressions.Replace(last, last.WithTrailingTrivia()), (ExpressionSyntax)check], separators));
+        return initializer.WithExpressions(
+            SyntaxFactory.SeparatedList(
+                [.. initializer.Expressions.Replace(last, last.WithTrailingTrivia()), (ExpressionSyntax)check],
+                separators
+            )
+        );
     }
 
-    private static bool Sets(InitializerExpressionSyntax initializer, string property) => Value(initializer, property) is not null;
+    private static bool Sets(InitializerExpressionSyntax initializer, string property) =>
+        Value(initializer, property) is not null;
 
     private static int Entries(InitializerExpressionSyntax initializer) =>
-        Value(initializer, "Destinations") is BaseObjectCreationExpressionSyntax { Initializer.Expressions.Count: var count } ? count : 0;
+        Value(initializer, "Destinations") is BaseObjectCreationExpressionSyntax { Initializer.Expressions.Count: var count }
+            ? count
+            : 0;
 
     private static ExpressionSyntax? Value(InitializerExpressionSyntax initializer, string property) =>
-        initializer.Expressions.OfType<AssignmentExpressionSyntax>()
-            .FirstOrDefault(a => a.Left is IdentifierNameSyntax name && name.Identifier.ValueText == property)?.Right;
+        initializer
+            .Expressions.OfType<AssignmentExpressionSyntax>()
+            .FirstOrDefault(a => a.Left is IdentifierNameSyntax name && name.Identifier.ValueText == property)
+            ?.Right;
 }

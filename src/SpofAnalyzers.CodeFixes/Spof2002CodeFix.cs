@@ -10,14 +10,25 @@ public sealed class Spof2002CodeFix() : SpofCodeFix("SPOF2002")
     {
         if (Value(diagnostic, "removeSetting") is { } setting)
         {
-            if (node is BaseObjectCreationExpressionSyntax { Initializer: { } initializer }
-                && initializer.Expressions.FirstOrDefault(e => e is AssignmentExpressionSyntax { Left: IdentifierNameSyntax name } && name.Identifier.ValueText == setting) is { } losing)
+            if (
+                node is BaseObjectCreationExpressionSyntax { Initializer: { } initializer }
+                && initializer.Expressions.FirstOrDefault(e =>
+                    e is AssignmentExpressionSyntax { Left: IdentifierNameSyntax name } && name.Identifier.ValueText == setting
+                )
+                    is { } losing
+            )
             {
-                OfferReplacement(context, diagnostic, $"Remove '{setting}'", root, initializer,
-                    () => initializer.RemoveNode(losing, SyntaxRemoveOptions.KeepNoTrivia)!.WithAdditionalAnnotations(Formatter.Annotation));
+                OfferReplacement(context, diagnostic, $"Remove '{setting}'", root, initializer, () =>
+                    initializer
+                        .RemoveNode(losing, SyntaxRemoveOptions.KeepNoTrivia)!
+                        .WithAdditionalAnnotations(Formatter.Annotation)
+                );
             }
         }
-        else if (TextLiteral.LiteralAtDiagnostic(diagnostic, root) is { } literal && Change(diagnostic, literal.Token.ValueText) is var (title, text))
+        else if (
+            TextLiteral.LiteralAtDiagnostic(diagnostic, root) is { } literal
+            && Change(diagnostic, literal.Token.ValueText) is var (title, text)
+        )
         {
             OfferReplacement(context, diagnostic, title, root, literal, () => literal.With(text));
         }
@@ -41,7 +52,8 @@ public sealed class Spof2002CodeFix() : SpofCodeFix("SPOF2002")
         {
             var old = respelled.Substring(0, equals);
             var known = respelled.Substring(equals + 1);
-            var pieces = TextLiteral.Pieces(text, ';')
+            var pieces = TextLiteral
+                .Pieces(text, ';')
                 .Select(p => TextLiteral.Names(p, old) ? known + p.Substring(p.IndexOf('=')) : p);
             return ($"Write '{known}'", string.Join(";", pieces));
         }
@@ -49,5 +61,6 @@ public sealed class Spof2002CodeFix() : SpofCodeFix("SPOF2002")
         return null;
     }
 
-    private static string? Value(Diagnostic diagnostic, string property) => diagnostic.Properties.TryGetValue(property, out var value) ? value : null;
+    private static string? Value(Diagnostic diagnostic, string property) =>
+        diagnostic.Properties.TryGetValue(property, out var value) ? value : null;
 }

@@ -14,16 +14,20 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
 
     private const string Title = "Retry transient faults with EnableRetryOnFailure";
 
-    private const string GuardedTitle = "Retry transient faults with EnableRetryOnFailure (own transactions must move into an execution strategy)";
+    private const string GuardedTitle =
+        "Retry transient faults with EnableRetryOnFailure (own transactions must move into an execution strategy)";
 
-    private const string Warning = "A retrying strategy throws for transactions that are begun outside of 'CreateExecutionStrategy().Execute…'.";
+    private const string Warning =
+        "A retrying strategy throws for transactions that are begun outside of 'CreateExecutionStrategy().Execute…'.";
 
     protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
-        if (node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { } call
+        if (
+            node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { } call
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
             || model.GetOperation(call, context.CancellationToken) is not IInvocationOperation operation
-            || operation.TargetMethod.Parameters.FirstOrDefault(IsProviderOptions) is not { } options)
+            || operation.TargetMethod.Parameters.FirstOrDefault(IsProviderOptions) is not { } options
+        )
         {
             return;
         }
@@ -31,8 +35,12 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         diagnostic.Properties.TryGetValue("errorNumber", out var errorNumber);
         if (diagnostic.AdditionalLocations.Count > 0)
         {
-            if (diagnostic.AdditionalLocations is [var place] && place.SourceTree == root.SyntaxTree
-                && root.FindNode(place.SourceSpan, getInnermostNodeForTie: true) is InvocationExpressionSyntax enabled && ForLostConnections(enabled, errorNumber!) is { } complete)
+            if (
+                diagnostic.AdditionalLocations is [var place]
+                && place.SourceTree == root.SyntaxTree
+                && root.FindNode(place.SourceSpan, getInnermostNodeForTie: true) is InvocationExpressionSyntax enabled
+                && ForLostConnections(enabled, errorNumber!) is { } complete
+            )
             {
                 OfferReplacement(context, diagnostic, Title, root, enabled, () => complete);
             }
@@ -59,7 +67,8 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
     /// <summary>The arguments by which the strategy learns of the error; older versions take them only with all others, here with their defaults.</summary>
     private static string ErrorNumbers(ITypeSymbol options, string? number) =>
         number is null ? ""
-        : options.GetMembers(Method).OfType<IMethodSymbol>().Any(m => m.Parameters is [{ Name: "errorNumbersToAdd" }]) ? $"errorNumbersToAdd: new[] {{ {number} }}"
+        : options.GetMembers(Method).OfType<IMethodSymbol>().Any(m => m.Parameters is [{ Name: "errorNumbersToAdd" }])
+            ? $"errorNumbersToAdd: new[] {{ {number} }}"
         : $"maxRetryCount: 6, maxRetryDelay: System.TimeSpan.FromSeconds(30), errorNumbersToAdd: new[] {{ {number} }}";
 
     /// <summary>A call that enables retries, with the error among those that it repeats; null where it has a list of its own, which its owner completes.</summary>
@@ -70,30 +79,56 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         return arguments.Count switch
         {
             0 => enabled.AddArgumentListArguments(Named("errorNumbersToAdd", numbers)),
-            1 when arguments[0] is { NameColon.Name.Identifier.ValueText: "maxRetryCount" } or { NameColon: null, Expression.RawKind: (int)SyntaxKind.NumericLiteralExpression } => enabled.AddArgumentListArguments(
-                Named("maxRetryDelay", Code.Expression("System.TimeSpan.FromSeconds(30)")), Named("errorNumbersToAdd", numbers)),
-            3 when arguments[2].Expression.IsKind(SyntaxKind.NullLiteralExpression) => enabled.ReplaceNode(arguments[2].Expression, numbers),
+            1
+                when arguments[0]
+                    is { NameColon.Name.Identifier.ValueText: "maxRetryCount" }
+                        or { NameColon: null, Expression.RawKind: (int)SyntaxKind.NumericLiteralExpression } =>
+                enabled.AddArgumentListArguments(
+                    Named("maxRetryDelay", Code.Expression("System.TimeSpan.FromSeconds(30)")),
+                    Named("errorNumbersToAdd", numbers)
+                ),
+            3 when arguments[2].Expression.IsKind(SyntaxKind.NullLiteralExpression) => enabled.ReplaceNode(
+                arguments[2].Expression,
+                numbers
+            ),
             _ => null,
         };
     }
 
-    private static ArgumentSyntax Named(string parameter, ExpressionSyntax value) => SyntaxFactory.Argument(value).WithNameColon(SyntaxFactory.NameColon(parameter));
+    private static ArgumentSyntax Named(string parameter, ExpressionSyntax value) =>
+        SyntaxFactory.Argument(value).WithNameColon(SyntaxFactory.NameColon(parameter));
 
     private static InvocationExpressionSyntax? WithRetries(
-        InvocationExpressionSyntax call, IInvocationOperation operation, IParameterSymbol options, string enable, SemanticModel model, CancellationToken cancellationToken)
+        InvocationExpressionSyntax call,
+        IInvocationOperation operation,
+        IParameterSymbol options,
+        string enable,
+        SemanticModel model,
+        CancellationToken cancellationToken
+    )
     {
-        var given = operation.Arguments.FirstOrDefault(a => a.Parameter?.Name == options.Name && a.ArgumentKind != ArgumentKind.DefaultValue);
+        var given = operation.Arguments.FirstOrDefault(a =>
+            a.Parameter?.Name == options.Name && a.ArgumentKind != ArgumentKind.DefaultValue
+        );
         if (given is null)
         {
             var name = FreeName(options.Name, model, call.SpanStart);
             return call.AddArgumentListArguments(Named(options.Name, Code.Expression($"{name} => {name}.{enable}")));
         }
 
-        return given.Syntax is ArgumentSyntax { Expression: LambdaExpressionSyntax lambda } && WithRetries(lambda, enable, model, cancellationToken) is { } retrying
-            ? call.ReplaceNode(lambda, retrying) : null;
+        return
+            given.Syntax is ArgumentSyntax { Expression: LambdaExpressionSyntax lambda }
+            && WithRetries(lambda, enable, model, cancellationToken) is { } retrying
+            ? call.ReplaceNode(lambda, retrying)
+            : null;
     }
 
-    private static LambdaExpressionSyntax? WithRetries(LambdaExpressionSyntax lambda, string enable, SemanticModel model, CancellationToken cancellationToken)
+    private static LambdaExpressionSyntax? WithRetries(
+        LambdaExpressionSyntax lambda,
+        string enable,
+        SemanticModel model,
+        CancellationToken cancellationToken
+    )
     {
         var parameter = lambda switch
         {
@@ -111,12 +146,18 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
             // A block that may end early is the owner's to read.
             case BlockSyntax block when !block.DescendantNodes().Any(n => n is ReturnStatementSyntax):
                 return lambda.WithBody(block.AddStatements(Code.Statement($"{parameter.Identifier.Text}.{enable};")));
-            case InvocationExpressionSyntax or IdentifierNameSyntax when lambda.Body is ExpressionSyntax body
-                && SymbolEqualityComparer.Default.Equals(model.GetTypeInfo(body, cancellationToken).Type, symbol.Type):
+            case InvocationExpressionSyntax
+            or IdentifierNameSyntax
+                when lambda.Body is ExpressionSyntax body
+                    && SymbolEqualityComparer.Default.Equals(model.GetTypeInfo(body, cancellationToken).Type, symbol.Type):
                 var chained = (InvocationExpressionSyntax)Code.Expression("it." + enable);
-                return lambda.WithBody(chained
-                    .WithExpression(((MemberAccessExpressionSyntax)chained.Expression).WithExpression(body.WithoutTrailingTrivia()))
-                    .WithTrailingTrivia(body.GetTrailingTrivia()));
+                return lambda.WithBody(
+                    chained
+                        .WithExpression(
+                            ((MemberAccessExpressionSyntax)chained.Expression).WithExpression(body.WithoutTrailingTrivia())
+                        )
+                        .WithTrailingTrivia(body.GetTrailingTrivia())
+                );
             default:
                 return null;
         }
@@ -124,7 +165,9 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
 
     private static bool IsProviderOptions(IParameterSymbol parameter) =>
         parameter.Type is INamedTypeSymbol { Name: "Action", TypeArguments: { Length: > 0 } types }
-        && types.Last().Name is var name && name != "DbContextOptionsBuilder" && name.EndsWith("DbContextOptionsBuilder", StringComparison.Ordinal);
+        && types.Last().Name is var name
+        && name != "DbContextOptionsBuilder"
+        && name.EndsWith("DbContextOptionsBuilder", StringComparison.Ordinal);
 
     private static string FreeName(string parameter, SemanticModel model, int position)
     {

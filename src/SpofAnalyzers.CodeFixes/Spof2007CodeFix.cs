@@ -16,10 +16,16 @@ public sealed class Spof2007CodeFix() : SpofCodeFix("SPOF2007")
         }
         else if (node is AssignmentExpressionSyntax { Parent: InitializerExpressionSyntax initializer })
         {
-            OfferReplacement(context, diagnostic, Title, root, initializer,
-                () => initializer.RemoveNode(node, SyntaxRemoveOptions.KeepNoTrivia)!.WithAdditionalAnnotations(Formatter.Annotation));
+            OfferReplacement(context, diagnostic, Title, root, initializer, () =>
+                initializer.RemoveNode(node, SyntaxRemoveOptions.KeepNoTrivia)!.WithAdditionalAnnotations(Formatter.Annotation)
+            );
         }
-        else if (node is AssignmentExpressionSyntax { Parent: ExpressionStatementSyntax { Parent: BlockSyntax or GlobalStatementSyntax } statement })
+        else if (
+            node is AssignmentExpressionSyntax
+            {
+                Parent: ExpressionStatementSyntax { Parent: BlockSyntax or GlobalStatementSyntax } statement
+            }
+        )
         {
             SyntaxNode removed = statement.Parent is GlobalStatementSyntax global ? global : statement;
             Offer(context, diagnostic, Title, () => root.RemoveNode(removed, SyntaxRemoveOptions.KeepUnbalancedDirectives)!);
@@ -39,6 +45,8 @@ public sealed class Spof2007CodeFix() : SpofCodeFix("SPOF2007")
         }
 
         var end = at + Option.Length;
-        return end < text.Length && text[end] == '&' ? text.Remove(at, Option.Length + 1) : end == text.Length ? text.Substring(0, at - 1) : null;
+        return end < text.Length && text[end] == '&' ? text.Remove(at, Option.Length + 1)
+            : end == text.Length ? text.Substring(0, at - 1)
+            : null;
     }
 }

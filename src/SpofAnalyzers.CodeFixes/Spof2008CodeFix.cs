@@ -12,11 +12,15 @@ public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
     {
         if (TextLiteral.LiteralAtDiagnostic(diagnostic, root) is { } literal)
         {
-            var text = TextLiteral.Without(literal.Token.ValueText, ',', "abortConnect").TrimEnd(',', ' ') + ",abortConnect=false";
+            var text =
+                TextLiteral.Without(literal.Token.ValueText, ',', "abortConnect").TrimEnd(',', ' ') + ",abortConnect=false";
             OfferReplacement(context, diagnostic, Title, root, literal, () => literal.With(text));
         }
-        else if (diagnostic.AdditionalLocations.FirstOrDefault() is { IsInSource: true } place && place.SourceTree == diagnostic.Location.SourceTree
-            && root.FindNode(place.SourceSpan, getInnermostNodeForTie: true) is BaseObjectCreationExpressionSyntax creation)
+        else if (
+            diagnostic.AdditionalLocations.FirstOrDefault() is { IsInSource: true } place
+            && place.SourceTree == diagnostic.Location.SourceTree
+            && root.FindNode(place.SourceSpan, getInnermostNodeForTie: true) is BaseObjectCreationExpressionSyntax creation
+        )
         {
             OfferReplacement(context, diagnostic, Title, root, creation, () => WithSetting(creation));
         }
@@ -32,13 +36,25 @@ public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
             // The last expression carries the space or line break before the brace, which belongs behind the new one.
             var last = initializer.Expressions.LastOrDefault();
             var isTrailing = last is not null && initializer.Expressions.SeparatorCount == initializer.Expressions.Count;
-            var expressions = last is null || isTrailing
-                ? initializer.Expressions.Add(setting)
-                : initializer.Expressions.Replace(last, last.WithoutTrailingTrivia()).Add(setting.WithTrailingTrivia(last.GetTrailingTrivia()));
-            return creation.WithInitializer(initializer.WithExpressions(expressions)).WithAdditionalAnnotations(Formatter.Annotation);
+            var expressions =
+                last is null || isTrailing
+                    ? initializer.Expressions.Add(setting)
+                    : initializer
+                        .Expressions.Replace(last, last.WithoutTrailingTrivia())
+                        .Add(setting.WithTrailingTrivia(last.GetTrailingTrivia()));
+            return creation
+                .WithInitializer(initializer.WithExpressions(expressions))
+                .WithAdditionalAnnotations(Formatter.Annotation);
         }
 
-        var added = SyntaxFactory.InitializerExpression(SyntaxKind.ObjectInitializerExpression, SyntaxFactory.SingletonSeparatedList(setting));
-        return creation.WithoutTrailingTrivia().WithInitializer(added).WithTrailingTrivia(creation.GetTrailingTrivia()).WithAdditionalAnnotations(Formatter.Annotation);
+        var added = SyntaxFactory.InitializerExpression(
+            SyntaxKind.ObjectInitializerExpression,
+            SyntaxFactory.SingletonSeparatedList(setting)
+        );
+        return creation
+            .WithoutTrailingTrivia()
+            .WithInitializer(added)
+            .WithTrailingTrivia(creation.GetTrailingTrivia())
+            .WithAdditionalAnnotations(Formatter.Annotation);
     }
 }

@@ -11,8 +11,11 @@ public sealed class Spof2012CodeFix() : SpofCodeFix("SPOF2012")
         // A constant that has a name may be meant for more than this place.
         if (node is LiteralExpressionSyntax literal)
         {
-            OfferReplacement(context, diagnostic, Title, root, literal,
-                () => SyntaxFactory.LiteralExpression(SyntaxKind.NumericLiteralExpression, SyntaxFactory.Literal(3)).WithTriviaFrom(literal));
+            OfferReplacement(context, diagnostic, Title, root, literal, () =>
+                SyntaxFactory
+                    .LiteralExpression(SyntaxKind.NumericLiteralExpression, SyntaxFactory.Literal(3))
+                    .WithTriviaFrom(literal)
+            );
         }
 
         return Task.CompletedTask;

@@ -12,9 +12,11 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001")
 
     protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
-        if (BuilderChainSyntax.CallOf(node) is not { } registration
+        if (
+            BuilderChainSyntax.CallOf(node) is not { } registration
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || BuilderChainSyntax.LastBuilder(registration, model, context.CancellationToken) is not { } chain)
+            || BuilderChainSyntax.LastBuilder(registration, model, context.CancellationToken) is not { } chain
+        )
         {
             return;
         }
@@ -37,20 +39,43 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001")
         Offer(context, diagnostic, title, () => final);
     }
 
-    private static SyntaxNode? Changed(SyntaxNode root, InvocationExpressionSyntax chain, bool readsOnly, SemanticModel model, CancellationToken cancellationToken)
+    private static SyntaxNode? Changed(
+        SyntaxNode root,
+        InvocationExpressionSyntax chain,
+        bool readsOnly,
+        SemanticModel model,
+        CancellationToken cancellationToken
+    )
     {
         if (BuilderChainSyntax.IsDropped(chain, model, cancellationToken))
         {
-            return DiscoveryOrder.Statements(chain, _ => false, b => ResilienceCode.AddStandardHandler(b, readsOnly), model) is { } statements
+            return
+                DiscoveryOrder.Statements(chain, _ => false, b => ResilienceCode.AddStandardHandler(b, readsOnly), model)
+                    is { } statements
                 ? StatementSplit.Replace(root, chain, statements)
                 : root.ReplaceNode(chain, ResilienceCode.AddStandardHandler(chain, readsOnly));
         }
 
         // var client = services.AddHttpClient(…): the handler gets a statement of its own, for the local must stay a builder.
-        return chain.Parent is EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Identifier: var local, Parent.Parent: LocalDeclarationStatementSyntax declaration } }
+        return
+            chain.Parent
+                is EqualsValueClauseSyntax
+                {
+                    Parent: VariableDeclaratorSyntax
+                    {
+                        Identifier: var local,
+                        Parent.Parent: LocalDeclarationStatementSyntax declaration
+                    }
+                }
             && !DiscoveryOrder.Holds(BuilderChainSyntax.Links(chain).Links)
-                ? After(root, declaration, SyntaxFactory.ExpressionStatement(ResilienceCode.AddStandardHandler(SyntaxFactory.IdentifierName(local.WithoutTrivia()), readsOnly)))
-                : null;
+            ? After(
+                root,
+                declaration,
+                SyntaxFactory.ExpressionStatement(
+                    ResilienceCode.AddStandardHandler(SyntaxFactory.IdentifierName(local.WithoutTrivia()), readsOnly)
+                )
+            )
+            : null;
     }
 
     private static SyntaxNode? After(SyntaxNode root, StatementSyntax statement, StatementSyntax added)
@@ -58,7 +83,10 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001")
         var placed = added.WithoutLeadingTrivia().WithTrailingTrivia(StatementSplit.LineEnd(root));
         return statement.Parent switch
         {
-            BlockSyntax => root.InsertNodesAfter(statement, [placed.WithAdditionalAnnotations(Microsoft.CodeAnalysis.Formatting.Formatter.Annotation)]),
+            BlockSyntax => root.InsertNodesAfter(
+                statement,
+                [placed.WithAdditionalAnnotations(Microsoft.CodeAnalysis.Formatting.Formatter.Annotation)]
+            ),
             GlobalStatementSyntax global => root.InsertNodesAfter(global, [SyntaxFactory.GlobalStatement(placed)]),
             _ => null,
         };

@@ -8,11 +8,15 @@ public sealed class Spof3005CodeFix() : SpofCodeFix("SPOF3005")
 
     protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
-        if (BuilderChainSyntax.CallOf(node) is not { } handler
+        if (
+            BuilderChainSyntax.CallOf(node) is not { } handler
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || diagnostic.AdditionalLocations.FirstOrDefault() is not { IsInSource: true } discovery || discovery.SourceTree != root.SyntaxTree
+            || diagnostic.AdditionalLocations.FirstOrDefault() is not { IsInSource: true } discovery
+            || discovery.SourceTree != root.SyntaxTree
             || BuilderChainSyntax.CallOf(root.FindNode(discovery.SourceSpan, getInnermostNodeForTie: true)) is not { } found
-            || (InChain(root, handler, found, model, context.CancellationToken) ?? Swapped(root, handler, found)) is not { } changed)
+            || (InChain(root, handler, found, model, context.CancellationToken) ?? Swapped(root, handler, found))
+                is not { } changed
+        )
         {
             return;
         }
@@ -21,7 +25,12 @@ public sealed class Spof3005CodeFix() : SpofCodeFix("SPOF3005")
     }
 
     private static SyntaxNode? InChain(
-        SyntaxNode root, InvocationExpressionSyntax handler, InvocationExpressionSyntax discovery, SemanticModel model, CancellationToken cancellationToken)
+        SyntaxNode root,
+        InvocationExpressionSyntax handler,
+        InvocationExpressionSyntax discovery,
+        SemanticModel model,
+        CancellationToken cancellationToken
+    )
     {
         var chain = handler;
         while (BuilderChainSyntax.Next(chain) is { } next)
@@ -29,29 +38,43 @@ public sealed class Spof3005CodeFix() : SpofCodeFix("SPOF3005")
             chain = next;
         }
 
-        return handler.Span.Contains(discovery.Span)
+        return
+            handler.Span.Contains(discovery.Span)
             && BuilderChainSyntax.Links(handler).Links.Contains(discovery)
             && !BuilderChainSyntax.IsBuilder(handler, model, cancellationToken)
             && BuilderChainSyntax.IsDropped(chain, model, cancellationToken)
             && DiscoveryOrder.Statements(chain, l => l == handler, null, model) is { } statements
-                ? StatementSplit.Replace(root, chain, statements) : null;
+            ? StatementSplit.Replace(root, chain, statements)
+            : null;
     }
 
     /// <summary>Two statements of one block on the same builder change places.</summary>
     private static SyntaxNode? Swapped(SyntaxNode root, InvocationExpressionSyntax handler, InvocationExpressionSyntax discovery)
     {
-        if (discovery.FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax first
+        if (
+            discovery.FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax first
             || handler.FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax second
             || first == second
-            || HeadOf(first) is not { } builder || HeadOf(second) is not { } other || builder != other)
+            || HeadOf(first) is not { } builder
+            || HeadOf(second) is not { } other
+            || builder != other
+        )
         {
             return null;
         }
 
-        var areSiblings = first.Parent is GlobalStatementSyntax a && second.Parent is GlobalStatementSyntax b ? a.Parent == b.Parent : first.Parent == second.Parent;
-        return areSiblings ? root.ReplaceNodes([first, second], (old, _) => (old == first ? second : first).WithTriviaFrom(old)) : null;
+        var areSiblings =
+            first.Parent is GlobalStatementSyntax a && second.Parent is GlobalStatementSyntax b
+                ? a.Parent == b.Parent
+                : first.Parent == second.Parent;
+        return areSiblings
+            ? root.ReplaceNodes([first, second], (old, _) => (old == first ? second : first).WithTriviaFrom(old))
+            : null;
     }
 
     private static string? HeadOf(ExpressionStatementSyntax statement) =>
-        statement.Expression is InvocationExpressionSyntax call && BuilderChainSyntax.Links(call).Head is IdentifierNameSyntax name ? name.Identifier.ValueText : null;
+        statement.Expression is InvocationExpressionSyntax call
+        && BuilderChainSyntax.Links(call).Head is IdentifierNameSyntax name
+            ? name.Identifier.ValueText
+            : null;
 }

@@ -25,7 +25,9 @@ public sealed class Spof3006CodeFix() : SpofCodeFix("SPOF3006")
         var handler = Code.Expression(Handler);
         var arguments = SyntaxFactory.ArgumentList(SyntaxFactory.SingletonSeparatedList(SyntaxFactory.Argument(handler)));
         return creation is ObjectCreationExpressionSyntax { ArgumentList: null } named
-            ? named.WithType(named.Type.WithoutTrailingTrivia()).WithArgumentList(arguments.WithTrailingTrivia(named.Type.GetTrailingTrivia()))
+            ? named
+                .WithType(named.Type.WithoutTrailingTrivia())
+                .WithArgumentList(arguments.WithTrailingTrivia(named.Type.GetTrailingTrivia()))
             : creation.WithArgumentList(arguments.WithTriviaFrom(creation.ArgumentList!));
     }
 }

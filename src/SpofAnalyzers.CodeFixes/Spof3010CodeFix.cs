@@ -15,19 +15,36 @@ public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
             return;
         }
 
-        if (node.FirstAncestorOrSelf<AssignmentExpressionSyntax>() is { Parent: InitializerExpressionSyntax initializer } assignment && assignment.Span == diagnostic.Location.SourceSpan)
+        if (
+            node.FirstAncestorOrSelf<AssignmentExpressionSyntax>()
+                is { Parent: InitializerExpressionSyntax initializer } assignment
+            && assignment.Span == diagnostic.Location.SourceSpan
+        )
         {
             OfferReplacement(context, diagnostic, Title, root, initializer, () => Limited(initializer, assignment));
         }
-        else if (BuilderChainSyntax.CallOf(node) is { Expression: MemberAccessExpressionSyntax { Name: IdentifierNameSyntax { Identifier.ValueText: var name } } access } call
+        else if (
+            BuilderChainSyntax.CallOf(node)
+                is {
+                    Expression: MemberAccessExpressionSyntax
+                    {
+                        Name: IdentifierNameSyntax { Identifier.ValueText: var name }
+                    } access
+                } call
             && Limited(call, access, name) is { } limited
-            && model.GetSpeculativeSymbolInfo(call.SpanStart, limited, SpeculativeBindingOption.BindAsExpression).Symbol is IMethodSymbol)
+            && model.GetSpeculativeSymbolInfo(call.SpanStart, limited, SpeculativeBindingOption.BindAsExpression).Symbol
+                is IMethodSymbol
+        )
         {
             OfferReplacement(context, diagnostic, Title, root, call, () => limited);
         }
     }
 
-    private static InvocationExpressionSyntax? Limited(InvocationExpressionSyntax call, MemberAccessExpressionSyntax access, string name)
+    private static InvocationExpressionSyntax? Limited(
+        InvocationExpressionSyntax call,
+        MemberAccessExpressionSyntax access,
+        string name
+    )
     {
         var limited = name switch
         {
@@ -41,20 +58,30 @@ public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
         }
 
         var given = call.ArgumentList.Arguments;
-        var count = SyntaxFactory.Argument(SyntaxFactory.LiteralExpression(SyntaxKind.NumericLiteralExpression, SyntaxFactory.Literal(3)));
-        IEnumerable<ArgumentSyntax> arguments = name.StartsWith("Wait", StringComparison.Ordinal) ? [count, .. given]
+        var count = SyntaxFactory.Argument(
+            SyntaxFactory.LiteralExpression(SyntaxKind.NumericLiteralExpression, SyntaxFactory.Literal(3))
+        );
+        IEnumerable<ArgumentSyntax> arguments =
+            name.StartsWith("Wait", StringComparison.Ordinal) ? [count, .. given]
             : given.Count == 0 ? [count, SyntaxFactory.Argument(Code.Expression(Pause))]
             : [];
         var list = SyntaxFactory.SeparatedList(arguments);
-        return list.Count == 0 ? null : call
-            .WithExpression(access.WithName(SyntaxFactory.IdentifierName(limited)))
-            .WithArgumentList(call.ArgumentList.WithArguments(Spaced(list)));
+        return list.Count == 0
+            ? null
+            : call.WithExpression(access.WithName(SyntaxFactory.IdentifierName(limited)))
+                .WithArgumentList(call.ArgumentList.WithArguments(Spaced(list)));
     }
 
-    private static SeparatedSyntaxList<ArgumentSyntax> Spaced(SeparatedSyntaxList<ArgumentSyntax> list) => SyntaxFactory.SeparatedList(
-        list, list.GetSeparators().Select(_ => SyntaxFactory.Token(SyntaxKind.CommaToken).WithTrailingTrivia(SyntaxFactory.Space)));
+    private static SeparatedSyntaxList<ArgumentSyntax> Spaced(SeparatedSyntaxList<ArgumentSyntax> list) =>
+        SyntaxFactory.SeparatedList(
+            list,
+            list.GetSeparators().Select(_ => SyntaxFactory.Token(SyntaxKind.CommaToken).WithTrailingTrivia(SyntaxFactory.Space))
+        );
 
-    private static InitializerExpressionSyntax Limited(InitializerExpressionSyntax initializer, AssignmentExpressionSyntax assignment)
+    private static InitializerExpressionSyntax Limited(
+        InitializerExpressionSyntax initializer,
+        AssignmentExpressionSyntax assignment
+    )
     {
         var names = initializer.Expressions.OfType<AssignmentExpressionSyntax>().Select(a => a.Left.ToString()).ToList();
         var added = new List<ExpressionSyntax>();
@@ -67,16 +94,23 @@ public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
             }
         }
 
-        var three = SyntaxFactory.LiteralExpression(SyntaxKind.NumericLiteralExpression, SyntaxFactory.Literal(3)).WithTriviaFrom(assignment.Right);
+        var three = SyntaxFactory
+            .LiteralExpression(SyntaxKind.NumericLiteralExpression, SyntaxFactory.Literal(3))
+            .WithTriviaFrom(assignment.Right);
         var limited = initializer.ReplaceNode(assignment, assignment.WithRight(three));
         var at = initializer.Expressions.IndexOf(assignment) + 1;
         var tail = limited.Expressions[at - 1].GetTrailingTrivia();
-        var expressions = limited.Expressions.Replace(limited.Expressions[at - 1], limited.Expressions[at - 1].WithoutTrailingTrivia());
+        var expressions = limited.Expressions.Replace(
+            limited.Expressions[at - 1],
+            limited.Expressions[at - 1].WithoutTrailingTrivia()
+        );
         for (var i = 0; i < added.Count; i++)
         {
             expressions = expressions.Insert(at + i, added[i].WithLeadingTrivia(SyntaxFactory.Space));
         }
 
-        return limited.WithExpressions(expressions.Replace(expressions[at + added.Count - 1], expressions[at + added.Count - 1].WithTrailingTrivia(tail)));
+        return limited.WithExpressions(
+            expressions.Replace(expressions[at + added.Count - 1], expressions[at + added.Count - 1].WithTrailingTrivia(tail))
+        );
     }
 }

@@ -9,15 +9,29 @@ public sealed class Spof4005CodeFix() : SpofCodeFix("SPOF4005")
     protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
         // Circuits of Blazor Server gain nothing from a backplane.
-        if (node is SimpleNameSyntax { Identifier.ValueText: "AddSignalR" }
+        if (
+            node is SimpleNameSyntax { Identifier.ValueText: "AddSignalR" }
             && node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } call
             && await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is { } model
-            && model.Compilation.GetTypeByMetadataName("Microsoft.Extensions.DependencyInjection.StackExchangeRedisDependencyInjectionExtensions") is not null
-            && ConfigurationInScope.ConnectionString("Redis", call, model) is { } connection)
+            && model.Compilation.GetTypeByMetadataName(
+                "Microsoft.Extensions.DependencyInjection.StackExchangeRedisDependencyInjectionExtensions"
+            )
+                is not null
+            && ConfigurationInScope.ConnectionString("Redis", call, model) is { } connection
+        )
         {
-            OfferReplacement(context, diagnostic, Title, root, call, () => SyntaxFactory.InvocationExpression(
-                SyntaxFactory.MemberAccessExpression(SyntaxKind.SimpleMemberAccessExpression, call.WithoutTrailingTrivia(), SyntaxFactory.IdentifierName("AddStackExchangeRedis")),
-                SyntaxFactory.ParseArgumentList($"({connection}!)")).WithTrailingTrivia(call.GetTrailingTrivia()));
+            OfferReplacement(context, diagnostic, Title, root, call, () =>
+                SyntaxFactory
+                    .InvocationExpression(
+                        SyntaxFactory.MemberAccessExpression(
+                            SyntaxKind.SimpleMemberAccessExpression,
+                            call.WithoutTrailingTrivia(),
+                            SyntaxFactory.IdentifierName("AddStackExchangeRedis")
+                        ),
+                        SyntaxFactory.ParseArgumentList($"({connection}!)")
+                    )
+                    .WithTrailingTrivia(call.GetTrailingTrivia())
+            );
         }
     }
 }

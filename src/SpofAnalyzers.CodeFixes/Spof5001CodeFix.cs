@@ -8,10 +8,16 @@ public sealed class Spof5001CodeFix() : SpofCodeFix("SPOF5001")
 
     protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
-        if (node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { Expression: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax app } } run
+        if (
+            node.FirstAncestorOrSelf<InvocationExpressionSyntax>()
+                is { Expression: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax app } } run
             && run.FirstAncestorOrSelf<ExpressionStatementSyntax>() is { } end
             && Siblings(end) is { } statements
-            && statements.OfType<LocalDeclarationStatementSyntax>().FirstOrDefault(d => Builder(d, app.Identifier.ValueText) is not null) is { } build)
+            && statements
+                .OfType<LocalDeclarationStatementSyntax>()
+                .FirstOrDefault(d => Builder(d, app.Identifier.ValueText) is not null)
+                is { } build
+        )
         {
             Offer(context, diagnostic, Title, () => Mapped(root, app.Identifier.ValueText, build, end));
         }
@@ -19,10 +25,18 @@ public sealed class Spof5001CodeFix() : SpofCodeFix("SPOF5001")
         return Task.CompletedTask;
     }
 
-    private static SyntaxNode Mapped(SyntaxNode root, string app, LocalDeclarationStatementSyntax build, ExpressionStatementSyntax end)
+    private static SyntaxNode Mapped(
+        SyntaxNode root,
+        string app,
+        LocalDeclarationStatementSyntax build,
+        ExpressionStatementSyntax end
+    )
     {
-        var registration = root.DescendantNodes().OfType<MemberAccessExpressionSyntax>().Any(m => m.Name.Identifier.ValueText == "AddHealthChecks")
-            ? null : $"{Builder(build, app)}.Services.AddHealthChecks();";
+        var registration = root.DescendantNodes()
+            .OfType<MemberAccessExpressionSyntax>()
+            .Any(m => m.Name.Identifier.ValueText == "AddHealthChecks")
+            ? null
+            : $"{Builder(build, app)}.Services.AddHealthChecks();";
         var fixedRoot = root.TrackNodes(build, end);
         fixedRoot = Before(fixedRoot, fixedRoot.GetCurrentNode(end)!, $"{app}.MapHealthChecks(\"/health\");");
         return registration is null ? fixedRoot : Before(fixedRoot, fixedRoot.GetCurrentNode(build)!, registration);
@@ -30,30 +44,42 @@ public sealed class Spof5001CodeFix() : SpofCodeFix("SPOF5001")
 
     private static SyntaxNode Before(SyntaxNode root, StatementSyntax statement, string text)
     {
-        var added = SyntaxFactory.ParseStatement(text).WithLeadingTrivia(statement.GetLeadingTrivia()).WithTrailingTrivia(EndOfLine(root));
-        var moved = statement.WithLeadingTrivia(statement.GetLeadingTrivia().Reverse().TakeWhile(t => t.IsKind(SyntaxKind.WhitespaceTrivia)).Reverse());
+        var added = SyntaxFactory
+            .ParseStatement(text)
+            .WithLeadingTrivia(statement.GetLeadingTrivia())
+            .WithTrailingTrivia(EndOfLine(root));
+        var moved = statement.WithLeadingTrivia(
+            statement.GetLeadingTrivia().Reverse().TakeWhile(t => t.IsKind(SyntaxKind.WhitespaceTrivia)).Reverse()
+        );
         return statement.Parent is GlobalStatementSyntax global
             ? root.ReplaceNode(global, [SyntaxFactory.GlobalStatement(added), SyntaxFactory.GlobalStatement(moved)])
             : root.ReplaceNode(statement, [added, moved]);
     }
 
     private static SyntaxTrivia EndOfLine(SyntaxNode root) =>
-        root.DescendantTrivia().FirstOrDefault(t => t.IsKind(SyntaxKind.EndOfLineTrivia)) is { RawKind: not 0 } found ? found : SyntaxFactory.LineFeed;
+        root.DescendantTrivia().FirstOrDefault(t => t.IsKind(SyntaxKind.EndOfLineTrivia)) is { RawKind: not 0 } found
+            ? found
+            : SyntaxFactory.LineFeed;
 
-    private static IEnumerable<StatementSyntax>? Siblings(StatementSyntax statement) => statement.Parent switch
-    {
-        GlobalStatementSyntax { Parent: CompilationUnitSyntax unit } => unit.Members.OfType<GlobalStatementSyntax>().Select(g => g.Statement),
-        BlockSyntax block => block.Statements,
-        _ => null,
-    };
+    private static IEnumerable<StatementSyntax>? Siblings(StatementSyntax statement) =>
+        statement.Parent switch
+        {
+            GlobalStatementSyntax { Parent: CompilationUnitSyntax unit } => unit
+                .Members.OfType<GlobalStatementSyntax>()
+                .Select(g => g.Statement),
+            BlockSyntax block => block.Statements,
+            _ => null,
+        };
 
     /// <summary>The name of the builder in <c>var app = builder.Build();</c>.</summary>
     private static string? Builder(LocalDeclarationStatementSyntax declaration, string app)
     {
         var variable = declaration.Declaration.Variables[0];
-        return variable.Identifier.ValueText == app
+        return
+            variable.Identifier.ValueText == app
             && variable.Initializer?.Value is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access }
             && access is { Name.Identifier.ValueText: "Build", Expression: IdentifierNameSyntax builder }
-                ? builder.Identifier.ValueText : null;
+            ? builder.Identifier.ValueText
+            : null;
     }
 }

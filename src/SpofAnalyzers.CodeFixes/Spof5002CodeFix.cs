@@ -6,19 +6,23 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof5002CodeFix))]
 public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
 {
-    private const string Title = "Map health endpoints in every environment; keep strangers out by a management port or the ingress";
+    private const string Title =
+        "Map health endpoints in every environment; keep strangers out by a management port or the ingress";
 
     private static readonly string[] Mappings = ["MapHealthChecks", "UseHealthChecks"];
 
     protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
         // The diagnostic points at the mapping, and at the condition as the reason.
-        if (diagnostic.AdditionalLocations.FirstOrDefault() is { } reason
-            && root.FindNode(reason.SourceSpan).FirstAncestorOrSelf<IfStatementSyntax>() is { Statement: BlockSyntax block, Parent: BlockSyntax or GlobalStatementSyntax } branch
+        if (
+            diagnostic.AdditionalLocations.FirstOrDefault() is { } reason
+            && root.FindNode(reason.SourceSpan).FirstAncestorOrSelf<IfStatementSyntax>()
+                is { Statement: BlockSyntax block, Parent: BlockSyntax or GlobalStatementSyntax } branch
             && block.Span.Contains(node.Span)
             && block.Statements.Where(IsMapping).ToArray() is { Length: > 0 } moved
             && moved.Length == block.DescendantNodes().OfType<InvocationExpressionSyntax>().Count(c => IsMapping(c))
-            && !UsesLocalOf(block, moved))
+            && !UsesLocalOf(block, moved)
+        )
         {
             Offer(context, diagnostic, Title, () => Moved(root, branch, block, moved));
         }
@@ -58,8 +62,15 @@ public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
     /// <summary>A variable that is declared in the block is not there outside of it.</summary>
     private static bool UsesLocalOf(BlockSyntax block, StatementSyntax[] moved)
     {
-        var locals = block.Statements.OfType<LocalDeclarationStatementSyntax>().SelectMany(d => d.Declaration.Variables).Select(v => v.Identifier.ValueText)
-            .Concat(block.Statements.OfType<LocalFunctionStatementSyntax>().Select(f => f.Identifier.ValueText)).ToArray();
-        return locals.Length > 0 && moved.SelectMany(s => s.DescendantNodes().OfType<IdentifierNameSyntax>()).Any(n => locals.Contains(n.Identifier.ValueText));
+        var locals = block
+            .Statements.OfType<LocalDeclarationStatementSyntax>()
+            .SelectMany(d => d.Declaration.Variables)
+            .Select(v => v.Identifier.ValueText)
+            .Concat(block.Statements.OfType<LocalFunctionStatementSyntax>().Select(f => f.Identifier.ValueText))
+            .ToArray();
+        return locals.Length > 0
+            && moved
+                .SelectMany(s => s.DescendantNodes().OfType<IdentifierNameSyntax>())
+                .Any(n => locals.Contains(n.Identifier.ValueText));
     }
 }

@@ -8,7 +8,8 @@ public sealed class Spof5003CodeFix() : SpofCodeFix("SPOF5003")
 {
     private const string Title = "Run only the checks tagged 'live'; where none is, the answer says that the process responds";
 
-    private const string Options = "new global::Microsoft.AspNetCore.Diagnostics.HealthChecks.HealthCheckOptions { Predicate = check => check.Tags.Contains(\"live\") }";
+    private const string Options =
+        "new global::Microsoft.AspNetCore.Diagnostics.HealthChecks.HealthCheckOptions { Predicate = check => check.Tags.Contains(\"live\") }";
 
     protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
@@ -19,15 +20,27 @@ public sealed class Spof5003CodeFix() : SpofCodeFix("SPOF5003")
 
         if (list.Arguments.Select(a => a.Expression).OfType<BaseObjectCreationExpressionSyntax>().FirstOrDefault() is { } options)
         {
-            if (options.Initializer is { Expressions: var set } && !set.OfType<AssignmentExpressionSyntax>().Any(a => a.Left.ToString() == "Predicate"))
+            if (
+                options.Initializer is { Expressions: var set }
+                && !set.OfType<AssignmentExpressionSyntax>().Any(a => a.Left.ToString() == "Predicate")
+            )
             {
-                OfferReplacement(context, diagnostic, Title, root, options, () => options.WithInitializer(WithPredicate(options.Initializer)));
+                OfferReplacement(context, diagnostic, Title, root, options, () =>
+                    options.WithInitializer(WithPredicate(options.Initializer))
+                );
             }
         }
-        else if (list.Arguments.All(a => a.NameColon is null && a.Expression is LiteralExpressionSyntax or IdentifierNameSyntax or MemberAccessExpressionSyntax)
-            && list.Arguments.Count == 1)
+        else if (
+            list.Arguments.All(a =>
+                a.NameColon is null
+                && a.Expression is LiteralExpressionSyntax or IdentifierNameSyntax or MemberAccessExpressionSyntax
+            )
+            && list.Arguments.Count == 1
+        )
         {
-            OfferReplacement(context, diagnostic, Title, root, list, () => list.AddArguments(SyntaxFactory.Argument(Code.Expression(Options))));
+            OfferReplacement(context, diagnostic, Title, root, list, () =>
+                list.AddArguments(SyntaxFactory.Argument(Code.Expression(Options)))
+            );
         }
 
         return Task.CompletedTask;
@@ -35,7 +48,10 @@ public sealed class Spof5003CodeFix() : SpofCodeFix("SPOF5003")
 
     private static InitializerExpressionSyntax WithPredicate(InitializerExpressionSyntax initializer)
     {
-        var predicate = (AssignmentExpressionSyntax)((ObjectCreationExpressionSyntax)Code.Expression(Options)).Initializer!.Expressions[0];
-        return initializer.WithExpressions(initializer.Expressions.Insert(0, predicate.WithoutTrivia())).WithAdditionalAnnotations(Formatter.Annotation);
+        var predicate = (AssignmentExpressionSyntax)
+            ((ObjectCreationExpressionSyntax)Code.Expression(Options)).Initializer!.Expressions[0];
+        return initializer
+            .WithExpressions(initializer.Expressions.Insert(0, predicate.WithoutTrivia()))
+            .WithAdditionalAnnotations(Formatter.Annotation);
     }
 }

@@ -22,7 +22,13 @@ public abstract class SpofCodeFix(string rule) : CodeFixProvider
         {
             if (diagnostic.Location.IsInSource)
             {
-                await OfferAsync(context, diagnostic, root, root.FindNode(diagnostic.Location.SourceSpan, getInnermostNodeForTie: true)).ConfigureAwait(false);
+                await OfferAsync(
+                        context,
+                        diagnostic,
+                        root,
+                        root.FindNode(diagnostic.Location.SourceSpan, getInnermostNodeForTie: true)
+                    )
+                    .ConfigureAwait(false);
             }
         }
     }
@@ -40,10 +46,21 @@ public abstract class SpofCodeFix(string rule) : CodeFixProvider
     /// <param name="title">What the lightbulb says; also what it does not solve.</param>
     /// <param name="changed">Makes the new root, when the fix is chosen.</param>
     /// <param name="repeatable">False where it is right for one place that its owner looks at, and wrong for many at once.</param>
-    protected static void Offer(CodeFixContext context, Diagnostic diagnostic, string title, Func<SyntaxNode> changed, bool repeatable = true) =>
+    protected static void Offer(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        string title,
+        Func<SyntaxNode> changed,
+        bool repeatable = true
+    ) =>
         context.RegisterCodeFix(
-            CodeAction.Create(title, _ => Task.FromResult(context.Document.WithSyntaxRoot(changed())), repeatable ? diagnostic.Id : FixAllPlaces.OnePlace),
-            diagnostic);
+            CodeAction.Create(
+                title,
+                _ => Task.FromResult(context.Document.WithSyntaxRoot(changed())),
+                repeatable ? diagnostic.Id : FixAllPlaces.OnePlace
+            ),
+            diagnostic
+        );
 
     /// <summary>Offers to replace one node.</summary>
     /// <param name="context">Where to register.</param>
@@ -53,6 +70,11 @@ public abstract class SpofCodeFix(string rule) : CodeFixProvider
     /// <param name="old">The node.</param>
     /// <param name="replacement">Makes the new one, when the fix is chosen.</param>
     protected static void OfferReplacement(
-        CodeFixContext context, Diagnostic diagnostic, string title, SyntaxNode root, SyntaxNode old, Func<SyntaxNode> replacement) =>
-        Offer(context, diagnostic, title, () => root.ReplaceNode(old, replacement()));
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        string title,
+        SyntaxNode root,
+        SyntaxNode old,
+        Func<SyntaxNode> replacement
+    ) => Offer(context, diagnostic, title, () => root.ReplaceNode(old, replacement()));
 }

@@ -8,11 +8,13 @@ internal static class TextLiteral
     /// pieces, or is a raw literal, whose form is the owner's to keep.
     /// </summary>
     public static LiteralExpressionSyntax? LiteralAtDiagnostic(Diagnostic diagnostic, SyntaxNode root) =>
-        diagnostic.AdditionalLocations.FirstOrDefault() is { IsInSource: true } location && location.SourceTree == diagnostic.Location.SourceTree
+        diagnostic.AdditionalLocations.FirstOrDefault() is { IsInSource: true } location
+        && location.SourceTree == diagnostic.Location.SourceTree
         && root.FullSpan.Contains(location.SourceSpan)
         && root.FindNode(location.SourceSpan, getInnermostNodeForTie: true) is LiteralExpressionSyntax literal
         && literal.Token.IsKind(SyntaxKind.StringLiteralToken)
-            ? literal : null;
+            ? literal
+            : null;
 
     /// <summary>The literal with another text, written in the same form.</summary>
     public static LiteralExpressionSyntax With(this LiteralExpressionSyntax literal, string text)
@@ -57,7 +59,8 @@ internal static class TextLiteral
     public static bool Names(string piece, string option)
     {
         var equals = piece.IndexOf('=');
-        return equals > 0 && string.Equals(Compact(piece.Substring(0, equals)), Compact(option), StringComparison.OrdinalIgnoreCase);
+        return equals > 0
+            && string.Equals(Compact(piece.Substring(0, equals)), Compact(option), StringComparison.OrdinalIgnoreCase);
     }
 
     private static string Compact(string name) => name.Replace(" ", "");

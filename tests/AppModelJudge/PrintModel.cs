@@ -22,15 +22,27 @@ internal sealed class PrintModel : IObserver<DiagnosticListener>, IObserver<KeyV
             return;
         }
 
-        var parts = built.Services.GetRequiredService<DistributedApplicationModel>().Resources
-            .Where(r => r is ProjectResource or ContainerResource or ExecutableResource && !r.IsExcludedFromPublish())
-            .Where(r => !r.Annotations.OfType<DockerfileBuildAnnotation>().Any(build => !build.HasEntrypoint)).ToList();
+        var parts = built
+            .Services.GetRequiredService<DistributedApplicationModel>()
+            .Resources.Where(r => r is ProjectResource or ContainerResource or ExecutableResource && !r.IsExcludedFromPublish())
+            .Where(r => !r.Annotations.OfType<DockerfileBuildAnnotation>().Any(build => !build.HasEntrypoint))
+            .ToList();
         foreach (var part in parts)
         {
             Console.WriteLine($"{part.Name} x{part.GetReplicaCount()}");
-            var context = new EnvironmentCallbackContext(built.Services.GetRequiredService<DistributedApplicationExecutionContext>(), part);
-            part.Annotations.OfType<EnvironmentCallbackAnnotation>().ToList().ForEach(annotation => annotation.Callback(context).Wait());
-            foreach (var used in context.EnvironmentVariables.Values.SelectMany(NamesIn).Intersect(parts.Select(p => p.Name)).Except([part.Name]))
+            var context = new EnvironmentCallbackContext(
+                built.Services.GetRequiredService<DistributedApplicationExecutionContext>(),
+                part
+            );
+            part.Annotations.OfType<EnvironmentCallbackAnnotation>()
+                .ToList()
+                .ForEach(annotation => annotation.Callback(context).Wait());
+            foreach (
+                var used in context
+                    .EnvironmentVariables.Values.SelectMany(NamesIn)
+                    .Intersect(parts.Select(p => p.Name))
+                    .Except([part.Name])
+            )
             {
                 Console.WriteLine($"{part.Name} > {used}");
             }
@@ -39,17 +51,16 @@ internal sealed class PrintModel : IObserver<DiagnosticListener>, IObserver<KeyV
         Environment.Exit(0);
     }
 
-    public void OnCompleted()
-    {
-    }
+    public void OnCompleted() { }
 
     public void OnError(Exception error) => throw error;
 
-    private static IEnumerable<string> NamesIn(object value) => value switch
-    {
-        IResourceWithParent child => NamesIn(child.Parent),
-        ProjectResource or ContainerResource or ExecutableResource => [((IResource)value).Name],
-        IValueWithReferences composed and not ParameterResource => composed.References.SelectMany(NamesIn),
-        _ => [],
-    };
+    private static IEnumerable<string> NamesIn(object value) =>
+        value switch
+        {
+            IResourceWithParent child => NamesIn(child.Parent),
+            ProjectResource or ContainerResource or ExecutableResource => [((IResource)value).Name],
+            IValueWithReferences composed and not ParameterResource => composed.References.SelectMany(NamesIn),
+            _ => [],
+        };
 }

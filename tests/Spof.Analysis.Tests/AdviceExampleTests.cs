@@ -15,29 +15,48 @@ public sealed class AdviceExampleTests
     [Fact]
     public void The_page_shows_what_the_analysis_answers()
     {
-        var page = File.ReadAllText(Path.Combine(WorkedExampleTests.RepositoryRoot(), "docs", "analysis.md")).ReplaceLineEndings("\n");
+        var page = File.ReadAllText(Path.Combine(WorkedExampleTests.RepositoryRoot(), "docs", "analysis.md"))
+            .ReplaceLineEndings("\n");
         Assert.Contains("```text\n" + Answers() + "```\n", page);
     }
 
     private static string Answers()
     {
-        var (advice, plan) = SystemAnalyzer.Advise(Shop().Analyse(), "k8s", PriceList.Default, Budget, TestContext.Current.CancellationToken);
+        var (advice, plan) = SystemAnalyzer.Advise(
+            Shop().Analyse(),
+            "k8s",
+            PriceList.Default,
+            Budget,
+            TestContext.Current.CancellationToken
+        );
         var text = new StringBuilder();
         foreach (var one in advice)
         {
             var gain = one.Effect.Gains.MaxBy(g => g.MinutesPerYear)!;
-            text.Append(CultureInfo.InvariantCulture, $"{one.Id,-32} {gain.MinutesPerYear,6:0.0} min a year, worth {one.Effect.Worth,7:0.0}, costs {one.Effect.Cost}")
+            text.Append(
+                    CultureInfo.InvariantCulture,
+                    $"{one.Id, -32} {gain.MinutesPerYear, 6:0.0} min a year, worth {one.Effect.Worth, 7:0.0}, costs {one.Effect.Cost}"
+                )
                 .Append(one.Effect.LeavesPairs.IsEmpty ? "\n" : $", leaves {string.Join(" + ", one.Effect.LeavesPairs[0])}\n");
         }
 
-        return text.Append(CultureInfo.InvariantCulture, $"for at most {Budget}: {string.Join(", ", plan!.Chosen)}; worth {plan.Effect.Worth:0.0}, costs {plan.Effect.Cost}\n").ToString();
+        return text.Append(
+                CultureInfo.InvariantCulture,
+                $"for at most {Budget}: {string.Join(", ", plan!.Chosen)}; worth {plan.Effect.Worth:0.0}, costs {plan.Effect.Cost}\n"
+            )
+            .ToString();
     }
 
-    private static SystemBuilder Shop() => new SystemBuilder()
-        .Component(Route("shop"))
-        .Component(Stated(Made("orders"), 99.5))
-        .Component(Stated(Made("orders-db") with { Kind = ComponentKind.Database }, 99.9))
-        .Component(Stated(Made("host:pay.example.com") with { Name = "pay.example.com", Kind = ComponentKind.ThirdParty }, 99.95))
-        .Needs("shop", "orders").Needs("orders", "orders-db").Needs("orders", "host:pay.example.com", access: Access.Write)
-        .Entry("shop", 0);
+    private static SystemBuilder Shop() =>
+        new SystemBuilder()
+            .Component(Route("shop"))
+            .Component(Stated(Made("orders"), 99.5))
+            .Component(Stated(Made("orders-db") with { Kind = ComponentKind.Database }, 99.9))
+            .Component(
+                Stated(Made("host:pay.example.com") with { Name = "pay.example.com", Kind = ComponentKind.ThirdParty }, 99.95)
+            )
+            .Needs("shop", "orders")
+            .Needs("orders", "orders-db")
+            .Needs("orders", "host:pay.example.com", access: Access.Write)
+            .Entry("shop", 0);
 }

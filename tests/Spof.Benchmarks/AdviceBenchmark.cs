@@ -24,11 +24,22 @@ internal sealed class AdviceBenchmark(TextWriter output)
         {
             var system = SystemGenerator.Create(shape);
             var target = system.Targets[0];
-            var (analysis, assessment) = Best(() => SystemAnalyzer.Analyse(system, new AnalysisOptions { Advice = false, Availability = false }, CancellationToken.None));
-            var (advising, advice) = Best(() => SystemAnalyzer.Advise(assessment, target.Id, PriceList.Default, budget: null, CancellationToken.None).Advice);
-            output.WriteLine(string.Create(
-                CultureInfo.InvariantCulture,
-                $"| {shape.Name} | {target.Components.Length} | {target.EntryPoints.Length} | {analysis:F2} | {advice.Length} | {advising:F2} |"));
+            var (analysis, assessment) = Best(() =>
+                SystemAnalyzer.Analyse(
+                    system,
+                    new AnalysisOptions { Advice = false, Availability = false },
+                    CancellationToken.None
+                )
+            );
+            var (advising, advice) = Best(() =>
+                SystemAnalyzer.Advise(assessment, target.Id, PriceList.Default, budget: null, CancellationToken.None).Advice
+            );
+            output.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"| {shape.Name} | {target.Components.Length} | {target.EntryPoints.Length} | {analysis:F2} | {advice.Length} | {advising:F2} |"
+                )
+            );
         }
     }
 

@@ -12,7 +12,11 @@ namespace Spof.Benchmarks;
 internal sealed class AnalyzerBenchmark(string package, TextWriter output)
 {
     public const string Ours = "SpofAnalyzers";
-    private static readonly (string Id, string Version)[] Neighbours = [("Roslynator.Analyzers", "5.0.1"), ("Meziantou.Analyzer", "3.0.321")];
+    private static readonly (string Id, string Version)[] Neighbours =
+    [
+        ("Roslynator.Analyzers", "5.0.1"),
+        ("Meziantou.Analyzer", "3.0.321"),
+    ];
 
     public async Task RunAsync(string folder, int projects, int files, int repetitions)
     {
@@ -33,8 +37,23 @@ internal sealed class AnalyzerBenchmark(string package, TextWriter output)
         await ChildProcess.RunAsync("dotnet", ["restore", solution, .. source], folder, packages);
         var log = Path.Join(folder, "build.binlog");
         var build = await ChildProcess.RunAsync(
-            "dotnet", ["build", solution, "--no-restore", "-m:1", "-nodeReuse:false", "-p:UseSharedCompilation=false", "-v:q", "-bl:" + log], folder, packages);
-        return build.ExitCode == 0 ? BuildLog.Calls(log) : throw new InvalidOperationException("The generated solution does not build.");
+            "dotnet",
+            [
+                "build",
+                solution,
+                "--no-restore",
+                "-m:1",
+                "-nodeReuse:false",
+                "-p:UseSharedCompilation=false",
+                "-v:q",
+                "-bl:" + log,
+            ],
+            folder,
+            packages
+        );
+        return build.ExitCode == 0
+            ? BuildLog.Calls(log)
+            : throw new InvalidOperationException("The generated solution does not build.");
     }
 
     /// <summary>All packages in one build: whoever looks at a method first pays for binding it, so only these figures compare.</summary>
@@ -51,7 +70,9 @@ internal sealed class AnalyzerBenchmark(string package, TextWriter output)
         await output.WriteLineAsync("| --- | ---: | ---: |");
         foreach (var (name, spent) in seconds.Where(s => s.Value > 0))
         {
-            await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"| {name} | {spent:F3} | {seconds[Ours] / spent:F2} |"));
+            await output.WriteLineAsync(
+                string.Create(CultureInfo.InvariantCulture, $"| {name} | {spent:F3} | {seconds[Ours] / spent:F2} |")
+            );
         }
     }
 
@@ -67,9 +88,12 @@ internal sealed class AnalyzerBenchmark(string package, TextWriter output)
             cheapestWith = Math.Min(cheapestWith, await CostAsync(with));
         }
 
-        await output.WriteLineAsync(string.Create(
-            CultureInfo.InvariantCulture,
-            $"compiler server over all projects: {cheapestWithout:F2} CPU s without, {cheapestWith:F2} with the package, ratio {cheapestWith / cheapestWithout:F3}"));
+        await output.WriteLineAsync(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"compiler server over all projects: {cheapestWithout:F2} CPU s without, {cheapestWith:F2} with the package, ratio {cheapestWith / cheapestWithout:F3}"
+            )
+        );
     }
 
     private static async Task<double> CostAsync(IEnumerable<CompilerCall> calls)

@@ -28,18 +28,29 @@ internal sealed class AssessmentBenchmark(TextWriter output)
         {
             var system = SystemGenerator.Create(shape);
             var target = system.Targets[0];
-            var (analysis, assessment) = Measure(() => SystemAnalyzer.Analyse(system, new AnalysisOptions { Availability = false, Advice = false }, CancellationToken.None));
-            var (estimating, availability) = Measure(() => AvailabilityAnalysis.Estimate(new TargetIndex(target), AvailabilityFigures.Default));
+            var (analysis, assessment) = Measure(() =>
+                SystemAnalyzer.Analyse(
+                    system,
+                    new AnalysisOptions { Availability = false, Advice = false },
+                    CancellationToken.None
+                )
+            );
+            var (estimating, availability) = Measure(() =>
+                AvailabilityAnalysis.Estimate(new TargetIndex(target), AvailabilityFigures.Default)
+            );
             var (writing, length) = Measure(() =>
             {
                 using var file = new MemoryStream();
                 SpofJson.Write(file, assessment with { Targets = [assessment.Targets[0] with { Availability = availability }] });
                 return file.Length;
             });
-            output.WriteLine(string.Create(
-                CultureInfo.InvariantCulture,
-                $"| {shape.Name} | {target.Components.Length} | {target.EntryPoints.Length} | {assessment.Findings.Length} | {analysis:F1} | {estimating:F1} "
-                    + $"| {availability.EntryPoints.Count(e => e.WhyNotExact is null)} of {availability.EntryPoints.Length} | {writing:F1} | {length / 1e6:F0} |"));
+            output.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"| {shape.Name} | {target.Components.Length} | {target.EntryPoints.Length} | {assessment.Findings.Length} | {analysis:F1} | {estimating:F1} "
+                        + $"| {availability.EntryPoints.Count(e => e.WhyNotExact is null)} of {availability.EntryPoints.Length} | {writing:F1} | {length / 1e6:F0} |"
+                )
+            );
         }
     }
 

@@ -25,7 +25,13 @@ internal sealed class BuildComparison(string oldTool, string newTool, TextWriter
         await CompareAsync("the same again, nothing changed", sample, repetitions, folder, []);
         await CompareAsync("one manifest, no C#", one, repetitions, folder, ["--no-cache"]);
         await CompareAsync("the same again, nothing changed", one, repetitions, folder, []);
-        await CompareAsync(string.Create(CultureInfo.InvariantCulture, $"{written:N0} documents, result to a file"), cluster, repetitions, folder, ["--no-cache", "-o", Path.Join(folder, "result.json")]);
+        await CompareAsync(
+            string.Create(CultureInfo.InvariantCulture, $"{written:N0} documents, result to a file"),
+            cluster,
+            repetitions,
+            folder,
+            ["--no-cache", "-o", Path.Join(folder, "result.json")]
+        );
     }
 
     private async Task CompareAsync(string work, string scanned, int repetitions, string folder, string[] options)
@@ -39,7 +45,11 @@ internal sealed class BuildComparison(string oldTool, string newTool, TextWriter
             foreach (var (tool, best) in new[] { (oldTool, before), (newTool, after) })
             {
                 var run = await ChildProcess.RunAsync(
-                    tool, ["scan", scanned, "--fail-on", "none", .. options], folder, new Dictionary<string, string?> { ["SPOF_CACHE"] = Path.Join(folder, ".cache") });
+                    tool,
+                    ["scan", scanned, "--fail-on", "none", .. options],
+                    folder,
+                    new Dictionary<string, string?> { ["SPOF_CACHE"] = Path.Join(folder, ".cache") }
+                );
                 if (i > 0)
                 {
                     best.Add(run);
@@ -47,9 +57,12 @@ internal sealed class BuildComparison(string oldTool, string newTool, TextWriter
             }
         }
 
-        await output.WriteLineAsync(string.Create(
-            CultureInfo.InvariantCulture,
-            $"| {work} | {after.Cpu:F2} | {before.Cpu:F2} | {after.Cpu / before.Cpu:F2} | {after.Memory:F0} | {before.Memory:F0} | {after.Memory / before.Memory:F2} |"));
+        await output.WriteLineAsync(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"| {work} | {after.Cpu:F2} | {before.Cpu:F2} | {after.Cpu / before.Cpu:F2} | {after.Memory:F0} | {before.Memory:F0} | {after.Memory / before.Memory:F2} |"
+            )
+        );
     }
 
     private sealed class Best

@@ -21,24 +21,57 @@ internal sealed class CloudBenchmark(string tool, string scanners, TextWriter ou
         var ours = await ChildProcess.RunAsync(tool, ["scan", "--no-cache", "--fail-on", "none"], folder);
         await output.WriteLineAsync("| scanner | CPU s | MB | spof ÷ it, CPU | memory |\n| --- | ---: | ---: | ---: | ---: |");
         await RowAsync("spof", ours);
-        await RowAsync("trivy", await ChildProcess.RunAsync(Path.Join(scanners, "trivy"), ["config", "--quiet", "--skip-check-update", "--skip-version-check", "--timeout", "1h", "--format", "json", "."], folder));
+        await RowAsync(
+            "trivy",
+            await ChildProcess.RunAsync(
+                Path.Join(scanners, "trivy"),
+                ["config", "--quiet", "--skip-check-update", "--skip-version-check", "--timeout", "1h", "--format", "json", "."],
+                folder
+            )
+        );
 
         // In one process, so that its memory is all that it takes.
-        await RowAsync("checkov", await ChildProcess.RunAsync(
-            Path.Join(scanners, "checkov"), ["--directory", ".", "--quiet", "--compact", "--skip-download", "--framework", "kubernetes,terraform,cloudformation"], folder,
-            new Dictionary<string, string?> { ["CHECKOV_PARALLELIZATION_TYPE"] = "none" }));
+        await RowAsync(
+            "checkov",
+            await ChildProcess.RunAsync(
+                Path.Join(scanners, "checkov"),
+                [
+                    "--directory",
+                    ".",
+                    "--quiet",
+                    "--compact",
+                    "--skip-download",
+                    "--framework",
+                    "kubernetes,terraform,cloudformation",
+                ],
+                folder,
+                new Dictionary<string, string?> { ["CHECKOV_PARALLELIZATION_TYPE"] = "none" }
+            )
+        );
 
-        Task RowAsync(string name, Measured run) => output.WriteLineAsync(string.Create(
-            CultureInfo.InvariantCulture, $"| {name} | {run.CpuSeconds:F1} | {run.PeakMegabytes:F0} | {ours.CpuSeconds / run.CpuSeconds:F3} | {ours.PeakMegabytes / run.PeakMegabytes:F2} |"));
+        Task RowAsync(string name, Measured run) =>
+            output.WriteLineAsync(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"| {name} | {run.CpuSeconds:F1} | {run.PeakMegabytes:F0} | {ours.CpuSeconds / run.CpuSeconds:F3} | {ours.PeakMegabytes / run.PeakMegabytes:F2} |"
+                )
+            );
     }
 
     private static void WriteTree(string folder)
     {
         ClusterDump.Write(Path.Join(folder, "k8s"), 10_000);
-        Write("infra/main.tf", "provider \"aws\" { region = \"eu-west-1\" }\n", Modules, i => $"module \"m{i}\" {{\n  source = \"./modules/m{i}\"\n  team = \"team{i}\"\n  size = {1 + (i % 3)}\n}}\n");
+        Write("infra/main.tf", "provider \"aws\" { region = \"eu-west-1\" }\n", Modules, i =>
+            $"module \"m{i}\" {{\n  source = \"./modules/m{i}\"\n  team = \"team{i}\"\n  size = {1 + (i % 3)}\n}}\n"
+        );
         for (var i = 0; i < Modules; i++)
         {
-            Write($"infra/modules/m{i}/main.tf", "variable \"team\" { type = string }\nvariable \"size\" { type = number }\n", ServicesOfModule, Service);
+            Write(
+                $"infra/modules/m{i}/main.tf",
+                "variable \"team\" { type = string }\nvariable \"size\" { type = number }\n",
+                ServicesOfModule,
+                Service
+            );
         }
 
         for (var i = 0; i < Stacks; i++)
@@ -55,36 +88,38 @@ internal sealed class CloudBenchmark(string tool, string scanners, TextWriter ou
     }
 
     /// <summary>Five resources.</summary>
-    private static string Service(int i) => $$"""
-        resource "aws_security_group" "s{{i}}" { name = "${var.team}-{{i}}" }
-        resource "aws_lb_target_group" "s{{i}}" { port = 8080 }
-        resource "aws_db_instance" "s{{i}}" {
-          identifier = "${var.team}-db{{i}}"
-          engine     = "postgres"
-          multi_az   = var.size > 2
-        }
-        resource "aws_ecs_task_definition" "s{{i}}" {
-          family                = "${var.team}-{{i}}"
-          container_definitions = jsonencode([{ name = "main", image = "acme/s{{i}}", environment = [{ name = "ConnectionStrings__Main", value = "Host=${aws_db_instance.s{{i}}.address}" }] }])
-        }
-        resource "aws_ecs_service" "s{{i}}" {
-          name            = "${var.team}-{{i}}"
-          desired_count   = var.size
-          task_definition = aws_ecs_task_definition.s{{i}}.arn
-          load_balancer { target_group_arn = aws_lb_target_group.s{{i}}.arn }
-        }
+    private static string Service(int i) =>
+        $$"""
+            resource "aws_security_group" "s{{i}}" { name = "${var.team}-{{i}}" }
+            resource "aws_lb_target_group" "s{{i}}" { port = 8080 }
+            resource "aws_db_instance" "s{{i}}" {
+              identifier = "${var.team}-db{{i}}"
+              engine     = "postgres"
+              multi_az   = var.size > 2
+            }
+            resource "aws_ecs_task_definition" "s{{i}}" {
+              family                = "${var.team}-{{i}}"
+              container_definitions = jsonencode([{ name = "main", image = "acme/s{{i}}", environment = [{ name = "ConnectionStrings__Main", value = "Host=${aws_db_instance.s{{i}}.address}" }] }])
+            }
+            resource "aws_ecs_service" "s{{i}}" {
+              name            = "${var.team}-{{i}}"
+              desired_count   = var.size
+              task_definition = aws_ecs_task_definition.s{{i}}.arn
+              load_balancer { target_group_arn = aws_lb_target_group.s{{i}}.arn }
+            }
 
-        """;
+            """;
 
     /// <summary>Five resources.</summary>
-    private static string Function(int i) => $$"""
-          Logs{{i}}: { Type: 'AWS::Logs::LogGroup' }
-          Queue{{i}}: { Type: 'AWS::SQS::Queue' }
-          Db{{i}}: { Type: 'AWS::RDS::DBInstance', Properties: { Engine: postgres } }
-          Url{{i}}: { Type: 'AWS::Lambda::Url', Properties: { TargetFunctionArn: !Ref Function{{i}} } }
-          Function{{i}}:
-            Type: AWS::Lambda::Function
-            Properties: { Environment: { Variables: { QUEUE_URL: !Ref Queue{{i}}, DB_HOST: !GetAtt Db{{i}}.Endpoint.Address } } }
+    private static string Function(int i) =>
+        $$"""
+              Logs{{i}}: { Type: 'AWS::Logs::LogGroup' }
+              Queue{{i}}: { Type: 'AWS::SQS::Queue' }
+              Db{{i}}: { Type: 'AWS::RDS::DBInstance', Properties: { Engine: postgres } }
+              Url{{i}}: { Type: 'AWS::Lambda::Url', Properties: { TargetFunctionArn: !Ref Function{{i}} } }
+              Function{{i}}:
+                Type: AWS::Lambda::Function
+                Properties: { Environment: { Variables: { QUEUE_URL: !Ref Queue{{i}}, DB_HOST: !GetAtt Db{{i}}.Endpoint.Address } } }
 
-        """;
+            """;
 }

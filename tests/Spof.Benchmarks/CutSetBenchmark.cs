@@ -33,8 +33,10 @@ internal sealed class CutSetBenchmark(string? scram, TextWriter output)
     /// <param name="withFiles">False to measure the analysis alone.</param>
     public async Task RunAsync(string folder, string? only, bool withFiles)
     {
-        await output.WriteLineAsync("| model | devices | services | entry points | order 1 | order 2 | analysis ms | MB | one change ms | slowest ms |"
-            + (withFiles ? " file to answers CPU s | peak MB | SCRAM CPU s | peak MB |" : ""));
+        await output.WriteLineAsync(
+            "| model | devices | services | entry points | order 1 | order 2 | analysis ms | MB | one change ms | slowest ms |"
+                + (withFiles ? " file to answers CPU s | peak MB | SCRAM CPU s | peak MB |" : "")
+        );
         await output.WriteLineAsync("| --- |" + string.Concat(Enumerable.Repeat(" ---: |", withFiles ? 13 : 9)));
         foreach (var shape in Shapes.Where(s => only is null || s.Name == only))
         {
@@ -64,9 +66,12 @@ internal sealed class CutSetBenchmark(string? scram, TextWriter output)
             best = Math.Min(best, ThreadClock.Now - start);
         }
 
-        await output.WriteAsync(string.Create(
-            CultureInfo.InvariantCulture,
-            $"| {shape.Name} | {shape.Devices} | {shape.Services} | {shape.Entries} | {families.Sum(f => (long)f.Singles.Length)} | {families.Sum(f => (long)f.Pairs.Length)} | {best * 1000:F1} | {allocated / 1e6:F0} |"));
+        await output.WriteAsync(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"| {shape.Name} | {shape.Devices} | {shape.Services} | {shape.Entries} | {families.Sum(f => (long)f.Singles.Length)} | {families.Sum(f => (long)f.Pairs.Length)} | {best * 1000:F1} | {allocated / 1e6:F0} |"
+            )
+        );
     }
 
     /// <summary>Median and slowest of random changes, each of one dependency and measured from the changed model to the answers.</summary>
@@ -94,7 +99,9 @@ internal sealed class CutSetBenchmark(string? scram, TextWriter output)
         }
 
         Array.Sort(times);
-        await output.WriteAsync(string.Create(CultureInfo.InvariantCulture, $" {times[Changes / 2] * 1000:F2} | {times[^1] * 1000:F1} |"));
+        await output.WriteAsync(
+            string.Create(CultureInfo.InvariantCulture, $" {times[Changes / 2] * 1000:F2} | {times[^1] * 1000:F1} |")
+        );
     }
 
     private async Task RunFilesAsync(SystemShape shape, SystemModel system, string folder)
@@ -102,12 +109,30 @@ internal sealed class CutSetBenchmark(string? scram, TextWriter output)
         var (model, tree) = (Path.Join(folder, "spof.json"), Path.Join(folder, "tree.xml"));
         ModelFile.Write(model, system);
         OpenPsaFile.Write(tree, system);
-        Write(await ChildProcess.TryRunAsync(ChildProcess.ThisProgram, ["solve-model", model, Path.Join(folder, "answers.txt")], folder, TimeLimit));
-        Write(scram is null ? null : await ChildProcess.TryRunAsync(
-            scram, ["--mocus", "-l", shape.MaxOrder.ToString(CultureInfo.InvariantCulture), tree, "-o", "/dev/null"], folder, TimeLimit));
+        Write(
+            await ChildProcess.TryRunAsync(
+                ChildProcess.ThisProgram,
+                ["solve-model", model, Path.Join(folder, "answers.txt")],
+                folder,
+                TimeLimit
+            )
+        );
+        Write(
+            scram is null
+                ? null
+                : await ChildProcess.TryRunAsync(
+                    scram,
+                    ["--mocus", "-l", shape.MaxOrder.ToString(CultureInfo.InvariantCulture), tree, "-o", "/dev/null"],
+                    folder,
+                    TimeLimit
+                )
+        );
     }
 
-    private void Write(Measured? run) => output.Write(run is null
-        ? " no answer | |"
-        : string.Create(CultureInfo.InvariantCulture, $" {run.CpuSeconds:F2} | {run.PeakMegabytes:F0} |"));
+    private void Write(Measured? run) =>
+        output.Write(
+            run is null
+                ? " no answer | |"
+                : string.Create(CultureInfo.InvariantCulture, $" {run.CpuSeconds:F2} | {run.PeakMegabytes:F0} |")
+        );
 }

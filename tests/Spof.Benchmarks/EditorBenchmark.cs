@@ -35,27 +35,54 @@ internal sealed class EditorBenchmark(TextWriter output)
     private async Task TypeAsync(LoadedCall project, string name, string typedAfter)
     {
         var (compilation, file) = WithLongFile(project.Compilation, name);
-        var (rules, nothing, compiler) = (new List<(double, double)>(), new List<(double, double)>(), new List<(double, double)>());
+        var (rules, nothing, compiler) = (
+            new List<(double, double)>(),
+            new List<(double, double)>(),
+            new List<(double, double)>()
+        );
         var byAnalyzer = project.Analyzers.ToDictionary(a => a, _ => new List<double>());
         var at = file.ToString().IndexOf(typedAfter, StringComparison.Ordinal) + typedAfter.Length;
         for (var i = 0; i < WarmUp + Runs; i++)
         {
             var digit = (i % 9 + 1).ToString(CultureInfo.InvariantCulture);
             var changed = file.WithChangedText(file.GetText().WithChanges(new TextChange(new TextSpan(at, 0), digit)));
-            compiler.Add(await TimeAsync(compilation.ReplaceSyntaxTree(file, changed), typed => Task.FromResult(typed.GetSemanticModel(changed).GetDiagnostics())));
-            nothing.Add(await TimeAsync(compilation.ReplaceSyntaxTree(file, changed), typed => AnalyzeAsync(project.With(typed, [new IdleAnalyzer()]), changed)));
+            compiler.Add(
+                await TimeAsync(compilation.ReplaceSyntaxTree(file, changed), typed =>
+                    Task.FromResult(typed.GetSemanticModel(changed).GetDiagnostics())
+                )
+            );
+            nothing.Add(
+                await TimeAsync(compilation.ReplaceSyntaxTree(file, changed), typed =>
+                    AnalyzeAsync(project.With(typed, [new IdleAnalyzer()]), changed)
+                )
+            );
             CompilationWithAnalyzers? analysis = null;
-            rules.Add(await TimeAsync(compilation.ReplaceSyntaxTree(file, changed), typed => AnalyzeAsync(analysis = project.With(typed, project.Analyzers), changed)));
+            rules.Add(
+                await TimeAsync(compilation.ReplaceSyntaxTree(file, changed), typed =>
+                    AnalyzeAsync(analysis = project.With(typed, project.Analyzers), changed)
+                )
+            );
             foreach (var (analyzer, spent) in byAnalyzer)
             {
                 spent.Add((await analysis!.GetAnalyzerTelemetryInfoAsync(analyzer, default)).ExecutionTime.TotalMilliseconds);
             }
         }
 
-        await output.WriteLineAsync($"typing into a file of {file.GetText().Lines.Count} lines ({name}): {Show(rules)} with all rules, "
-            + $"{Show(nothing)} with an analyzer that does nothing, {Show(compiler)} for the compiler's own diagnostics");
-        await output.WriteLineAsync("of it in the analyzers themselves: " + string.Join(", ", byAnalyzer.OrderByDescending(a => Median(a.Value))
-            .Select(a => string.Create(CultureInfo.InvariantCulture, $"{a.Key.GetType().Name} {Median(a.Value):F1} ms"))));
+        await output.WriteLineAsync(
+            $"typing into a file of {file.GetText().Lines.Count} lines ({name}): {Show(rules)} with all rules, "
+                + $"{Show(nothing)} with an analyzer that does nothing, {Show(compiler)} for the compiler's own diagnostics"
+        );
+        await output.WriteLineAsync(
+            "of it in the analyzers themselves: "
+                + string.Join(
+                    ", ",
+                    byAnalyzer
+                        .OrderByDescending(a => Median(a.Value))
+                        .Select(a =>
+                            string.Create(CultureInfo.InvariantCulture, $"{a.Key.GetType().Name} {Median(a.Value):F1} ms")
+                        )
+                )
+        );
     }
 
     private async Task MissAsync(LoadedCall project)
@@ -64,30 +91,45 @@ internal sealed class EditorBenchmark(TextWriter output)
         for (var i = 0; i < WarmUp + Runs; i++)
         {
             // A new compilation, as after a change, with nothing known about it.
-            var again = project.Compilation.WithAssemblyName(project.Compilation.AssemblyName + i.ToString(CultureInfo.InvariantCulture));
+            var again = project.Compilation.WithAssemblyName(
+                project.Compilation.AssemblyName + i.ToString(CultureInfo.InvariantCulture)
+            );
             var result = await project.With(again, project.Analyzers).GetAnalysisResultAsync(default);
             spent.Add(result.AnalyzerTelemetryInfo.Values.Sum(t => t.ExecutionTime.TotalMilliseconds));
         }
 
-        await output.WriteLineAsync(string.Create(
-            CultureInfo.InvariantCulture,
-            $"a project of {project.Compilation.SyntaxTrees.Length} files that no rule is about: {Median(spent):F2} ms for all rules"));
+        await output.WriteLineAsync(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"a project of {project.Compilation.SyntaxTrees.Length} files that no rule is about: {Median(spent):F2} ms for all rules"
+            )
+        );
     }
 
     private static async Task AnalyzeAsync(CompilationWithAnalyzers analysis, SyntaxTree file)
     {
         await analysis.GetAnalyzerSyntaxDiagnosticsAsync(file, default);
-        await analysis.GetAnalyzerSemanticDiagnosticsAsync(analysis.Compilation.GetSemanticModel(file), filterSpan: null, default);
+        await analysis.GetAnalyzerSemanticDiagnosticsAsync(
+            analysis.Compilation.GetSemanticModel(file),
+            filterSpan: null,
+            default
+        );
     }
 
     /// <summary>Joins several files to one, as long as real ones get.</summary>
     private static (Compilation Compilation, SyntaxTree File) WithLongFile(Compilation compilation, string name)
     {
         var (joined, lines) = (new List<SyntaxTree>(), new List<string>());
-        foreach (var tree in compilation.SyntaxTrees.Where(t => t.FilePath.EndsWith(name, StringComparison.Ordinal)).TakeWhile(_ => lines.Count < FileLines))
+        foreach (
+            var tree in compilation
+                .SyntaxTrees.Where(t => t.FilePath.EndsWith(name, StringComparison.Ordinal))
+                .TakeWhile(_ => lines.Count < FileLines)
+        )
         {
             var text = tree.ToString().Split('\n');
-            lines.AddRange(joined.Count == 0 ? text : text.SkipWhile(l => !l.StartsWith("namespace", StringComparison.Ordinal)).Skip(1));
+            lines.AddRange(
+                joined.Count == 0 ? text : text.SkipWhile(l => !l.StartsWith("namespace", StringComparison.Ordinal)).Skip(1)
+            );
             joined.Add(tree);
         }
 
@@ -104,7 +146,10 @@ internal sealed class EditorBenchmark(TextWriter output)
     }
 
     private static string Show(IReadOnlyCollection<(double Wall, double Cpu)> runs) =>
-        string.Create(CultureInfo.InvariantCulture, $"{Median(runs.Select(r => r.Wall)):F1} ms ({Median(runs.Select(r => r.Cpu)):F1} CPU ms)");
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Median(runs.Select(r => r.Wall)):F1} ms ({Median(runs.Select(r => r.Cpu)):F1} CPU ms)"
+        );
 
     private static double Median(IEnumerable<double> values)
     {

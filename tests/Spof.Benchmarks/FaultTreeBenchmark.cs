@@ -25,21 +25,46 @@ internal sealed class FaultTreeBenchmark(string tool, string? scram, TextWriter 
 
     public async Task RunAsync(string folder, int repetitions)
     {
-        await output.WriteLineAsync("| model | " + string.Join(" | ", Questions.Select(q => scram is null ? q.Name : $"{q.Name} | scram")) + " |");
-        await output.WriteLineAsync("| --- |" + string.Concat(Enumerable.Repeat(" ---: |", Questions.Length * (scram is null ? 1 : 2))));
-        foreach (var model in Directory.GetFiles(folder, "*.xml", SearchOption.AllDirectories).Where(f => !f.EndsWith(EventsSuffix, StringComparison.Ordinal)).Order(StringComparer.Ordinal))
+        await output.WriteLineAsync(
+            "| model | " + string.Join(" | ", Questions.Select(q => scram is null ? q.Name : $"{q.Name} | scram")) + " |"
+        );
+        await output.WriteLineAsync(
+            "| --- |" + string.Concat(Enumerable.Repeat(" ---: |", Questions.Length * (scram is null ? 1 : 2)))
+        );
+        foreach (
+            var model in Directory
+                .GetFiles(folder, "*.xml", SearchOption.AllDirectories)
+                .Where(f => !f.EndsWith(EventsSuffix, StringComparison.Ordinal))
+                .Order(StringComparer.Ordinal)
+        )
         {
             var events = model[..^".xml".Length] + EventsSuffix;
             string[] files = File.Exists(events) ? [model, events] : [model];
             await output.WriteAsync($"| {Path.GetFileNameWithoutExtension(model)} |");
             foreach (var (_, ours, reference) in Questions)
             {
-                await WriteAsync(await BestAsync("dotnet", [[tool, "faulttree", .. files, "--limit", "0", .. ours]], folder, repetitions));
+                await WriteAsync(
+                    await BestAsync(
+                        "dotnet",
+                        [
+                            [tool, "faulttree", .. files, "--limit", "0", .. ours],
+                        ],
+                        folder,
+                        repetitions
+                    )
+                );
                 if (scram is not null)
                 {
                     // The report of all sets can be larger than a disk; it goes where nothing is kept.
                     var algorithms = ours.Contains("--no-cut-sets") ? ["--bdd"] : Algorithms;
-                    await WriteAsync(await BestAsync(scram, [.. algorithms.Select(a => (string[])[a, .. reference, .. files, "-o", "/dev/null"])], folder, repetitions));
+                    await WriteAsync(
+                        await BestAsync(
+                            scram,
+                            [.. algorithms.Select(a => (string[])[a, .. reference, .. files, "-o", "/dev/null"])],
+                            folder,
+                            repetitions
+                        )
+                    );
                 }
             }
 
@@ -48,10 +73,19 @@ internal sealed class FaultTreeBenchmark(string tool, string? scram, TextWriter 
     }
 
     private Task WriteAsync((double Cpu, string? Algorithm)? best) =>
-        output.WriteAsync(best is { } b ? string.Create(CultureInfo.InvariantCulture, $" {b.Cpu:F2}{(b.Algorithm is null ? "" : " " + b.Algorithm)} |") : " no answer |");
+        output.WriteAsync(
+            best is { } b
+                ? string.Create(CultureInfo.InvariantCulture, $" {b.Cpu:F2}{(b.Algorithm is null ? "" : " " + b.Algorithm)} |")
+                : " no answer |"
+        );
 
     /// <summary>The cheapest way and run; null when none answers in time.</summary>
-    private static async Task<(double Cpu, string? Algorithm)?> BestAsync(string program, string[][] ways, string folder, int repetitions)
+    private static async Task<(double Cpu, string? Algorithm)?> BestAsync(
+        string program,
+        string[][] ways,
+        string folder,
+        int repetitions
+    )
     {
         (double Cpu, string? Algorithm)? best = null;
         foreach (var way in ways)

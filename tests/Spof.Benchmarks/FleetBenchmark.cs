@@ -37,10 +37,19 @@ internal sealed class FleetBenchmark(string tool, TextWriter output)
         await RowAsync("one changed, the dearest", changes[^1]);
 
         Task<Measured> MergeAsync(string[] merged, params string[] options) =>
-            ChildProcess.RunAsync(tool, ["merge", .. merged.Select(FragmentOf), .. options, "--fail-on", "none", "-o", "org.json"], folder);
+            ChildProcess.RunAsync(
+                tool,
+                ["merge", .. merged.Select(FragmentOf), .. options, "--fail-on", "none", "-o", "org.json"],
+                folder
+            );
 
         Task RowAsync(string work, Measured run) =>
-            output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"| {work} | {run.CpuSeconds:F2} | {run.PeakMegabytes:F0} | {run.CpuSeconds / whole.CpuSeconds:F3} |"));
+            output.WriteLineAsync(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"| {work} | {run.CpuSeconds:F2} | {run.PeakMegabytes:F0} | {run.CpuSeconds / whole.CpuSeconds:F3} |"
+                )
+            );
     }
 
     private static string FragmentOf(string name) => Path.Join("work", name, "fragment.spof.gz");

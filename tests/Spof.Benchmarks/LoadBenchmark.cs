@@ -21,9 +21,19 @@ internal sealed class LoadBenchmark(string tool, TextWriter output)
         // One node: what further ones use is not told to the process that started them.
         var build = await RunAsync(
             "dotnet",
-            ["build", solution.SolutionFile, "--no-restore", "--no-incremental", "-m:1", "-nodeReuse:false", "-p:UseSharedCompilation=false", "-v:q"],
+            [
+                "build",
+                solution.SolutionFile,
+                "--no-restore",
+                "--no-incremental",
+                "-m:1",
+                "-nodeReuse:false",
+                "-p:UseSharedCompilation=false",
+                "-v:q",
+            ],
             1,
-            folder);
+            folder
+        );
         var workspace = await RunAsync(ChildProcess.ThisProgram, ["open-workspace", solution.SolutionFile], 1, folder);
         var cache = new Dictionary<string, string?> { ["SPOF_CACHE"] = Path.Join(folder, ".cache") };
         string[] scanning = [tool, "scan", folder, "--nologo", "--fail-on", "none"];
@@ -45,7 +55,12 @@ internal sealed class LoadBenchmark(string tool, TextWriter output)
         Add("spof scan --exact", exact, build);
         Add("spof scan, nothing changed", again, build);
         await WriteAsync();
-        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"loading: {load.CpuSeconds * 1e6 / solution.Lines:F1} µs of CPU a line, start included"));
+        await output.WriteLineAsync(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"loading: {load.CpuSeconds * 1e6 / solution.Lines:F1} µs of CPU a line, start included"
+            )
+        );
     }
 
     private void Add(string what, Measured cost, Measured reference) => _rows.Add((what, cost, reference));
@@ -56,15 +71,23 @@ internal sealed class LoadBenchmark(string tool, TextWriter output)
         await output.WriteLineAsync("| --- | ---: | ---: | ---: | ---: |");
         foreach (var (what, cost, reference) in _rows)
         {
-            await output.WriteLineAsync(string.Create(
-                CultureInfo.InvariantCulture,
-                $"| {what} | {cost.CpuSeconds:F2} | {cost.WallSeconds:F2} | {cost.PeakMegabytes:F0} | {cost.CpuSeconds / reference.CpuSeconds:F3} |"));
+            await output.WriteLineAsync(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"| {what} | {cost.CpuSeconds:F2} | {cost.WallSeconds:F2} | {cost.PeakMegabytes:F0} | {cost.CpuSeconds / reference.CpuSeconds:F3} |"
+                )
+            );
         }
     }
 
     /// <summary>The cheapest of several runs: what disturbs a run only ever makes it dearer.</summary>
     private static async Task<Measured> RunAsync(
-        string program, IReadOnlyList<string> arguments, int repetitions, string folder, IReadOnlyDictionary<string, string?>? environment = null)
+        string program,
+        IReadOnlyList<string> arguments,
+        int repetitions,
+        string folder,
+        IReadOnlyDictionary<string, string?>? environment = null
+    )
     {
         Measured? best = null;
         for (var i = 0; i < repetitions; i++)

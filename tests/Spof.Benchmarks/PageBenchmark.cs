@@ -50,45 +50,82 @@ internal sealed class PageBenchmark(string tool, string browserPath, string cyto
 
     public async Task RunAsync(string folder, int components, int repetitions)
     {
-        var (cluster, ours, theirs) = (Path.Join(folder, "cluster"), Path.Join(folder, "page.html"), Path.Join(folder, "cytoscape.html"));
+        var (cluster, ours, theirs) = (
+            Path.Join(folder, "cluster"),
+            Path.Join(folder, "page.html"),
+            Path.Join(folder, "cytoscape.html")
+        );
         LayeredCluster.Write(cluster, components);
         var (without, with) = (double.MaxValue, double.MaxValue);
         for (var i = 0; i < repetitions; i++)
         {
-            without = Math.Min(without, (await ChildProcess.RunAsync(tool, ["scan", cluster, "--no-cache", "--fail-on", "none"], folder)).CpuSeconds);
-            with = Math.Min(with, (await ChildProcess.RunAsync(tool, ["scan", cluster, "--no-cache", "--fail-on", "none", "-o", ours], folder)).CpuSeconds);
+            without = Math.Min(
+                without,
+                (await ChildProcess.RunAsync(tool, ["scan", cluster, "--no-cache", "--fail-on", "none"], folder)).CpuSeconds
+            );
+            with = Math.Min(
+                with,
+                (
+                    await ChildProcess.RunAsync(tool, ["scan", cluster, "--no-cache", "--fail-on", "none", "-o", ours], folder)
+                ).CpuSeconds
+            );
         }
 
-        await using var browser = await Puppeteer.LaunchAsync(new() { ExecutablePath = browserPath, Args = Environment.IsPrivilegedProcess ? ["--no-sandbox"] : [], DefaultViewport = new() { Width = 1440, Height = 900 } });
+        await using var browser = await Puppeteer.LaunchAsync(
+            new()
+            {
+                ExecutablePath = browserPath,
+                Args = Environment.IsPrivilegedProcess ? ["--no-sandbox"] : [],
+                DefaultViewport = new() { Width = 1440, Height = 900 },
+            }
+        );
         var (page, paint) = await OpenAsync(browser, ours, repetitions);
         var graph = await page.EvaluateFunctionAsync<string>(Graph);
         var frame = await FrameAsync(page, OurFrames, graph);
         var script = await page.EvaluateExpressionAsync<double>("scriptTime");
 
         // Its cheapest layout, which shows nothing of the structure.
-        await File.WriteAllTextAsync(theirs, $$"""
-            <!doctype html><body><div id="map" style="height:880px"></div><script>{{await File.ReadAllTextAsync(cytoscape)}}</script><script>
+        await File.WriteAllTextAsync(
+            theirs,
+            $$"""
+            <!doctype html><body><div id="map" style="height:880px"></div><script>{{await File.ReadAllTextAsync(
+                cytoscape
+            )}}</script><script>
             cy = cytoscape({ container: map, elements: {{graph}}, layout: { name: 'grid' }, style: [{ selector: 'node', style: { label: 'data(label)' } }] });
             cy.one('render', () => { console.timeStamp('first view'); document.body.dataset.ready = true; });
             </script>
-            """);
+            """
+        );
         var (theirPage, theirPaint) = await OpenAsync(browser, theirs, repetitions);
         var theirFrame = await FrameAsync(theirPage, TheirFrames, "");
-        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"""
-            {components} components, {graph.Split("\"source\"").Length - 1} links; the file has {new FileInfo(ours).Length / 1000} kB; a scan with it takes {with:F2} CPU s, {with / without:F2} of one without.
+        await output.WriteLineAsync(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"""
+                {components} components, {graph.Split("\"source\"").Length - 1} links; the file has {new FileInfo(ours).Length
+                    / 1000} kB; a scan with it takes {with:F2} CPU s, {with / without:F2} of one without.
 
-            | CPU ms of the main thread | the page | Cytoscape | ahead by |
-            | --- | ---: | ---: | ---: |
-            | until the first view is drawn | {paint:F0} | {theirPaint:F0} | {theirPaint / paint:F0} |
-            | from a choice to its picture | {frame:F1} | {theirFrame:F0} | {theirFrame / frame:F0} |
-            | of that in the script, by the clock | {script:F1} | | |
-            """));
+                | CPU ms of the main thread | the page | Cytoscape | ahead by |
+                | --- | ---: | ---: | ---: |
+                | until the first view is drawn | {paint:F0} | {theirPaint:F0} | {theirPaint / paint:F0} |
+                | from a choice to its picture | {frame:F1} | {theirFrame:F0} | {theirFrame / frame:F0} |
+                | of that in the script, by the clock | {script:F1} | | |
+                """
+            )
+        );
     }
 
     private static double ThreadTime(JsonElement answer) =>
-        1000 * answer.GetProperty("metrics").EnumerateArray().Single(metric => metric.GetProperty("name").GetString() == "ThreadTime").GetProperty("value").GetDouble();
+        1000
+        * answer
+            .GetProperty("metrics")
+            .EnumerateArray()
+            .Single(metric => metric.GetProperty("name").GetString() == "ThreadTime")
+            .GetProperty("value")
+            .GetDouble();
 
-    private static async Task<double> ThreadTimeAsync(IPage page) => ThreadTime((await page.Client.SendAsync("Performance.getMetrics"))!.Value);
+    private static async Task<double> ThreadTimeAsync(IPage page) =>
+        ThreadTime((await page.Client.SendAsync("Performance.getMetrics"))!.Value);
 
     private static async Task<double> FrameAsync(IPage page, string frames, string graph)
     {
@@ -102,7 +139,8 @@ internal sealed class PageBenchmark(string tool, string browserPath, string cyto
         var (page, start, best) = (await browser.NewPageAsync(), 0.0, double.MaxValue);
 
         // The browser tells its figures at each time stamp. A page before it has started the process that draws files.
-        page.Client.MessageReceived += (_, message) => best = message.MessageID == "Performance.metrics" ? Math.Min(best, ThreadTime(message.MessageData) - start) : best;
+        page.Client.MessageReceived += (_, message) =>
+            best = message.MessageID == "Performance.metrics" ? Math.Min(best, ThreadTime(message.MessageData) - start) : best;
         await File.WriteAllTextAsync(file + ".before.html", "<p>before");
         for (var i = 0; i < repetitions; i++)
         {

@@ -25,37 +25,67 @@ internal sealed class RenderBenchmark(string tool, string renderers, int repetit
             await ChildProcess.RunAsync(_helm, ["create", name], Directory.CreateDirectory(charts).FullName);
             Write(charts, $"{name}/values-prod.yaml", "replicaCount: 2\ningress: { enabled: true }");
             Write(overlays, $"{name}/base/all.yaml", Service(name));
-            Write(overlays, $"{name}/base/kustomization.yaml", $"resources: [all.yaml]\nconfigMapGenerator: [{{ name: {name}, literals: [MODE=fast] }}]");
-            Write(overlays, $"{name}/prod/kustomization.yaml", "resources: [../base]\nnamespace: shop\nlabels: [{ pairs: { stage: prod } }]\npatches: [{ path: more.yaml }]");
-            Write(overlays, $"{name}/prod/more.yaml", $"apiVersion: apps/v1\nkind: Deployment\nmetadata: {{ name: {name} }}\nspec: {{ replicas: 2 }}");
+            Write(
+                overlays,
+                $"{name}/base/kustomization.yaml",
+                $"resources: [all.yaml]\nconfigMapGenerator: [{{ name: {name}, literals: [MODE=fast] }}]"
+            );
+            Write(
+                overlays,
+                $"{name}/prod/kustomization.yaml",
+                "resources: [../base]\nnamespace: shop\nlabels: [{ pairs: { stage: prod } }]\npatches: [{ path: more.yaml }]"
+            );
+            Write(
+                overlays,
+                $"{name}/prod/more.yaml",
+                $"apiVersion: apps/v1\nkind: Deployment\nmetadata: {{ name: {name} }}\nspec: {{ replicas: 2 }}"
+            );
         }
 
-        await CompareAsync($"{Units} charts as `helm create` makes them", charts, _helm, names.Select(name => new[] { "template", name, name, "-f", $"{name}/values-prod.yaml" }));
-        await CompareAsync($"{Units} overlays", overlays, Path.Join(renderers, "kustomize"), names.Select(name => new[] { "build", $"{name}/prod" }));
+        await CompareAsync(
+            $"{Units} charts as `helm create` makes them",
+            charts,
+            _helm,
+            names.Select(name => new[] { "template", name, name, "-f", $"{name}/values-prod.yaml" })
+        );
+        await CompareAsync(
+            $"{Units} overlays",
+            overlays,
+            Path.Join(renderers, "kustomize"),
+            names.Select(name => new[] { "build", $"{name}/prod" })
+        );
         foreach (var objects in new[] { 2_500, 5_000, 10_000 })
         {
             var large = Path.Join(folder, "large");
             Write(large, "Chart.yaml", "apiVersion: v2\nname: large\nversion: 1.0.0");
             Write(large, "templates/all.yaml", $"{{{{ range until {objects / 2} }}}}\n---\n{Service("s{{ . }}")}\n{{{{ end }}}}");
-            await CompareAsync($"one chart, {objects} objects", large, _helm, [["template", "large", "."]]);
+            await CompareAsync(
+                $"one chart, {objects} objects",
+                large,
+                _helm,
+                [
+                    ["template", "large", "."],
+                ]
+            );
         }
     }
 
-    private static string Service(string name) => $$"""
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata: { name: {{name}} }
-        spec:
-          selector: { matchLabels: { app: {{name}} } }
-          template:
-            metadata: { labels: { app: {{name}} } }
-            spec: { containers: [{ name: main, image: acme/{{name}}, envFrom: [{ configMapRef: { name: {{name}}, optional: true } }] }] }
-        ---
-        apiVersion: v1
-        kind: Service
-        metadata: { name: {{name}} }
-        spec: { type: LoadBalancer, selector: { app: {{name}} }, ports: [{ port: 80 }] }
-        """;
+    private static string Service(string name) =>
+        $$"""
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: {{name}} }
+            spec:
+              selector: { matchLabels: { app: {{name}} } }
+              template:
+                metadata: { labels: { app: {{name}} } }
+                spec: { containers: [{ name: main, image: acme/{{name}}, envFrom: [{ configMapRef: { name: {{name}}, optional: true } }] }] }
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: { name: {{name}} }
+            spec: { type: LoadBalancer, selector: { app: {{name}} }, ports: [{ port: 80 }] }
+            """;
 
     private static void Write(string folder, string path, string text)
     {
@@ -72,7 +102,9 @@ internal sealed class RenderBenchmark(string tool, string renderers, int repetit
             real += await CheapestAsync(renderer, arguments, folder);
         }
 
-        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"| {input} | {ours:F2} | {real:F2} | {ours / real:F2} |"));
+        await output.WriteLineAsync(
+            string.Create(CultureInfo.InvariantCulture, $"| {input} | {ours:F2} | {real:F2} | {ours / real:F2} |")
+        );
     }
 
     private async Task<double> CheapestAsync(string program, string[] arguments, string folder)
@@ -80,7 +112,8 @@ internal sealed class RenderBenchmark(string tool, string renderers, int repetit
         var cheapest = double.MaxValue;
         for (var i = 0; i < repetitions; i++)
         {
-            var run = await ChildProcess.TryRunAsync(program, arguments, folder, TimeSpan.FromMinutes(5)) ?? throw new InvalidOperationException($"'{program}' fails in {folder}.");
+            var run = await ChildProcess.TryRunAsync(program, arguments, folder, TimeSpan.FromMinutes(5))
+                ?? throw new InvalidOperationException($"'{program}' fails in {folder}.");
             cheapest = Math.Min(cheapest, run.CpuSeconds);
         }
 

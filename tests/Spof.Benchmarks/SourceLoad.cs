@@ -12,7 +12,12 @@ internal static class SourceLoad
     /// <returns>Files and lines that were parsed.</returns>
     public static async Task<(int Files, long Lines)> OpenAsync(string folder, CancellationToken cancellation)
     {
-        var reading = new CodeReading(new ScanRoot(folder, null), new CodeReaderOptions { RootPath = folder }, null, cancellation);
+        var reading = new CodeReading(
+            new ScanRoot(folder, null),
+            new CodeReaderOptions { RootPath = folder },
+            null,
+            cancellation
+        );
         await reading.LoadAsync();
         var trees = reading.Readings.Values.SelectMany(r => r.Sources.Written).Distinct().ToArray();
         Parallel.ForEach(trees, tree => TreeSummary.SummaryOfFile(tree, cancellation));
@@ -24,8 +29,10 @@ internal static class SourceLoad
     public static int Parse(string folder)
     {
         var options = new CSharpParseOptions(documentationMode: DocumentationMode.None);
-        var files = Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)
-            .Where(f => Path.GetFileName(Path.GetDirectoryName(f)) != "Migrations").ToArray();
+        var files = Directory
+            .EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)
+            .Where(f => Path.GetFileName(Path.GetDirectoryName(f)) != "Migrations")
+            .ToArray();
         var trees = new SyntaxTree[files.Length];
         Parallel.For(0, files.Length, i => trees[i] = CSharpSyntaxTree.ParseText(File.ReadAllText(files[i]), options));
         return trees.Length;

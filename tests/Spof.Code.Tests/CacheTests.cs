@@ -15,23 +15,26 @@ public sealed class CacheTests
         </Project>
         """;
 
-    private static string Program(string host) => $$"""
-        using System.Net.Http;
+    private static string Program(string host) =>
+        $$"""
+            using System.Net.Http;
 
-        var http = new HttpClient();
-        var app = WebApplication.CreateBuilder(args).Build();
-        app.MapGet("/", () => http.GetStringAsync("https://{{host}}/v1"));
-        app.Run();
-        """;
+            var http = new HttpClient();
+            var app = WebApplication.CreateBuilder(args).Build();
+            app.MapGet("/", () => http.GetStringAsync("https://{{host}}/v1"));
+            app.Run();
+            """;
 
-    private static Repository Shop() => new Repository()
-        .With("Shop/Shop.csproj", Project)
-        .With("Shop/Program.cs", Program("api.stripe.com"))
-        .With("Shop/appsettings.json", """{ "Orders": { "Host": "orders", "Mode": "fast" } }""");
+    private static Repository Shop() =>
+        new Repository()
+            .With("Shop/Shop.csproj", Project)
+            .With("Shop/Program.cs", Program("api.stripe.com"))
+            .With("Shop/appsettings.json", """{ "Orders": { "Host": "orders", "Mode": "fast" } }""");
 
     private static string CacheOf(Repository repository) => Path.Combine(repository.Root, "..", "cache");
 
-    private static string[] Entries(Repository repository) => Directory.Exists(CacheOf(repository)) ? Directory.GetFiles(CacheOf(repository)) : [];
+    private static string[] Entries(Repository repository) =>
+        Directory.Exists(CacheOf(repository)) ? Directory.GetFiles(CacheOf(repository)) : [];
 
     private static string Json(CodeModel model) => Encoding.UTF8.GetString(CodeModelJson.ToBytes(model));
 
@@ -42,7 +45,11 @@ public sealed class CacheTests
     {
         var entry = Assert.Single(Entries(repository));
         using var kept = new StreamReader(CacheEntry.Open(entry, KeyOf(entry))!);
-        CacheEntry.Write(entry, KeyOf(entry), Encoding.UTF8.GetBytes(kept.ReadToEnd().Replace("api.stripe.com", "marked.example", StringComparison.Ordinal)));
+        CacheEntry.Write(
+            entry,
+            KeyOf(entry),
+            Encoding.UTF8.GetBytes(kept.ReadToEnd().Replace("api.stripe.com", "marked.example", StringComparison.Ordinal))
+        );
     }
 
     private static string KeyOf(string entry) => Path.GetFileNameWithoutExtension(entry);
@@ -65,14 +72,26 @@ public sealed class CacheTests
 
     [Theory]
     [InlineData("Shop/Program.cs", "\"/\"", "\"/shop\"", 1)]
-    [InlineData("Rates/Rates.cs", "=> Http.GetStringAsync(\"https://api.frankfurter.app/latest\")", "=> Task.FromResult(\"1\")", 1)]
+    [InlineData(
+        "Rates/Rates.cs",
+        "=> Http.GetStringAsync(\"https://api.frankfurter.app/latest\")",
+        "=> Task.FromResult(\"1\")",
+        1
+    )]
     [InlineData("Desk/Desk.csproj", "</TargetFramework>", "</TargetFramework><DefineConstants>AUDIT</DefineConstants>", 1)]
     [InlineData("Shop/appsettings.json", "fast", "slow", 0)]
-    public async Task A_change_walks_only_the_programs_that_it_is_part_of_and_gives_what_a_first_reading_would(string file, string old, string now, int walked)
+    public async Task A_change_walks_only_the_programs_that_it_is_part_of_and_gives_what_a_first_reading_would(
+        string file,
+        string old,
+        string now,
+        int walked
+    )
     {
         using var repository = Shop()
             .With("Rates/Rates.csproj", Project.Replace("Sdk.Web", "Sdk", StringComparison.Ordinal))
-            .With("Rates/Rates.cs", """
+            .With(
+                "Rates/Rates.cs",
+                """
                 using System.Net.Http;
                 using System.Threading.Tasks;
 
@@ -81,22 +100,35 @@ public sealed class CacheTests
                     private static readonly HttpClient Http = new();
                     public static Task<string> NowAsync() => Http.GetStringAsync("https://api.frankfurter.app/latest");
                 }
-                """)
-            .With("Desk/Desk.csproj", Project.Replace("</Project>", """<ItemGroup><ProjectReference Include="../Rates/Rates.csproj" /></ItemGroup></Project>""", StringComparison.Ordinal))
-            .With("Desk/Program.cs", """
+                """
+            )
+            .With(
+                "Desk/Desk.csproj",
+                Project.Replace(
+                    "</Project>",
+                    """<ItemGroup><ProjectReference Include="../Rates/Rates.csproj" /></ItemGroup></Project>""",
+                    StringComparison.Ordinal
+                )
+            )
+            .With(
+                "Desk/Program.cs",
+                """
                 var app = WebApplication.CreateBuilder(args).Build();
                 app.MapGet("/rates", () => Rates.NowAsync());
                 #if AUDIT
                 app.MapGet("/audit", () => Rates.NowAsync());
                 #endif
                 app.Run();
-                """);
+                """
+            );
         var before = await ReadAsync(repository);
         var kept = Directory.GetFiles(Path.Join(CacheOf(repository), ProgramWorkCache.Folder));
         var yesterday = DateTime.UtcNow.Date.AddDays(-1);
         Array.ForEach(kept, entry => File.SetLastWriteTimeUtc(entry, yesterday));
 
-        var after = await ReadAsync(repository.With(file, File.ReadAllText(repository[file]).Replace(old, now, StringComparison.Ordinal)));
+        var after = await ReadAsync(
+            repository.With(file, File.ReadAllText(repository[file]).Replace(old, now, StringComparison.Ordinal))
+        );
 
         Assert.Equal((2, walked), (kept.Length, kept.Count(entry => File.GetLastWriteTimeUtc(entry) != yesterday)));
         Assert.Equal(Json(await repository.ReadAsync()), Json(after));
@@ -155,7 +187,8 @@ public sealed class CacheTests
     }
 
     /// <summary>Ways in which a file of the cache is not what a scan wrote, each with what it must not be taken for.</summary>
-    public static TheoryData<string> Damages => ["cut", "empty", "{}", "no code", "changed", "of other inputs", "readable by all"];
+    public static TheoryData<string> Damages =>
+        ["cut", "empty", "{}", "no code", "changed", "of other inputs", "readable by all"];
 
     [Theory]
     [MemberData(nameof(Damages))]
@@ -232,8 +265,17 @@ public sealed class CacheTests
     [Fact]
     public async Task A_folder_below_the_root_has_entries_of_its_own_that_are_used_again()
     {
-        using var repository = Shop().With("Lib/Lib.csproj", Project).With("Lib/appsettings.json", """{ "Lib": { "Mode": "slow" } }""")
-            .With("Shop/Shop.csproj", Project.Replace("</Project>", "<ItemGroup><ProjectReference Include=\"../Lib/Lib.csproj\" /></ItemGroup></Project>", StringComparison.Ordinal));
+        using var repository = Shop()
+            .With("Lib/Lib.csproj", Project)
+            .With("Lib/appsettings.json", """{ "Lib": { "Mode": "slow" } }""")
+            .With(
+                "Shop/Shop.csproj",
+                Project.Replace(
+                    "</Project>",
+                    "<ItemGroup><ProjectReference Include=\"../Lib/Lib.csproj\" /></ItemGroup></Project>",
+                    StringComparison.Ordinal
+                )
+            );
         Task<CodeModel> ReadFolderAsync() => repository.ReadAsync(folder: repository["Shop"], cache: CacheOf(repository));
 
         var first = await ReadFolderAsync();

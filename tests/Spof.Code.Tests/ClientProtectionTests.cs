@@ -12,7 +12,10 @@ public sealed class ClientProtectionTests
     private static async Task<CodeModel> Read(string package, string version, string program)
     {
         using var repository = new Repository()
-            .With("Port.csproj", Project("Microsoft.NET.Sdk.Web", $"""<PackageReference Include="{package}" Version="{version}" />"""))
+            .With(
+                "Port.csproj",
+                Project("Microsoft.NET.Sdk.Web", $"""<PackageReference Include="{package}" Version="{version}" />""")
+            )
             .With("appsettings.json", """{ "Pilots": { "Retry": { "RetryBudget": { "RetryRatio": 0 } } } }""")
             .With("Program.cs", program);
         return await repository.ReadAsync();
@@ -25,14 +28,20 @@ public sealed class ClientProtectionTests
     [InlineData("16.4.0", "ApiRequestException", true)]
     public async Task A_fallback_catches_what_this_version_of_refit_throws(string version, string caught, bool goesOn)
     {
-        var project = (await Read("Refit.HttpClientFactory", version, $$"""
-            using Refit;
-            var builder = WebApplication.CreateBuilder(args);
-            builder.Services.AddRefitClient<IPilots>().ConfigureHttpClient(c => c.BaseAddress = new("http://pilots"));
-            var app = builder.Build();
-            app.MapGet("/", async (IPilots pilots) => { try { return await pilots.Next(); } catch ({{caught}}) { return "nobody"; } });
-            public interface IPilots { [Get("/next")] Task<string> Next(); }
-            """)).Projects[0];
+        var project = (
+            await Read(
+                "Refit.HttpClientFactory",
+                version,
+                $$"""
+                using Refit;
+                var builder = WebApplication.CreateBuilder(args);
+                builder.Services.AddRefitClient<IPilots>().ConfigureHttpClient(c => c.BaseAddress = new("http://pilots"));
+                var app = builder.Build();
+                app.MapGet("/", async (IPilots pilots) => { try { return await pilots.Next(); } catch ({{caught}}) { return "nobody"; } });
+                public interface IPilots { [Get("/next")] Task<string> Next(); }
+                """
+            )
+        ).Projects[0];
         Assert.Equal(goesOn ? Strength.Soft : Strength.Hard, Assert.Single(project.Dependencies).Strength);
         Assert.Equal(goesOn ? NeedLevel.Soft : NeedLevel.Hard, Assert.Single(project.Entries.SelectMany(e => e.Needs)).Level);
     }
@@ -45,15 +54,24 @@ public sealed class ClientProtectionTests
     [InlineData("9.10.0", "AddStandardResilienceHandler(builder.Configuration.GetSection(\"Pilots\"))", "True ", false)]
     [InlineData("11.0.1", "AddResilienceHandler(\"own\", p => p.AddRetryWithBudget(sparing))", "True 0.1", false)]
     [InlineData("11.0.1", "AddResilienceHandler(\"own\", p => p.AddRetry(sparing))", "True 0.1", true)]
-    public async Task A_budget_bounds_retries_where_the_version_has_budgets(string version, string handler, string retry, bool isReported)
+    public async Task A_budget_bounds_retries_where_the_version_has_budgets(
+        string version,
+        string handler,
+        string retry,
+        bool isReported
+    )
     {
-        var model = await Read("Microsoft.Extensions.Http.Resilience", version, $"""
+        var model = await Read(
+            "Microsoft.Extensions.Http.Resilience",
+            version,
+            $"""
             using Microsoft.Extensions.Http.Resilience; using Polly;
             var builder = WebApplication.CreateBuilder(args);
             var sparing = new HttpRetryStrategyOptions();
             sparing.UseBudgetedRetries();
             builder.Services.AddHttpClient("pilots", c => c.BaseAddress = new("http://pilots")).{handler};
-            """);
+            """
+        );
         var client = Assert.Single(model.Projects[0].Dependencies).Resilience;
         Assert.Equal(retry, FormattableString.Invariant($"{client.HasRetry} {client.RetryRatio}"));
         Assert.Equal(isReported, model.Findings.Any(f => f.RuleId == "SPOF3003"));
@@ -65,14 +83,26 @@ public sealed class ClientProtectionTests
     public async Task A_client_of_a_library_is_a_finding_of_the_programs_whose_work_leads_to_it(string route, bool isReported)
     {
         using var repository = new Repository()
-            .With("Port/Port.csproj", Project("Microsoft.NET.Sdk.Web", """<ProjectReference Include="../Common/Common.csproj" />"""))
-            .With("Port/Program.cs", $"""var builder = WebApplication.CreateBuilder(args); builder.Services.AddCommon(); var app = builder.Build(); app.MapGet("/", {route});""")
-            .With("Common/Common.csproj", Project("Microsoft.NET.Sdk", """<FrameworkReference Include="Microsoft.AspNetCore.App" />"""))
-            .With("Common/Setup.cs", """
+            .With(
+                "Port/Port.csproj",
+                Project("Microsoft.NET.Sdk.Web", """<ProjectReference Include="../Common/Common.csproj" />""")
+            )
+            .With(
+                "Port/Program.cs",
+                $"""var builder = WebApplication.CreateBuilder(args); builder.Services.AddCommon(); var app = builder.Build(); app.MapGet("/", {route});"""
+            )
+            .With(
+                "Common/Common.csproj",
+                Project("Microsoft.NET.Sdk", """<FrameworkReference Include="Microsoft.AspNetCore.App" />""")
+            )
+            .With(
+                "Common/Setup.cs",
+                """
                 using Microsoft.Extensions.DependencyInjection;
                 public static class Setup { public static void AddCommon(this IServiceCollection services) => services.AddHttpClient<Charts>(); }
                 public class Charts(HttpClient http) { public Task Load() => http.GetAsync("https://api.mapbox.com/a"); }
-                """);
+                """
+            );
         Assert.Equal(isReported, (await repository.ReadAsync()).Findings.Any(f => f.RuleId == "SPOF3001"));
     }
 }

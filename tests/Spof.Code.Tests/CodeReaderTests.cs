@@ -6,7 +6,8 @@ namespace Spof.Code.Tests;
 
 public sealed class CodeReaderTests
 {
-    private const string Web = """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
+    private const string Web =
+        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
 
     private const string Cart = """
         using System.Collections.Concurrent;
@@ -30,16 +31,25 @@ public sealed class CodeReaderTests
     [Fact]
     public async Task State_in_the_process_becomes_a_holder_and_a_finding_with_their_places()
     {
-        using var repository = new Repository().With("src/Shop/Shop.csproj", Web).With("src/Shop/Program.cs", Run).With("src/Shop/CartStore.cs", Cart);
+        using var repository = new Repository()
+            .With("src/Shop/Shop.csproj", Web)
+            .With("src/Shop/Program.cs", Run)
+            .With("src/Shop/CartStore.cs", Cart);
         var model = await repository.ReadAsync();
         var project = Assert.Single(model.Projects);
-        Assert.Equal(("code:Shop", "Shop", ProjectKind.Web, "src/Shop/Shop.csproj", 2), (project.Id, project.AssemblyName, project.Kind, project.Path, project.Load.Files));
+        Assert.Equal(
+            ("code:Shop", "Shop", ProjectKind.Web, "src/Shop/Shop.csproj", 2),
+            (project.Id, project.AssemblyName, project.Kind, project.Path, project.Load.Files)
+        );
         var state = Assert.Single(project.State);
         Assert.Equal(("code:Shop/CartStore", "CartStore._carts", true), (state.Id, state.Name, state.IsCritical));
         Assert.Equal("src/Shop/CartStore.cs:6", state.Evidence[0].At.ToString());
         Assert.Contains("_carts", state.Evidence[0].Text);
         var finding = Assert.Single(model.Findings, f => f.RuleId == "SPOF4001");
-        Assert.Equal(("SPOF4001", FindingLevel.Warning, "code:Shop/CartStore", "code:Shop"), (finding.RuleId, finding.Level, finding.NodeId, finding.ProjectId));
+        Assert.Equal(
+            ("SPOF4001", FindingLevel.Warning, "code:Shop/CartStore", "code:Shop"),
+            (finding.RuleId, finding.Level, finding.NodeId, finding.ProjectId)
+        );
         Assert.EndsWith(".", finding.Message);
         Assert.Equal("src/Shop/CartStore.cs", finding.Evidence[0].At.Path);
     }
@@ -61,7 +71,8 @@ public sealed class CodeReaderTests
     [Fact]
     public void Migrations_are_not_compiled_but_other_code_in_their_folder_is()
     {
-        using var repository = new Repository().With("Shop.csproj", Web)
+        using var repository = new Repository()
+            .With("Shop.csproj", Web)
             .With("Migrations/20240101_Init.cs", "using Microsoft.EntityFrameworkCore.Migrations; public class Init;")
             .With("Migrations/MigrationRunner.cs", "public class MigrationRunner;");
         var compilation = repository.Compile("Shop.csproj");
@@ -73,8 +84,12 @@ public sealed class CodeReaderTests
     public async Task Tests_have_no_facts()
     {
         using var repository = new Repository()
-            .With("T.csproj", Web.Replace("<ImplicitUsings>", "<IsTestProject>true</IsTestProject><ImplicitUsings>", StringComparison.Ordinal))
-            .With("Program.cs", Run).With("CartStore.cs", Cart);
+            .With(
+                "T.csproj",
+                Web.Replace("<ImplicitUsings>", "<IsTestProject>true</IsTestProject><ImplicitUsings>", StringComparison.Ordinal)
+            )
+            .With("Program.cs", Run)
+            .With("CartStore.cs", Cart);
         var model = await repository.ReadAsync();
         Assert.Equal(ProjectKind.Test, model.Projects[0].Kind);
         Assert.Empty(model.Projects[0].State);
@@ -85,10 +100,23 @@ public sealed class CodeReaderTests
     public async Task Types_of_referenced_projects_bind()
     {
         using var repository = new Repository()
-            .With("Lib/Lib.csproj", """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""")
+            .With(
+                "Lib/Lib.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+            )
             .With("Lib/CartStore.cs", Cart)
-            .With("Middle/Middle.csproj", """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="..\Lib\Lib.csproj" /></ItemGroup></Project>""")
-            .With("App/App.csproj", Web.Replace("</Project>", """<ItemGroup><ProjectReference Include="..\Middle\Middle.csproj" /></ItemGroup></Project>""", StringComparison.Ordinal))
+            .With(
+                "Middle/Middle.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="..\Lib\Lib.csproj" /></ItemGroup></Project>"""
+            )
+            .With(
+                "App/App.csproj",
+                Web.Replace(
+                    "</Project>",
+                    """<ItemGroup><ProjectReference Include="..\Middle\Middle.csproj" /></ItemGroup></Project>""",
+                    StringComparison.Ordinal
+                )
+            )
             .With("App/Program.cs", Run);
         var model = await repository.ReadAsync("App/App.csproj");
         Assert.Equal(["App/App.csproj", "Lib/Lib.csproj", "Middle/Middle.csproj"], model.Projects.Select(p => p.Path));
@@ -99,8 +127,10 @@ public sealed class CodeReaderTests
     [Fact]
     public void Internals_are_seen_by_the_assemblies_that_the_project_file_names()
     {
-        using var repository = new Repository()
-            .With("Lib.csproj", """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><InternalsVisibleTo Include="App" /></ItemGroup></Project>""");
+        using var repository = new Repository().With(
+            "Lib.csproj",
+            """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><InternalsVisibleTo Include="App" /></ItemGroup></Project>"""
+        );
         var friend = Assert.Single(repository.Compile("Lib.csproj").Assembly.GetAttributes());
         Assert.Equal("App", Assert.Single(friend.ConstructorArguments).Value);
     }
@@ -109,9 +139,16 @@ public sealed class CodeReaderTests
     public async Task A_cycle_of_references_is_cut_and_said()
     {
         using var repository = new Repository()
-            .With("A/A.csproj", """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="..\B\B.csproj" /></ItemGroup></Project>""")
-            .With("B/B.csproj", """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="..\A\A.csproj" /></ItemGroup></Project>""")
-            .With("A/A.cs", "public class A : B;").With("B/B.cs", "public class B;");
+            .With(
+                "A/A.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="..\B\B.csproj" /></ItemGroup></Project>"""
+            )
+            .With(
+                "B/B.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="..\A\A.csproj" /></ItemGroup></Project>"""
+            )
+            .With("A/A.cs", "public class A : B;")
+            .With("B/B.cs", "public class B;");
         var model = await repository.ReadAsync();
         Assert.Equal(2, model.Projects.Length);
         var gap = Assert.Single(model.Gaps);
@@ -121,7 +158,9 @@ public sealed class CodeReaderTests
     [Fact]
     public async Task Broken_project_xml_is_a_gap_with_its_line_and_the_others_are_read()
     {
-        using var repository = new Repository().With("A/A.csproj", "<Project Sdk=\"Microsoft.NET.Sdk\">\n  <PropertyGroup>\n</Project>").With("B/B.csproj", Web);
+        using var repository = new Repository()
+            .With("A/A.csproj", "<Project Sdk=\"Microsoft.NET.Sdk\">\n  <PropertyGroup>\n</Project>")
+            .With("B/B.csproj", Web);
         var model = await repository.ReadAsync();
         Assert.Equal(["B/B.csproj"], model.Projects.Select(p => p.Path));
         var gap = Assert.Single(model.Gaps);
@@ -131,10 +170,13 @@ public sealed class CodeReaderTests
     [Fact]
     public async Task An_entity_bomb_is_refused()
     {
-        using var repository = new Repository().With("A.csproj", """
+        using var repository = new Repository().With(
+            "A.csproj",
+            """
             <!DOCTYPE lolz [<!ENTITY lol "lol"><!ENTITY lol2 "&lol;&lol;&lol;&lol;&lol;&lol;&lol;&lol;&lol;&lol;">]>
             <Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><AssemblyName>&lol2;</AssemblyName></PropertyGroup></Project>
-            """);
+            """
+        );
         var model = await repository.ReadAsync();
         Assert.Empty(model.Projects);
         Assert.True(Assert.Single(model.Gaps).IsError);
@@ -143,8 +185,12 @@ public sealed class CodeReaderTests
     [Fact]
     public async Task A_project_file_that_fetches_a_file_by_entity_gets_nothing()
     {
-        using var repository = new Repository().WithOutside("secret.txt", "hunter2").With("A.csproj",
-            "<!DOCTYPE p [<!ENTITY s SYSTEM \"../outside/secret.txt\">]><Project Sdk=\"Microsoft.NET.Sdk\"><PropertyGroup><AssemblyName>&s;</AssemblyName></PropertyGroup></Project>");
+        using var repository = new Repository()
+            .WithOutside("secret.txt", "hunter2")
+            .With(
+                "A.csproj",
+                "<!DOCTYPE p [<!ENTITY s SYSTEM \"../outside/secret.txt\">]><Project Sdk=\"Microsoft.NET.Sdk\"><PropertyGroup><AssemblyName>&s;</AssemblyName></PropertyGroup></Project>"
+            );
         Assert.DoesNotContain("hunter2", JsonSerializer.Serialize(await repository.ReadAsync()));
     }
 
@@ -160,8 +206,11 @@ public sealed class CodeReaderTests
     [Fact]
     public async Task A_file_that_is_no_valid_code_is_one_gap_at_its_first_error_and_the_rest_is_read()
     {
-        using var repository = new Repository().With("A.csproj", Web).With("Program.cs", Run)
-            .With("B.cs", "class B\n{\n    void M( { }\n    void N( { }\n}").With("C.cs", "#error not for this platform\nclass C;");
+        using var repository = new Repository()
+            .With("A.csproj", Web)
+            .With("Program.cs", Run)
+            .With("B.cs", "class B\n{\n    void M( { }\n    void N( { }\n}")
+            .With("C.cs", "#error not for this platform\nclass C;");
         var model = await repository.ReadAsync();
         var gap = Assert.Single(model.Gaps, g => g.Reason.StartsWith("Not valid C#", StringComparison.Ordinal));
         Assert.Equal(("B.cs:3", GapKind.Error), (gap.At.ToString(), gap.Kind));
@@ -173,8 +222,11 @@ public sealed class CodeReaderTests
     [InlineData("[src/B/*.cs]", 1)]
     public async Task An_editorconfig_above_the_scanned_folder_counts_for_its_files(string section, int findings)
     {
-        using var repository = new Repository().With(".editorconfig", section + "\ndotnet_diagnostic.SPOF4001.severity = none\n")
-            .With("src/A/A.csproj", Web).With("src/A/Program.cs", Run).With("src/A/CartStore.cs", Cart);
+        using var repository = new Repository()
+            .With(".editorconfig", section + "\ndotnet_diagnostic.SPOF4001.severity = none\n")
+            .With("src/A/A.csproj", Web)
+            .With("src/A/Program.cs", Run)
+            .With("src/A/CartStore.cs", Cart);
         Assert.Equal(findings, (await repository.ReadAsync(folder: "src/A")).Findings.Count(f => f.RuleId == "SPOF4001"));
     }
 
@@ -186,10 +238,17 @@ public sealed class CodeReaderTests
     [InlineData("await\n", "x", "")]
     [InlineData("new List<", "int", ">")]
     [InlineData("", "this", ".Next(1 + 1)")]
-    public async Task A_file_that_nests_without_end_is_an_error_gap_and_the_others_are_read(string open, string middle, string close)
+    public async Task A_file_that_nests_without_end_is_an_error_gap_and_the_others_are_read(
+        string open,
+        string middle,
+        string close
+    )
     {
         var nested = string.Concat(Enumerable.Repeat(open, 20_000)) + middle + string.Concat(Enumerable.Repeat(close, 20_000));
-        using var repository = new Repository().With("A.csproj", Web).With("Program.cs", Run).With("CartStore.cs", Cart)
+        using var repository = new Repository()
+            .With("A.csproj", Web)
+            .With("Program.cs", Run)
+            .With("CartStore.cs", Cart)
             .With("Deep.cs", "class Deep\n{\n    object Value = " + nested + ";\n}\n");
         var model = await repository.ReadAsync();
         var gap = Assert.Single(model.Gaps, g => g.Reason.Contains("nest deeper", StringComparison.Ordinal));
@@ -201,30 +260,43 @@ public sealed class CodeReaderTests
     public async Task A_long_file_that_only_compares_and_adds_is_no_deep_one()
     {
         var sum = string.Join("\n + ", Enumerable.Repeat("(a[0] < 1 ? -1 : +1)", 2_000));
-        using var repository = new Repository().With("A.csproj", Web)
-            .With("Long.cs", "class Long { int M(int[] a) { return " + sum + "; } }\n// " + new string('-', 120) + "\n// :-( :-( :-(");
+        using var repository = new Repository()
+            .With("A.csproj", Web)
+            .With(
+                "Long.cs",
+                "class Long { int M(int[] a) { return " + sum + "; } }\n// " + new string('-', 120) + "\n// :-( :-( :-("
+            );
         Assert.Empty((await repository.ReadAsync()).Gaps);
     }
 
     [Fact]
     public async Task Calls_that_could_not_be_understood_are_noted_with_their_number()
     {
-        using var repository = new Repository().With("A.csproj", """<Project Sdk="Microsoft.NET.Sdk" />""")
+        using var repository = new Repository()
+            .With("A.csproj", """<Project Sdk="Microsoft.NET.Sdk" />""")
             .With("A.cs", "class A { void M(Missing.Services services) { services.AddHttpClient(\"stripe\"); } }");
         var model = await repository.ReadAsync();
         Assert.Equal((1, 0), (model.Projects[0].Load.Candidates, model.Projects[0].Load.Bound));
         var gap = Assert.Single(model.Gaps);
-        Assert.Equal("1 of 1 calls that may reach another service could not be understood, not even by their names; they count as endpoints that are not linked.", gap.Reason);
+        Assert.Equal(
+            "1 of 1 calls that may reach another service could not be understood, not even by their names; they count as endpoints that are not linked.",
+            gap.Reason
+        );
         Assert.Equal(GapKind.Note, gap.Kind);
     }
 
     [Fact]
     public async Task A_package_that_is_not_there_is_an_unread_input()
     {
-        using var repository = new Repository()
-            .With("A.csproj", """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="Missing.Client" Version="1.0.0" /></ItemGroup></Project>""");
+        using var repository = new Repository().With(
+            "A.csproj",
+            """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="Missing.Client" Version="1.0.0" /></ItemGroup></Project>"""
+        );
         var gap = Assert.Single((await repository.ReadAsync()).Gaps);
-        Assert.Equal(("Packages not found, calls into them are told by their names at most: Missing.Client.", GapKind.Unread), (gap.Reason, gap.Kind));
+        Assert.Equal(
+            ("Packages not found, calls into them are told by their names at most: Missing.Client.", GapKind.Unread),
+            (gap.Reason, gap.Kind)
+        );
     }
 
     [Theory]
@@ -233,9 +305,20 @@ public sealed class CodeReaderTests
     [InlineData("Microsoft.NET.Sdk", "Braintree", false)] // a library that no server uses
     public async Task Calls_through_the_package_of_a_vendor_are_no_secret_gap(string sdk, string package, bool isTold)
     {
-        using var repository = new Repository()
-            .With("A.csproj", $"""<Project Sdk="{sdk}"><ItemGroup><PackageReference Include="{package}" Version="1.0.0" /></ItemGroup></Project>""");
-        Assert.Equal(isTold, (await repository.ReadAsync()).Gaps.Any(g => g is { Kind: GapKind.Unread } && g.Reason.StartsWith("Calls through 'Braintree' are not followed: what stops without api.braintreegateway.com", StringComparison.Ordinal)));
+        using var repository = new Repository().With(
+            "A.csproj",
+            $"""<Project Sdk="{sdk}"><ItemGroup><PackageReference Include="{package}" Version="1.0.0" /></ItemGroup></Project>"""
+        );
+        Assert.Equal(
+            isTold,
+            (await repository.ReadAsync()).Gaps.Any(g =>
+                g is { Kind: GapKind.Unread }
+                && g.Reason.StartsWith(
+                    "Calls through 'Braintree' are not followed: what stops without api.braintreegateway.com",
+                    StringComparison.Ordinal
+                )
+            )
+        );
     }
 
     [Fact]
@@ -250,24 +333,39 @@ public sealed class CodeReaderTests
     [Fact]
     public async Task Configuration_is_read_base_first_and_without_secrets()
     {
-        using var repository = new Repository().With("Shop.csproj", Web)
-            .With("appsettings.json", """
+        using var repository = new Repository()
+            .With("Shop.csproj", Web)
+            .With(
+                "appsettings.json",
+                """
                 {
                   // developers' defaults
                   "ConnectionStrings": { "Orders": "Host=localhost;Database=orders;Username=u;Password=hunter2hunter2" },
                 }
-                """)
-            .With("appsettings.Production.json", """{ "ConnectionStrings": { "Orders": "Host=orders-db;Database=orders;Password=hunter2hunter2" } }""")
+                """
+            )
+            .With(
+                "appsettings.Production.json",
+                """{ "ConnectionStrings": { "Orders": "Host=orders-db;Database=orders;Password=hunter2hunter2" } }"""
+            )
             .With("Shop.settings.json", """{ "Region": "eu" }""")
             .With("Other.settings.json", """{ "Region": "us" }""")
             .With("appsettings.Broken.json", "{ \"a\": ")
             .With("package.json", "{}");
         var model = await repository.ReadAsync();
         Assert.Equal(
-            [("appsettings.json", null, false), ("appsettings.Production.json", "Production", false), ("Shop.settings.json", null, true)],
-            model.Projects[0].Configuration.Select(c => (c.Path, c.Environment, c.IsAppSpecific)));
+            [
+                ("appsettings.json", null, false),
+                ("appsettings.Production.json", "Production", false),
+                ("Shop.settings.json", null, true),
+            ],
+            model.Projects[0].Configuration.Select(c => (c.Path, c.Environment, c.IsAppSpecific))
+        );
         var production = Assert.Single(model.Projects[0].Configuration[1].Settings);
-        Assert.Equal(("ConnectionStrings:Orders", "orders-db", "orders"), (production.Key, production.Endpoints[0].Host, production.Endpoints[0].Database));
+        Assert.Equal(
+            ("ConnectionStrings:Orders", "orders-db", "orders"),
+            (production.Key, production.Endpoints[0].Host, production.Endpoints[0].Database)
+        );
         Assert.Equal("appsettings.json:3", model.Projects[0].Configuration[0].Settings[0].Evidence[0].At.ToString());
         Assert.Equal("appsettings.Broken.json", Assert.Single(model.Gaps).At.Path);
         Assert.DoesNotContain("hunter2", JsonSerializer.Serialize(model));
@@ -279,7 +377,11 @@ public sealed class CodeReaderTests
         using var repository = new Repository();
         for (var i = 0; i < 12; i++)
         {
-            repository.With($"P{i}/P{i}.csproj", Web).With($"P{i}/Program.cs", Run).With($"P{i}/CartStore.cs", Cart).With($"P{i}/broken.settings.json", "{");
+            repository
+                .With($"P{i}/P{i}.csproj", Web)
+                .With($"P{i}/Program.cs", Run)
+                .With($"P{i}/CartStore.cs", Cart)
+                .With($"P{i}/broken.settings.json", "{");
         }
 
         var one = JsonSerializer.Serialize(await repository.ReadAsync(parallelism: 1));
@@ -292,7 +394,12 @@ public sealed class CodeReaderTests
     {
         using var repository = new Repository().With("A.csproj", Web);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            new CodeReader().ReadAsync(new CodeReaderOptions { RootPath = repository.Root }, null, new CancellationToken(canceled: true)));
+            new CodeReader().ReadAsync(
+                new CodeReaderOptions { RootPath = repository.Root },
+                null,
+                new CancellationToken(canceled: true)
+            )
+        );
     }
 
     [Theory]
@@ -303,8 +410,13 @@ public sealed class CodeReaderTests
     public async Task A_value_of_another_project_costs_no_fact_of_this_one(string address)
     {
         using var repository = new Repository()
-            .With("src/Shared/Shared.csproj", """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""")
-            .With("src/Shared/Defaults.cs", """
+            .With(
+                "src/Shared/Shared.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+            )
+            .With(
+                "src/Shared/Defaults.cs",
+                """
                 public static class Defaults
                 {
                     public static readonly string Url = "https://api.stripe.com";
@@ -312,15 +424,22 @@ public sealed class CodeReaderTests
                     public static string Current { get; } = "https://api.stripe.com";
                     public static string Same(string text) => text;
                 }
-                """)
-            .With("src/Shop/Shop.csproj", """
+                """
+            )
+            .With(
+                "src/Shop/Shop.csproj",
+                """
                 <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
                 <ItemGroup><ProjectReference Include="../Shared/Shared.csproj" /></ItemGroup></Project>
-                """)
-            .With("src/Shop/Program.cs", $$"""
+                """
+            )
+            .With(
+                "src/Shop/Program.cs",
+                $$"""
                 var http = new HttpClient { BaseAddress = new Uri({{address}}) };
                 await http.GetAsync("v1");
-                """);
+                """
+            );
         var model = await repository.ReadAsync();
         Assert.Empty(model.Gaps);
         Assert.Single(model.Projects.Single(p => p.AssemblyName == "Shop").Dependencies);

@@ -6,7 +6,8 @@ namespace Spof.Code.Tests;
 /// <summary>A connection is a need as soon as any code of the process may use it, and open where nothing does.</summary>
 public sealed class ConnectionUseTests
 {
-    private const string Properties = "<PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
+    private const string Properties =
+        "<PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
 
     private const string Packages = """
         <ItemGroup><PackageReference Include="MongoDB.Driver" Version="3.5.0" /><PackageReference Include="Confluent.Kafka" Version="2.12.0" />
@@ -17,16 +18,18 @@ public sealed class ConnectionUseTests
 
     private const string Web = $"""<Project Sdk="Microsoft.NET.Sdk.Web">{Properties}{Packages}</Project>""";
 
-    private const string Library = $"""<Project Sdk="Microsoft.NET.Sdk">{Properties}{Packages}<ItemGroup><FrameworkReference Include="Microsoft.AspNetCore.App" /></ItemGroup></Project>""";
+    private const string Library =
+        $"""<Project Sdk="Microsoft.NET.Sdk">{Properties}{Packages}<ItemGroup><FrameworkReference Include="Microsoft.AspNetCore.App" /></ItemGroup></Project>""";
 
-    private static string Program(string setup, string endpoint = "") => $"""
-        var builder = WebApplication.CreateBuilder(args);
-        var services = builder.Services;
-        {setup}
-        var app = builder.Build();
-        {endpoint}
-        app.Run();
-        """;
+    private static string Program(string setup, string endpoint = "") =>
+        $"""
+            var builder = WebApplication.CreateBuilder(args);
+            var services = builder.Services;
+            {setup}
+            var app = builder.Build();
+            {endpoint}
+            app.Run();
+            """;
 
     private static async Task<CodeDependency> Read(string program, string more = "")
     {
@@ -36,11 +39,13 @@ public sealed class ConnectionUseTests
         return Assert.Single(project.Dependencies);
     }
 
-    private static string? Doubt(CodeDependency dependency) => dependency.Unknowns.SingleOrDefault(u => u.What == "strength")?.Reason;
+    private static string? Doubt(CodeDependency dependency) =>
+        dependency.Unknowns.SingleOrDefault(u => u.What == "strength")?.Reason;
 
     private const string Mongo = "services.AddSingleton<IMongoClient>(_ => new MongoClient(\"mongodb://mongo\"));";
 
-    private const string Producer = "services.AddSingleton(new ProducerBuilder<string, string>(new ProducerConfig { BootstrapServers = \"kafka:9092\" }).Build());";
+    private const string Producer =
+        "services.AddSingleton(new ProducerBuilder<string, string>(new ProducerConfig { BootstrapServers = \"kafka:9092\" }).Build());";
 
     private const string Database = "services.AddDbContext<ShopContext>(o => o.UseNpgsql(\"Host=db\"));";
 
@@ -52,48 +57,101 @@ public sealed class ConnectionUseTests
     [InlineData(Database, "")]
     [InlineData("var client = new MongoClient(\"mongodb://mongo\"); services.AddSingleton<IMongoClient>(client);", "")]
     [InlineData("services.AddScoped(_ => new MongoClient(\"mongodb://mongo\").GetDatabase(\"shop\"));", "")]
-    [InlineData("services.AddSingleton<IMongoClient>(_ => Make()); static MongoClient Make() { return new MongoClient(\"mongodb://mongo\"); }", "")]
+    [InlineData(
+        "services.AddSingleton<IMongoClient>(_ => Make()); static MongoClient Make() { return new MongoClient(\"mongodb://mongo\"); }",
+        ""
+    )]
     [InlineData("services.AddSingleton<IConnectionMultiplexer>(_ => ConnectionMultiplexer.Connect(\"redis\"));", "")]
     [InlineData("var client = new MongoClient(\"mongodb://mongo\"); Console.WriteLine(client.ToString());", "")]
     [InlineData("var client = new MongoClient(\"mongodb://mongo\");", "app.MapGet(\"/\", () => client.ToString());")]
-    [InlineData("var config = new ProducerConfig { BootstrapServers = \"kafka:9092\" }; config.Acks = Acks.All; services.AddSingleton(_ => new ProducerBuilder<string, string>(config).Build());", "")]
+    [InlineData(
+        "var config = new ProducerConfig { BootstrapServers = \"kafka:9092\" }; config.Acks = Acks.All; services.AddSingleton(_ => new ProducerBuilder<string, string>(config).Build());",
+        ""
+    )]
     public async Task A_connection_that_is_only_set_up_is_no_need(string setup, string endpoint)
     {
         var dependency = await Read(Program(setup, endpoint), Context);
-        Assert.Equal((Strength.Unknown, $"'{dependency.Name}' is set up but nothing in the code that was read uses it"), (dependency.Strength, Doubt(dependency)));
+        Assert.Equal(
+            (Strength.Unknown, $"'{dependency.Name}' is set up but nothing in the code that was read uses it"),
+            (dependency.Strength, Doubt(dependency))
+        );
     }
 
     [Theory]
-    [InlineData(Mongo, "app.MapGet(\"/\", (IMongoClient c) => c.GetDatabase(\"shop\").GetCollection<string>(\"a\").CountDocuments(_ => true));", "")]
+    [InlineData(
+        Mongo,
+        "app.MapGet(\"/\", (IMongoClient c) => c.GetDatabase(\"shop\").GetCollection<string>(\"a\").CountDocuments(_ => true));",
+        ""
+    )]
     [InlineData(Mongo, "", "class Orders(IMongoClient client) { public string Name => client.ToString()!; }")]
     [InlineData(Mongo, "app.Services.GetRequiredService<IMongoClient>().GetDatabase(\"shop\");", "")]
     [InlineData(Mongo + " services.AddScoped(p => p.GetRequiredService<IMongoClient>().GetDatabase(\"shop\"));", "", "")]
-    [InlineData(Mongo, "", "abstract class Repository<T>(IMongoClient client) { protected IMongoCollection<T> Items => client.GetDatabase(\"shop\").GetCollection<T>(\"a\"); }")]
+    [InlineData(
+        Mongo,
+        "",
+        "abstract class Repository<T>(IMongoClient client) { protected IMongoCollection<T> Items => client.GetDatabase(\"shop\").GetCollection<T>(\"a\"); }"
+    )]
     [InlineData(Producer, "", "class Outbox { public required IProducer<string, string> Producer { get; init; } }")]
-    [InlineData(Producer, "app.MapPost(\"/\", ([Microsoft.AspNetCore.Mvc.FromServices] IProducer<string, string> p) => p.ProduceAsync(\"t\", new Message<string, string>()));", "")]
+    [InlineData(
+        Producer,
+        "app.MapPost(\"/\", ([Microsoft.AspNetCore.Mvc.FromServices] IProducer<string, string> p) => p.ProduceAsync(\"t\", new Message<string, string>()));",
+        ""
+    )]
     [InlineData(Database, "", "class Orders(ShopContext db) { public int Save() => db.SaveChanges(); }")]
-    [InlineData(Database, "", "class Repository<T>(T db) where T : DbContext { public int Save() => db.SaveChanges(); } class Orders : Repository<ShopContext> { public Orders(ShopContext db) : base(db) { } }")]
-    [InlineData("services.AddDbContext<DbContext, ShopContext>(o => o.UseNpgsql(\"Host=db\"));", "", "class Repository(DbContext db) { public int Save() => db.SaveChanges(); }")]
-    [InlineData(Database + " services.AddScoped<IUnitOfWork, ShopContext>();", "", "interface IUnitOfWork { int SaveChanges(); }")]
+    [InlineData(
+        Database,
+        "",
+        "class Repository<T>(T db) where T : DbContext { public int Save() => db.SaveChanges(); } class Orders : Repository<ShopContext> { public Orders(ShopContext db) : base(db) { } }"
+    )]
+    [InlineData(
+        "services.AddDbContext<DbContext, ShopContext>(o => o.UseNpgsql(\"Host=db\"));",
+        "",
+        "class Repository(DbContext db) { public int Save() => db.SaveChanges(); }"
+    )]
+    [InlineData(
+        Database + " services.AddScoped<IUnitOfWork, ShopContext>();",
+        "",
+        "interface IUnitOfWork { int SaveChanges(); }"
+    )]
     [InlineData(Database + " services.AddScoped<DbContext>(p => p.GetRequiredService<ShopContext>());", "", "")]
-    [InlineData("services.AddSingleton(new Orders(new MongoClient(\"mongodb://mongo\")));", "app.MapGet(\"/\", (Orders o) => o.Count());", "class Orders(IMongoClient client) { public long Count() => client.GetDatabase(\"a\").GetCollection<string>(\"a\").CountDocuments(_ => true); }")]
-    [InlineData("services.AddSingleton<IOrders>(_ => new Orders(new MongoClient(\"mongodb://mongo\")));", "app.MapGet(\"/\", (IOrders o) => o.Count());", "interface IOrders { long Count(); } class Orders(IMongoClient client) : IOrders { public long Count() => client.GetDatabase(\"a\").GetCollection<string>(\"a\").CountDocuments(_ => true); }")]
-    [InlineData("var client = new MongoClient(\"mongodb://mongo\");", "app.MapGet(\"/\", () => client.GetDatabase(\"shop\").GetCollection<string>(\"a\").CountDocuments(_ => true));", "")]
+    [InlineData(
+        "services.AddSingleton(new Orders(new MongoClient(\"mongodb://mongo\")));",
+        "app.MapGet(\"/\", (Orders o) => o.Count());",
+        "class Orders(IMongoClient client) { public long Count() => client.GetDatabase(\"a\").GetCollection<string>(\"a\").CountDocuments(_ => true); }"
+    )]
+    [InlineData(
+        "services.AddSingleton<IOrders>(_ => new Orders(new MongoClient(\"mongodb://mongo\")));",
+        "app.MapGet(\"/\", (IOrders o) => o.Count());",
+        "interface IOrders { long Count(); } class Orders(IMongoClient client) : IOrders { public long Count() => client.GetDatabase(\"a\").GetCollection<string>(\"a\").CountDocuments(_ => true); }"
+    )]
+    [InlineData(
+        "var client = new MongoClient(\"mongodb://mongo\");",
+        "app.MapGet(\"/\", () => client.GetDatabase(\"shop\").GetCollection<string>(\"a\").CountDocuments(_ => true));",
+        ""
+    )]
     [InlineData("var client = new MongoClient(\"mongodb://mongo\"); Warm(client); static void Warm(MongoClient c) { }", "", "")]
-    [InlineData("services.AddSingleton<Orders>();", "app.MapGet(\"/\", (Orders o) => o.Count());", "class Orders { private readonly IMongoCollection<string> _all = new MongoClient(\"mongodb://mongo\").GetDatabase(\"a\").GetCollection<string>(\"a\"); public long Count() => _all.CountDocuments(_ => true); }")]
-    [InlineData("services.AddHostedService<Reader>();", "", """
-        class Reader : BackgroundService
-        {
-            protected override Task ExecuteAsync(CancellationToken token)
+    [InlineData(
+        "services.AddSingleton<Orders>();",
+        "app.MapGet(\"/\", (Orders o) => o.Count());",
+        "class Orders { private readonly IMongoCollection<string> _all = new MongoClient(\"mongodb://mongo\").GetDatabase(\"a\").GetCollection<string>(\"a\"); public long Count() => _all.CountDocuments(_ => true); }"
+    )]
+    [InlineData(
+        "services.AddHostedService<Reader>();",
+        "",
+        """
+            class Reader : BackgroundService
             {
-                var config = new ConsumerConfig { BootstrapServers = "kafka:9092" };
-                using var consumer = new ConsumerBuilder<string, string>(config).Build();
-                consumer.Subscribe("orders");
-                consumer.Consume(token);
-                return Task.CompletedTask;
+                protected override Task ExecuteAsync(CancellationToken token)
+                {
+                    var config = new ConsumerConfig { BootstrapServers = "kafka:9092" };
+                    using var consumer = new ConsumerBuilder<string, string>(config).Build();
+                    consumer.Subscribe("orders");
+                    consumer.Consume(token);
+                    return Task.CompletedTask;
+                }
             }
-        }
-        """)]
+            """
+    )]
     public async Task A_connection_that_some_code_can_get_hold_of_is_a_need(string setup, string endpoint, string more)
     {
         var dependency = await Read(Program(setup, endpoint), more + Context);
@@ -101,22 +159,44 @@ public sealed class ConnectionUseTests
     }
 
     [Fact]
-    public async Task A_client_made_in_a_class_that_nothing_uses_is_no_need() => Assert.Equal(
-        "nothing in the code that was read uses 'Dead'",
-        Doubt(await Read(Program(""), "class Dead { private readonly MongoClient _client = new(\"mongodb://mongo\"); public object Get() => _client.GetDatabase(\"a\"); }")));
+    public async Task A_client_made_in_a_class_that_nothing_uses_is_no_need() =>
+        Assert.Equal(
+            "nothing in the code that was read uses 'Dead'",
+            Doubt(
+                await Read(
+                    Program(""),
+                    "class Dead { private readonly MongoClient _client = new(\"mongodb://mongo\"); public object Get() => _client.GetDatabase(\"a\"); }"
+                )
+            )
+        );
 
     [Theory]
     [InlineData("class Orders(IMongoClient client) { public object All => client.GetDatabase(\"a\"); }", null)]
     [InlineData("class Orders { }", "'MongoDb' is set up but nothing in the code that was read uses it")]
-    [InlineData("/* IMongoClient */ class Orders { const string Name = \"IMongoClient\"; }", "'MongoDb' is set up but nothing in the code that was read uses it")]
+    [InlineData(
+        "/* IMongoClient */ class Orders { const string Name = \"IMongoClient\"; }",
+        "'MongoDb' is set up but nothing in the code that was read uses it"
+    )]
     public async Task A_use_in_another_project_of_the_process_counts(string sibling, string? doubt)
     {
         using var repository = new Repository()
             .With("Platform/Platform.csproj", Library)
-            .With("Platform/Setup.cs", "public static class Setup { public static void AddStore(this IServiceCollection services) => " + Mongo + " }")
-            .With("Orders/Orders.csproj", Library).With("Orders/Orders.cs", sibling)
-            .With("Other/Other.csproj", Web).With("Other/Program.cs", Program("", "app.MapGet(\"/\", (IMongoClient c) => c.ToString());"))
-            .With("Shop/Shop.csproj", Web.Replace("</Project>", """<ItemGroup><ProjectReference Include="..\Platform\Platform.csproj" /><ProjectReference Include="..\Orders\Orders.csproj" /></ItemGroup></Project>""", StringComparison.Ordinal))
+            .With(
+                "Platform/Setup.cs",
+                "public static class Setup { public static void AddStore(this IServiceCollection services) => " + Mongo + " }"
+            )
+            .With("Orders/Orders.csproj", Library)
+            .With("Orders/Orders.cs", sibling)
+            .With("Other/Other.csproj", Web)
+            .With("Other/Program.cs", Program("", "app.MapGet(\"/\", (IMongoClient c) => c.ToString());"))
+            .With(
+                "Shop/Shop.csproj",
+                Web.Replace(
+                    "</Project>",
+                    """<ItemGroup><ProjectReference Include="..\Platform\Platform.csproj" /><ProjectReference Include="..\Orders\Orders.csproj" /></ItemGroup></Project>""",
+                    StringComparison.Ordinal
+                )
+            )
             .With("Shop/Program.cs", Program("services.AddStore();"));
         var dependency = Assert.Single((await repository.ReadAsync()).Projects.SelectMany(p => p.Dependencies));
         Assert.Equal(("code:Shop/MongoDb", doubt), (dependency.Id, Doubt(dependency)));
@@ -125,9 +205,20 @@ public sealed class ConnectionUseTests
     [Theory]
     [InlineData("", Strength.Unknown)]
     [InlineData("app.MapGet(\"/\", (IMongoDatabase d) => d.ToString());", Strength.Hard)]
-    public async Task A_registration_that_does_not_bind_is_no_need_either_where_nothing_uses_it(string endpoint, Strength strength)
+    public async Task A_registration_that_does_not_bind_is_no_need_either_where_nothing_uses_it(
+        string endpoint,
+        Strength strength
+    )
     {
-        using var repository = new Repository().With("Shop.csproj", Web.Replace("</Project>", "<ItemGroup><PackageReference Include=\"Aspire.MongoDB.Driver\" Version=\"9.1.0\" /></ItemGroup></Project>", StringComparison.Ordinal))
+        using var repository = new Repository()
+            .With(
+                "Shop.csproj",
+                Web.Replace(
+                    "</Project>",
+                    "<ItemGroup><PackageReference Include=\"Aspire.MongoDB.Driver\" Version=\"9.1.0\" /></ItemGroup></Project>",
+                    StringComparison.Ordinal
+                )
+            )
             .With("Program.cs", Program("builder.AddMongoDBClient(\"reviews\");", endpoint));
         var dependency = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies);
         Assert.Equal(strength == Strength.Unknown, Doubt(dependency) is not null);
@@ -136,10 +227,17 @@ public sealed class ConnectionUseTests
     [Fact]
     public async Task What_the_start_opens_is_needed_then_although_nothing_uses_it_later()
     {
-        using var repository = new Repository().With("Shop.csproj", Web)
-            .With("Program.cs", Program("services.AddSingleton<IConnectionMultiplexer>(ConnectionMultiplexer.Connect(\"redis\"));"));
+        using var repository = new Repository()
+            .With("Shop.csproj", Web)
+            .With(
+                "Program.cs",
+                Program("services.AddSingleton<IConnectionMultiplexer>(ConnectionMultiplexer.Connect(\"redis\"));")
+            );
         var dependencies = (await repository.ReadAsync()).Projects[0].Dependencies;
-        Assert.Equal([(Phase.Startup, Strength.Hard), (Phase.Request, Strength.Unknown)], dependencies.OrderBy(d => d.Phase).Select(d => (d.Phase, d.Strength)));
+        Assert.Equal(
+            [(Phase.Startup, Strength.Hard), (Phase.Request, Strength.Unknown)],
+            dependencies.OrderBy(d => d.Phase).Select(d => (d.Phase, d.Strength))
+        );
     }
 
     [Theory]
@@ -148,10 +246,18 @@ public sealed class ConnectionUseTests
     [InlineData("v1", null)]
     public async Task The_own_address_of_a_client_whose_calls_all_go_elsewhere_is_open(string called, string? doubt)
     {
-        using var repository = new Repository().With("Shop.csproj", Web).With("Program.cs", Program(
-            "services.AddHttpClient(\"stripe\", c => c.BaseAddress = new Uri(\"https://api.stripe.com\"));",
-            $"app.MapGet(\"/\", (IHttpClientFactory f) => f.CreateClient(\"stripe\").GetStringAsync(\"{called}\"));"));
-        var own = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies, d => d.Address.Endpoints is [{ Host: "api.stripe.com" }]);
+        using var repository = new Repository()
+            .With("Shop.csproj", Web)
+            .With(
+                "Program.cs",
+                Program(
+                    "services.AddHttpClient(\"stripe\", c => c.BaseAddress = new Uri(\"https://api.stripe.com\"));",
+                    $"app.MapGet(\"/\", (IHttpClientFactory f) => f.CreateClient(\"stripe\").GetStringAsync(\"{called}\"));"
+                )
+            );
+        var own = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies, d =>
+            d.Address.Endpoints is [{ Host: "api.stripe.com" }]
+        );
         Assert.Equal((doubt is null ? Strength.Hard : Strength.Unknown, doubt), (own.Strength, Doubt(own)));
     }
 }

@@ -5,7 +5,8 @@ namespace Spof.Code.Tests;
 
 public sealed class DiscoveryTests
 {
-    private const string Library = """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""";
+    private const string Library =
+        """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""";
 
     private const string Solution = """
         Microsoft Visual Studio Solution File, Format Version 12.00
@@ -22,12 +23,17 @@ public sealed class DiscoveryTests
     [Fact]
     public async Task A_solution_gives_its_projects_and_names_those_in_other_languages()
     {
-        using var repository = new Repository().With("Shop.sln", Solution).With("src/A/A.csproj", Library).With("src/V/V.vbproj", Library).With("src/F/F.fsproj", Library);
+        using var repository = new Repository()
+            .With("Shop.sln", Solution)
+            .With("src/A/A.csproj", Library)
+            .With("src/V/V.vbproj", Library)
+            .With("src/F/F.fsproj", Library);
         var model = await repository.ReadAsync();
         Assert.Equal(["src/A/A.csproj"], model.Projects.Select(p => p.Path));
         Assert.Equal(
             ["src/F/F.fsproj F# project; not read.", "src/V/V.vbproj Visual Basic project; not read."],
-            model.Gaps.Select(g => g.At.Path + " " + g.Reason));
+            model.Gaps.Select(g => g.At.Path + " " + g.Reason)
+        );
     }
 
     [Fact]
@@ -44,7 +50,10 @@ public sealed class DiscoveryTests
 
         Assert.Equal(
             ["Pipe.cs", "appsettings.json"],
-            model.Gaps.Where(g => g.Reason.EndsWith("cannot be read: it cannot be opened.", StringComparison.Ordinal)).Select(g => g.At.Path));
+            model
+                .Gaps.Where(g => g.Reason.EndsWith("cannot be read: it cannot be opened.", StringComparison.Ordinal))
+                .Select(g => g.At.Path)
+        );
     }
 
     [Fact]
@@ -64,18 +73,29 @@ public sealed class DiscoveryTests
         using var repository = new Repository()
             .With("build/Part.slnf", """{ "solution": { "path": "..\\Shop.slnx", "projects": [ "src\\B\\B.csproj" ] } }""")
             .With("Shop.slnx", """<Solution><Project Path="src/A/A.csproj" /><Project Path="src/B/B.csproj" /></Solution>""")
-            .With("src/A/A.csproj", Library).With("src/B/B.csproj", Library);
+            .With("src/A/A.csproj", Library)
+            .With("src/B/B.csproj", Library);
         var model = await repository.ReadAsync("build/Part.slnf");
         Assert.Equal(["src/B/B.csproj"], model.Projects.Select(p => p.Path));
     }
 
     [Theory]
-    [InlineData("{\n \"solution\": {\n  \"path\": \"Gone.slnx\",\n  \"projects\": [ \"A/A.csproj\" ] } }", 3, "Solution 'Gone.slnx' of the filter does not exist.")]
+    [InlineData(
+        "{\n \"solution\": {\n  \"path\": \"Gone.slnx\",\n  \"projects\": [ \"A/A.csproj\" ] } }",
+        3,
+        "Solution 'Gone.slnx' of the filter does not exist."
+    )]
     [InlineData("{\n \"solution\": {\n  \"path\": \"Shop.slnx\",\n\n  \"projects\": [ ] } }", 5, "The filter lists no project.")]
-    public async Task A_filter_without_its_solution_or_without_projects_is_an_error_gap_with_its_line(string filter, int line, string reason)
+    public async Task A_filter_without_its_solution_or_without_projects_is_an_error_gap_with_its_line(
+        string filter,
+        int line,
+        string reason
+    )
     {
         using var repository = new Repository()
-            .With("Part.slnf", filter).With("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""").With("A/A.csproj", Library);
+            .With("Part.slnf", filter)
+            .With("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
+            .With("A/A.csproj", Library);
         var gap = Assert.Single((await repository.ReadAsync("Part.slnf")).Gaps, g => g.IsError);
         Assert.Equal(("Part.slnf", line, reason), (gap.At.Path, gap.At.Line, gap.Reason));
     }
@@ -86,7 +106,9 @@ public sealed class DiscoveryTests
         using var repository = new Repository()
             .With("One.slnx", """<Solution><Project Path="A/A.csproj" /><Project Path="B/B.csproj" /></Solution>""")
             .With("Two.slnx", """<Solution><Project Path="B/B.csproj" /><Project Path="C/C.csproj" /></Solution>""")
-            .With("A/A.csproj", Library).With("B/B.csproj", Library).With("C/C.csproj", Library);
+            .With("A/A.csproj", Library)
+            .With("B/B.csproj", Library)
+            .With("C/C.csproj", Library);
         Assert.Equal(["A/A.csproj", "B/B.csproj", "C/C.csproj"], (await repository.ReadAsync()).Projects.Select(p => p.Path));
     }
 
@@ -96,9 +118,13 @@ public sealed class DiscoveryTests
         using var repository = new Repository()
             .With("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
             .With("A/A.csproj", Library)
-            .With("other/Other.slnx", """<Solution><Project Path="src/B/B.csproj" /><Project Path="../A/A.csproj" /></Solution>""")
+            .With(
+                "other/Other.slnx",
+                """<Solution><Project Path="src/B/B.csproj" /><Project Path="../A/A.csproj" /></Solution>"""
+            )
             .With("other/src/B/B.csproj", Library)
-            .With("loose/C.csproj", Library).With("loose/F.fsproj", Library);
+            .With("loose/C.csproj", Library)
+            .With("loose/F.fsproj", Library);
         var model = await repository.ReadAsync();
         Assert.Equal(["A/A.csproj", "loose/C.csproj", "other/src/B/B.csproj"], model.Projects.Select(p => p.Path));
         Assert.Equal(["Shop.slnx", "other/Other.slnx"], model.Solutions);
@@ -109,7 +135,8 @@ public sealed class DiscoveryTests
     public async Task A_filter_beside_a_solution_adds_nothing()
     {
         using var repository = new Repository()
-            .With("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""").With("A/A.csproj", Library)
+            .With("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
+            .With("A/A.csproj", Library)
             .With("Part.slnf", """{ "solution": { "path": "Shop.slnx", "projects": [ "A/A.csproj" ] } }""");
         var model = await repository.ReadAsync();
         Assert.Equal(["Shop.slnx"], model.Solutions);
@@ -119,36 +146,53 @@ public sealed class DiscoveryTests
     [Fact]
     public async Task A_solution_file_gives_its_projects_with_those_they_reference_and_says_once_what_it_does_not_list()
     {
-        const string Test = """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><IsTestProject>true</IsTestProject></PropertyGroup></Project>""";
+        const string Test =
+            """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><IsTestProject>true</IsTestProject></PropertyGroup></Project>""";
         using var repository = new Repository()
             .With("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
-            .With("A/A.csproj", """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="../B/B.csproj" /></ItemGroup></Project>""")
-            .With("B/B.csproj", Library).With("A.Tests/A.Tests.csproj", Test).With("packages/X.1.0.0/X.csproj.nuspec", "").With("packages/X.1.0.0/content/X.csproj", Library)
-            .With("1/P1.csproj", Library).With("2/P2.csproj", Library).With("3/P3.csproj", Library)
-            .With("4/P4.csproj", Library).With("5/P5.csproj", "<Project").With("6/P6.csproj", Library);
+            .With(
+                "A/A.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="../B/B.csproj" /></ItemGroup></Project>"""
+            )
+            .With("B/B.csproj", Library)
+            .With("A.Tests/A.Tests.csproj", Test)
+            .With("packages/X.1.0.0/X.csproj.nuspec", "")
+            .With("packages/X.1.0.0/content/X.csproj", Library)
+            .With("1/P1.csproj", Library)
+            .With("2/P2.csproj", Library)
+            .With("3/P3.csproj", Library)
+            .With("4/P4.csproj", Library)
+            .With("5/P5.csproj", "<Project")
+            .With("6/P6.csproj", Library);
         var model = await repository.ReadAsync("Shop.slnx");
         Assert.Equal(["A/A.csproj", "B/B.csproj"], model.Projects.Select(p => p.Path));
         var gap = Assert.Single(model.Gaps);
         Assert.Equal(
             "The solution does not list 6 projects below its folder; not read: 1/P1.csproj, 2/P2.csproj, 3/P3.csproj, 4/P4.csproj, 5/P5.csproj and 1 more.",
-            gap.Reason);
+            gap.Reason
+        );
         Assert.Equal(("Shop.slnx", GapKind.Note), (gap.At.Path, gap.Kind));
     }
 
     [Fact]
     public async Task A_solution_that_lists_all_but_tests_leaves_no_gap()
     {
-        const string Benchmark = """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="BenchmarkDotNet" Version="1.0.0" /></ItemGroup></Project>""";
+        const string Benchmark =
+            """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="BenchmarkDotNet" Version="1.0.0" /></ItemGroup></Project>""";
         using var repository = new Repository()
             .With("Shop.slnx", """<Solution><Project Path="A/A.csproj" /></Solution>""")
-            .With("A/A.csproj", Library).With("bench/Bench.csproj", Benchmark);
+            .With("A/A.csproj", Library)
+            .With("bench/Bench.csproj", Benchmark);
         Assert.Empty((await repository.ReadAsync("Shop.slnx")).Gaps);
     }
 
     [Fact]
     public async Task Projects_of_sibling_systems_with_one_assembly_name_have_ids_of_their_own()
     {
-        using var repository = new Repository().With("one/Api/Api.csproj", Library).With("two/Api/Api.csproj", Library).With("two/Web/Web.csproj", Library);
+        using var repository = new Repository()
+            .With("one/Api/Api.csproj", Library)
+            .With("two/Api/Api.csproj", Library)
+            .With("two/Web/Web.csproj", Library);
         var model = await repository.ReadAsync();
         Assert.Equal(["code:one/Api/Api", "code:two/Api/Api", "code:Web"], model.Projects.Select(p => p.Id));
         Assert.Equal(["Api", "Api", "Web"], model.Projects.Select(p => p.AssemblyName));
@@ -159,8 +203,13 @@ public sealed class DiscoveryTests
     public async Task Without_a_solution_all_projects_below_the_root_are_read_but_not_those_in_output_or_hidden_folders()
     {
         using var repository = new Repository()
-            .With("A/A.csproj", Library).With("A/bin/Debug/net10.0/A.dll", "").With("A/bin/Debug/net10.0/templates/Y.csproj", Library)
-            .With("packages/Some.Library.1.2.3/tools/P.csproj", Library).With(".hidden/H.csproj", Library).With("web/node_modules/N.csproj", Library).With("deep/er/D.csproj", Library);
+            .With("A/A.csproj", Library)
+            .With("A/bin/Debug/net10.0/A.dll", "")
+            .With("A/bin/Debug/net10.0/templates/Y.csproj", Library)
+            .With("packages/Some.Library.1.2.3/tools/P.csproj", Library)
+            .With(".hidden/H.csproj", Library)
+            .With("web/node_modules/N.csproj", Library)
+            .With("deep/er/D.csproj", Library);
         Assert.Equal(["A/A.csproj", "deep/er/D.csproj"], (await repository.ReadAsync()).Projects.Select(p => p.Path));
     }
 
@@ -168,10 +217,18 @@ public sealed class DiscoveryTests
     public async Task A_product_may_lie_in_a_folder_that_is_called_as_those_of_tools_are()
     {
         using var repository = new Repository()
-            .With("A/A.csproj", Library).With("packages/shop/Shop.csproj", Library).With("packages/shop/Program.cs", "class P;").With("packages/shop/obj/Own.cs", "class O;")
-            .With("bin/Tool.csproj", Library).With("obj/x/X.csproj", Library).With("artifacts/Z.csproj", Library);
+            .With("A/A.csproj", Library)
+            .With("packages/shop/Shop.csproj", Library)
+            .With("packages/shop/Program.cs", "class P;")
+            .With("packages/shop/obj/Own.cs", "class O;")
+            .With("bin/Tool.csproj", Library)
+            .With("obj/x/X.csproj", Library)
+            .With("artifacts/Z.csproj", Library);
         var model = await repository.ReadAsync();
-        Assert.Equal(["A/A.csproj", "artifacts/Z.csproj", "bin/Tool.csproj", "obj/x/X.csproj", "packages/shop/Shop.csproj"], model.Projects.Select(p => p.Path));
+        Assert.Equal(
+            ["A/A.csproj", "artifacts/Z.csproj", "bin/Tool.csproj", "obj/x/X.csproj", "packages/shop/Shop.csproj"],
+            model.Projects.Select(p => p.Path)
+        );
         Assert.Equal(1, model.Projects[^1].Load.Files);
     }
 
@@ -210,12 +267,22 @@ public sealed class DiscoveryTests
     {
         using var repository = new Repository()
             .With("Shop.slnx", """<Solution><Project Path="../outside/O.csproj" /><Project Path="A/A.csproj" /></Solution>""")
-            .With("A/A.csproj", """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="..\..\outside\O.csproj" /><Compile Include="../../outside/O.cs" /></ItemGroup></Project>""")
-            .WithOutside("O.csproj", Library).WithOutside("O.cs", "class O;");
+            .With(
+                "A/A.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="..\..\outside\O.csproj" /><Compile Include="../../outside/O.cs" /></ItemGroup></Project>"""
+            )
+            .WithOutside("O.csproj", Library)
+            .WithOutside("O.cs", "class O;");
         var model = await repository.ReadAsync();
         Assert.Equal(["A/A.csproj"], model.Projects.Select(p => p.Path));
         Assert.Equal(0, model.Projects[0].Load.Files);
-        Assert.Equal(3, model.Gaps.Count(g => g.Reason.Contains("outside the scanned root", StringComparison.Ordinal) || g.Reason.Contains("leaves the scanned root", StringComparison.Ordinal)));
+        Assert.Equal(
+            3,
+            model.Gaps.Count(g =>
+                g.Reason.Contains("outside the scanned root", StringComparison.Ordinal)
+                || g.Reason.Contains("leaves the scanned root", StringComparison.Ordinal)
+            )
+        );
     }
 
     [Fact]
@@ -230,7 +297,10 @@ public sealed class DiscoveryTests
     [Fact]
     public async Task Links_that_leave_the_root_are_not_followed()
     {
-        using var repository = new Repository().With("A/A.csproj", Library).WithOutside("Secret.cs", "class Secret;").WithOutside("B/B.csproj", Library);
+        using var repository = new Repository()
+            .With("A/A.csproj", Library)
+            .WithOutside("Secret.cs", "class Secret;")
+            .WithOutside("B/B.csproj", Library);
         Directory.CreateSymbolicLink(repository["linked"], Path.Combine(repository.Outside, "B"));
         File.CreateSymbolicLink(repository["A/Secret.cs"], Path.Combine(repository.Outside, "Secret.cs"));
         var model = await repository.ReadAsync();
@@ -250,5 +320,10 @@ public sealed class DiscoveryTests
     [Fact]
     public async Task A_missing_root_is_said_so() =>
         await Assert.ThrowsAsync<DirectoryNotFoundException>(() =>
-            new CodeReader().ReadAsync(new CodeReaderOptions { RootPath = Path.Combine(Path.GetTempPath(), "no-such-folder-of-spof") }, null, CancellationToken.None));
+            new CodeReader().ReadAsync(
+                new CodeReaderOptions { RootPath = Path.Combine(Path.GetTempPath(), "no-such-folder-of-spof") },
+                null,
+                CancellationToken.None
+            )
+        );
 }

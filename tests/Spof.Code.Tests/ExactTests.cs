@@ -22,13 +22,14 @@ public sealed class ExactTests
 
     private const string Program = "System.Console.WriteLine(new Payments().GetAsync());";
 
-    private static string Project(string body, string frameworks = "<TargetFramework>net10.0</TargetFramework>") => $"""
-        <Project Sdk="Microsoft.NET.Sdk">
-          <PropertyGroup><OutputType>Exe</OutputType>{frameworks}<EnableDefaultCompileItems>false</EnableDefaultCompileItems></PropertyGroup>
-          <ItemGroup><Compile Include="Program.cs" /></ItemGroup>
-          {body}
-        </Project>
-        """;
+    private static string Project(string body, string frameworks = "<TargetFramework>net10.0</TargetFramework>") =>
+        $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup><OutputType>Exe</OutputType>{frameworks}<EnableDefaultCompileItems>false</EnableDefaultCompileItems></PropertyGroup>
+              <ItemGroup><Compile Include="Program.cs" /></ItemGroup>
+              {body}
+            </Project>
+            """;
 
     private static Repository OneProject(string project) =>
         new Repository().With("App/App.csproj", project).With("App/Program.cs", Program).With("App/extra/Payments.cs", Client);
@@ -39,9 +40,13 @@ public sealed class ExactTests
     [Fact]
     public async Task Sources_that_a_target_adds_are_seen_by_the_SDK_alone()
     {
-        using var repository = OneProject(Project("""
-            <Target Name="AddSources" BeforeTargets="CoreCompile"><ItemGroup><Compile Include="extra/*.cs" /></ItemGroup></Target>
-            """));
+        using var repository = OneProject(
+            Project(
+                """
+                <Target Name="AddSources" BeforeTargets="CoreCompile"><ItemGroup><Compile Include="extra/*.cs" /></ItemGroup></Target>
+                """
+            )
+        );
 
         var source = await repository.ReadAsync();
         var exact = await repository.ReadAsync(isExact: true);
@@ -57,9 +62,12 @@ public sealed class ExactTests
     [Fact]
     public async Task Projects_for_several_frameworks_are_read_for_the_most_capable_one()
     {
-        using var repository = OneProject(Project(
-            """<ItemGroup Condition="$([MSBuild]::GetTargetFrameworkVersion('$(TargetFramework)')) == '10.0'"><Compile Include="extra/*.cs" /></ItemGroup>""",
-            "<TargetFrameworks>netstandard2.0;net10.0</TargetFrameworks>"));
+        using var repository = OneProject(
+            Project(
+                """<ItemGroup Condition="$([MSBuild]::GetTargetFrameworkVersion('$(TargetFramework)')) == '10.0'"><Compile Include="extra/*.cs" /></ItemGroup>""",
+                "<TargetFrameworks>netstandard2.0;net10.0</TargetFrameworks>"
+            )
+        );
 
         var exact = await repository.ReadAsync(isExact: true);
 
@@ -71,11 +79,14 @@ public sealed class ExactTests
     public async Task A_project_that_the_SDK_cannot_evaluate_is_named_and_read_from_source_and_the_others_go_on()
     {
         using var repository = OneProject(Project("""<ItemGroup><Compile Include="extra/*.cs" /></ItemGroup>"""))
-            .With("Broken/Broken.csproj", """
+            .With(
+                "Broken/Broken.csproj",
+                """
                 <Project Sdk="No.Such.Sdk/1.0">
                   <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
                 </Project>
-                """)
+                """
+            )
             .With("Broken/Payments.cs", Client);
 
         var exact = await repository.ReadAsync(isExact: true);
@@ -83,7 +94,9 @@ public sealed class ExactTests
         Assert.Equal([("App", "exact"), ("Broken", "source")], exact.Projects.Select(p => (p.AssemblyName, p.Load.Loader)));
         Assert.Null(exact.Projects[0].Load.LoaderReason);
         Assert.StartsWith("the SDK does not evaluate the project", exact.Projects[1].Load.LoaderReason, StringComparison.Ordinal);
-        var gap = Assert.Single(exact.Gaps, g => g.At.Path == "Broken/Broken.csproj" && g.Reason.StartsWith("--exact:", StringComparison.Ordinal));
+        var gap = Assert.Single(exact.Gaps, g =>
+            g.At.Path == "Broken/Broken.csproj" && g.Reason.StartsWith("--exact:", StringComparison.Ordinal)
+        );
         Assert.True(gap.IsError);
         Assert.Contains("read from source", gap.Reason, StringComparison.Ordinal);
         Assert.All(exact.Projects, p => Assert.NotEmpty(p.Dependencies));
@@ -92,13 +105,18 @@ public sealed class ExactTests
     [Fact]
     public async Task A_referenced_project_takes_part_as_source_although_it_was_never_built()
     {
-        using var repository = OneProject(Project("""<ItemGroup><ProjectReference Include="../Library/Library.csproj" /></ItemGroup>"""))
+        using var repository = OneProject(
+                Project("""<ItemGroup><ProjectReference Include="../Library/Library.csproj" /></ItemGroup>""")
+            )
             .With("App/Program.cs", "System.Console.WriteLine(new Payments().GetAsync());")
-            .With("Library/Library.csproj", """
+            .With(
+                "Library/Library.csproj",
+                """
                 <Project Sdk="Microsoft.NET.Sdk">
                   <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
                 </Project>
-                """)
+                """
+            )
             .With("Library/Payments.cs", Client);
 
         var exact = await repository.ReadAsync(isExact: true);
@@ -111,10 +129,14 @@ public sealed class ExactTests
     [Fact]
     public async Task Nothing_in_the_repository_is_written_and_reading_from_source_runs_no_target()
     {
-        using var repository = OneProject(Project("""
-            <ItemGroup><Compile Include="extra/*.cs" /></ItemGroup>
-            <Target Name="Mark" BeforeTargets="CoreCompile"><WriteLinesToFile File="$(MSBuildProjectDirectory)/../../ran.txt" Lines="ran" /></Target>
-            """));
+        using var repository = OneProject(
+            Project(
+                """
+                <ItemGroup><Compile Include="extra/*.cs" /></ItemGroup>
+                <Target Name="Mark" BeforeTargets="CoreCompile"><WriteLinesToFile File="$(MSBuildProjectDirectory)/../../ran.txt" Lines="ran" /></Target>
+                """
+            )
+        );
         var before = Snapshot(repository.Root);
         var mark = Path.Combine(repository.Root, "..", "ran.txt");
 
@@ -143,11 +165,20 @@ public sealed class ExactTests
     [Fact]
     public async Task A_log_of_a_build_tells_what_was_compiled()
     {
-        using var repository = OneProject(Project("""
-            <Target Name="AddSources" BeforeTargets="CoreCompile"><ItemGroup><Compile Include="extra/*.cs" /></ItemGroup></Target>
-            """));
+        using var repository = OneProject(
+            Project(
+                """
+                <Target Name="AddSources" BeforeTargets="CoreCompile"><ItemGroup><Compile Include="extra/*.cs" /></ItemGroup></Target>
+                """
+            )
+        );
         var log = Path.Combine(repository.Root, "..", "build.binlog");
-        using (var build = Process.Start(SdkLocation.DotnetHost(), ["build", repository["App/App.csproj"], $"-bl:{log}", "-v:q", "-nodeReuse:false", "-p:UseSharedCompilation=false"]))
+        using (
+            var build = Process.Start(
+                SdkLocation.DotnetHost(),
+                ["build", repository["App/App.csproj"], $"-bl:{log}", "-v:q", "-nodeReuse:false", "-p:UseSharedCompilation=false"]
+            )
+        )
         {
             await build.WaitForExitAsync(TestContext.Current.CancellationToken);
             Assert.Equal(0, build.ExitCode);
@@ -167,14 +198,18 @@ public sealed class ExactTests
     {
         using var repository = OneProject(Project("")).With("build.binlog", content);
 
-        var error = await Assert.ThrowsAsync<InvalidDataException>(() => repository.ReadAsync(binaryLog: repository["build.binlog"]));
+        var error = await Assert.ThrowsAsync<InvalidDataException>(() =>
+            repository.ReadAsync(binaryLog: repository["build.binlog"])
+        );
 
         Assert.Equal(message, error.Message);
     }
 
     private static string[] Snapshot(string folder) =>
-    [
-        .. Directory.EnumerateFileSystemEntries(folder, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
-            .Select(p => $"{p} {File.GetLastWriteTimeUtc(p):O}"),
-    ];
+        [
+            .. Directory
+                .EnumerateFileSystemEntries(folder, "*", SearchOption.AllDirectories)
+                .Order(StringComparer.Ordinal)
+                .Select(p => $"{p} {File.GetLastWriteTimeUtc(p):O}"),
+        ];
 }

@@ -43,7 +43,10 @@ public sealed class FragileShopTests
         using var repository = Copy();
         var model = await repository.ReadAsync();
         Assert.Equal(["Catalogue", "Inventory", "Notifier", "Orders", "Storefront"], model.Projects.Select(p => p.AssemblyName));
-        Assert.Equal([ProjectKind.Web, ProjectKind.Web, ProjectKind.Worker, ProjectKind.Web, ProjectKind.Web], model.Projects.Select(p => p.Kind));
+        Assert.Equal(
+            [ProjectKind.Web, ProjectKind.Web, ProjectKind.Worker, ProjectKind.Web, ProjectKind.Web],
+            model.Projects.Select(p => p.Kind)
+        );
         Assert.All(model.Projects, p => Assert.Empty(p.Load.PackagesMissing));
         Assert.All(model.Projects, p => Assert.Equal(p.Load.Candidates, p.Load.Bound));
         Assert.Empty(model.Gaps);
@@ -66,16 +69,26 @@ public sealed class FragileShopTests
     {
         using var repository = Copy();
         var model = await repository.ReadAsync();
-        var clients = model.Projects.SelectMany(p => p.Dependencies).Where(d => d.Technology == Technology.Http).ToDictionary(d => d.Id);
+        var clients = model
+            .Projects.SelectMany(p => p.Dependencies)
+            .Where(d => d.Technology == Technology.Http)
+            .ToDictionary(d => d.Id);
         Assert.Equal(
-            ["code:Orders/InventoryClient", "code:Orders/StripePayments", "code:Storefront/CatalogueClient", "code:Storefront/OrdersClient"],
-            clients.Keys.Order(StringComparer.Ordinal));
+            [
+                "code:Orders/InventoryClient",
+                "code:Orders/StripePayments",
+                "code:Storefront/CatalogueClient",
+                "code:Storefront/OrdersClient",
+            ],
+            clients.Keys.Order(StringComparer.Ordinal)
+        );
         Assert.Equal("api.stripe.com", Assert.Single(clients["code:Orders/StripePayments"].Address.Endpoints).Host);
         Assert.Equal("Services:Inventory", clients["code:Orders/InventoryClient"].Address.Key);
         Assert.Equal("Orders:BaseUrl", clients["code:Storefront/OrdersClient"].Address.Key);
         Assert.Equal(
             [Strength.Hard, Strength.Hard, Strength.Soft, Strength.Soft],
-            clients.OrderBy(c => c.Key, StringComparer.Ordinal).Select(c => c.Value.Strength));
+            clients.OrderBy(c => c.Key, StringComparer.Ordinal).Select(c => c.Value.Strength)
+        );
         Assert.Equal("src/Orders/Program.cs", clients["code:Orders/StripePayments"].Evidence[0].At.Path);
     }
 
@@ -101,6 +114,9 @@ public sealed class FragileShopTests
         Assert.NotEmpty(without.Projects.SelectMany(p => p.Dependencies));
         Assert.Equal(Text(with), Text(without));
 
-        static string Text(CodeModel model) => Encoding.UTF8.GetString(CodeModelJson.ToBytes(model with { Projects = [.. model.Projects.Select(p => p with { Load = new() })] }));
+        static string Text(CodeModel model) =>
+            Encoding.UTF8.GetString(
+                CodeModelJson.ToBytes(model with { Projects = [.. model.Projects.Select(p => p with { Load = new() })] })
+            );
     }
 }

@@ -16,26 +16,37 @@ public sealed class GatewayEndpointTests
         </Project>
         """;
 
-    private const string Quote = "app.MapGet(\"/quote\", (NpgsqlDataSource db) => db.CreateCommand(\"select 1\").ExecuteScalarAsync());";
+    private const string Quote =
+        "app.MapGet(\"/quote\", (NpgsqlDataSource db) => db.CreateCommand(\"select 1\").ExecuteScalarAsync());";
 
-    private const string Controller = "public class QuoteController(NpgsqlDataSource db) : Microsoft.AspNetCore.Mvc.ControllerBase { public object Get() => db.CreateCommand(\"select 1\"); }";
+    private const string Controller =
+        "public class QuoteController(NpgsqlDataSource db) : Microsoft.AspNetCore.Mvc.ControllerBase { public object Get() => db.CreateCommand(\"select 1\"); }";
 
     private static async Task<CodeProject> Read(string endpoints, string more = "", string forwarding = "app.MapReverseProxy();")
     {
-        using var repository = new Repository().With("Gw.csproj", Project).With("More.cs", more).With("Program.cs", $"""
-            var builder = WebApplication.CreateBuilder(args);
-            builder.Services.AddNpgsqlDataSource("Host=pg");
-            var app = builder.Build();
-            {endpoints}
-            {forwarding}
-            app.Run();
-            """);
+        using var repository = new Repository()
+            .With("Gw.csproj", Project)
+            .With("More.cs", more)
+            .With(
+                "Program.cs",
+                $"""
+                var builder = WebApplication.CreateBuilder(args);
+                builder.Services.AddNpgsqlDataSource("Host=pg");
+                var app = builder.Build();
+                {endpoints}
+                {forwarding}
+                app.Run();
+                """
+            );
         return (await repository.ReadAsync()).Projects[0];
     }
 
     [Theory]
     [InlineData(Quote, "")]
-    [InlineData("app.MapGroup(\"/v1\").MapPost(\"/quote\", async (HttpContext context, NpgsqlDataSource db) => { await db.CreateCommand(\"select 1\").ExecuteScalarAsync(); });", "")]
+    [InlineData(
+        "app.MapGroup(\"/v1\").MapPost(\"/quote\", async (HttpContext context, NpgsqlDataSource db) => { await db.CreateCommand(\"select 1\").ExecuteScalarAsync(); });",
+        ""
+    )]
     [InlineData("app.MapControllers();", Controller)]
     public async Task What_only_its_endpoints_use_is_theirs(string endpoints, string more)
     {
@@ -46,9 +57,15 @@ public sealed class GatewayEndpointTests
     }
 
     [Theory]
-    [InlineData("app.Use(async (HttpContext c, RequestDelegate next) => { c.RequestServices.GetRequiredService<NpgsqlDataSource>().CreateCommand(\"\"); await next(c); });", "")]
+    [InlineData(
+        "app.Use(async (HttpContext c, RequestDelegate next) => { c.RequestServices.GetRequiredService<NpgsqlDataSource>().CreateCommand(\"\"); await next(c); });",
+        ""
+    )]
     [InlineData("", "public class Quotes(NpgsqlDataSource db) { public object Get() => db.CreateCommand(\"select 1\"); }")]
-    [InlineData("app.MapReverseProxy(p => p.Use((c, next) => { c.RequestServices.GetRequiredService<NpgsqlDataSource>(); return next(c); }));", "")]
+    [InlineData(
+        "app.MapReverseProxy(p => p.Use((c, next) => { c.RequestServices.GetRequiredService<NpgsqlDataSource>(); return next(c); }));",
+        ""
+    )]
     public async Task What_other_code_uses_too_may_be_needed_to_forward(string middleware, string more) =>
         Assert.False(Assert.Single((await Read(Quote + middleware, more)).Dependencies).IsOfOwnEndpoints);
 
@@ -57,6 +74,8 @@ public sealed class GatewayEndpointTests
     [InlineData("app.MapGet(\"/healthz\", () => \"ok\");", "app.MapReverseProxy();")]
     [InlineData("if (app.Environment.IsDevelopment()) { app.MapGet(\"/debug\", () => \"ok\"); }", "app.MapReverseProxy();")]
     [InlineData(Quote, "")]
-    public async Task Probes_development_and_programs_that_forward_nothing_have_no_endpoint_beside_routes(string endpoints, string forwarding) =>
-        Assert.Null((await Read(endpoints, "", forwarding)).OwnEndpoint);
+    public async Task Probes_development_and_programs_that_forward_nothing_have_no_endpoint_beside_routes(
+        string endpoints,
+        string forwarding
+    ) => Assert.Null((await Read(endpoints, "", forwarding)).OwnEndpoint);
 }

@@ -14,13 +14,20 @@ public sealed class OwnAnalyzersTests
         var root = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "..", "..", "..", "..", ".."));
         ProjectToEvaluate[] projects =
         [
-            .. Directory.GetFiles(Path.Combine(root, "src"), "*.csproj", SearchOption.AllDirectories)
-                .Where(p => !Exempt.Contains(Path.GetFileNameWithoutExtension(p))).Select(p => new ProjectToEvaluate(p, TargetFramework: null)),
+            .. Directory
+                .GetFiles(Path.Combine(root, "src"), "*.csproj", SearchOption.AllDirectories)
+                .Where(p => !Exempt.Contains(Path.GetFileNameWithoutExtension(p)))
+                .Select(p => new ProjectToEvaluate(p, TargetFramework: null)),
         ];
-        var invocations = (await DesignTimeBuild.RunAsync(projects, root, r => r.Invocations, TestContext.Current.CancellationToken)).Values.ToArray();
+        var invocations = (
+            await DesignTimeBuild.RunAsync(projects, root, r => r.Invocations, TestContext.Current.CancellationToken)
+        ).Values.ToArray();
 
         Assert.True(projects.Length >= 8);
-        Assert.Equal(projects.Select(p => p.Path).Order(StringComparer.Ordinal), invocations.Select(i => i.Project).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            projects.Select(p => p.Path).Order(StringComparer.Ordinal),
+            invocations.Select(i => i.Project).Order(StringComparer.Ordinal)
+        );
         Assert.All(invocations, i =>
         {
             Assert.Single(i.Arguments, a => Names(a, "/analyzer:", "SpofAnalyzers.dll"));

@@ -23,10 +23,16 @@ public sealed class ProgressTests
     [Fact]
     public async Task Each_project_is_told_once_also_one_without_facts()
     {
-        using var repository = new Repository().With("A/A.csproj", """<Project Sdk="Microsoft.NET.Sdk" />""").With("B/B.csproj", """<Project Sdk="MSTest.Sdk/3.8.0" />""");
+        using var repository = new Repository()
+            .With("A/A.csproj", """<Project Sdk="Microsoft.NET.Sdk" />""")
+            .With("B/B.csproj", """<Project Sdk="MSTest.Sdk/3.8.0" />""");
         var steps = new Steps();
 
-        await new CodeReader().ReadAsync(new CodeReaderOptions { RootPath = repository.Root, PackageFolders = [repository.Packages] }, steps, TestContext.Current.CancellationToken);
+        await new CodeReader().ReadAsync(
+            new CodeReaderOptions { RootPath = repository.Root, PackageFolders = [repository.Packages] },
+            steps,
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal(["A/A.csproj", "B/B.csproj"], steps.Select(s => s.Project).Order(StringComparer.Ordinal));
         Assert.Equal([(1, 2), (2, 2)], steps.Select(s => (s.Done, s.Total)));

@@ -48,7 +48,10 @@ public sealed class RazorTests
         var model = await repository.ReadAsync();
 
         var stripe = Assert.Single(model.Projects[0].Dependencies, d => d.Address.Endpoints.Any(e => e.Host == "api.stripe.com"));
-        Assert.Contains(stripe.Evidence, e => e.At.ToString() == "Pages/List.razor:12" && e.Text.StartsWith("title += await Http.GetStringAsync(", StringComparison.Ordinal));
+        Assert.Contains(stripe.Evidence, e =>
+            e.At.ToString() == "Pages/List.razor:12"
+            && e.Text.StartsWith("title += await Http.GetStringAsync(", StringComparison.Ordinal)
+        );
         Assert.Empty(model.Gaps);
         Assert.Empty(repository.Compile("Shop.csproj").Errors());
         Assert.Equal("System.Net.Http.HttpClient.GetStringAsync", repository.Compile("Shop.csproj").Bound("GetStringAsync"));
@@ -68,10 +71,14 @@ public sealed class RazorTests
 
     [Theory]
     [InlineData("RenderFragment Row => @<p>one</p>;")]
-    [InlineData("RenderFragment<string> Row = item =>\n    @<li class=\"@(item.Length > 3 ? \"a\" : \"b\")\">\n        <br><input value=\"@item\" /> <b>@item</b>\n    </li>;")]
+    [InlineData(
+        "RenderFragment<string> Row = item =>\n    @<li class=\"@(item.Length > 3 ? \"a\" : \"b\")\">\n        <br><input value=\"@item\" /> <b>@item</b>\n    </li>;"
+    )]
     public async Task Members_beside_a_template_are_read(string template)
     {
-        using var repository = Shop().With("Pages/List.razor", Page.Replace("@code {", "@code {\n" + template + "\n", StringComparison.Ordinal)).With("Pages/_Imports.razor", "@using Shop\n");
+        using var repository = Shop()
+            .With("Pages/List.razor", Page.Replace("@code {", "@code {\n" + template + "\n", StringComparison.Ordinal))
+            .With("Pages/_Imports.razor", "@using Shop\n");
         var model = await repository.ReadAsync();
         Assert.Contains(model.Projects[0].Dependencies, d => d.Address.Endpoints.Any(e => e.Host == "api.stripe.com"));
         Assert.Empty(model.Gaps);
@@ -87,15 +94,31 @@ public sealed class RazorTests
     [InlineData("@inject")]
     public async Task Statements_in_markup_are_listed_as_not_read(string text)
     {
-        using var repository = Shop().With("Pages/A.razor", text).With("Pages/B.razor", text).With("Pages/C.razor", "<p>@Name</p>");
+        using var repository = Shop()
+            .With("Pages/A.razor", text)
+            .With("Pages/B.razor", text)
+            .With("Pages/C.razor", "<p>@Name</p>");
         var gap = Assert.Single((await repository.ReadAsync()).Gaps);
-        Assert.Equal(("Shop.csproj:1", GapKind.Unread, "2 Razor files are not read wholly (Pages/A.razor, Pages/B.razor): statements in the markup, and blocks of code mixed with markup."), (gap.At.ToString(), gap.Kind, gap.Reason));
+        Assert.Equal(
+            (
+                "Shop.csproj:1",
+                GapKind.Unread,
+                "2 Razor files are not read wholly (Pages/A.razor, Pages/B.razor): statements in the markup, and blocks of code mixed with markup."
+            ),
+            (gap.At.ToString(), gap.Kind, gap.Reason)
+        );
     }
 
     [Theory]
     [InlineData("namespace Shop.Pages; public partial class Prices { public void Go() => Load(); }", "@code { void Load() { } }")]
-    [InlineData("namespace Acme; public partial class Prices<T> { public void Go() => Load(); }", "@namespace Acme\n@typeparam T\n@functions\n{ void Load() { } }")]
-    [InlineData("namespace Acme; public class Base { protected void Load() { } }", "@inherits Acme.Base\n@code { void Go() => Load(); }")]
+    [InlineData(
+        "namespace Acme; public partial class Prices<T> { public void Go() => Load(); }",
+        "@namespace Acme\n@typeparam T\n@functions\n{ void Load() { } }"
+    )]
+    [InlineData(
+        "namespace Acme; public class Base { protected void Load() { } }",
+        "@inherits Acme.Base\n@code { void Go() => Load(); }"
+    )]
     public void A_component_is_one_type_with_its_code_behind_and_base(string code, string text)
     {
         using var repository = Shop().With("Pages/Prices.razor.cs", code).With("Pages/Prices.razor", text);
@@ -105,8 +128,12 @@ public sealed class RazorTests
     [Fact]
     public void What_a_build_made_of_a_component_does_not_stand_beside_it()
     {
-        using var repository = Shop().With("Pages/Prices.razor", "@code { void Load() { } void Go() => Load(); }")
-            .With("obj/Release/net10.0/generated/Razor/Pages_Prices_razor.g.cs", "namespace Shop.Pages { public partial class Prices { void Load() { } void Go() => Load(); } }");
+        using var repository = Shop()
+            .With("Pages/Prices.razor", "@code { void Load() { } void Go() => Load(); }")
+            .With(
+                "obj/Release/net10.0/generated/Razor/Pages_Prices_razor.g.cs",
+                "namespace Shop.Pages { public partial class Prices { void Load() { } void Go() => Load(); } }"
+            );
         Assert.Empty(repository.Compile("Shop.csproj").Errors());
     }
 
@@ -126,9 +153,15 @@ public sealed class RazorTests
     public async Task A_file_made_to_take_long_is_read_as_far_as_it_goes()
     {
         var spaces = new string(' ', 2_000_000);
-        using var repository = Shop().With("Pages/Wide.razor", "@inject Shop" + spaces + "!\n@using A" + spaces + "!\n@inherits B" + spaces + "!\n@*" + spaces)
+        using var repository = Shop()
+            .With(
+                "Pages/Wide.razor",
+                "@inject Shop" + spaces + "!\n@using A" + spaces + "!\n@inherits B" + spaces + "!\n@*" + spaces
+            )
             .With("Pages/Many.razor", string.Concat(Enumerable.Repeat("@code {}\n", 200_000)));
 
-        Assert.Contains((await repository.ReadAsync()).Gaps, g => g.Reason.StartsWith("2 Razor files are not read wholly", StringComparison.Ordinal));
+        Assert.Contains((await repository.ReadAsync()).Gaps, g =>
+            g.Reason.StartsWith("2 Razor files are not read wholly", StringComparison.Ordinal)
+        );
     }
 }

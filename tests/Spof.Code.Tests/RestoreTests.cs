@@ -8,32 +8,54 @@ namespace Spof.Code.Tests;
 /// <summary>Restoring on request: from a feed that is a folder, so that no network is needed.</summary>
 public sealed class RestoreTests
 {
-    private static string Project(string version) => $"""
-        <Project Sdk="Microsoft.NET.Sdk">
-          <PropertyGroup><TargetFramework>net10.0</TargetFramework><RestorePackagesPath>$(MSBuildThisFileDirectory)../../packages</RestorePackagesPath></PropertyGroup>
-          <ItemGroup><PackageReference Include="Acme.Client" Version="{version}" /></ItemGroup>
-        </Project>
-        """;
+    private static string Project(string version) =>
+        $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup><TargetFramework>net10.0</TargetFramework><RestorePackagesPath>$(MSBuildThisFileDirectory)../../packages</RestorePackagesPath></PropertyGroup>
+              <ItemGroup><PackageReference Include="Acme.Client" Version="{version}" /></ItemGroup>
+            </Project>
+            """;
 
     /// <summary>Two projects, and a feed with version 1.0.0 of the package that both ask for.</summary>
     private static Repository Shop(string secondVersion = "1.0.0")
     {
         var repository = new Repository()
-            .With("One/One.csproj", Project("1.0.0")).With("One/A.cs", "class A { void M() => Acme.Client.Call(); }")
-            .With("Two/Two.csproj", Project(secondVersion)).With("Two/A.cs", "class A { void M() => Acme.Client.Call(); }")
-            .With("nuget.config", """<configuration><packageSources><clear /><add key="local" value="../outside/feed" /></packageSources></configuration>""")
-            .WithPackage("Acme.Client", "1.0.0", "namespace Acme { public static class Client { public static void Call() { } } }");
+            .With("One/One.csproj", Project("1.0.0"))
+            .With("One/A.cs", "class A { void M() => Acme.Client.Call(); }")
+            .With("Two/Two.csproj", Project(secondVersion))
+            .With("Two/A.cs", "class A { void M() => Acme.Client.Call(); }")
+            .With(
+                "nuget.config",
+                """<configuration><packageSources><clear /><add key="local" value="../outside/feed" /></packageSources></configuration>"""
+            )
+            .WithPackage(
+                "Acme.Client",
+                "1.0.0",
+                "namespace Acme { public static class Client { public static void Call() { } } }"
+            );
 
         // The harness makes a restored package; as a feed has it, it is the same in a file.
         var nuspec = Path.Combine(repository.Packages, "acme.client", "1.0.0", "acme.client.nuspec");
-        File.WriteAllText(nuspec, File.ReadAllText(nuspec).Replace("<dependencies>", "<authors>a</authors><description>d</description><dependencies>", StringComparison.Ordinal));
+        File.WriteAllText(
+            nuspec,
+            File.ReadAllText(nuspec)
+                .Replace(
+                    "<dependencies>",
+                    "<authors>a</authors><description>d</description><dependencies>",
+                    StringComparison.Ordinal
+                )
+        );
         Directory.CreateDirectory(Path.Combine(repository.Outside, "feed"));
-        ZipFile.CreateFromDirectory(Path.Combine(repository.Packages, "acme.client", "1.0.0"), Path.Combine(repository.Outside, "feed", "acme.client.1.0.0.nupkg"));
+        ZipFile.CreateFromDirectory(
+            Path.Combine(repository.Packages, "acme.client", "1.0.0"),
+            Path.Combine(repository.Outside, "feed", "acme.client.1.0.0.nupkg")
+        );
         Directory.Delete(Path.Combine(repository.Packages, "acme.client"), recursive: true);
         return repository;
     }
 
-    private static (string, int)[] Packages(CodeModel model) => [.. model.Projects.Select(p => (p.AssemblyName, p.Load.PackagesResolved))];
+    private static (string, int)[] Packages(CodeModel model) =>
+        [.. model.Projects.Select(p => (p.AssemblyName, p.Load.PackagesResolved))];
 
     [Fact]
     public async Task Nothing_is_restored_unless_asked_for()
@@ -62,16 +84,21 @@ public sealed class RestoreTests
                 "Three/Three.csproj:1 --restore: packages of the project are not restored (NU1503); those that are here are used.",
                 "Two/Two.csproj:1 --restore: packages of the project are not restored (NU1102); those that are here are used.",
             ],
-            model.Gaps.Where(g => g.IsError).Select(g => $"{g.At} {g.Reason}"));
+            model.Gaps.Where(g => g.IsError).Select(g => $"{g.At} {g.Reason}")
+        );
     }
 
     [Fact]
     public async Task A_feed_that_does_not_answer_costs_no_scan_and_its_password_is_not_told()
     {
-        using var repository = Shop().With("nuget.config", """
-            <configuration><packageSources><clear /><add key="local" value="http://user:hunter2hunter2@localhost:9/index.json" allowInsecureConnections="true" /></packageSources>
-            <config><add key="http_retries" value="0" /></config></configuration>
-            """);
+        using var repository = Shop()
+            .With(
+                "nuget.config",
+                """
+                <configuration><packageSources><clear /><add key="local" value="http://user:hunter2hunter2@localhost:9/index.json" allowInsecureConnections="true" /></packageSources>
+                <config><add key="http_retries" value="0" /></config></configuration>
+                """
+            );
 
         var model = await repository.ReadAsync(restores: true);
 
@@ -87,7 +114,10 @@ public sealed class RestoreTests
 
         var gap = Assert.Single((await repository.ReadAsync(restores: true)).Gaps, g => g.IsError);
 
-        Assert.Equal("global.json:1 --restore: the .NET SDK that is asked for is not installed; nothing is restored.", $"{gap.At} {gap.Reason}");
+        Assert.Equal(
+            "global.json:1 --restore: the .NET SDK that is asked for is not installed; nothing is restored.",
+            $"{gap.At} {gap.Reason}"
+        );
     }
 
     [Fact]
@@ -97,7 +127,9 @@ public sealed class RestoreTests
         using var cancelled = new CancellationTokenSource();
         await cancelled.CancelAsync();
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => repository.ReadAsync(restores: true, cancellationToken: cancelled.Token));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            repository.ReadAsync(restores: true, cancellationToken: cancelled.Token)
+        );
 
         Assert.False(Directory.Exists(repository["One/obj"]));
     }

@@ -5,7 +5,8 @@ namespace Spof.Code.Tests;
 /// <summary>What a scanned folder sees of the repository around it.</summary>
 public sealed class RootTests
 {
-    private const string Plain = """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""";
+    private const string Plain =
+        """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""";
 
     private const string Props = """
         <Project>
@@ -14,9 +15,12 @@ public sealed class RootTests
         </Project>
         """;
 
-    private static Repository Repository() => new Repository()
-        .With("Directory.Build.props", Props).With("shared/Shared.cs", "class Shared;")
-        .With("src/A/A.csproj", Plain).With("src/B/B.csproj", Plain);
+    private static Repository Repository() =>
+        new Repository()
+            .With("Directory.Build.props", Props)
+            .With("shared/Shared.cs", "class Shared;")
+            .With("src/A/A.csproj", Plain)
+            .With("src/B/B.csproj", Plain);
 
     [Fact]
     public async Task Build_files_above_the_scanned_folder_count_up_to_the_root()
@@ -39,7 +43,15 @@ public sealed class RootTests
     {
         using var repository = Repository();
         var model = await new CodeReader().ReadAsync(
-            new CodeReaderOptions { RootPath = repository["src"], FolderPath = repository["src/A"], PackageFolders = [] }, null, CancellationToken.None);
+            new CodeReaderOptions
+            {
+                RootPath = repository["src"],
+                FolderPath = repository["src/A"],
+                PackageFolders = [],
+            },
+            null,
+            CancellationToken.None
+        );
         Assert.Equal("A", Assert.Single(model.Projects).AssemblyName);
     }
 
@@ -47,7 +59,10 @@ public sealed class RootTests
     public async Task A_referenced_project_beside_the_scanned_folder_is_read()
     {
         using var repository = Repository()
-            .With("src/A/A.csproj", """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="../B/B.csproj" /></ItemGroup></Project>""");
+            .With(
+                "src/A/A.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><ProjectReference Include="../B/B.csproj" /></ItemGroup></Project>"""
+            );
         var model = await repository.ReadAsync(folder: "src/A");
         Assert.Equal(["../B/B.csproj", "A.csproj"], model.Projects.Select(p => p.Path));
         Assert.Equal(["../B/B.csproj"], model.Projects[1].References);
@@ -68,6 +83,9 @@ public sealed class RootTests
     public async Task Exclusions_start_at_the_scanned_folder(string pattern)
     {
         using var repository = Repository();
-        Assert.Equal(["Acme.B"], (await repository.ReadAsync(folder: "src", exclude: [pattern])).Projects.Select(p => p.AssemblyName));
+        Assert.Equal(
+            ["Acme.B"],
+            (await repository.ReadAsync(folder: "src", exclude: [pattern])).Projects.Select(p => p.AssemblyName)
+        );
     }
 }

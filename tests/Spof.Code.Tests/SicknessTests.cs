@@ -26,16 +26,31 @@ public sealed class SicknessTests
 
     private static string Client(string host) => Payments.Replace("HOST", host, StringComparison.Ordinal);
 
-    private static string Project(string body = "", string sdk = "Microsoft.NET.Sdk", string frameworks = "<TargetFramework>net10.0</TargetFramework>") =>
-        $"<Project Sdk=\"{sdk}\">\n<PropertyGroup>{frameworks}<OutputType>Exe</OutputType></PropertyGroup>\n{body}\n</Project>";
+    private static string Project(
+        string body = "",
+        string sdk = "Microsoft.NET.Sdk",
+        string frameworks = "<TargetFramework>net10.0</TargetFramework>"
+    ) => $"<Project Sdk=\"{sdk}\">\n<PropertyGroup>{frameworks}<OutputType>Exe</OutputType></PropertyGroup>\n{body}\n</Project>";
 
     /// <summary>A healthy project, and one beside it for a test to make sick.</summary>
-    private static Repository Beside(string project, string folder = "Sick") => new Repository()
-        .With("Healthy/Healthy.csproj", Project()).With("Healthy/Program.cs", "System.Console.WriteLine(Payments.GetAsync());").With("Healthy/Payments.cs", Client(Healthy))
-        .With($"{folder}/Sick.csproj", project).With($"{folder}/Program.cs", "System.Console.WriteLine(Payments.GetAsync());").With($"{folder}/Payments.cs", Client(Sick));
+    private static Repository Beside(string project, string folder = "Sick") =>
+        new Repository()
+            .With("Healthy/Healthy.csproj", Project())
+            .With("Healthy/Program.cs", "System.Console.WriteLine(Payments.GetAsync());")
+            .With("Healthy/Payments.cs", Client(Healthy))
+            .With($"{folder}/Sick.csproj", project)
+            .With($"{folder}/Program.cs", "System.Console.WriteLine(Payments.GetAsync());")
+            .With($"{folder}/Payments.cs", Client(Sick));
 
     private static string[] HostsOf(CodeModel model, string project) =>
-        [.. model.Projects.Where(p => p.AssemblyName == project).SelectMany(p => p.Dependencies).SelectMany(d => d.Address.Endpoints).Select(e => e.Host).Distinct()];
+        [
+            .. model
+                .Projects.Where(p => p.AssemblyName == project)
+                .SelectMany(p => p.Dependencies)
+                .SelectMany(d => d.Address.Endpoints)
+                .Select(e => e.Host)
+                .Distinct(),
+        ];
 
     private static void HasFactsOf(CodeModel model, params string[] sick)
     {
@@ -52,12 +67,21 @@ public sealed class SicknessTests
     [InlineData(true)]
     public async Task A_package_that_was_never_restored_is_named(bool isExact)
     {
-        using var repository = Beside(Project("""<ItemGroup><PackageReference Include="Acme.Gone" Version="1.0.0" /></ItemGroup>"""));
+        using var repository = Beside(
+            Project("""<ItemGroup><PackageReference Include="Acme.Gone" Version="1.0.0" /></ItemGroup>""")
+        );
 
         var model = await repository.ReadAsync(isExact: isExact);
 
         HasFactsOf(model, Sick);
-        Assert.Equal(GapKind.Unread, GapAt(model, "Sick/Sick.csproj:1", "Packages not found, calls into them are told by their names at most: Acme.Gone.").Kind);
+        Assert.Equal(
+            GapKind.Unread,
+            GapAt(
+                model,
+                "Sick/Sick.csproj:1",
+                "Packages not found, calls into them are told by their names at most: Acme.Gone."
+            ).Kind
+        );
         Assert.Equal(["Acme.Gone"], model.Projects.Single(p => p.AssemblyName == "Sick").Load.PackagesMissing);
     }
 
@@ -72,7 +96,12 @@ public sealed class SicknessTests
 
         HasFactsOf(model, Sick);
         Assert.Equal(GapKind.Unread, GapAt(model, "Sick/Sick.csproj:1", "SDK 'Acme.Build.Sdk' is not one of .NET").Kind);
-        Assert.Equal(isExact, model.Gaps.Any(g => g.At.ToString() == "Sick/Sick.csproj:1" && g.Reason.StartsWith("--exact:", StringComparison.Ordinal) && g.IsError));
+        Assert.Equal(
+            isExact,
+            model.Gaps.Any(g =>
+                g.At.ToString() == "Sick/Sick.csproj:1" && g.Reason.StartsWith("--exact:", StringComparison.Ordinal) && g.IsError
+            )
+        );
     }
 
     [Theory]
@@ -91,7 +120,8 @@ public sealed class SicknessTests
     [Fact]
     public async Task A_global_json_that_asks_for_a_newer_SDK_does_not_stop_the_reading_from_source()
     {
-        using var repository = Beside(Project()).With("global.json", """{ "sdk": { "version": "99.0.100", "rollForward": "disable" } }""");
+        using var repository = Beside(Project())
+            .With("global.json", """{ "sdk": { "version": "99.0.100", "rollForward": "disable" } }""");
 
         var model = await repository.ReadAsync();
 
@@ -102,7 +132,8 @@ public sealed class SicknessTests
     [Fact]
     public async Task With_an_SDK_that_is_not_installed_an_exact_reading_says_so_once_and_reads_from_source()
     {
-        using var repository = Beside(Project()).With("global.json", """{ "sdk": { "version": "99.0.100", "rollForward": "disable" } }""");
+        using var repository = Beside(Project())
+            .With("global.json", """{ "sdk": { "version": "99.0.100", "rollForward": "disable" } }""");
 
         var model = await repository.ReadAsync(isExact: true);
 
@@ -115,9 +146,15 @@ public sealed class SicknessTests
     }
 
     [Theory]
-    [InlineData("""<PropertyGroup><DefineConstants>$([System.Int32]::Parse('one'))</DefineConstants></PropertyGroup>""", "Property 'DefineConstants' uses '[System.Int32]::Parse('one')'")]
+    [InlineData(
+        """<PropertyGroup><DefineConstants>$([System.Int32]::Parse('one'))</DefineConstants></PropertyGroup>""",
+        "Property 'DefineConstants' uses '[System.Int32]::Parse('one')'"
+    )]
     [InlineData("""<Import Project="gone.props" />""", "Imported file 'gone.props' does not exist.")]
-    [InlineData("""<ItemGroup Condition="'a' === 'b'"><Compile Include="x.cs" /></ItemGroup>""", "Condition of 'Compile' is not understood")]
+    [InlineData(
+        """<ItemGroup Condition="'a' === 'b'"><Compile Include="x.cs" /></ItemGroup>""",
+        "Condition of 'Compile' is not understood"
+    )]
     public async Task A_project_that_the_build_refuses_is_read_as_far_as_it_is_understood(string body, string reason)
     {
         using var repository = Beside(Project(body));
@@ -134,26 +171,38 @@ public sealed class SicknessTests
     }
 
     [Theory]
-    [InlineData("Shop.slnx", """<Solution><Project Path="Healthy/Healthy.csproj" /><Project Path="Sick/Sick.csproj" /><Project Path="V/V.vbproj" /><Project Path="F/F.fsproj" /><Project Path="Gone/Gone.csproj" /></Solution>""")]
-    [InlineData("Shop.sln", """
-        Microsoft Visual Studio Solution File, Format Version 12.00
-        Project("{9A19103F-16F7-4668-BE54-9A1E7A4F7556}") = "Healthy", "Healthy\Healthy.csproj", "{00000000-0000-0000-0000-000000000001}"
-        EndProject
-        Project("{9A19103F-16F7-4668-BE54-9A1E7A4F7556}") = "Sick", "Sick\Sick.csproj", "{00000000-0000-0000-0000-000000000002}"
-        EndProject
-        Project("{F184B08F-C81C-45F6-A57F-5ABD9991F28F}") = "V", "V\V.vbproj", "{00000000-0000-0000-0000-000000000003}"
-        EndProject
-        Project("{F2A71F9B-5D33-465A-A702-920D77279786}") = "F", "F\F.fsproj", "{00000000-0000-0000-0000-000000000004}"
-        EndProject
-        Project("{9A19103F-16F7-4668-BE54-9A1E7A4F7556}") = "Gone", "Gone\Gone.csproj", "{00000000-0000-0000-0000-000000000005}"
-        EndProject
-        Global
-        EndGlobal
-        """)]
+    [InlineData(
+        "Shop.slnx",
+        """<Solution><Project Path="Healthy/Healthy.csproj" /><Project Path="Sick/Sick.csproj" /><Project Path="V/V.vbproj" /><Project Path="F/F.fsproj" /><Project Path="Gone/Gone.csproj" /></Solution>"""
+    )]
+    [InlineData(
+        "Shop.sln",
+        """
+            Microsoft Visual Studio Solution File, Format Version 12.00
+            Project("{9A19103F-16F7-4668-BE54-9A1E7A4F7556}") = "Healthy", "Healthy\Healthy.csproj", "{00000000-0000-0000-0000-000000000001}"
+            EndProject
+            Project("{9A19103F-16F7-4668-BE54-9A1E7A4F7556}") = "Sick", "Sick\Sick.csproj", "{00000000-0000-0000-0000-000000000002}"
+            EndProject
+            Project("{F184B08F-C81C-45F6-A57F-5ABD9991F28F}") = "V", "V\V.vbproj", "{00000000-0000-0000-0000-000000000003}"
+            EndProject
+            Project("{F2A71F9B-5D33-465A-A702-920D77279786}") = "F", "F\F.fsproj", "{00000000-0000-0000-0000-000000000004}"
+            EndProject
+            Project("{9A19103F-16F7-4668-BE54-9A1E7A4F7556}") = "Gone", "Gone\Gone.csproj", "{00000000-0000-0000-0000-000000000005}"
+            EndProject
+            Global
+            EndGlobal
+            """
+    )]
     public async Task What_a_solution_lists_and_cannot_be_read_is_named_in_every_format(string name, string text)
     {
-        using var repository = Beside(Project()).With(name, text).With("V/V.vbproj", Project()).With("F/F.fsproj", Project())
-            .With("Shop.slnf", $$"""{ "solution": { "path": "{{name}}", "projects": [ "Healthy\\Healthy.csproj", "V\\V.vbproj" ] } }""");
+        using var repository = Beside(Project())
+            .With(name, text)
+            .With("V/V.vbproj", Project())
+            .With("F/F.fsproj", Project())
+            .With(
+                "Shop.slnf",
+                $$"""{ "solution": { "path": "{{name}}", "projects": [ "Healthy\\Healthy.csproj", "V\\V.vbproj" ] } }"""
+            );
 
         var whole = await repository.ReadAsync(target: name);
         var part = await repository.ReadAsync(target: "Shop.slnf");
@@ -172,19 +221,27 @@ public sealed class SicknessTests
     public async Task References_in_a_circle_are_cut_and_all_projects_are_read(bool isExact)
     {
         using var repository = Beside(Project("""<ItemGroup><ProjectReference Include="../Other/Other.csproj" /></ItemGroup>"""))
-            .With("Other/Other.csproj", """
+            .With(
+                "Other/Other.csproj",
+                """
                 <Project Sdk="Microsoft.NET.Sdk">
                   <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
                   <ItemGroup><ProjectReference Include="../Sick/Sick.csproj" /></ItemGroup>
                 </Project>
-                """)
-            .With("Other/Other.cs", Client("api.sendgrid.com").Replace("class Payments", "class Other", StringComparison.Ordinal));
+                """
+            )
+            .With(
+                "Other/Other.cs",
+                Client("api.sendgrid.com").Replace("class Payments", "class Other", StringComparison.Ordinal)
+            );
 
         var model = await repository.ReadAsync(isExact: isExact);
 
         HasFactsOf(model, Sick);
         Assert.Equal(["api.sendgrid.com"], HostsOf(model, "Other"));
-        Assert.True(Assert.Single(model.Gaps, g => g.Reason.EndsWith("closes a cycle; it is left out.", StringComparison.Ordinal)).IsError);
+        Assert.True(
+            Assert.Single(model.Gaps, g => g.Reason.EndsWith("closes a cycle; it is left out.", StringComparison.Ordinal)).IsError
+        );
     }
 
     [Theory]
@@ -192,8 +249,15 @@ public sealed class SicknessTests
     [InlineData(true)]
     public async Task A_generated_file_of_a_megabyte_is_compiled_and_holds_no_fact(bool isExact)
     {
-        var body = string.Concat(Enumerable.Range(0, 12_000).Select(i => $"    public static readonly string Name{i:00000} = \"a text that a tool has written, number {i:00000}\";\n"));
-        using var repository = Beside(Project()).With("Sick/Names.g.cs", "public static class Names\n{\n" + body + "}\n")
+        var body = string.Concat(
+            Enumerable
+                .Range(0, 12_000)
+                .Select(i =>
+                    $"    public static readonly string Name{i:00000} = \"a text that a tool has written, number {i:00000}\";\n"
+                )
+        );
+        using var repository = Beside(Project())
+            .With("Sick/Names.g.cs", "public static class Names\n{\n" + body + "}\n")
             .With("Sick/Program.cs", "System.Console.WriteLine(Payments.GetAsync() + Names.Name11999);");
         Assert.True(new FileInfo(repository["Sick/Names.g.cs"]).Length > 1024 * 1024);
 
@@ -218,7 +282,10 @@ public sealed class SicknessTests
 
         HasFactsOf(model, Sick);
         Assert.True(GapAt(model, "Sick/Circle.cs:1", "File cannot be read").IsError);
-        Assert.Contains(model.Gaps, g => g.At.Path is "Sick/Away.cs" or "Sick/Sick.csproj" && g.Reason.Contains("Away.cs", StringComparison.Ordinal) || g.Reason.Contains("leaves the scanned root", StringComparison.Ordinal));
+        Assert.Contains(model.Gaps, g =>
+            g.At.Path is "Sick/Away.cs" or "Sick/Sick.csproj" && g.Reason.Contains("Away.cs", StringComparison.Ordinal)
+            || g.Reason.Contains("leaves the scanned root", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -245,8 +312,16 @@ public sealed class SicknessTests
     [InlineData(true)]
     public async Task A_file_that_several_projects_compile_is_named_once_and_each_of_them_needs_what_it_asks(bool isExact)
     {
-        using var repository = Beside(Project("""<ItemGroup><Compile Include="../Shared/*.cs" /></ItemGroup>""", "Microsoft.NET.Sdk.Web"))
-            .With("Other/Other.csproj", Project("""<ItemGroup><Compile Include="../Shared/Mail.cs" Link="Mail.cs" /></ItemGroup>""", "Microsoft.NET.Sdk.Web"))
+        using var repository = Beside(
+                Project("""<ItemGroup><Compile Include="../Shared/*.cs" /></ItemGroup>""", "Microsoft.NET.Sdk.Web")
+            )
+            .With(
+                "Other/Other.csproj",
+                Project(
+                    """<ItemGroup><Compile Include="../Shared/Mail.cs" Link="Mail.cs" /></ItemGroup>""",
+                    "Microsoft.NET.Sdk.Web"
+                )
+            )
             .With("Other/Program.cs", "System.Console.WriteLine(Mail.GetAsync());")
             .With("Sick/Program.cs", "System.Console.WriteLine(Mail.GetAsync() + Payments.GetAsync().Result);")
             .With("Shared/Mail.cs", Client("api.sendgrid.com").Replace("class Payments", "class Mail", StringComparison.Ordinal));
@@ -257,7 +332,11 @@ public sealed class SicknessTests
         Assert.Equal(["api.sendgrid.com"], HostsOf(model, "Other"));
         var finding = Assert.Single(model.Findings, f => f.RuleId == "SPOF3001" && f.Evidence[0].At.Path == "Shared/Mail.cs");
         Assert.Equal(("code:Other", "code:Other code:Sick"), (finding.ProjectId, finding.Properties["projects"]));
-        Assert.False(Assert.Single(model.Findings, f => f.RuleId == "SPOF3001" && f.Evidence[0].At.Path == "Sick/Payments.cs").Properties.ContainsKey("projects"));
+        Assert.False(
+            Assert
+                .Single(model.Findings, f => f.RuleId == "SPOF3001" && f.Evidence[0].At.Path == "Sick/Payments.cs")
+                .Properties.ContainsKey("projects")
+        );
         Assert.Empty(model.Gaps);
     }
 
@@ -271,10 +350,19 @@ public sealed class SicknessTests
             .With("Other/Other.csproj", Project(import, "Microsoft.NET.Sdk.Web"))
             .With("Other/Program.cs", "System.Console.WriteLine(Mail.GetAsync());")
             .With("Sick/Program.cs", "System.Console.WriteLine(Mail.GetAsync() + Payments.GetAsync().Result);")
-            .With("Shared/Shared.shproj", """<Project ToolsVersion="14.0"><Import Project="Shared.projitems" Label="Shared" /></Project>""")
-            .With("Shared/Shared.projitems", """<Project><ItemGroup><Compile Include="$(MSBuildThisFileDirectory)Mail.cs" /></ItemGroup></Project>""")
+            .With(
+                "Shared/Shared.shproj",
+                """<Project ToolsVersion="14.0"><Import Project="Shared.projitems" Label="Shared" /></Project>"""
+            )
+            .With(
+                "Shared/Shared.projitems",
+                """<Project><ItemGroup><Compile Include="$(MSBuildThisFileDirectory)Mail.cs" /></ItemGroup></Project>"""
+            )
             .With("Shared/Mail.cs", Client("api.sendgrid.com").Replace("class Payments", "class Mail", StringComparison.Ordinal))
-            .With("Shop.slnx", """<Solution><Project Path="Healthy/Healthy.csproj" /><Project Path="Sick/Sick.csproj" /><Project Path="Other/Other.csproj" /><Project Path="Shared/Shared.shproj" /></Solution>""");
+            .With(
+                "Shop.slnx",
+                """<Solution><Project Path="Healthy/Healthy.csproj" /><Project Path="Sick/Sick.csproj" /><Project Path="Other/Other.csproj" /><Project Path="Shared/Shared.shproj" /></Solution>"""
+            );
 
         var model = await repository.ReadAsync(isExact: isExact);
 
@@ -289,11 +377,16 @@ public sealed class SicknessTests
     [InlineData(true)]
     public async Task A_project_for_several_frameworks_is_read_once_and_code_for_the_others_alone_is_noted(bool isExact)
     {
-        using var repository = Beside(Project(
-                """<ItemGroup Condition="'$(TargetFramework)' == 'netstandard2.0'"><Compile Include="../Extra/*.cs" /></ItemGroup>""",
-                frameworks: "<TargetFrameworks>netstandard2.0;net10.0</TargetFrameworks>"))
+        using var repository = Beside(
+                Project(
+                    """<ItemGroup Condition="'$(TargetFramework)' == 'netstandard2.0'"><Compile Include="../Extra/*.cs" /></ItemGroup>""",
+                    frameworks: "<TargetFrameworks>netstandard2.0;net10.0</TargetFrameworks>"
+                )
+            )
             .With("Extra/Extra.cs", "class Extra;")
-            .With("Sick/Old.cs", """
+            .With(
+                "Sick/Old.cs",
+                """
                 public class Old
                 {
                 #if NET10_0
@@ -306,7 +399,8 @@ public sealed class SicknessTests
                     public int C;
                 #endif
                 }
-                """);
+                """
+            );
 
         var model = await repository.ReadAsync(isExact: isExact);
 
@@ -316,27 +410,55 @@ public sealed class SicknessTests
                 "Sick/Sick.csproj:1 Read for net10.0; code for netstandard2.0 alone is not read: Sick/Old.cs:7.",
                 "Sick/Sick.csproj:1 Read for net10.0; files for netstandard2.0 alone are not read: Extra/Extra.cs.",
             ],
-            model.Gaps.Select(g => $"{g.At} {g.Reason}"));
+            model.Gaps.Select(g => $"{g.At} {g.Reason}")
+        );
         Assert.All(model.Gaps, g => Assert.Equal(GapKind.Note, g.Kind));
     }
 
     [Fact]
     public async Task All_of_it_in_one_repository_leaves_the_healthy_project_as_it_is()
     {
-        using var repository = Beside(Project("""<Import Project="gone.props" /><ItemGroup><PackageReference Include="Acme.Gone" Version="1.0.0" /><ProjectReference Include="../Other/Other.csproj" /></ItemGroup>""", "Acme.Build.Sdk/1.0"))
-            .With("Other/Other.csproj", Project("""<ItemGroup><ProjectReference Include="../Sick/Sick.csproj" /></ItemGroup>""", frameworks: "<TargetFrameworks>net48;net10.0</TargetFrameworks>"))
+        using var repository = Beside(
+                Project(
+                    """<Import Project="gone.props" /><ItemGroup><PackageReference Include="Acme.Gone" Version="1.0.0" /><ProjectReference Include="../Other/Other.csproj" /></ItemGroup>""",
+                    "Acme.Build.Sdk/1.0"
+                )
+            )
+            .With(
+                "Other/Other.csproj",
+                Project(
+                    """<ItemGroup><ProjectReference Include="../Sick/Sick.csproj" /></ItemGroup>""",
+                    frameworks: "<TargetFrameworks>net48;net10.0</TargetFrameworks>"
+                )
+            )
             .With("Broken/Broken.csproj", "<Project><PropertyGroup>")
             .With("Sick/Bad.cs", "class Bad {{{")
             .With("global.json", """{ "sdk": { "version": "99.0.100" } }""")
-            .With("V/V.vbproj", Project()).With("F/F.fsproj", Project())
-            .With("Shop.slnx", "<Solution><Project Path=\"Healthy/Healthy.csproj\" /></Solution>").With("Broken.sln", "no solution");
-        await File.WriteAllBytesAsync(repository["Sick/Binary.cs"], [0, 1, 2, 0, 0, 0, 0, 255, 0], TestContext.Current.CancellationToken);
+            .With("V/V.vbproj", Project())
+            .With("F/F.fsproj", Project())
+            .With("Shop.slnx", "<Solution><Project Path=\"Healthy/Healthy.csproj\" /></Solution>")
+            .With("Broken.sln", "no solution");
+        await File.WriteAllBytesAsync(
+            repository["Sick/Binary.cs"],
+            [0, 1, 2, 0, 0, 0, 0, 255, 0],
+            TestContext.Current.CancellationToken
+        );
 
         var model = await repository.ReadAsync();
 
         HasFactsOf(model, Sick);
         Assert.Equal(
-            ["Broken.sln", "Broken/Broken.csproj", "F/F.fsproj", "Other/Other.csproj", "Sick/Bad.cs", "Sick/Binary.cs", "Sick/Sick.csproj", "V/V.vbproj"],
-            model.Gaps.Select(g => g.At.Path).Distinct());
+            [
+                "Broken.sln",
+                "Broken/Broken.csproj",
+                "F/F.fsproj",
+                "Other/Other.csproj",
+                "Sick/Bad.cs",
+                "Sick/Binary.cs",
+                "Sick/Sick.csproj",
+                "V/V.vbproj",
+            ],
+            model.Gaps.Select(g => g.At.Path).Distinct()
+        );
     }
 }

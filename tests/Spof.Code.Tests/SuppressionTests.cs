@@ -6,7 +6,8 @@ namespace Spof.Code.Tests;
 /// <summary>What the compiler would not show, a scan does not show either.</summary>
 public sealed class SuppressionTests
 {
-    private const string Web = """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
+    private const string Web =
+        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
 
     private const string Program = """
         var app = WebApplication.Create(args);
@@ -14,19 +15,24 @@ public sealed class SuppressionTests
         app.Run();
         """;
 
-    private static string Rates(string type = "", string field = "") => $$"""
-        using System.Diagnostics.CodeAnalysis;
-        namespace Shop;
-        {{type}}
-        public static class Rates
-        {
-            {{field}}
-            private static readonly HttpClient Http = new() { BaseAddress = new Uri("https://api.stripe.com") };
-            public static Task<string> Get() => Http.GetStringAsync("v1/rates");
-        }
-        """;
+    private static string Rates(string type = "", string field = "") =>
+        $$"""
+            using System.Diagnostics.CodeAnalysis;
+            namespace Shop;
+            {{type}}
+            public static class Rates
+            {
+                {{field}}
+                private static readonly HttpClient Http = new() { BaseAddress = new Uri("https://api.stripe.com") };
+                public static Task<string> Get() => Http.GetStringAsync("v1/rates");
+            }
+            """;
 
-    private static Repository Shop(string? rates = null) => new Repository().With("src/Shop/Shop.csproj", Web).With("src/Shop/Program.cs", Program).With("src/Shop/Rates.cs", rates ?? Rates());
+    private static Repository Shop(string? rates = null) =>
+        new Repository()
+            .With("src/Shop/Shop.csproj", Web)
+            .With("src/Shop/Program.cs", Program)
+            .With("src/Shop/Rates.cs", rates ?? Rates());
 
     private static FindingLevel? LevelOf(CodeModel model) => model.Findings.SingleOrDefault(f => f.RuleId == "SPOF3001")?.Level;
 
@@ -68,8 +74,14 @@ public sealed class SuppressionTests
     [InlineData("type", "~T:Shop.Rates")]
     [InlineData("member", "~F:Shop.Rates.Http")]
     [InlineData("namespaceanddescendants", "~N:Shop")]
-    public Task A_suppression_of_the_assembly_names_its_target(string scope, string target) => Suppressed(Shop().With("src/Shop/GlobalSuppressions.cs",
-        $"[assembly: System.Diagnostics.CodeAnalysis.SuppressMessage(\"Reliability\", \"SPOF3001\", Scope = \"{scope}\", Target = \"{target}\")]"));
+    public Task A_suppression_of_the_assembly_names_its_target(string scope, string target) =>
+        Suppressed(
+            Shop()
+                .With(
+                    "src/Shop/GlobalSuppressions.cs",
+                    $"[assembly: System.Diagnostics.CodeAnalysis.SuppressMessage(\"Reliability\", \"SPOF3001\", Scope = \"{scope}\", Target = \"{target}\")]"
+                )
+        );
 
     [Theory]
     [InlineData(".editorconfig", "[*.cs]\ndotnet_diagnostic.SPOF3001.severity = none")]
@@ -81,8 +93,14 @@ public sealed class SuppressionTests
     public Task A_severity_of_none_switches_the_rule_off(string path, string text) => Suppressed(Shop().With(path, text));
 
     [Theory]
-    [InlineData("src/Directory.Build.props", "<Project><PropertyGroup><NoWarn>$(NoWarn);CA1000;SPOF3001</NoWarn></PropertyGroup></Project>")]
-    [InlineData("src/Shop/Shop.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings><NoWarn>SPOF3001</NoWarn></PropertyGroup></Project>""")]
+    [InlineData(
+        "src/Directory.Build.props",
+        "<Project><PropertyGroup><NoWarn>$(NoWarn);CA1000;SPOF3001</NoWarn></PropertyGroup></Project>"
+    )]
+    [InlineData(
+        "src/Shop/Shop.csproj",
+        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings><NoWarn>SPOF3001</NoWarn></PropertyGroup></Project>"""
+    )]
     public Task A_NoWarn_of_the_project_switches_the_rule_off(string path, string text) => Suppressed(Shop().With(path, text));
 
     [Theory]
@@ -90,7 +108,8 @@ public sealed class SuppressionTests
     [InlineData("<TreatWarningsAsErrors>true</TreatWarningsAsErrors><WarningsAsErrors>SPOF3001</WarningsAsErrors>")]
     public async Task A_NoWarn_of_another_rule_and_warnings_as_errors_change_nothing(string properties)
     {
-        using var shop = Shop().With("src/Directory.Build.props", $"<Project><PropertyGroup>{properties}</PropertyGroup></Project>");
+        using var shop = Shop()
+            .With("src/Directory.Build.props", $"<Project><PropertyGroup>{properties}</PropertyGroup></Project>");
         Assert.Equal(FindingLevel.Warning, LevelOf(await shop.ReadAsync()));
     }
 
@@ -109,7 +128,9 @@ public sealed class SuppressionTests
     [Fact]
     public async Task The_nearer_file_wins_and_a_root_ends_the_search()
     {
-        using var shop = Shop().With(".editorconfig", "[*.cs]\ndotnet_diagnostic.SPOF3001.severity = none").With("src/.editorconfig", "[*.cs]\ndotnet_diagnostic.SPOF3001.severity = error");
+        using var shop = Shop()
+            .With(".editorconfig", "[*.cs]\ndotnet_diagnostic.SPOF3001.severity = none")
+            .With("src/.editorconfig", "[*.cs]\ndotnet_diagnostic.SPOF3001.severity = error");
         Assert.Equal(FindingLevel.Error, LevelOf(await shop.ReadAsync()));
         shop.With("src/.editorconfig", "root = true");
         Assert.Equal(FindingLevel.Warning, LevelOf(await shop.ReadAsync()));
@@ -138,13 +159,19 @@ public sealed class SuppressionTests
         File.CreateSymbolicLink(shop["src/.editorconfig"], Path.Combine(shop.Outside, ".editorconfig"));
         var model = await shop.ReadAsync();
         Assert.Equal(FindingLevel.Warning, LevelOf(model));
-        Assert.Contains(model.Gaps, g => g.At.Path == "src/.editorconfig" && g.Reason.Contains("leaves the scanned root", StringComparison.Ordinal));
+        Assert.Contains(model.Gaps, g =>
+            g.At.Path == "src/.editorconfig" && g.Reason.Contains("leaves the scanned root", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
     public async Task A_section_that_would_be_matched_for_ever_is_not_read()
     {
-        using var shop = Shop().With(".editorconfig", "[" + string.Concat(Enumerable.Repeat("*s", 30)) + "x]\ndotnet_diagnostic.SPOF3001.severity = none");
+        using var shop = Shop()
+            .With(
+                ".editorconfig",
+                "[" + string.Concat(Enumerable.Repeat("*s", 30)) + "x]\ndotnet_diagnostic.SPOF3001.severity = none"
+            );
         var model = await shop.ReadAsync();
         Assert.Equal(FindingLevel.Warning, LevelOf(model));
         Assert.Contains(model.Gaps, g => g.At is { Path: ".editorconfig", Line: 1 });

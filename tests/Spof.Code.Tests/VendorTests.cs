@@ -9,20 +9,47 @@ public sealed class VendorTests
     private static async Task<CodeModel> Read(string program)
     {
         using var repository = new Repository()
-            .With("Shop.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""")
+            .With(
+                "Shop.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+            )
             .With("Program.cs", program);
         return await repository.ReadAsync();
     }
 
     [Theory]
     [InlineData("using Stripe;", "await new PaymentIntentService().CreateAsync(null);", "Stripe api.stripe.com Both")]
-    [InlineData("using Stripe.Checkout;", "var sessions = new SessionService(); sessions.Create(null);", "Stripe api.stripe.com Both")]
-    [InlineData("using SendGrid;", "ISendGridClient mail = null!; await mail.SendEmailAsync(null);", "SendGrid api.sendgrid.com Both")]
+    [InlineData(
+        "using Stripe.Checkout;",
+        "var sessions = new SessionService(); sessions.Create(null);",
+        "Stripe api.stripe.com Both"
+    )]
+    [InlineData(
+        "using SendGrid;",
+        "ISendGridClient mail = null!; await mail.SendEmailAsync(null);",
+        "SendGrid api.sendgrid.com Both"
+    )]
     [InlineData("using Twilio.Rest.Api.V2010.Account;", "MessageResource.Create(body: \"Hello\");", "Twilio api.twilio.com Both")]
-    [InlineData("using OpenAI.Chat;", "ChatClient chat = new(\"gpt\", \"key\"); await chat.CompleteChatAsync(\"Hello\");", "OpenAI api.openai.com Read")]
-    [InlineData("using Anthropic;", "var client = new AnthropicClient(); await client.Messages.Create(null);", "Anthropic api.anthropic.com Both")]
-    [InlineData("using Octokit;", "GitHubClient github = new(null); await github.Repository.Get(\"a\", \"b\");", "GitHub api.github.com Read")]
-    [InlineData("using Telegram.Bot;", "var bot = new TelegramBotClient(\"token\"); await bot.SendMessage(1, \"Hello\");", "Telegram api.telegram.org Both")]
+    [InlineData(
+        "using OpenAI.Chat;",
+        "ChatClient chat = new(\"gpt\", \"key\"); await chat.CompleteChatAsync(\"Hello\");",
+        "OpenAI api.openai.com Read"
+    )]
+    [InlineData(
+        "using Anthropic;",
+        "var client = new AnthropicClient(); await client.Messages.Create(null);",
+        "Anthropic api.anthropic.com Both"
+    )]
+    [InlineData(
+        "using Octokit;",
+        "GitHubClient github = new(null); await github.Repository.Get(\"a\", \"b\");",
+        "GitHub api.github.com Read"
+    )]
+    [InlineData(
+        "using Telegram.Bot;",
+        "var bot = new TelegramBotClient(\"token\"); await bot.SendMessage(1, \"Hello\");",
+        "Telegram api.telegram.org Both"
+    )]
     public async Task A_call_of_a_vendor_is_told_by_its_names(string import, string statements, string expected)
     {
         var dependency = Assert.Single((await Read($"{import}\n{statements}")).Projects[0].Dependencies);
@@ -32,38 +59,50 @@ public sealed class VendorTests
 
     [Theory]
     [InlineData("using Stripe;", "EventUtility.ConstructEvent(\"{}\", \"signature\", \"secret\");")]
-    [InlineData("using Stripe;", "new OrderService().CreateAsync(null);\nclass OrderService { public Task CreateAsync(object? o) => Task.CompletedTask; }")]
+    [InlineData(
+        "using Stripe;",
+        "new OrderService().CreateAsync(null);\nclass OrderService { public Task CreateAsync(object? o) => Task.CompletedTask; }"
+    )]
     [InlineData("using Stripe;", "var options = new ChargeCreateOptions(); options.Get(\"x\");")]
     [InlineData("using Stripe;", "var client = new StripeClient(\"sk\");")]
     [InlineData("using Shop;", "new PaymentIntentService().CreateAsync(null);")]
-    public async Task Nothing_else_is(string import, string statements) => Assert.Empty((await Read($"{import}\n{statements}")).Projects[0].Dependencies);
+    public async Task Nothing_else_is(string import, string statements) =>
+        Assert.Empty((await Read($"{import}\n{statements}")).Projects[0].Dependencies);
 
     [Fact]
     public async Task An_address_that_only_the_missing_library_would_show_is_unknown()
     {
-        var dependency = Assert.Single((await Read("""
-            using Azure.AI.OpenAI;
-            using OpenAI.Chat;
-            ChatClient chat = new AzureOpenAIClient(new Uri("https://acme.openai.azure.com"), null).GetChatClient("gpt");
-            await chat.CompleteChatAsync("Hello");
-            """)).Projects[0].Dependencies);
+        var dependency = Assert.Single((
+                await Read(
+                    """
+                    using Azure.AI.OpenAI;
+                    using OpenAI.Chat;
+                    ChatClient chat = new AzureOpenAIClient(new Uri("https://acme.openai.azure.com"), null).GetChatClient("gpt");
+                    await chat.CompleteChatAsync("Hello");
+                    """
+                )
+            ).Projects[0].Dependencies);
         Assert.Empty(dependency.Address.Endpoints);
     }
 
     [Fact]
     public async Task What_is_caught_and_answered_by_a_second_vendor_is_no_need_alone()
     {
-        var dependencies = (await Read("""
-            using SendGrid;
-            var http = new HttpClient();
-            var app = WebApplication.Create(args);
-            app.MapPost("/mail", async (ISendGridClient mail) =>
-            {
-                try { await mail.SendEmailAsync(null); }
-                catch (HttpRequestException) { await http.PostAsync("https://api.mailjet.com/v3.1/send", null); }
-            });
-            app.Run();
-            """)).Projects[0].Dependencies;
+        var dependencies = (
+            await Read(
+                """
+                using SendGrid;
+                var http = new HttpClient();
+                var app = WebApplication.Create(args);
+                app.MapPost("/mail", async (ISendGridClient mail) =>
+                {
+                    try { await mail.SendEmailAsync(null); }
+                    catch (HttpRequestException) { await http.PostAsync("https://api.mailjet.com/v3.1/send", null); }
+                });
+                app.Run();
+                """
+            )
+        ).Projects[0].Dependencies;
         var first = Assert.Single(dependencies, d => d.Name == "SendGrid");
         var second = Assert.Single(dependencies, d => d.Name != "SendGrid");
         Assert.Equal((Strength.Soft, Strength.Hard), (first.Strength, second.Strength));

@@ -5,7 +5,10 @@ namespace Spof.Linking.Tests;
 public sealed class AlternativeLinkTests
 {
     private static CodeDependency To(string host, Strength strength, params string[] alternativeTo) =>
-        Given.Calls("https://" + host, strength: strength) with { AlternativeTo = [.. alternativeTo.Select(a => "code:x/" + a)] };
+        Given.Calls("https://" + host, strength: strength) with
+        {
+            AlternativeTo = [.. alternativeTo.Select(a => "code:x/" + a)],
+        };
 
     private static DeploymentTarget Link(params CodeDependency[] dependencies) =>
         Given.Link(Given.Cluster([Given.Workload("orders")]), Given.Project("Orders", dependencies: dependencies));
@@ -18,32 +21,49 @@ public sealed class AlternativeLinkTests
         var edge = Assert.Single(target.From("code:Orders"));
         Assert.Equal(["host:api.stripe.com", "host:api.adyen.com"], edge.Targets);
         Assert.Equal((1, Strength.Hard), (edge.Needed, edge.Strength));
-        Assert.Equal(["https://api.stripe.com", "https://api.adyen.com"], edge.Evidence.Where(e => e.Layer == EvidenceLayer.Code).Select(e => e.Text));
+        Assert.Equal(
+            ["https://api.stripe.com", "https://api.adyen.com"],
+            edge.Evidence.Where(e => e.Layer == EvidenceLayer.Code).Select(e => e.Text)
+        );
     }
 
     [Fact]
     public void Three_in_a_row_are_one_dependency()
     {
         var target = Link(
-            To("api.stripe.com", Strength.Soft), To("api.adyen.com", Strength.Soft, "api.stripe.com"), To("api.mollie.com", Strength.Hard, "api.adyen.com"));
+            To("api.stripe.com", Strength.Soft),
+            To("api.adyen.com", Strength.Soft, "api.stripe.com"),
+            To("api.mollie.com", Strength.Hard, "api.adyen.com")
+        );
 
-        Assert.Equal(["host:api.stripe.com", "host:api.adyen.com", "host:api.mollie.com"], Assert.Single(target.From("code:Orders")).Targets);
+        Assert.Equal(
+            ["host:api.stripe.com", "host:api.adyen.com", "host:api.mollie.com"],
+            Assert.Single(target.From("code:Orders")).Targets
+        );
     }
 
     [Fact]
     public void What_stands_in_for_two_makes_a_pair_with_each()
     {
-        var target = Link(To("api.stripe.com", Strength.Soft), To("api.mollie.com", Strength.Soft), To("api.adyen.com", Strength.Hard, "api.stripe.com", "api.mollie.com"));
+        var target = Link(
+            To("api.stripe.com", Strength.Soft),
+            To("api.mollie.com", Strength.Soft),
+            To("api.adyen.com", Strength.Hard, "api.stripe.com", "api.mollie.com")
+        );
 
         Assert.Equal(
             ["host:api.mollie.com host:api.adyen.com", "host:api.stripe.com host:api.adyen.com"],
-            target.From("code:Orders").Select(d => string.Join(' ', d.Targets)).Order());
+            target.From("code:Orders").Select(d => string.Join(' ', d.Targets)).Order()
+        );
     }
 
     [Fact]
     public void Two_that_stand_in_for_each_other_are_one_pair()
     {
-        var target = Link(To("api.stripe.com", Strength.Hard, "api.adyen.com"), To("api.adyen.com", Strength.Hard, "api.stripe.com"));
+        var target = Link(
+            To("api.stripe.com", Strength.Hard, "api.adyen.com"),
+            To("api.adyen.com", Strength.Hard, "api.stripe.com")
+        );
 
         Assert.Equal(2, Assert.Single(target.From("code:Orders")).Targets.Length);
     }
@@ -55,7 +75,8 @@ public sealed class AlternativeLinkTests
 
         Assert.Equal(
             [("host:api.adyen.com", Strength.Soft), ("host:api.stripe.com", Strength.Hard)],
-            target.From("code:Orders").Select(d => (Assert.Single(d.Targets), d.Strength)).Order());
+            target.From("code:Orders").Select(d => (Assert.Single(d.Targets), d.Strength)).Order()
+        );
     }
 
     [Fact]
@@ -67,7 +88,10 @@ public sealed class AlternativeLinkTests
 
         Assert.Equal((Strength.Unknown, "host:api.adyen.com"), (edge.Strength, Assert.Single(edge.Targets)));
         Assert.Contains("'Payments:Url'", Assert.Single(edge.Unknowns).Reason, StringComparison.Ordinal);
-        Assert.Equal(Strength.Unknown, Assert.Single(Link(To("api.adyen.com", Strength.Hard, "gone")).From("code:Orders")).Strength);
+        Assert.Equal(
+            Strength.Unknown,
+            Assert.Single(Link(To("api.adyen.com", Strength.Hard, "gone")).From("code:Orders")).Strength
+        );
     }
 
     [Fact]

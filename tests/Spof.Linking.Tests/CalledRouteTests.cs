@@ -21,8 +21,20 @@ public sealed class CalledRouteTests
     {
         var target = Link(called);
 
-        var needs = Reached(target, target.EntryPoints.Single(e => e.Name.EndsWith("GET /page", StringComparison.Ordinal)).ComponentId);
-        Assert.Equal(needed, string.Join(' ', needs.Where(n => n.EndsWith("-db", StringComparison.Ordinal)).Select(n => n.Split('/')[^1]).Order(StringComparer.Ordinal)));
+        var needs = Reached(
+            target,
+            target.EntryPoints.Single(e => e.Name.EndsWith("GET /page", StringComparison.Ordinal)).ComponentId
+        );
+        Assert.Equal(
+            needed,
+            string.Join(
+                ' ',
+                needs
+                    .Where(n => n.EndsWith("-db", StringComparison.Ordinal))
+                    .Select(n => n.Split('/')[^1])
+                    .Order(StringComparer.Ordinal)
+            )
+        );
     }
 
     private static DeploymentTarget Link(string? called)
@@ -33,21 +45,26 @@ public sealed class CalledRouteTests
         {
             Entries = [Route("GET /api/stock/{id}", Need(Stock)), Route("GET /api/prices", Need(Prices))],
         };
-        WorkloadDeclaration[] workloads = [Given.Workload("front"), Given.Workload("back"), Given.Workload("stock-db"), Given.Workload("prices-db")];
+        WorkloadDeclaration[] workloads =
+        [
+            Given.Workload("front"),
+            Given.Workload("back"),
+            Given.Workload("stock-db"),
+            Given.Workload("prices-db"),
+        ];
         var declaration = Given.Cluster(workloads, workloads.Select(w => Given.Service(w.Name, w)));
         return Given.Link(declaration with { Routes = [] }, front, back);
     }
 
     private static ProgramEntry Route(string name, params EntryNeed[] needs) => new(EntryKind.Route, name, [.. needs], null, []);
 
-    private static EntryNeed Need(CodeDependency dependency) => new(dependency.Id, NeedLevel.Hard, Access.Both, null, [Given.At()]);
+    private static EntryNeed Need(CodeDependency dependency) =>
+        new(dependency.Id, NeedLevel.Hard, Access.Both, null, [Given.At()]);
 
     private static HashSet<string> Reached(DeploymentTarget target, string from)
     {
         var reached = new HashSet<string>(StringComparer.Ordinal) { from };
-        while (target.Dependencies.Where(d => reached.Contains(d.From)).SelectMany(d => d.Targets).Count(reached.Add) > 0)
-        {
-        }
+        while (target.Dependencies.Where(d => reached.Contains(d.From)).SelectMany(d => d.Targets).Count(reached.Add) > 0) { }
 
         return reached;
     }

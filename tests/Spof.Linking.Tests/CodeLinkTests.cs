@@ -4,7 +4,11 @@ namespace Spof.Linking.Tests;
 
 public sealed class CodeLinkTests
 {
-    private static readonly WorkloadDeclaration Db = Given.Workload("orders-db", kind: "StatefulSet", containers: Given.Container("db", "postgres:17"));
+    private static readonly WorkloadDeclaration Db = Given.Workload(
+        "orders-db",
+        kind: "StatefulSet",
+        containers: Given.Container("db", "postgres:17")
+    );
 
     private static WorkloadDeclaration Orders(params (string, string)[] environment) =>
         Given.Workload("orders", 2, containers: Given.Container("orders", "acme/orders:1", environment));
@@ -16,7 +20,10 @@ public sealed class CodeLinkTests
     public void A_configuration_key_is_followed_through_the_environment_variable_of_the_container()
     {
         var project = Given.Project("Orders", dependencies: Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql));
-        var target = LinkOrders(Orders(("ConnectionStrings__Orders", "Host=orders-db;Database=orders;Username=u;Password=p")), project);
+        var target = LinkOrders(
+            Orders(("ConnectionStrings__Orders", "Host=orders-db;Database=orders;Username=u;Password=p")),
+            project
+        );
 
         var edge = Assert.Single(target.From("code:Orders"));
         Assert.Equal([Db.Id], edge.Targets);
@@ -25,12 +32,23 @@ public sealed class CodeLinkTests
     }
 
     [Theory]
-    [InlineData("ConnectionStrings__Orders", "Host=orders-db;Database=orders;Username=u;Password=p", "Legacy__Orders", "Host=old-db")]
+    [InlineData(
+        "ConnectionStrings__Orders",
+        "Host=orders-db;Database=orders;Username=u;Password=p",
+        "Legacy__Orders",
+        "Host=old-db"
+    )]
     [InlineData("Legacy__Orders", "Host=orders-db;Database=orders;Username=u;Password=p", "Other", "1")]
     public void Of_two_keys_the_first_that_is_set_counts(string key, string value, string otherKey, string otherValue)
     {
         var reads = Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql);
-        var project = Given.Project("Orders", dependencies: reads with { Address = reads.Address with { Otherwise = Given.Reads("Legacy:Orders").Address } });
+        var project = Given.Project(
+            "Orders",
+            dependencies: reads with
+            {
+                Address = reads.Address with { Otherwise = Given.Reads("Legacy:Orders").Address },
+            }
+        );
         var target = LinkOrders(Orders((key, value), (otherKey, otherValue)), project);
 
         Assert.Equal([Db.Id], Assert.Single(target.From("code:Orders"), d => !d.Code.IsEmpty).Targets);
@@ -44,18 +62,42 @@ public sealed class CodeLinkTests
     [InlineData("mySql", "Server=db-a;Uid=u", "db-a Hard")]
     public void A_list_of_hosts_is_worth_what_its_client_makes_of_it(string technology, string text, string expected)
     {
-        WorkloadDeclaration[] hosts = [.. new[] { "db-a", "db-b" }.Select(n => Given.Workload(n, kind: "StatefulSet", containers: Given.Container("db", "acme/db:1")))];
+        WorkloadDeclaration[] hosts =
+        [
+            .. new[] { "db-a", "db-b" }.Select(n =>
+                Given.Workload(n, kind: "StatefulSet", containers: Given.Container("db", "acme/db:1"))
+            ),
+        ];
         var project = Given.Project("Orders", dependencies: Given.Reads("ConnectionStrings:Orders", technology));
-        var target = Given.Link(Given.Cluster([.. hosts, Orders(("ConnectionStrings__Orders", text))], [.. hosts.Select(h => Given.Service(h.Name, h))]), project);
+        var target = Given.Link(
+            Given.Cluster(
+                [.. hosts, Orders(("ConnectionStrings__Orders", text))],
+                [.. hosts.Select(h => Given.Service(h.Name, h))]
+            ),
+            project
+        );
 
-        Assert.Equal(expected, string.Join(", ", target.From("code:Orders").Select(d => string.Join('|', d.Targets.Select(t => t.Split('/')[^1])) + " " + d.Strength)));
+        Assert.Equal(
+            expected,
+            string.Join(
+                ", ",
+                target
+                    .From("code:Orders")
+                    .Select(d => string.Join('|', d.Targets.Select(t => t.Split('/')[^1])) + " " + d.Strength)
+            )
+        );
     }
 
     [Theory]
     [InlineData(Technology.PostgreSql, "Host=orders-db;Username=u", 30d, false)]
     [InlineData(Technology.PostgreSql, "Host=orders-db;Username=u;Command Timeout=0", null, true)]
     [InlineData("nats", "nats://orders-db:4222", null, true)]
-    public void Where_nothing_is_set_the_client_decides_how_long_a_command_may_take(string technology, string text, double? seconds, bool isUnlimited)
+    public void Where_nothing_is_set_the_client_decides_how_long_a_command_may_take(
+        string technology,
+        string text,
+        double? seconds,
+        bool isUnlimited
+    )
     {
         var project = Given.Project("Orders", dependencies: Given.Reads("ConnectionStrings:Orders", technology));
         var client = Assert.Single(LinkOrders(Orders(("ConnectionStrings__Orders", text)), project).From("code:Orders")).Client!;
@@ -67,8 +109,17 @@ public sealed class CodeLinkTests
     public void A_dependency_that_code_shows_by_name_only_is_linked_with_less_confidence()
     {
         var reads = Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql, Strength.Unknown);
-        var project = Given.Project("Orders", dependencies: reads with { Evidence = [reads.Evidence[0] with { How = Certainty.Inferred }] });
-        var target = LinkOrders(Orders(("ConnectionStrings__Orders", "Host=orders-db;Database=orders;Username=u;Password=p")), project);
+        var project = Given.Project(
+            "Orders",
+            dependencies: reads with
+            {
+                Evidence = [reads.Evidence[0] with { How = Certainty.Inferred }],
+            }
+        );
+        var target = LinkOrders(
+            Orders(("ConnectionStrings__Orders", "Host=orders-db;Database=orders;Username=u;Password=p")),
+            project
+        );
 
         var edge = Assert.Single(target.From("code:Orders"));
         Assert.Equal((Strength.Hard, Confidence.Medium), (edge.Strength, Confidences.WeakestHop(edge.Evidence)));
@@ -106,7 +157,14 @@ public sealed class CodeLinkTests
     {
         var project = Given.Project("Orders", dependencies: Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql)) with
         {
-            Configuration = [new ConfigurationFile("src/Orders/appsettings.json", null, [Given.Setting("ConnectionStrings:Orders", "Host=localhost;Database=orders")])],
+            Configuration =
+            [
+                new ConfigurationFile(
+                    "src/Orders/appsettings.json",
+                    null,
+                    [Given.Setting("ConnectionStrings:Orders", "Host=localhost;Database=orders")]
+                ),
+            ],
         };
         var target = LinkOrders(Orders(), project);
 
@@ -123,7 +181,11 @@ public sealed class CodeLinkTests
         {
             Configuration =
             [
-                new ConfigurationFile("src/Orders/appsettings.Production.json", "Production", [Given.Setting("Db:Host", "orders-db")]),
+                new ConfigurationFile(
+                    "src/Orders/appsettings.Production.json",
+                    "Production",
+                    [Given.Setting("Db:Host", "orders-db")]
+                ),
                 new ConfigurationFile("src/Orders/appsettings.json", null, [Given.Setting("Db:Host", "localhost")]),
             ],
         };
@@ -143,7 +205,11 @@ public sealed class CodeLinkTests
     [Fact]
     public void Code_in_a_referenced_library_belongs_to_the_service_that_runs_it()
     {
-        var library = Given.Project("Shop.Data", ProjectKind.Library, Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql));
+        var library = Given.Project(
+            "Shop.Data",
+            ProjectKind.Library,
+            Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql)
+        );
         var service = Given.Project("Orders") with { References = [library.Path] };
         var orders = Orders(("ConnectionStrings__Orders", "Host=orders-db"));
         var target = Given.Link(Given.Cluster([Db, orders], [Given.Service("orders-db", Db)]), service, library);
@@ -157,7 +223,10 @@ public sealed class CodeLinkTests
         var second = Given.Workload("orders-db2", kind: "StatefulSet", containers: Given.Container("db", "postgres:17"));
         var orders = Orders(("ConnectionStrings__Orders", "Host=orders-db,orders-db2;Database=orders"));
         var project = Given.Project("Orders", dependencies: Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql));
-        var target = Given.Link(Given.Cluster([Db, second, orders], [Given.Service("orders-db", Db), Given.Service("orders-db2", second)]), project);
+        var target = Given.Link(
+            Given.Cluster([Db, second, orders], [Given.Service("orders-db", Db), Given.Service("orders-db2", second)]),
+            project
+        );
 
         var edge = Assert.Single(target.From("code:Orders"));
         Assert.Equal((2, 1), (edge.Targets.Length, edge.Needed));
@@ -183,7 +252,10 @@ public sealed class CodeLinkTests
         var plain = Given.Link(Given.Cluster([basket, other, Orders()], names), project);
         Assert.Equal([basket.Id], Assert.Single(plain.From("code:Orders")).Targets);
 
-        var configured = Given.Link(Given.Cluster([basket, other, Orders(("services__basket__http__0", "http://other:8080"))], names), project);
+        var configured = Given.Link(
+            Given.Cluster([basket, other, Orders(("services__basket__http__0", "http://other:8080"))], names),
+            project
+        );
         Assert.Equal([other.Id], Assert.Single(configured.From("code:Orders")).Targets);
     }
 
@@ -191,7 +263,11 @@ public sealed class CodeLinkTests
     [InlineData("acme/orders:1", "Orders", Certainty.Resolved)]
     [InlineData("reg.acme.io:5000/acme/orders.api@sha256:00", "Orders.Api", Certainty.Resolved)]
     [InlineData("acme/orders-service:1", "Orders.Api", Certainty.Inferred)]
-    public void An_image_leads_to_the_project_of_the_same_name_and_by_likeness_only_as_inferred(string image, string assembly, Certainty expected)
+    public void An_image_leads_to_the_project_of_the_same_name_and_by_likeness_only_as_inferred(
+        string image,
+        string assembly,
+        Certainty expected
+    )
     {
         var workload = Given.Workload("x", containers: Given.Container("x", image));
         var matcher = new ProjectMatcher([Given.Project(assembly), Given.Project("Basket")], []);
@@ -204,7 +280,14 @@ public sealed class CodeLinkTests
     [Fact]
     public void The_assembly_that_a_Dockerfile_starts_decides_whatever_the_image_is_called()
     {
-        var build = new BuildDeclaration("src", "src/Basket/Dockerfile", "Orders", [], Given.At("build"), Given.At("ENTRYPOINT [\"dotnet\", \"Orders.dll\"]"));
+        var build = new BuildDeclaration(
+            "src",
+            "src/Basket/Dockerfile",
+            "Orders",
+            [],
+            Given.At("build"),
+            Given.At("ENTRYPOINT [\"dotnet\", \"Orders.dll\"]")
+        );
         var workload = Given.Workload("x", containers: Given.Container("x", "acme/basket:1") with { Build = build });
         var matcher = new ProjectMatcher([Given.Project("Orders"), Given.Project("Basket")], []);
 
@@ -232,7 +315,10 @@ public sealed class CodeLinkTests
     public void A_library_or_test_project_is_never_what_runs_in_a_container()
     {
         var workload = Given.Workload("orders");
-        var matcher = new ProjectMatcher([Given.Project("Orders", ProjectKind.Library), Given.Project("Orders", ProjectKind.Test)], []);
+        var matcher = new ProjectMatcher(
+            [Given.Project("Orders", ProjectKind.Library), Given.Project("Orders", ProjectKind.Test)],
+            []
+        );
 
         Assert.Null(matcher.Match(workload, workload.Containers[0]));
     }
@@ -241,7 +327,11 @@ public sealed class CodeLinkTests
     public void What_both_readers_could_not_read_is_told_once()
     {
         var link = new Gap(new SourcePosition("out", 1), "The folder is a link that leaves the scanned root; not followed.");
-        var system = Linker.Link(new CodeModel { Gaps = [link] }, new ManifestModel { Gaps = [link] }, new LinkOptions { SystemName = "shop" });
+        var system = Linker.Link(
+            new CodeModel { Gaps = [link] },
+            new ManifestModel { Gaps = [link] },
+            new LinkOptions { SystemName = "shop" }
+        );
 
         Assert.Equal([link], system.Gaps);
     }
@@ -252,7 +342,8 @@ public sealed class CodeLinkTests
         var system = Linker.Link(
             new CodeModel { Projects = [Given.Project("Orders", dependencies: Given.Calls("https://api.stripe.com"))] },
             ManifestModel.Empty,
-            new LinkOptions { SystemName = "shop" });
+            new LinkOptions { SystemName = "shop" }
+        );
 
         var target = Assert.Single(system.Targets);
         Assert.Equal(TargetKind.Code, target.Kind);

@@ -12,11 +12,18 @@ public sealed class EnvironmentLinkTests
     private static DeploymentTarget Link(Setting variable, string image = "acme/orders:1", params CodeProject[] projects)
     {
         var orders = Orders with { Containers = [Given.Container("orders", image)] };
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1") with { Environment = [variable] });
+        var front = Given.Workload(
+            "front",
+            containers: Given.Container("front", "acme/front:1") with
+            {
+                Environment = [variable],
+            }
+        );
         return Given.Link(Given.Cluster([front, orders], [Given.Service("orders", orders)]), projects);
     }
 
-    private static Strength StrengthOf(DeploymentTarget target) => Assert.Single(target.Dependencies, d => d.Targets.Contains(Orders.Id)).Strength;
+    private static Strength StrengthOf(DeploymentTarget target) =>
+        Assert.Single(target.Dependencies, d => d.Targets.Contains(Orders.Id)).Strength;
 
     [Theory]
     [InlineData("ORDERS_URL", "http://orders/api", Strength.Hard)]
@@ -33,17 +40,32 @@ public sealed class EnvironmentLinkTests
     [InlineData("postgres:17", "orders", "http://stock", Strength.Hard)]
     [InlineData("acme/database:1", "postgres://orders:5432/main", "http://stock", Strength.Hard)]
     [InlineData("acme/database:1", "orders:6379", "http://stock", Strength.Hard)]
-    public void Which_of_several_services_a_program_in_another_language_goes_on_without_is_not_known(string image, string value, string other, Strength expected)
+    public void Which_of_several_services_a_program_in_another_language_goes_on_without_is_not_known(
+        string image,
+        string value,
+        string other,
+        Strength expected
+    )
     {
         var orders = Orders with { Containers = [Given.Container("orders", image)] };
         var stock = Given.Workload("stock");
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("ORDERS_HOST", value), ("OTHER_URL", other)));
+        var front = Given.Workload(
+            "front",
+            containers: Given.Container("front", "acme/front:1", ("ORDERS_HOST", value), ("OTHER_URL", other))
+        );
 
-        var target = Given.Link(Given.Cluster([front, orders, stock], [Given.Service("orders", orders), Given.Service("stock", stock)]));
+        var target = Given.Link(
+            Given.Cluster([front, orders, stock], [Given.Service("orders", orders), Given.Service("stock", stock)])
+        );
 
         var edges = target.Dependencies.Where(d => d.Targets.Contains(Orders.Id)).ToArray();
         Assert.All(edges, e => Assert.Equal(expected, e.Strength));
-        Assert.All(edges, e => Assert.Equal(expected == Strength.Unknown, e.Unknowns.Any(u => u.Reason.Contains("no code of 'front' was read", StringComparison.Ordinal))));
+        Assert.All(edges, e =>
+            Assert.Equal(
+                expected == Strength.Unknown,
+                e.Unknowns.Any(u => u.Reason.Contains("no code of 'front' was read", StringComparison.Ordinal))
+            )
+        );
         Assert.Equal(expected == Strength.Unknown ? 1 : 0, target.Coverage.Values - target.Coverage.ValuesKnown);
     }
 
@@ -67,19 +89,39 @@ public sealed class EnvironmentLinkTests
     [InlineData(true, 2, Strength.Unknown)]
     [InlineData(true, 1, Strength.Hard)]
     [InlineData(false, 2, Strength.Hard)]
-    public void A_list_of_values_that_several_workloads_take_over_does_not_show_which_of_them_reads_one(bool isFromList, int takers, Strength expected)
+    public void A_list_of_values_that_several_workloads_take_over_does_not_show_which_of_them_reads_one(
+        bool isFromList,
+        int takers,
+        Strength expected
+    )
     {
         var orders = Orders with { Containers = [Given.Container("orders", "acme/orders:1")] };
         var variable = Given.Setting("ORDERS_URL", "http://orders") with { IsFromList = isFromList };
-        var fronts = Enumerable.Range(1, takers)
-            .Select(i => Given.Workload($"front{i}", containers: Given.Container("front", "acme/front:1") with { Environment = [variable] }));
+        var fronts = Enumerable
+            .Range(1, takers)
+            .Select(i =>
+                Given.Workload(
+                    $"front{i}",
+                    containers: Given.Container("front", "acme/front:1") with
+                    {
+                        Environment = [variable],
+                    }
+                )
+            );
 
         var target = Given.Link(Given.Cluster([.. fronts, orders], [Given.Service("orders", orders)]), Front);
 
         var edges = target.Dependencies.Where(d => d.Targets.Contains(orders.Id)).ToArray();
         Assert.Equal(takers, edges.Length);
         Assert.All(edges, e => Assert.Equal(expected, e.Strength));
-        Assert.All(edges, e => Assert.Equal(expected == Strength.Unknown, e.Unknowns.Any(u => u.Reason.StartsWith("2 workloads take over the list that holds 'ORDERS_URL'", StringComparison.Ordinal))));
+        Assert.All(edges, e =>
+            Assert.Equal(
+                expected == Strength.Unknown,
+                e.Unknowns.Any(u =>
+                    u.Reason.StartsWith("2 workloads take over the list that holds 'ORDERS_URL'", StringComparison.Ordinal)
+                )
+            )
+        );
     }
 
     [Theory]
@@ -87,12 +129,27 @@ public sealed class EnvironmentLinkTests
     [InlineData(1, 0, false, Strength.Hard)] // a call that nobody understood may use it
     [InlineData(0, 1, false, Strength.Hard)] // so may a package
     [InlineData(0, 0, true, Strength.Hard)] // and it may be the address that was not found
-    public void Code_that_was_understood_and_uses_no_such_value_leaves_the_need_open(int unknownCalls, int packagesMissing, bool lacksAddress, Strength expected)
+    public void Code_that_was_understood_and_uses_no_such_value_leaves_the_need_open(
+        int unknownCalls,
+        int packagesMissing,
+        bool lacksAddress,
+        Strength expected
+    )
     {
         var orders = Orders with { Containers = [Given.Container("orders", "acme/orders:1")] };
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("ORDERS_URL", "http://orders")));
+        var front = Given.Workload(
+            "front",
+            containers: Given.Container("front", "acme/front:1", ("ORDERS_URL", "http://orders"))
+        );
         var project = Given.Project("Front", ProjectKind.Web, lacksAddress ? [Given.Reads("Elsewhere")] : []);
-        project = project with { Load = project.Load with { Candidates = unknownCalls, PackagesMissing = [.. Enumerable.Repeat("Acme.Gone", packagesMissing)] } };
+        project = project with
+        {
+            Load = project.Load with
+            {
+                Candidates = unknownCalls,
+                PackagesMissing = [.. Enumerable.Repeat("Acme.Gone", packagesMissing)],
+            },
+        };
 
         var target = Given.Link(Given.Cluster([front, orders], [Given.Service("orders", orders)]), project);
 

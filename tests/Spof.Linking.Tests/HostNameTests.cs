@@ -26,13 +26,20 @@ public sealed class HostNameTests
     [InlineData("zipkin.tracing.svc.cluster.local", 1, 0)]
     [InlineData("zipkin.other.svc.cluster.local", 0, 1)]
     [InlineData("zipkin", 0, 0)]
-    public void A_full_name_of_the_cluster_is_a_host_under_any_key_and_a_trace_collector_stops_nothing(string value, int edges, int unlinked)
+    public void A_full_name_of_the_cluster_is_a_host_under_any_key_and_a_trace_collector_stops_nothing(
+        string value,
+        int edges,
+        int unlinked
+    )
     {
         var zipkin = Given.Workload("zipkin", scope: "tracing");
         var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("ZIPKIN", value)));
         var target = Given.Link(Given.Cluster([zipkin, front], [Given.Service("zipkin", zipkin)]));
 
-        Assert.Equal(edges, target.From(front.Id).Count(d => d.Strength == Strength.Soft && d.Targets.SequenceEqual([zipkin.Id])));
+        Assert.Equal(
+            edges,
+            target.From(front.Id).Count(d => d.Strength == Strength.Soft && d.Targets.SequenceEqual([zipkin.Id]))
+        );
         Assert.Equal((edges, unlinked), (target.Dependencies.Length, target.Unlinked.Length));
     }
 
@@ -49,7 +56,11 @@ public sealed class HostNameTests
     [Fact]
     public void A_name_with_nothing_behind_it_is_an_unknown_of_its_target_and_lowers_the_coverage()
     {
-        var unknown = new Unknown("k8s:shop/Service/orders", "no workload carries the labels", new SourcePosition("orders.yaml", 3));
+        var unknown = new Unknown(
+            "k8s:shop/Service/orders",
+            "no workload carries the labels",
+            new SourcePosition("orders.yaml", 3)
+        );
         var target = Given.Link(Given.Cluster([Given.Workload("front")]) with { Unknowns = [unknown] });
 
         Assert.Equal([unknown], target.Unknowns);
@@ -62,7 +73,9 @@ public sealed class HostNameTests
         var mine = Given.Workload("cache");
         var theirs = Given.Workload("cache", scope: "other");
         var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("CACHE_HOST", "cache")));
-        var target = Given.Link(Given.Cluster([mine, theirs, front], [Given.Service("cache", mine), Given.Service("cache", theirs)]));
+        var target = Given.Link(
+            Given.Cluster([mine, theirs, front], [Given.Service("cache", mine), Given.Service("cache", theirs)])
+        );
 
         Assert.Equal([mine.Id], Assert.Single(target.From(front.Id)).Targets);
     }
@@ -71,7 +84,10 @@ public sealed class HostNameTests
     public void A_pod_name_of_a_stateful_set_leads_to_the_set()
     {
         var db = Given.Workload("db", kind: "StatefulSet");
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("DB_URL", "postgres://db-0.db.shop.svc.cluster.local/orders")));
+        var front = Given.Workload(
+            "front",
+            containers: Given.Container("front", "acme/front:1", ("DB_URL", "postgres://db-0.db.shop.svc.cluster.local/orders"))
+        );
         var target = Given.Link(Given.Cluster([db, front], [Given.Service("db", db)]));
 
         Assert.Equal([db.Id], Assert.Single(target.From(front.Id)).Targets);
@@ -82,7 +98,10 @@ public sealed class HostNameTests
     {
         var blue = Given.Workload("orders-blue");
         var green = Given.Workload("orders-green");
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("ORDERS_URL", "http://orders")));
+        var front = Given.Workload(
+            "front",
+            containers: Given.Container("front", "acme/front:1", ("ORDERS_URL", "http://orders"))
+        );
 
         var one = Given.Link(Given.Cluster([blue, green, front], [Given.Service("orders", blue)]));
         Assert.Equal([blue.Id], Assert.Single(one.From(front.Id)).Targets);
@@ -115,8 +134,14 @@ public sealed class HostNameTests
         var stock = Given.Workload("stock");
         NameDeclaration[] names =
         [
-            Given.Service("first") with { External = new EndpointAddress(external) },
-            Given.Service("second") with { External = new EndpointAddress("stock.shop.svc") },
+            Given.Service("first") with
+            {
+                External = new EndpointAddress(external),
+            },
+            Given.Service("second") with
+            {
+                External = new EndpointAddress("stock.shop.svc"),
+            },
             Given.Service("stock", stock),
         ];
         var target = Given.Link(Given.Cluster([front, stock], names));
@@ -131,8 +156,14 @@ public sealed class HostNameTests
         var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("STOCK_URL", "http://first")));
         NameDeclaration[] names =
         [
-            Given.Service("first") with { External = new EndpointAddress("second.shop.svc.cluster.local") },
-            Given.Service("second") with { External = new EndpointAddress("first.shop.svc.cluster.local") },
+            Given.Service("first") with
+            {
+                External = new EndpointAddress("second.shop.svc.cluster.local"),
+            },
+            Given.Service("second") with
+            {
+                External = new EndpointAddress("first.shop.svc.cluster.local"),
+            },
         ];
         var target = Given.Link(Given.Cluster([front], names));
 
@@ -156,7 +187,10 @@ public sealed class HostNameTests
     [Fact]
     public void Own_public_names_in_variables_prove_no_dependency()
     {
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("SITE_LINK", "https://www.acme-shop.com")));
+        var front = Given.Workload(
+            "front",
+            containers: Given.Container("front", "acme/front:1", ("SITE_LINK", "https://www.acme-shop.com"))
+        );
         var target = Given.Link(Given.Cluster([front]));
 
         Assert.All(target.From(front.Id), d => Assert.Equal(Strength.Unknown, d.Strength));
@@ -178,7 +212,10 @@ public sealed class HostNameTests
     public void Telemetry_is_never_needed()
     {
         var collector = Given.Workload("otel-collector");
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("OTEL_EXPORTER_OTLP_ENDPOINT", "http://otel-collector:4317")));
+        var front = Given.Workload(
+            "front",
+            containers: Given.Container("front", "acme/front:1", ("OTEL_EXPORTER_OTLP_ENDPOINT", "http://otel-collector:4317"))
+        );
         var target = Given.Link(Given.Cluster([collector, front], [Given.Service("otel-collector", collector)]));
 
         Assert.DoesNotContain(target.From(front.Id), d => d.Strength == Strength.Hard);

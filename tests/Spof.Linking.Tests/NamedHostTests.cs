@@ -6,7 +6,13 @@ namespace Spof.Linking.Tests;
 public sealed class NamedHostTests
 {
     private static DeploymentTarget LinkCode(params CodeProject[] projects) =>
-        Linker.Link(new CodeModel { Projects = [.. projects] }, ManifestModel.Empty, new LinkOptions { SystemName = "shop", Settings = SpofSettings.Default }).Targets[0];
+        Linker
+            .Link(
+                new CodeModel { Projects = [.. projects] },
+                ManifestModel.Empty,
+                new LinkOptions { SystemName = "shop", Settings = SpofSettings.Default }
+            )
+            .Targets[0];
 
     [Theory]
     [InlineData("http://catalog:8080", "Catalog")]
@@ -15,7 +21,10 @@ public sealed class NamedHostTests
     [InlineData("http://catalog.shop.svc.cluster.local", "Catalog")]
     public void Without_manifests_a_host_that_is_called_like_a_project_is_that_project(string url, string project)
     {
-        var orders = Given.Project(project.StartsWith("Shop.", StringComparison.Ordinal) ? "Shop.Orders" : "Orders", dependencies: Given.Calls(url));
+        var orders = Given.Project(
+            project.StartsWith("Shop.", StringComparison.Ordinal) ? "Shop.Orders" : "Orders",
+            dependencies: Given.Calls(url)
+        );
         var target = LinkCode(orders, Given.Project(project));
 
         var edge = Assert.Single(target.From(orders.Id));
@@ -30,11 +39,18 @@ public sealed class NamedHostTests
     public void Without_manifests_any_other_host_is_a_component_of_its_own()
     {
         var reads = Given.Reads("ConnectionStrings:Orders", Technology.PostgreSql);
-        var file = new ConfigurationFile("src/Orders/appsettings.json", null, [Given.Setting("ConnectionStrings:Orders", "Host=orders-db;Database=orders", "appsettings.json")]);
+        var file = new ConfigurationFile(
+            "src/Orders/appsettings.json",
+            null,
+            [Given.Setting("ConnectionStrings:Orders", "Host=orders-db;Database=orders", "appsettings.json")]
+        );
         var target = LinkCode(Given.Project("Orders", dependencies: reads) with { Configuration = [file] });
 
         var db = target.Component("host:orders-db");
-        Assert.Equal(("orders-db", ComponentKind.Database, "PostgreSQL", true), (db.Name, db.Kind, db.Technology, db.Instances.IsUnknown));
+        Assert.Equal(
+            ("orders-db", ComponentKind.Database, "PostgreSQL", true),
+            (db.Name, db.Kind, db.Technology, db.Instances.IsUnknown)
+        );
         Assert.Equal(["host:orders-db"], Assert.Single(target.From("code:Orders")).Targets);
         Assert.Equal((0, 1), (target.Coverage.EndpointsResolved, target.Coverage.Endpoints));
     }
@@ -55,7 +71,10 @@ public sealed class NamedHostTests
     [Fact]
     public void A_store_is_not_the_project_that_is_called_like_it()
     {
-        var target = LinkCode(Given.Project("Orders", dependencies: Given.Calls("http://catalog") with { Technology = Technology.PostgreSql }), Given.Project("Catalog"));
+        var target = LinkCode(
+            Given.Project("Orders", dependencies: Given.Calls("http://catalog") with { Technology = Technology.PostgreSql }),
+            Given.Project("Catalog")
+        );
 
         Assert.Equal(["host:catalog"], Assert.Single(target.From("code:Orders")).Targets);
     }
@@ -68,7 +87,8 @@ public sealed class NamedHostTests
         var target = Given.Link(
             Given.Cluster([orders, db], [Given.Service("catalog-db", db)]),
             Given.Project("Orders", dependencies: [Given.Calls("http://catalog"), Given.Calls("http://basket")]),
-            Given.Project("Catalog", dependencies: Given.Calls("http://catalog-db") with { Technology = Technology.PostgreSql }));
+            Given.Project("Catalog", dependencies: Given.Calls("http://catalog-db") with { Technology = Technology.PostgreSql })
+        );
 
         Assert.Equal(["code:Catalog"], Assert.Single(target.From("code:Orders")).Targets);
         Assert.True(target.Component("code:Catalog").Instances.IsUnknown);
@@ -82,8 +102,18 @@ public sealed class NamedHostTests
         CodeProject[] projects = [Given.Project("Orders", dependencies: Given.Calls("http://catalog")), Given.Project("Catalog")];
         WorkloadDeclaration Running(string name) => Given.Workload(name, containers: Given.Container(name, "acme/catalog:1"));
 
-        Assert.Equal(["code:Catalog"], Assert.Single(Given.Link(Given.Cluster([Given.Workload("orders"), Running("goods")]), projects).From("code:Orders")).Targets);
-        Assert.Equal(["catalog"], Given.Link(Given.Cluster([Given.Workload("orders"), Running("goods"), Running("wares")]), projects).Unlinked.Select(u => u.Text));
+        Assert.Equal(
+            ["code:Catalog"],
+            Assert
+                .Single(Given.Link(Given.Cluster([Given.Workload("orders"), Running("goods")]), projects).From("code:Orders"))
+                .Targets
+        );
+        Assert.Equal(
+            ["catalog"],
+            Given
+                .Link(Given.Cluster([Given.Workload("orders"), Running("goods"), Running("wares")]), projects)
+                .Unlinked.Select(u => u.Text)
+        );
     }
 
     [Fact]
@@ -96,9 +126,19 @@ public sealed class NamedHostTests
             Backends = [new BackendDeclaration(new EndpointAddress("catalog"), "shop", false, Given.At("catalog"))],
             At = Given.At("shop"),
         };
-        var target = Given.Link(Given.Cluster([Given.Workload("orders")]) with { Routes = [route] }, Given.Project("Orders"), Given.Project("Catalog"));
+        var target = Given.Link(
+            Given.Cluster([Given.Workload("orders")]) with
+            {
+                Routes = [route],
+            },
+            Given.Project("Orders"),
+            Given.Project("Catalog")
+        );
 
-        Assert.Equal((route.Id, "catalog"), Assert.Single(target.Unlinked.Where(u => !u.IsProject).Select(u => (u.From, u.Text))));
+        Assert.Equal(
+            (route.Id, "catalog"),
+            Assert.Single(target.Unlinked.Where(u => !u.IsProject).Select(u => (u.From, u.Text)))
+        );
     }
 
     [Theory]
@@ -108,7 +148,10 @@ public sealed class NamedHostTests
     [InlineData(1, 1, true)]
     public void Where_most_calls_were_not_understood_nobody_knows_what_the_code_calls(int unknown, int calls, bool isOpen)
     {
-        var project = Given.Project("Orders") with { Load = new LoadQuality { Candidates = calls, Bound = calls - unknown } };
+        var project = Given.Project("Orders") with
+        {
+            Load = new LoadQuality { Candidates = calls, Bound = calls - unknown },
+        };
         var target = Given.Link(Given.Cluster([Given.Workload("orders")]), project);
 
         Assert.Equal(isOpen ? [$"{unknown} of {calls} calls"] : [], target.Unlinked.Select(u => u.Text));
@@ -120,10 +163,21 @@ public sealed class NamedHostTests
     [InlineData("catalog-db", "Service")]
     public void What_the_user_says_that_a_component_needs_answers_its_open_calls_to_such_a_thing(string to, string left)
     {
-        var settings = new SpofSettings { Links = [new LinkSetting("code:Orders", to, Strength.Hard, null, new SourcePosition("spof.yml", 1))] };
-        var cluster = Given.Cluster([Given.Workload("orders"), Given.Workload("catalog"), Given.Workload("catalog-db", containers: Given.Container("db", "postgres:17"))]);
+        var settings = new SpofSettings
+        {
+            Links = [new LinkSetting("code:Orders", to, Strength.Hard, null, new SourcePosition("spof.yml", 1))],
+        };
+        var cluster = Given.Cluster([
+            Given.Workload("orders"),
+            Given.Workload("catalog"),
+            Given.Workload("catalog-db", containers: Given.Container("db", "postgres:17")),
+        ]);
 
-        var target = Given.Link(settings, cluster, Given.Project("Orders", dependencies: [Given.Reads("Service"), Given.Reads("Db", Technology.PostgreSql)]));
+        var target = Given.Link(
+            settings,
+            cluster,
+            Given.Project("Orders", dependencies: [Given.Reads("Service"), Given.Reads("Db", Technology.PostgreSql)])
+        );
 
         Assert.Equal([left], target.Unlinked.Select(u => u.Text));
         Assert.Equal((1, 2), (target.Coverage.EndpointsResolved, target.Coverage.Endpoints));
@@ -134,13 +188,24 @@ public sealed class NamedHostTests
     {
         CodeDependency[] calls =
         [
-            Given.Reads("Hard"), Given.Reads("Soft", strength: Strength.Soft), Given.Reads("Start") with { Phase = Phase.Startup },
+            Given.Reads("Hard"),
+            Given.Reads("Soft", strength: Strength.Soft),
+            Given.Reads("Start") with
+            {
+                Phase = Phase.Startup,
+            },
             Given.Reads("Db", Technology.PostgreSql),
         ];
         var target = Given.Link(Given.Cluster([Given.Workload("orders")]), Given.Project("Orders", dependencies: calls));
 
         Assert.Equal(
-            [("Db", false, ComponentKind.Database), ("Hard", false, ComponentKind.Workload), ("Soft", true, ComponentKind.Workload), ("Start", true, ComponentKind.Workload)],
-            target.Unlinked.Select(u => (u.Text, u.IsSoft, u.Kind!.Value)));
+            [
+                ("Db", false, ComponentKind.Database),
+                ("Hard", false, ComponentKind.Workload),
+                ("Soft", true, ComponentKind.Workload),
+                ("Start", true, ComponentKind.Workload),
+            ],
+            target.Unlinked.Select(u => (u.Text, u.IsSoft, u.Kind!.Value))
+        );
     }
 }

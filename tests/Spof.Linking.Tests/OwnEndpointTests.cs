@@ -10,10 +10,16 @@ public sealed class OwnEndpointTests
     private readonly WorkloadDeclaration _gateway = Given.Workload("gw", 2, containers: Given.Container("gw", "acme/gw:1"));
     private readonly WorkloadDeclaration _tracking = Given.Workload("tracking");
     private readonly WorkloadDeclaration _database = Given.Workload("pg", containers: Given.Container("pg", "postgres:17"));
-    private readonly WorkloadDeclaration _caller = Given.Workload("caller", containers: Given.Container("caller", "acme/caller:1", ("GW_URL", "http://gw")));
+    private readonly WorkloadDeclaration _caller = Given.Workload(
+        "caller",
+        containers: Given.Container("caller", "acme/caller:1", ("GW_URL", "http://gw"))
+    );
 
     private static CodeProject Gateway(params CodeDependency[] needs) =>
-        Given.Project("Gw", ProjectKind.Web, needs) with { OwnEndpoint = Given.At("app.MapGet(\"/quote\", …)", "Program.cs", 7, EvidenceLayer.Code) };
+        Given.Project("Gw", ProjectKind.Web, needs) with
+        {
+            OwnEndpoint = Given.At("app.MapGet(\"/quote\", …)", "Program.cs", 7, EvidenceLayer.Code),
+        };
 
     private TargetDeclaration Public(ExposureKind kind = ExposureKind.LoadBalancer)
     {
@@ -28,7 +34,11 @@ public sealed class OwnEndpointTests
             At = Given.At("route track"),
         };
         var exposed = kind == ExposureKind.PublishedPort ? route.Id : names[0].Id;
-        return Given.Cluster(workloads, names) with { Routes = [route], Exposures = [new ExposureDeclaration(exposed, kind, exposed, 80, Given.At())] };
+        return Given.Cluster(workloads, names) with
+        {
+            Routes = [route],
+            Exposures = [new ExposureDeclaration(exposed, kind, exposed, 80, Given.At())],
+        };
     }
 
     private static string[] Needs(DeploymentTarget target, string name)
@@ -43,7 +53,13 @@ public sealed class OwnEndpointTests
             }
         }
 
-        return [.. target.Components.Where(c => c.CanFail && reached.Contains(c.Id)).Select(c => c.Name).Order(StringComparer.Ordinal)];
+        return
+        [
+            .. target
+                .Components.Where(c => c.CanFail && reached.Contains(c.Id))
+                .Select(c => c.Name)
+                .Order(StringComparer.Ordinal),
+        ];
     }
 
     [Theory]
@@ -60,7 +76,10 @@ public sealed class OwnEndpointTests
 
     [Fact]
     public void A_gateway_that_only_forwards_has_its_routes_alone() =>
-        Assert.Equal(["gw /track"], Given.Link(Public(), Gateway(Database) with { OwnEndpoint = null }).EntryPoints.Select(e => e.Name));
+        Assert.Equal(
+            ["gw /track"],
+            Given.Link(Public(), Gateway(Database) with { OwnEndpoint = null }).EntryPoints.Select(e => e.Name)
+        );
 
     [Theory]
     [InlineData(ExposureKind.LoadBalancer)]
@@ -77,10 +96,16 @@ public sealed class OwnEndpointTests
     [Fact]
     public void What_the_start_needs_too_is_still_needed_to_start()
     {
-        var target = Given.Link(Public(), Gateway(Database with { IsOfOwnEndpoints = true, Phase = Phase.Startup | Phase.Request }));
+        var target = Given.Link(
+            Public(),
+            Gateway(Database with { IsOfOwnEndpoints = true, Phase = Phase.Startup | Phase.Request })
+        );
 
         Assert.Equal(Phase.Startup, Assert.Single(target.From("code:Gw")).Phase);
-        Assert.Equal(Phase.Request, Assert.Single(target.From("code:Gw#own endpoints"), d => d.Targets.Contains(_database.Id)).Phase);
+        Assert.Equal(
+            Phase.Request,
+            Assert.Single(target.From("code:Gw#own endpoints"), d => d.Targets.Contains(_database.Id)).Phase
+        );
     }
 
     [Theory]
@@ -90,6 +115,9 @@ public sealed class OwnEndpointTests
     {
         var target = Given.Link(Public() with { OwnAnswers = [new OwnAnswerDeclaration(_gateway.Id, port)] });
 
-        Assert.Equal(isEntryPoint ? ["gw", "gw /track"] : ["gw /track"], target.EntryPoints.Select(e => e.Name).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            isEntryPoint ? ["gw", "gw /track"] : ["gw /track"],
+            target.EntryPoints.Select(e => e.Name).Order(StringComparer.Ordinal)
+        );
     }
 }

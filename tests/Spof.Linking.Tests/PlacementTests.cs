@@ -7,10 +7,17 @@ namespace Spof.Linking.Tests;
 public sealed class PlacementTests
 {
     private static Placement Zone(int n, ImmutableArray<string> zones, params SpreadDeclaration[] spread) =>
-        Placements.PlacementsOfWorkload(Given.Workload("x", n) with { Placement = new PlacementDeclaration { Zones = zones, Spread = [.. spread] } })
+        Placements
+            .PlacementsOfWorkload(
+                Given.Workload("x", n) with
+                {
+                    Placement = new PlacementDeclaration { Zones = zones, Spread = [.. spread] },
+                }
+            )
             .Single(p => p.Kind == DomainKind.Zone);
 
-    private static SpreadDeclaration Hard(int? skew, int? minDomains = null) => new(DomainKind.Zone, skew, minDomains, true, Given.At());
+    private static SpreadDeclaration Hard(int? skew, int? minDomains = null) =>
+        new(DomainKind.Zone, skew, minDomains, true, Given.At());
 
     [Fact]
     public void Pinned_to_one_zone_all_instances_share_it() =>
@@ -20,7 +27,8 @@ public sealed class PlacementTests
     public void Spread_evenly_over_named_zones_each_holds_its_share() =>
         Assert.Equal(
             [new DomainShare("domain:zone/a", 1), new DomainShare("domain:zone/b", 1), new DomainShare("domain:zone/c", 1)],
-            Zone(3, ["c", "a", "b"], Hard(1)).Shares);
+            Zone(3, ["c", "a", "b"], Hard(1)).Shares
+        );
 
     [Fact]
     public void Three_members_over_two_zones_leave_two_in_one_unnamed_zone()
@@ -56,7 +64,10 @@ public sealed class PlacementTests
         var workload = Given.Workload("x", 3) with { Placement = new PlacementDeclaration { Spread = [Hard(null)] } };
         Assert.Equal(1, Placements.PlacementsOfWorkload(workload).Single(p => p.Kind == DomainKind.Host).Together.Max);
 
-        var byHost = Given.Workload("x", 3) with { Placement = new PlacementDeclaration { Spread = [Hard(null) with { Kind = DomainKind.Host }] } };
+        var byHost = Given.Workload("x", 3) with
+        {
+            Placement = new PlacementDeclaration { Spread = [Hard(null) with { Kind = DomainKind.Host }] },
+        };
         Assert.Equal(3, Placements.PlacementsOfWorkload(byHost).Single(p => p.Kind == DomainKind.Zone).Together.Max);
     }
 
@@ -67,7 +78,10 @@ public sealed class PlacementTests
     [Fact]
     public void A_zone_lies_in_the_region_that_the_workload_is_pinned_to()
     {
-        var workload = Given.Workload("x", 2) with { Placement = new PlacementDeclaration { Zones = ["a"], Regions = ["r"] } };
+        var workload = Given.Workload("x", 2) with
+        {
+            Placement = new PlacementDeclaration { Zones = ["a"], Regions = ["r"] },
+        };
         var target = Given.Link(Given.Cluster([workload]));
 
         Assert.Equal("domain:region/r", target.Domains.Single(d => d.Id == "domain:zone/a").ParentId);
@@ -77,7 +91,12 @@ public sealed class PlacementTests
     public void What_holds_all_instances_on_one_host_places_them_together_for_certain()
     {
         var claim = Given.At("accessModes: ReadWriteOnce");
-        var host = Placements.PlacementsOfWorkload(Given.Workload("orders", 3) with { Placement = new PlacementDeclaration { OneHost = claim } })[0];
+        var host = Placements.PlacementsOfWorkload(
+            Given.Workload("orders", 3) with
+            {
+                Placement = new PlacementDeclaration { OneHost = claim },
+            }
+        )[0];
 
         Assert.Equal((DomainKind.Host, Count.Exactly(3)), (host.Kind, host.Together));
         Assert.Equal([claim], host.Evidence);

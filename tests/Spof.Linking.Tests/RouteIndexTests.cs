@@ -3,7 +3,9 @@ namespace Spof.Linking.Tests;
 public sealed class RouteIndexTests
 {
     private static readonly RouteIndex<string> Routes = new(
-        ["GET /api/ships/{id}", "GET /api/ships/newest", "POST /api/ships", "ANY /tides", "GET /v2/ships/{name}", "GET /{page}"], route => [route]);
+        ["GET /api/ships/{id}", "GET /api/ships/newest", "POST /api/ships", "ANY /tides", "GET /v2/ships/{name}", "GET /{page}"],
+        route => [route]
+    );
 
     [Theory]
     [InlineData("GET /api/ships/{ship.Id}", "GET /api/ships/{id}")]
@@ -12,7 +14,8 @@ public sealed class RouteIndexTests
     [InlineData("GET /ships/{}", "GET /api/ships/{id}", "GET /v2/ships/{name}")]
     [InlineData("POST /ships", "POST /api/ships")]
     [InlineData("DELETE /tides", "ANY /tides")]
-    public void A_call_means_the_routes_whose_end_has_most_of_its_words(string call, params string[] routes) => Assert.Equal(routes, Routes.GroupsFor(call));
+    public void A_call_means_the_routes_whose_end_has_most_of_its_words(string call, params string[] routes) =>
+        Assert.Equal(routes, Routes.GroupsFor(call));
 
     [Theory]
     [InlineData("PUT /api/ships")]

@@ -23,18 +23,37 @@ public sealed class SettingDecisionTests
 
     [Fact]
     public void What_nobody_sets_is_named() =>
-        Assert.Contains("'Mail:Send'", Assert.Single(NeedWith("Mail:Send", ["true"], null, null).Unknowns).Reason, StringComparison.Ordinal);
+        Assert.Contains(
+            "'Mail:Send'",
+            Assert.Single(NeedWith("Mail:Send", ["true"], null, null).Unknowns).Reason,
+            StringComparison.Ordinal
+        );
 
-    private static Dependency NeedWith(string key, ImmutableArray<string> values, string? inFile, string? variable, bool isOneOf = true)
+    private static Dependency NeedWith(
+        string key,
+        ImmutableArray<string> values,
+        string? inFile,
+        string? variable,
+        bool isOneOf = true
+    )
     {
         var mail = Given.Calls("https://api.stripe.com");
-        var need = new EntryNeed(mail.Id, NeedLevel.Hard, Access.Both, null, [Given.At()]) { When = new SettingCondition(key, values, isOneOf) };
+        var need = new EntryNeed(mail.Id, NeedLevel.Hard, Access.Both, null, [Given.At()])
+        {
+            When = new SettingCondition(key, values, isOneOf),
+        };
         var project = Given.Project("Orders", dependencies: mail) with
         {
             Entries = [new ProgramEntry(EntryKind.Route, "POST /orders", [need], null, [])],
             Configuration = inFile is null ? [] : [new ConfigurationFile("appsettings.json", null, [Given.Setting(key, inFile)])],
         };
-        var container = Given.Container("orders", "acme/orders:1", variable is null ? [] : [(key.Replace(":", "__", StringComparison.Ordinal), variable)]);
-        return Assert.Single(Given.Link(Given.Cluster([Given.Workload("orders", containers: container)]), project).From("code:Orders"));
+        var container = Given.Container(
+            "orders",
+            "acme/orders:1",
+            variable is null ? [] : [(key.Replace(":", "__", StringComparison.Ordinal), variable)]
+        );
+        return Assert.Single(
+            Given.Link(Given.Cluster([Given.Workload("orders", containers: container)]), project).From("code:Orders")
+        );
     }
 }

@@ -11,7 +11,19 @@ public sealed class SettingsOverlayTests
     public void Stated_replicas_and_failover_settle_what_was_unknown()
     {
         var db = Given.Workload("db", 3, containers: Given.Container("db", "postgres:17"));
-        var settings = new SpofSettings { Nodes = [new NodeSetting { Match = db.Id, Replicas = 2, Failover = FailoverKind.Automatic, At = At }] };
+        var settings = new SpofSettings
+        {
+            Nodes =
+            [
+                new NodeSetting
+                {
+                    Match = db.Id,
+                    Replicas = 2,
+                    Failover = FailoverKind.Automatic,
+                    At = At,
+                },
+            ],
+        };
 
         var component = Given.Link(settings, Given.Cluster([db])).Component(db.Id);
         Assert.Equal(Count.Exactly(2), component.Instances);
@@ -24,11 +36,33 @@ public sealed class SettingsOverlayTests
     [InlineData(1, 99.95, 99.9, 99.95, false, true)]
     [InlineData(3, null, 99.9, 99.9, true, false)]
     public void A_stated_availability_wins_over_an_sla_and_is_that_of_one_instance_where_there_is_one(
-        int replicas, double? availability, double? sla, double percent, bool isSla, bool isOfOne)
+        int replicas,
+        double? availability,
+        double? sla,
+        double percent,
+        bool isSla,
+        bool isOfOne
+    )
     {
         var db = Given.Workload("db", replicas);
-        var settings = new SpofSettings { Nodes = [new NodeSetting { Match = db.Id, Availability = availability, Sla = sla, RepairTime = TimeSpan.FromHours(4), At = At }] };
-        Assert.Equal(new StatedAvailability(percent, isSla, isOfOne, 240, At), Given.Link(settings, Given.Cluster([db])).Component(db.Id).Availability);
+        var settings = new SpofSettings
+        {
+            Nodes =
+            [
+                new NodeSetting
+                {
+                    Match = db.Id,
+                    Availability = availability,
+                    Sla = sla,
+                    RepairTime = TimeSpan.FromHours(4),
+                    At = At,
+                },
+            ],
+        };
+        Assert.Equal(
+            new StatedAvailability(percent, isSla, isOfOne, 240, At),
+            Given.Link(settings, Given.Cluster([db])).Component(db.Id).Availability
+        );
     }
 
     [Fact]
@@ -53,7 +87,10 @@ public sealed class SettingsOverlayTests
     public void A_link_to_an_outside_host_that_the_scan_did_not_find_adds_the_host(string host, ComponentKind kind)
     {
         var front = Given.Workload("front");
-        var target = Given.Link(new SpofSettings { Links = [new LinkSetting("front", host, Strength.Hard, null, At)] }, Given.Cluster([front]));
+        var target = Given.Link(
+            new SpofSettings { Links = [new LinkSetting("front", host, Strength.Hard, null, At)] },
+            Given.Cluster([front])
+        );
 
         Assert.Equal([host], Assert.Single(target.From(front.Id)).Targets);
         Assert.Equal((kind, At), (target.Component(host).Kind, target.Component(host).Evidence[0].At));
@@ -63,8 +100,17 @@ public sealed class SettingsOverlayTests
     public void A_link_that_cuts_or_has_no_caller_adds_no_host()
     {
         var front = Given.Workload("front");
-        LinkSetting[] links = [new("front", "host:new.example.org", null, null, At), new("nobody", "host:new.example.org", Strength.Hard, null, At)];
-        Assert.All(links, link => Assert.Equal([front.Id], Given.Link(new SpofSettings { Links = [link] }, Given.Cluster([front])).Components.Select(c => c.Id)));
+        LinkSetting[] links =
+        [
+            new("front", "host:new.example.org", null, null, At),
+            new("nobody", "host:new.example.org", Strength.Hard, null, At),
+        ];
+        Assert.All(links, link =>
+            Assert.Equal(
+                [front.Id],
+                Given.Link(new SpofSettings { Links = [link] }, Given.Cluster([front])).Components.Select(c => c.Id)
+            )
+        );
     }
 
     [Fact]
@@ -77,9 +123,24 @@ public sealed class SettingsOverlayTests
         {
             Nodes =
             [
-                new NodeSetting { Match = "cache", Ignore = true, At = ignoring },
-                new NodeSetting { Match = "front", Domains = ImmutableSortedDictionary<DomainKind, ImmutableArray<string>>.Empty.Add(DomainKind.Zone, ["eu-1a"]), At = At },
-                new NodeSetting { Match = "eu-1a", Replicas = 2, At = At },
+                new NodeSetting
+                {
+                    Match = "cache",
+                    Ignore = true,
+                    At = ignoring,
+                },
+                new NodeSetting
+                {
+                    Match = "front",
+                    Domains = ImmutableSortedDictionary<DomainKind, ImmutableArray<string>>.Empty.Add(DomainKind.Zone, ["eu-1a"]),
+                    At = At,
+                },
+                new NodeSetting
+                {
+                    Match = "eu-1a",
+                    Replicas = 2,
+                    At = At,
+                },
             ],
             Links = [new LinkSetting("front", "cache", Strength.Soft, null, At)],
         };
@@ -89,16 +150,26 @@ public sealed class SettingsOverlayTests
                 "'links' to 'cache' matches only what 'ignore' takes out (spof.yml:2)",
                 "'nodes' match 'eu-1a' is a failure domain; only components can be named here, and 'domains' places them",
             ],
-            Remarks(settings, Given.Cluster([front, cache])).Select(r => r.Text).Order(StringComparer.Ordinal));
+            Remarks(settings, Given.Cluster([front, cache])).Select(r => r.Text).Order(StringComparer.Ordinal)
+        );
     }
 
     [Fact]
     public void A_link_to_several_alternatives_of_one_edge_is_stated_once()
     {
-        var (a, b) = (Given.Workload("cache-a", containers: Given.Container("c", "redis:7")), Given.Workload("cache-b", containers: Given.Container("c", "redis:7")));
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("CACHE", "redis://cache-a,cache-b")));
+        var (a, b) = (
+            Given.Workload("cache-a", containers: Given.Container("c", "redis:7")),
+            Given.Workload("cache-b", containers: Given.Container("c", "redis:7"))
+        );
+        var front = Given.Workload(
+            "front",
+            containers: Given.Container("front", "acme/front:1", ("CACHE", "redis://cache-a,cache-b"))
+        );
         var cluster = Given.Cluster([a, b, front], [Given.Service("cache-a", a), Given.Service("cache-b", b)]);
-        var settings = new SpofSettings { Links = [new LinkSetting(front.Id, "k8s:shop/Deployment/cache-*", Strength.Soft, null, At)] };
+        var settings = new SpofSettings
+        {
+            Links = [new LinkSetting(front.Id, "k8s:shop/Deployment/cache-*", Strength.Soft, null, At)],
+        };
 
         var edge = Assert.Single(Given.Link(settings, cluster).From(front.Id));
         Assert.Equal((2, Strength.Soft), (edge.Targets.Length, edge.Strength));
@@ -110,7 +181,18 @@ public sealed class SettingsOverlayTests
     {
         var cache = Given.Workload("cache", containers: Given.Container("cache", "redis:7"));
         var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("CACHE", "redis://cache")));
-        var settings = new SpofSettings { Nodes = [new NodeSetting { Match = "k8s:shop/*/cache", Ignore = true, At = At }] };
+        var settings = new SpofSettings
+        {
+            Nodes =
+            [
+                new NodeSetting
+                {
+                    Match = "k8s:shop/*/cache",
+                    Ignore = true,
+                    At = At,
+                },
+            ],
+        };
         var target = Given.Link(settings, Given.Cluster([cache, front], [Given.Service("cache", cache)]));
 
         Assert.Equal([front.Id], target.Components.Select(c => c.Id));
@@ -123,15 +205,29 @@ public sealed class SettingsOverlayTests
         var edge = Given.Workload("edge");
         var front = Given.Workload("front");
         var (service, door) = (Given.Service("edge", edge), Given.Service("front", front));
-        var settings = new SpofSettings { Nodes = [new NodeSetting { Match = edge.Id, Ignore = true, At = At }] };
-        var target = Given.Link(settings, Given.Cluster([edge, front], [service, door]) with
+        var settings = new SpofSettings
         {
-            Exposures =
+            Nodes =
             [
-                new ExposureDeclaration(service.Id, ExposureKind.LoadBalancer, service.Id, 80, Given.At()),
-                new ExposureDeclaration(door.Id, ExposureKind.LoadBalancer, door.Id, 80, Given.At()),
+                new NodeSetting
+                {
+                    Match = edge.Id,
+                    Ignore = true,
+                    At = At,
+                },
             ],
-        });
+        };
+        var target = Given.Link(
+            settings,
+            Given.Cluster([edge, front], [service, door]) with
+            {
+                Exposures =
+                [
+                    new ExposureDeclaration(service.Id, ExposureKind.LoadBalancer, service.Id, 80, Given.At()),
+                    new ExposureDeclaration(door.Id, ExposureKind.LoadBalancer, door.Id, 80, Given.At()),
+                ],
+            }
+        );
 
         Assert.Equal([door.Id], target.EntryPoints.Select(e => e.Id));
     }
@@ -142,10 +238,24 @@ public sealed class SettingsOverlayTests
         var db = Given.Workload("db", 3, containers: Given.Container("db", "postgres:17"));
         var settings = new SpofSettings
         {
-            Nodes = [new NodeSetting { Match = db.Id, Domains = new Dictionary<DomainKind, System.Collections.Immutable.ImmutableArray<string>> { [DomainKind.Zone] = ["a", "b"] }.ToSorted(), At = At }],
+            Nodes =
+            [
+                new NodeSetting
+                {
+                    Match = db.Id,
+                    Domains = new Dictionary<DomainKind, System.Collections.Immutable.ImmutableArray<string>>
+                    {
+                        [DomainKind.Zone] = ["a", "b"],
+                    }.ToSorted(),
+                    At = At,
+                },
+            ],
         };
 
-        var placement = Given.Link(settings, Given.Cluster([db])).Component(db.Id).Placements.Single(p => p.Kind == DomainKind.Zone);
+        var placement = Given
+            .Link(settings, Given.Cluster([db]))
+            .Component(db.Id)
+            .Placements.Single(p => p.Kind == DomainKind.Zone);
         Assert.Equal([new DomainShare("domain:zone/a", 2), new DomainShare("domain:zone/b", 1)], placement.Shares);
     }
 
@@ -158,31 +268,74 @@ public sealed class SettingsOverlayTests
     {
         var project = Given.Project("Front", ProjectKind.Web, Given.Calls("https://api.stripe.com/v1"));
         var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1"));
-        var settings = new SpofSettings { Nodes = [new NodeSetting { Match = "api.stripe.com", Fallback = fallback, At = At }] };
+        var settings = new SpofSettings
+        {
+            Nodes =
+            [
+                new NodeSetting
+                {
+                    Match = "api.stripe.com",
+                    Fallback = fallback,
+                    At = At,
+                },
+            ],
+        };
         var system = Linker.Link(
             new CodeModel { Projects = [project], Findings = [Finding("SPOF3001"), Finding("SPOF1001")] },
             new ManifestModel { Targets = [Given.Cluster([front])] },
-            new LinkOptions { SystemName = "shop", Settings = settings });
+            new LinkOptions { SystemName = "shop", Settings = settings }
+        );
 
         var edge = Assert.Single(system.Targets[0].Dependencies, d => d.Targets.Contains("host:api.stripe.com"));
         Assert.Equal(strength, edge.Strength);
         Assert.Contains(edge.Evidence, e => e.At == At);
         // Nobody may be told that there is no fallback who has just said that there is one.
-        Assert.Equal(fallback == FallbackKind.None ? ["SPOF3001", "SPOF1001"] : ["SPOF1001"], system.CodeFindings.Select(f => f.RuleId));
+        Assert.Equal(
+            fallback == FallbackKind.None ? ["SPOF3001", "SPOF1001"] : ["SPOF1001"],
+            system.CodeFindings.Select(f => f.RuleId)
+        );
 
-        static CodeFinding Finding(string rule) => new(
-            rule, FindingLevel.Warning, "message.", "fix.", "code:Front/stripe", "code:Front", [],
-            System.Collections.Immutable.ImmutableSortedDictionary<string, string>.Empty.Add("host", "api.stripe.com"));
+        static CodeFinding Finding(string rule) =>
+            new(
+                rule,
+                FindingLevel.Warning,
+                "message.",
+                "fix.",
+                "code:Front/stripe",
+                "code:Front",
+                [],
+                System.Collections.Immutable.ImmutableSortedDictionary<string, string>.Empty.Add("host", "api.stripe.com")
+            );
     }
 
     [Fact]
     public void One_of_two_alternatives_with_a_fallback_leaves_the_edge_as_it_is()
     {
-        var (a, b) = (Given.Workload("cache-a", containers: Given.Container("c", "redis:7")), Given.Workload("cache-b", containers: Given.Container("c", "redis:7")));
-        var front = Given.Workload("front", containers: Given.Container("front", "acme/front:1", ("CACHE", "redis://cache-a,cache-b")));
+        var (a, b) = (
+            Given.Workload("cache-a", containers: Given.Container("c", "redis:7")),
+            Given.Workload("cache-b", containers: Given.Container("c", "redis:7"))
+        );
+        var front = Given.Workload(
+            "front",
+            containers: Given.Container("front", "acme/front:1", ("CACHE", "redis://cache-a,cache-b"))
+        );
         var cluster = Given.Cluster([a, b, front], [Given.Service("cache-a", a), Given.Service("cache-b", b)]);
-        DeploymentTarget With(params string[] names) => Given.Link(
-            new SpofSettings { Nodes = [.. names.Select(n => new NodeSetting { Match = n, Fallback = FallbackKind.Cache, At = At })] }, cluster);
+        DeploymentTarget With(params string[] names) =>
+            Given.Link(
+                new SpofSettings
+                {
+                    Nodes =
+                    [
+                        .. names.Select(n => new NodeSetting
+                        {
+                            Match = n,
+                            Fallback = FallbackKind.Cache,
+                            At = At,
+                        }),
+                    ],
+                },
+                cluster
+            );
 
         var edge = Assert.Single(With("cache-a").From(front.Id));
         Assert.Equal((2, Strength.Hard), (edge.Targets.Length, edge.Strength));
@@ -194,12 +347,30 @@ public sealed class SettingsOverlayTests
     [InlineData("StatefulSet/db", null)]
     [InlineData("k8s:shop/*/db", null)]
     [InlineData("bd", "'nodes' match 'bd' matches nothing")]
-    [InlineData("k8s:shop/Deployment/db", "'nodes' match 'k8s:shop/Deployment/db' matches nothing; did you mean 'k8s:shop/StatefulSet/db'?")]
+    [InlineData(
+        "k8s:shop/Deployment/db",
+        "'nodes' match 'k8s:shop/Deployment/db' matches nothing; did you mean 'k8s:shop/StatefulSet/db'?"
+    )]
     [InlineData("k8s:blog/*", "'nodes' match 'k8s:blog/*' matches nothing")]
     public void A_node_is_found_by_id_name_tail_or_pattern_and_a_miss_is_a_remark(string match, string? reason)
     {
         var db = Given.Workload("db", kind: "StatefulSet", containers: Given.Container("db", "postgres:17"));
-        var remark = Remarks(new SpofSettings { Nodes = [new NodeSetting { Match = match, Replicas = 3, At = At }] }, Given.Cluster([db])).SingleOrDefault();
+        var remark = Remarks(
+                new SpofSettings
+                {
+                    Nodes =
+                    [
+                        new NodeSetting
+                        {
+                            Match = match,
+                            Replicas = 3,
+                            At = At,
+                        },
+                    ],
+                },
+                Given.Cluster([db])
+            )
+            .SingleOrDefault();
         Assert.Equal(reason, remark?.Text);
         Assert.True(remark is null || (remark.IsError && remark.At == At));
     }
@@ -229,7 +400,8 @@ public sealed class SettingsOverlayTests
                 "'entryPoints' shop: 'k8s:shop/Service/front' has no path '/cart'",
                 "'links' to 'dbb' matches nothing; did you mean 'k8s:shop/Deployment/db'?",
             ],
-            Remarks(settings, cluster).Select(r => r.Text).Order(StringComparer.Ordinal));
+            Remarks(settings, cluster).Select(r => r.Text).Order(StringComparer.Ordinal)
+        );
     }
 
     [Fact]
@@ -245,11 +417,30 @@ public sealed class SettingsOverlayTests
     public void A_name_that_several_nodes_have_is_an_error_that_names_them()
     {
         var (a, b) = (Given.Workload("db", scope: "blog"), Given.Workload("db", scope: "shop"));
-        var problem = Assert.Throws<SettingsException>(() => Given.Link(
-            new SpofSettings { Nodes = [new NodeSetting { Match = "db", Replicas = 2, At = At }] }, Given.Cluster([a, b])));
+        var problem = Assert.Throws<SettingsException>(() =>
+            Given.Link(
+                new SpofSettings
+                {
+                    Nodes =
+                    [
+                        new NodeSetting
+                        {
+                            Match = "db",
+                            Replicas = 2,
+                            At = At,
+                        },
+                    ],
+                },
+                Given.Cluster([a, b])
+            )
+        );
         Assert.Equal($"spof.yml:5: 'db' fits several nodes of k8s: {a.Id}, {b.Id}; write the id that is meant", problem.Message);
-        Assert.Throws<SettingsException>(() => Given.Link(
-            new SpofSettings { EntryPoints = [new EntryPointSetting("home", "db", null, 0, null, null, At)] }, Given.Cluster([a, b])));
+        Assert.Throws<SettingsException>(() =>
+            Given.Link(
+                new SpofSettings { EntryPoints = [new EntryPointSetting("home", "db", null, 0, null, null, At)] },
+                Given.Cluster([a, b])
+            )
+        );
     }
 
     [Fact]
@@ -257,8 +448,16 @@ public sealed class SettingsOverlayTests
     {
         var (_, _, shop) = Exposed("shop");
         var (_, _, blog) = Exposed("blog");
-        var both = shop with { Workloads = [.. shop.Workloads, .. blog.Workloads], Names = [.. shop.Names, .. blog.Names], Exposures = [.. shop.Exposures, .. blog.Exposures] };
-        Assert.Equal(["blog/front", "shop/front"], Given.Link(both).EntryPoints.Select(e => e.Name).Order(StringComparer.Ordinal));
+        var both = shop with
+        {
+            Workloads = [.. shop.Workloads, .. blog.Workloads],
+            Names = [.. shop.Names, .. blog.Names],
+            Exposures = [.. shop.Exposures, .. blog.Exposures],
+        };
+        Assert.Equal(
+            ["blog/front", "shop/front"],
+            Given.Link(both).EntryPoints.Select(e => e.Name).Order(StringComparer.Ordinal)
+        );
         Assert.Equal(["front"], Given.Link(shop).EntryPoints.Select(e => e.Name));
     }
 
@@ -266,14 +465,24 @@ public sealed class SettingsOverlayTests
     {
         var front = Given.Workload("front", scope: scope);
         var service = Given.Service("front", front);
-        return (front, service, Given.Cluster([front], [service]) with
-        {
-            Exposures = [new ExposureDeclaration(service.Id, ExposureKind.LoadBalancer, service.Id, 80, Given.At())],
-        });
+        return (
+            front,
+            service,
+            Given.Cluster([front], [service]) with
+            {
+                Exposures = [new ExposureDeclaration(service.Id, ExposureKind.LoadBalancer, service.Id, 80, Given.At())],
+            }
+        );
     }
 
-    private static IEnumerable<Remark> Remarks(SpofSettings settings, TargetDeclaration target) => Linker.Link(
-        new CodeModel(), new ManifestModel { Targets = [target] }, new LinkOptions { SystemName = "shop", Settings = settings }).Remarks;
+    private static IEnumerable<Remark> Remarks(SpofSettings settings, TargetDeclaration target) =>
+        Linker
+            .Link(
+                new CodeModel(),
+                new ManifestModel { Targets = [target] },
+                new LinkOptions { SystemName = "shop", Settings = settings }
+            )
+            .Remarks;
 
     [Theory]
     [InlineData("k8s:shop/*", "k8s:shop/Deployment/a", true)]
@@ -281,12 +490,15 @@ public sealed class SettingsOverlayTests
     [InlineData("k8s:*/a", "k8s:shop/Deployment/ab", false)]
     [InlineData("k8s:shop/Deployment/a", "k8s:shop/Deployment/a", true)]
     [InlineData("a*a", "a", false)]
-    public void Stars_stand_for_any_run_of_characters(string pattern, string id, bool matches) => Assert.Equal(matches, IdPattern.Matches(pattern, id));
+    public void Stars_stand_for_any_run_of_characters(string pattern, string id, bool matches) =>
+        Assert.Equal(matches, IdPattern.Matches(pattern, id));
 }
 
 internal static class SortedExtensions
 {
-    public static System.Collections.Immutable.ImmutableSortedDictionary<DomainKind, System.Collections.Immutable.ImmutableArray<string>> ToSorted(
-        this Dictionary<DomainKind, System.Collections.Immutable.ImmutableArray<string>> map) =>
+    public static System.Collections.Immutable.ImmutableSortedDictionary<
+        DomainKind,
+        System.Collections.Immutable.ImmutableArray<string>
+    > ToSorted(this Dictionary<DomainKind, System.Collections.Immutable.ImmutableArray<string>> map) =>
         System.Collections.Immutable.ImmutableSortedDictionary.CreateRange(map);
 }

@@ -13,8 +13,23 @@ public sealed class StatedRouteTests
     public void By_a_path_or_by_method_and_path(string path, string expected)
     {
         var front = Given.Workload("front");
-        var project = Given.Project("Front") with { Entries = [.. new[] { "GET /orders", "GET /orders/{id}", "POST /orders" }.Select(r => new ProgramEntry(EntryKind.Route, r, [], null, []))] };
-        var settings = new SpofSettings { EntryPoints = [new EntryPointSetting("buying", "front", path, 0, null, null, new SourcePosition("spof.yml", 3))] };
+        var project = Given.Project("Front") with
+        {
+            Entries =
+            [
+                .. new[] { "GET /orders", "GET /orders/{id}", "POST /orders" }.Select(r => new ProgramEntry(
+                    EntryKind.Route,
+                    r,
+                    [],
+                    null,
+                    []
+                )),
+            ],
+        };
+        var settings = new SpofSettings
+        {
+            EntryPoints = [new EntryPointSetting("buying", "front", path, 0, null, null, new SourcePosition("spof.yml", 3))],
+        };
 
         var target = Given.Link(settings, Given.Cluster([front]), project);
         Assert.Equal(expected, string.Join(", ", target.EntryPoints.Select(e => $"{e.Name} {e.Tier}")));

@@ -24,7 +24,12 @@ public sealed class TrafficTests
     public void An_edge_that_something_else_shows_stays_as_it_is()
     {
         var web = Given.Workload("web", containers: Given.Container("web", "acme/web:1", ("ORDERS_URL", "http://orders")));
-        var target = Given.Link(Given.Cluster([web, Orders], [Given.Service("orders", Orders)]) with { Traffic = [Allowed(web, Orders)] });
+        var target = Given.Link(
+            Given.Cluster([web, Orders], [Given.Service("orders", Orders)]) with
+            {
+                Traffic = [Allowed(web, Orders)],
+            }
+        );
 
         Assert.Equal(["ORDERS_URL"], Assert.Single(target.From(web.Id)).Evidence.Select(e => e.Text));
     }
@@ -33,7 +38,12 @@ public sealed class TrafficTests
     public void The_other_direction_is_another_edge()
     {
         var web = Given.Workload("web", containers: Given.Container("web", "acme/web:1", ("ORDERS_URL", "http://orders")));
-        var target = Given.Link(Given.Cluster([web, Orders], [Given.Service("orders", Orders)]) with { Traffic = [Allowed(Orders, web)] });
+        var target = Given.Link(
+            Given.Cluster([web, Orders], [Given.Service("orders", Orders)]) with
+            {
+                Traffic = [Allowed(Orders, web)],
+            }
+        );
 
         Assert.Equal(Strength.Unknown, Assert.Single(target.From(Orders.Id)).Strength);
     }
@@ -44,7 +54,11 @@ public sealed class TrafficTests
         var web = Given.Workload("web", containers: Given.Container("web", "acme/web:1", ("ORDERS_URL", "http://orders")));
         var other = Given.Workload("orders-green");
         var target = Given.Link(
-            Given.Cluster([web, Orders, other], [Given.Service("orders", Orders, other)]) with { Traffic = [Allowed(web, Orders), Allowed(web, other)] });
+            Given.Cluster([web, Orders, other], [Given.Service("orders", Orders, other)]) with
+            {
+                Traffic = [Allowed(web, Orders), Allowed(web, other)],
+            }
+        );
 
         Assert.Equal(["k8s:shop/Service/orders"], Assert.Single(target.From(web.Id)).Targets);
     }
@@ -61,7 +75,13 @@ public sealed class TrafficTests
             Backends = [new BackendDeclaration(new EndpointAddress("orders"), "shop", false, Given.At("proxy_pass"))],
             At = Given.At("location /orders"),
         };
-        var target = Given.Link(Given.Cluster([edge, Orders], [Given.Service("orders", Orders)]) with { Routes = [route], Traffic = [Allowed(edge, Orders)] });
+        var target = Given.Link(
+            Given.Cluster([edge, Orders], [Given.Service("orders", Orders)]) with
+            {
+                Routes = [route],
+                Traffic = [Allowed(edge, Orders)],
+            }
+        );
 
         Assert.Empty(target.From(edge.Id));
     }

@@ -14,7 +14,8 @@ public sealed class DowntimeTests
     [InlineData(2628, "about 40 hours")]
     [InlineData(2800, "about 2 days")]
     [InlineData(8300, "about 6 days")]
-    public void What_nobody_has_measured_has_one_digit(double minutes, string text) => Assert.Equal(text, Downtime.Text(minutes, isStated: false));
+    public void What_nobody_has_measured_has_one_digit(double minutes, string text) =>
+        Assert.Equal(text, Downtime.Text(minutes, isStated: false));
 
     [Theory]
     [InlineData(0.5, "30 seconds")]
@@ -23,5 +24,6 @@ public sealed class DowntimeTests
     [InlineData(60, "1 hour")]
     [InlineData(262.8, "4.4 hours")]
     [InlineData(7884, "131 hours")]
-    public void What_the_user_states_has_two(double minutes, string text) => Assert.Equal(text, Downtime.Text(minutes, isStated: true));
+    public void What_the_user_states_has_two(double minutes, string text) =>
+        Assert.Equal(text, Downtime.Text(minutes, isStated: true));
 }

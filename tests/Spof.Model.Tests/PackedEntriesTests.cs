@@ -8,28 +8,61 @@ namespace Spof.Model.Tests;
 
 public sealed class PackedEntriesTests
 {
-    private static readonly Evidence Mapping = new(EvidenceLayer.Code, new("src/Program.cs", 300, 9), "app.MapGet(\"/größen\", Sizes);", Certainty.Inferred);
-    private static readonly Evidence Call = new(EvidenceLayer.Config, new("src/Sizes.cs", 7, 200), "await store.ReadAsync();", Certainty.Resolved);
+    private static readonly Evidence Mapping = new(
+        EvidenceLayer.Code,
+        new("src/Program.cs", 300, 9),
+        "app.MapGet(\"/größen\", Sizes);",
+        Certainty.Inferred
+    );
+    private static readonly Evidence Call = new(
+        EvidenceLayer.Config,
+        new("src/Sizes.cs", 7, 200),
+        "await store.ReadAsync();",
+        Certainty.Resolved
+    );
 
-    private static readonly EntryNeed Need = new("code:Shop/Sizes", NeedLevel.Unknown, Access.Write, "a setting decides", [Mapping, Call])
+    private static readonly EntryNeed Need = new(
+        "code:Shop/Sizes",
+        NeedLevel.Unknown,
+        Access.Write,
+        "a setting decides",
+        [Mapping, Call]
+    )
     {
         When = new("Sizes:Store", ["sql", ""], IsOneOf: true),
         Route = "GET /sizes",
         IsOfIntegration = true,
     };
 
-    private static readonly ProgramEntry Entry = new(EntryKind.Job, "job Sizes", [Need], Mapping, [new("needs", "it was not found", Call.At)]);
+    private static readonly ProgramEntry Entry = new(
+        EntryKind.Job,
+        "job Sizes",
+        [Need],
+        Mapping,
+        [new("needs", "it was not found", Call.At)]
+    );
 
     private static ImmutableArray<ProgramEntry> Kept(params ImmutableArray<ProgramEntry> entries) =>
         CodeModelJson.Read<ProgramWork>(new MemoryStream(CodeModelJson.ToBytes(new ProgramWork { Entries = entries }))).Entries;
 
-    private static string Json(ImmutableArray<ProgramEntry> entries) => JsonSerializer.Serialize(new ProgramWork { Entries = entries }, SpofJson.Compact.TypeInfo<ProgramWork>());
+    private static string Json(ImmutableArray<ProgramEntry> entries) =>
+        JsonSerializer.Serialize(new ProgramWork { Entries = entries }, SpofJson.Compact.TypeInfo<ProgramWork>());
 
     [Fact]
     public void Entries_come_back_from_the_cache_as_a_result_file_shows_them()
     {
         ImmutableArray<ProgramEntry> entries =
-            [Entry, new(EntryKind.Route, "GET /", [new("code:Shop/Sizes", NeedLevel.Hard, Access.Both, null, [Call]), Need], null, [new("needs", "too much")]), Entry];
+        [
+            Entry,
+            new(
+                EntryKind.Route,
+                "GET /",
+                [new("code:Shop/Sizes", NeedLevel.Hard, Access.Both, null, [Call]), Need],
+                null,
+                [new("needs", "too much")]
+            ),
+            Entry,
+        ];
 
         Assert.Equal(Json(entries), Json(Kept(entries)));
     }
@@ -40,8 +73,14 @@ public sealed class PackedEntriesTests
     {
         foreach (var part in new object[] { Entry, Need, Need.When!, Entry.Unknowns[0], Call, Call.At })
         {
-            var written = part.GetType().GetProperties().Where(p => p.CanWrite && p.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition != JsonIgnoreCondition.Always);
-            Assert.All(written, p => Assert.False(Equals(p.PropertyType.IsValueType ? Activator.CreateInstance(p.PropertyType) : null, p.GetValue(part))));
+            var written = part.GetType()
+                .GetProperties()
+                .Where(p => p.CanWrite && p.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition != JsonIgnoreCondition.Always);
+            Assert.All(written, p =>
+                Assert.False(
+                    Equals(p.PropertyType.IsValueType ? Activator.CreateInstance(p.PropertyType) : null, p.GetValue(part))
+                )
+            );
         }
     }
 
@@ -55,5 +94,9 @@ public sealed class PackedEntriesTests
 
     [Fact]
     public void A_line_that_was_cut_in_the_middle_of_a_sign_is_kept() =>
-        Assert.StartsWith("Ship", Kept(Entry with { At = Call with { Text = "Ship\ud83d…" } })[0].At!.Text, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Ship",
+            Kept(Entry with { At = Call with { Text = "Ship\ud83d…" } })[0].At!.Text,
+            StringComparison.Ordinal
+        );
 }

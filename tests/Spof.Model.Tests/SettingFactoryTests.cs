@@ -6,13 +6,19 @@ namespace Spof.Model.Tests;
 
 public sealed class SettingFactoryTests
 {
-    private static readonly ImmutableArray<Evidence> At = [new(EvidenceLayer.Config, new SourcePosition("appsettings.json", 3, 5), "\"Main\"")];
+    private static readonly ImmutableArray<Evidence> At =
+    [
+        new(EvidenceLayer.Config, new SourcePosition("appsettings.json", 3, 5), "\"Main\""),
+    ];
 
     [Fact]
     public void A_connection_string_gives_hosts_database_and_options()
     {
         var setting = SettingFactory.Create(
-            "ConnectionStrings:Main", "Host=pg1,pg2;Port=5432;Database=orders;Username=u;Password=p;Target Session Attributes=primary", At);
+            "ConnectionStrings:Main",
+            "Host=pg1,pg2;Port=5432;Database=orders;Username=u;Password=p;Target Session Attributes=primary",
+            At
+        );
         Assert.Equal([new("pg1", 5432, Database: "orders"), new("pg2", 5432, Database: "orders")], setting.Endpoints);
         Assert.Equal(["targetSessionAttributes=primary"], setting.Options);
         Assert.Equal("pg1:5432 (database orders), pg2:5432 (database orders) [targetSessionAttributes=primary]", setting.Display);
@@ -40,7 +46,8 @@ public sealed class SettingFactoryTests
     [InlineData("POSTGRES_IMAGE", "postgres:1600")]
     [InlineData("DB_PASSWORD", "admin:1234")]
     [InlineData("Auth:Issuer", "https://login.contoso.com")]
-    public void Other_values_have_no_endpoint(string key, string raw) => Assert.Empty(SettingFactory.Create(key, raw, At).Endpoints);
+    public void Other_values_have_no_endpoint(string key, string raw) =>
+        Assert.Empty(SettingFactory.Create(key, raw, At).Endpoints);
 
     [Theory]
     [InlineData("ASPNETCORE_ENVIRONMENT", "Production", "Production", "(not shown)")]
@@ -72,12 +79,20 @@ public sealed class SettingFactoryTests
     public void A_missing_value_says_why() =>
         Assert.Equal("not in the repository", SettingFactory.Missing("A", "not in the repository", At).UnknownReason);
 
-    public static TheoryData<string, bool> Passwords => new()
-    {
-        { "hunter2correct", true }, { "p@ssw0rd!", true }, { "a/b/c:secretpart", true }, { "pa#ss?word", true }, { "p%40ssw%2Frd", true },
-        { "x8JDs7vJ2kP0aQw93Zk1Lm4N==", true }, { "key=with=equals", true }, { "uni€code-größe", true }, { "two words here", false },
-        { "comma,inside", false },
-    };
+    public static TheoryData<string, bool> Passwords =>
+        new()
+        {
+            { "hunter2correct", true },
+            { "p@ssw0rd!", true },
+            { "a/b/c:secretpart", true },
+            { "pa#ss?word", true },
+            { "p%40ssw%2Frd", true },
+            { "x8JDs7vJ2kP0aQw93Zk1Lm4N==", true },
+            { "key=with=equals", true },
+            { "uni€code-größe", true },
+            { "two words here", false },
+            { "comma,inside", false },
+        };
 
     [Theory]
     [MemberData(nameof(Passwords))]
@@ -95,10 +110,14 @@ public sealed class SettingFactoryTests
         ];
         string[] others =
         [
-            $"amqp://svcuser:{password}@rabbit:5672/", $"mongodb://svcuser:{password}@m1:27017,m2:27017/db?replicaSet=rs0",
-            $"postgres://svcuser:{password}@pg/orders", $"redis://:{password}@cache:6379", $"cache:6379,password={password},ssl=true",
+            $"amqp://svcuser:{password}@rabbit:5672/",
+            $"mongodb://svcuser:{password}@m1:27017,m2:27017/db?replicaSet=rs0",
+            $"postgres://svcuser:{password}@pg/orders",
+            $"redis://:{password}@cache:6379",
+            $"cache:6379,password={password},ssl=true",
             $"jdbc:sqlserver://sql:1433;databaseName=o;user=svcuser;password={password}",
-            $"nats://svcuser:{password}@a:4222,nats://svcuser:{password}@b:4222", $"svcuser:{password}@host",
+            $"nats://svcuser:{password}@a:4222,nats://svcuser:{password}@b:4222",
+            $"svcuser:{password}@host",
         ];
         string[] keys = ["ConnectionStrings:Main", "DATABASE_URL", "Bus", "DB_HOST", "connection"];
         foreach (var value in fitsEverywhere ? quoted.Concat(others) : quoted)
@@ -120,18 +139,25 @@ public sealed class SettingFactoryTests
     {
         foreach (var text in Strings(setting))
         {
-            Assert.False(text.Contains(password, StringComparison.OrdinalIgnoreCase), $"'{text}' shows the password of '{value}'");
+            Assert.False(
+                text.Contains(password, StringComparison.OrdinalIgnoreCase),
+                $"'{text}' shows the password of '{value}'"
+            );
             Assert.False(text.Contains("svcuser", StringComparison.OrdinalIgnoreCase), $"'{text}' shows the user of '{value}'");
         }
     }
 
-    private static IEnumerable<string> Strings(object? value) => value switch
-    {
-        null => [],
-        string text => [text],
-        IEnumerable items => items.Cast<object?>().SelectMany(Strings),
-        _ when value.GetType().Namespace == typeof(Setting).Namespace && !value.GetType().IsEnum => value.GetType()
-            .GetProperties(BindingFlags.Public | BindingFlags.Instance).SelectMany(p => Strings(p.GetValue(value))).Append(value.ToString()!),
-        _ => [],
-    };
+    private static IEnumerable<string> Strings(object? value) =>
+        value switch
+        {
+            null => [],
+            string text => [text],
+            IEnumerable items => items.Cast<object?>().SelectMany(Strings),
+            _ when value.GetType().Namespace == typeof(Setting).Namespace && !value.GetType().IsEnum => value
+                .GetType()
+                .GetProperties(BindingFlags.Public | BindingFlags.Instance)
+                .SelectMany(p => Strings(p.GetValue(value)))
+                .Append(value.ToString()!),
+            _ => [],
+        };
 }

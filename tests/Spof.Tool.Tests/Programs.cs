@@ -7,16 +7,28 @@ internal static class Programs
 {
     /// <summary>The path of the first of these on the PATH or in SPOF_RENDERERS; null where there is none.</summary>
     public static string? Find(params string[] names) =>
-        $"{Environment.GetEnvironmentVariable("SPOF_RENDERERS")}{Path.PathSeparator}{Environment.GetEnvironmentVariable("PATH")}".Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
-            .SelectMany(folder => names.Select(name => Path.Join(folder, name + (OperatingSystem.IsWindows() ? ".exe" : "")))).FirstOrDefault(File.Exists);
+        $"{Environment.GetEnvironmentVariable("SPOF_RENDERERS")}{Path.PathSeparator}{Environment.GetEnvironmentVariable("PATH")}"
+            .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
+            .SelectMany(folder => names.Select(name => Path.Join(folder, name + (OperatingSystem.IsWindows() ? ".exe" : ""))))
+            .FirstOrDefault(File.Exists);
 
     /// <summary>Skips the test where one of them is missing.</summary>
-    public static void Require(params string[] names) => Array.ForEach(names, name => Assert.SkipWhen(Find(name) is null, $"{name} is not installed."));
+    public static void Require(params string[] names) =>
+        Array.ForEach(names, name => Assert.SkipWhen(Find(name) is null, $"{name} is not installed."));
 
-    public static Task<(int Code, string Out, string Error)> RunAsync(string folder, string[] command, params (string Name, string Value)[] environment)
+    public static Task<(int Code, string Out, string Error)> RunAsync(
+        string folder,
+        string[] command,
+        params (string Name, string Value)[] environment
+    )
     {
         Require(command[0]);
-        var start = new ProcessStartInfo(Find(command[0])!, command[1..]) { WorkingDirectory = folder, RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo(Find(command[0])!, command[1..])
+        {
+            WorkingDirectory = folder,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         Array.ForEach(environment, variable => start.Environment[variable.Name] = variable.Value);
         return SpofProcess.EndAsync(Process.Start(start)!);
     }
@@ -24,7 +36,10 @@ internal static class Programs
     /// <returns>What it writes.</returns>
     public static async Task<string> GitAsync(string folder, params string[] arguments)
     {
-        var (code, output, error) = await RunAsync(folder, ["git", "-c", "user.name=test", "-c", "user.email=test@example.com", "-c", "commit.gpgsign=false", .. arguments]);
+        var (code, output, error) = await RunAsync(
+            folder,
+            ["git", "-c", "user.name=test", "-c", "user.email=test@example.com", "-c", "commit.gpgsign=false", .. arguments]
+        );
         Assert.True(code == 0, error);
         return output.Trim();
     }

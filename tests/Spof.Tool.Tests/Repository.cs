@@ -26,6 +26,8 @@ internal static class Repository
     private static string? FindCorpus()
     {
         var beside = Path.Combine(Path.GetDirectoryName(Root)!, "shared", "corpus");
-        return Directory.Exists(beside) ? beside : Environment.GetEnvironmentVariable("SPOF_CORPUS") is { Length: > 0 } named && Directory.Exists(named) ? named : null;
+        return Directory.Exists(beside) ? beside
+            : Environment.GetEnvironmentVariable("SPOF_CORPUS") is { Length: > 0 } named && Directory.Exists(named) ? named
+            : null;
     }
 }

@@ -12,10 +12,18 @@ internal static class SpofProcess
     /// <param name="wrapper">A command that runs the command that follows it; null for none.</param>
     /// <param name="directory">Where the tool lies; null for the place that it was built to.</param>
     public static Process Start(
-        IEnumerable<string> arguments, IReadOnlyDictionary<string, string>? environment = null, string[]? wrapper = null, string? directory = null)
+        IEnumerable<string> arguments,
+        IReadOnlyDictionary<string, string>? environment = null,
+        string[]? wrapper = null,
+        string? directory = null
+    )
     {
         string[] command = [.. wrapper ?? [], Path.Combine(directory ?? AppContext.BaseDirectory, Executable), .. arguments];
-        var start = new ProcessStartInfo(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo(command[0], command[1..])
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         foreach (var (name, value) in environment ?? new Dictionary<string, string>())
         {
             start.Environment[name] = value;
@@ -25,7 +33,11 @@ internal static class SpofProcess
     }
 
     public static async Task<(int Code, string Out, string Error)> RunAsync(
-        IEnumerable<string> arguments, IReadOnlyDictionary<string, string>? environment = null, string[]? wrapper = null, string? directory = null)
+        IEnumerable<string> arguments,
+        IReadOnlyDictionary<string, string>? environment = null,
+        string[]? wrapper = null,
+        string? directory = null
+    )
     {
         using var process = Start(arguments, environment, wrapper, directory);
         return await EndAsync(process);

@@ -16,9 +16,12 @@ internal sealed class TemporaryFolder : IDisposable
 
     /// <summary>Every entry with the time of its last change.</summary>
     public string[] Snapshot() =>
-    [
-        .. Directory.EnumerateFileSystemEntries(Root, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal).Select(p => $"{p} {File.GetLastWriteTimeUtc(p):O}"),
-    ];
+        [
+            .. Directory
+                .EnumerateFileSystemEntries(Root, "*", SearchOption.AllDirectories)
+                .Order(StringComparer.Ordinal)
+                .Select(p => $"{p} {File.GetLastWriteTimeUtc(p):O}"),
+        ];
 
     public void Dispose() => Directory.Delete(Root, recursive: true);
 }

@@ -9,7 +9,10 @@ internal static class ToolWithoutRoslyn
 {
     private const string Dependencies = "spof.deps.json";
 
-    public static async Task<(int Code, string Out, string Error)> RunAsync(IEnumerable<string> arguments, IReadOnlyDictionary<string, string> environment)
+    public static async Task<(int Code, string Out, string Error)> RunAsync(
+        IEnumerable<string> arguments,
+        IReadOnlyDictionary<string, string> environment
+    )
     {
         using var tool = new TemporaryFolder();
         foreach (var file in Directory.EnumerateFiles(AppContext.BaseDirectory).Where(f => IsOfTool(Path.GetFileName(f))))
@@ -36,7 +39,11 @@ internal static class ToolWithoutRoslyn
 
     private static bool IsOfTool(string file) =>
         file is "spof" or "spof.exe" or "spof.runtimeconfig.json"
-        || (file.EndsWith(".dll", StringComparison.Ordinal) && !IsOfRoslyn(file) && !file.StartsWith("xunit", StringComparison.Ordinal));
+        || (
+            file.EndsWith(".dll", StringComparison.Ordinal)
+            && !IsOfRoslyn(file)
+            && !file.StartsWith("xunit", StringComparison.Ordinal)
+        );
 
     private static bool IsOfRoslyn(string name) => name.StartsWith("Microsoft.CodeAnalysis", StringComparison.Ordinal);
 }

@@ -10,13 +10,20 @@ internal static class AllRules
 {
     public static ImmutableArray<DiagnosticAnalyzer> Analyzers { get; } =
     [
-        .. typeof(DefaultRulesAnalyzer).Assembly.GetTypes()
-            .Where(t => !t.IsAbstract && t.IsSubclassOf(typeof(DiagnosticAnalyzer)) && !t.IsSubclassOf(typeof(DiagnosticSuppressor)))
+        .. typeof(DefaultRulesAnalyzer)
+            .Assembly.GetTypes()
+            .Where(t =>
+                !t.IsAbstract && t.IsSubclassOf(typeof(DiagnosticAnalyzer)) && !t.IsSubclassOf(typeof(DiagnosticSuppressor))
+            )
             .OrderBy(t => t.Name, StringComparer.Ordinal)
             .Select(t => (DiagnosticAnalyzer)Activator.CreateInstance(t)!),
     ];
 
     /// <summary>The rules that judge: what a route needs is said of healthy code, too.</summary>
-    public static ImmutableSortedDictionary<string, DiagnosticDescriptor> ById { get; } = Analyzers
-        .SelectMany(a => a.SupportedDiagnostics).Where(d => d.Id != "SPOF5008").DistinctBy(d => d.Id).ToImmutableSortedDictionary(d => d.Id, d => d, StringComparer.Ordinal);
+    public static ImmutableSortedDictionary<string, DiagnosticDescriptor> ById { get; } =
+        Analyzers
+            .SelectMany(a => a.SupportedDiagnostics)
+            .Where(d => d.Id != "SPOF5008")
+            .DistinctBy(d => d.Id)
+            .ToImmutableSortedDictionary(d => d.Id, d => d, StringComparer.Ordinal);
 }

@@ -17,7 +17,8 @@ internal static class PrecisionPage
         var state = await StateVerdicts.RunAsync();
         var real = VerdictFile.Read();
         var page = new StringBuilder();
-        page.Append("""
+        page.Append(
+            """
             # Precision
 
             Written by `tests/SpofAnalyzers.Corpus` with `SPOF_WRITE_EXPECTED=1`; a test fails when it no longer holds. Every program of the corpus is read with every rule on, those that are
@@ -29,7 +30,8 @@ internal static class PrecisionPage
             - **Healthy services**: `tests/SpofAnalyzers.ValidCode` is built with every rule as an error.
 
 
-            """.ReplaceLineEndings("\n"));
+            """.ReplaceLineEndings("\n")
+        );
         Shapes(page);
         Rules(page, [.. shapes, .. state], real);
         Places(page);
@@ -41,49 +43,77 @@ internal static class PrecisionPage
 
     private static void Shapes(StringBuilder page)
     {
-        page.Append("## Twenty-four shapes\n\nThe programs are in `tests/SpofAnalyzers.Corpus/Shapes`.\n\n| shape | weak program | reported by | silent twin |\n|---|---|---|---|\n");
+        page.Append(
+            "## Twenty-four shapes\n\nThe programs are in `tests/SpofAnalyzers.Corpus/Shapes`.\n\n| shape | weak program | reported by | silent twin |\n|---|---|---|---|\n"
+        );
         foreach (var shape in ShapeTable.All)
         {
-            page.Append(CultureInfo.InvariantCulture, $"| {int.Parse(shape.Folder[..2], CultureInfo.InvariantCulture)} | {shape.Weakness} | {string.Join(", ", shape.Rules.Select(Link))} | {shape.Harmless} |\n");
+            page.Append(
+                CultureInfo.InvariantCulture,
+                $"| {int.Parse(shape.Folder[..2], CultureInfo.InvariantCulture)} | {shape.Weakness} | {string.Join(", ", shape.Rules.Select(Link))} | {shape.Harmless} |\n"
+            );
         }
     }
 
     private static void Rules(StringBuilder page, IReadOnlyList<Verdict> verdicts, IReadOnlyList<RealVerdict> real)
     {
-        page.Append("\n## By rule\n\n*Found* and *missed*: programs with the weakness. *False*: programs without it that are reported; *silent*: those that are not. *Precision* is found / (found + false), *recall* found /"
-            + " (found + missed).\nThe last column counts diagnostics in real code that are worth acting on. Rules that nothing here is about have their own tests only.\n\n"
-            + "| rule | found | missed | false | silent | precision | recall | real code |\n|---|---|---|---|---|---|---|---|\n");
+        page.Append(
+            "\n## By rule\n\n*Found* and *missed*: programs with the weakness. *False*: programs without it that are reported; *silent*: those that are not. *Precision* is found / (found + false), *recall* found /"
+                + " (found + missed).\nThe last column counts diagnostics in real code that are worth acting on. Rules that nothing here is about have their own tests only.\n\n"
+                + "| rule | found | missed | false | silent | precision | recall | real code |\n|---|---|---|---|---|---|---|---|\n"
+        );
         foreach (var rule in AllRules.ById.Keys)
         {
-            int found = verdicts.Count(v => v.IsFound(rule)), missed = verdicts.Count(v => v.IsMissed(rule)), wrong = verdicts.Count(v => v.IsFalse(rule));
+            int found = verdicts.Count(v => v.IsFound(rule)),
+                missed = verdicts.Count(v => v.IsMissed(rule)),
+                wrong = verdicts.Count(v => v.IsFalse(rule));
             var judged = real.Where(v => v.Rule == rule).ToArray();
             if (found + missed + wrong + judged.Length > 0)
             {
-                page.Append(CultureInfo.InvariantCulture, $"| {Link(rule)} | {found} | {missed} | {wrong} | {verdicts.Count(v => v.IsAbout(rule)) - found - missed - wrong} | {Share(found, found + wrong)} | {Share(found, found + missed)}")
-                    .Append(CultureInfo.InvariantCulture, $" | {(judged.Length == 0 ? "" : $"{judged.Count(v => v.IsWorthActingOn)} of {judged.Length}")} |\n");
+                page.Append(
+                        CultureInfo.InvariantCulture,
+                        $"| {Link(rule)} | {found} | {missed} | {wrong} | {verdicts.Count(v => v.IsAbout(rule)) - found - missed - wrong} | {Share(found, found + wrong)} | {Share(found, found + missed)}"
+                    )
+                    .Append(
+                        CultureInfo.InvariantCulture,
+                        $" | {(judged.Length == 0 ? "" : $"{judged.Count(v => v.IsWorthActingOn)} of {judged.Length}")} |\n"
+                    );
             }
         }
     }
 
     private static void Places(StringBuilder page)
     {
-        page.Append("\n## Places in public code\n\nPlaces of public repositories, retyped as small programs with names of our own (`tests/SpofAnalyzers.Corpus/Places`); every rule reads each of them. *Wanted*: an engineer on"
-            + " call would want the warning.\n*False* and *missed* are counted for warnings, as the rules first read the places and after they were mended. What only informs is no alarm.\n\n"
-            + "| rule | places | wanted | false at first | missed at first | false now | missed now |\n|---|---|---|---|---|---|---|\n");
+        page.Append(
+            "\n## Places in public code\n\nPlaces of public repositories, retyped as small programs with names of our own (`tests/SpofAnalyzers.Corpus/Places`); every rule reads each of them. *Wanted*: an engineer on"
+                + " call would want the warning.\n*False* and *missed* are counted for warnings, as the rules first read the places and after they were mended. What only informs is no alarm.\n\n"
+                + "| rule | places | wanted | false at first | missed at first | false now | missed now |\n|---|---|---|---|---|---|---|\n"
+        );
         foreach (var rule in AllRules.ById.Keys)
         {
             var places = PlaceRun.All.Where(p => p.IsAbout(rule)).ToArray();
             if (places.Length > 0)
             {
-                page.Append(CultureInfo.InvariantCulture, $"| {Link(rule)} | {places.Length} | {places.Count(p => p.Wanted.Contains(rule))}")
-                    .Append(CultureInfo.InvariantCulture, $" | {places.Count(p => IsFalse(p, p.First, rule))} | {places.Count(p => IsMissed(p, p.First, rule))}")
-                    .Append(CultureInfo.InvariantCulture, $" | {places.Count(p => IsFalse(p, p.Now, rule))} | {places.Count(p => IsMissed(p, p.Now, rule))} |\n");
+                page.Append(
+                        CultureInfo.InvariantCulture,
+                        $"| {Link(rule)} | {places.Length} | {places.Count(p => p.Wanted.Contains(rule))}"
+                    )
+                    .Append(
+                        CultureInfo.InvariantCulture,
+                        $" | {places.Count(p => IsFalse(p, p.First, rule))} | {places.Count(p => IsMissed(p, p.First, rule))}"
+                    )
+                    .Append(
+                        CultureInfo.InvariantCulture,
+                        $" | {places.Count(p => IsFalse(p, p.Now, rule))} | {places.Count(p => IsMissed(p, p.Now, rule))} |\n"
+                    );
             }
         }
 
-        static bool IsFalse(PublicPlace place, IReadOnlySet<string> said, string rule) => said.Contains(rule) && !place.Wanted.Contains(rule);
+        static bool IsFalse(PublicPlace place, IReadOnlySet<string> said, string rule) =>
+            said.Contains(rule) && !place.Wanted.Contains(rule);
 
-        static bool IsMissed(PublicPlace place, IReadOnlySet<string> said, string rule) => !said.Contains(rule) && place.Wanted.Contains(rule);
+        static bool IsMissed(PublicPlace place, IReadOnlySet<string> said, string rule) =>
+            !said.Contains(rule) && place.Wanted.Contains(rule);
     }
 
     private static void State(StringBuilder page)
@@ -97,7 +127,10 @@ internal static class PrecisionPage
         page.Append("\nPlaces in public code that are judged wrongly still:\n\n");
         foreach (var place in PlaceRun.All.Where(p => !p.Now.SetEquals(p.Wanted)))
         {
-            page.Append(CultureInfo.InvariantCulture, $"- {Link(place.Rule)}: {char.ToLowerInvariant(place.Title[0])}{place.Title[1..]}\n");
+            page.Append(
+                CultureInfo.InvariantCulture,
+                $"- {Link(place.Rule)}: {char.ToLowerInvariant(place.Title[0])}{place.Title[1..]}\n"
+            );
         }
 
         page.Append("\nState that counts as benign and is reported, as information:\n\n");
@@ -109,25 +142,40 @@ internal static class PrecisionPage
 
     private static void Hosts(StringBuilder page)
     {
-        page.Append("\n## Hosts\n\nEvery decision about an endpoint begins with what kind of host it names.\n\n| kind | hosts | precision | recall |\n|---|---|---|---|\n");
+        page.Append(
+            "\n## Hosts\n\nEvery decision about an endpoint begins with what kind of host it names.\n\n| kind | hosts | precision | recall |\n|---|---|---|---|\n"
+        );
         foreach (var (kind, hosts, right, wrong) in HostVerdicts.All)
         {
-            page.Append(CultureInfo.InvariantCulture, $"| {kind} | {hosts} | {Share(right, right + wrong)} | {Share(right, hosts)} |\n");
+            page.Append(
+                CultureInfo.InvariantCulture,
+                $"| {kind} | {hosts} | {Share(right, right + wrong)} | {Share(right, hosts)} |\n"
+            );
         }
     }
 
     private static void Real(StringBuilder page, IReadOnlyList<RealVerdict> real)
     {
-        page.Append("\n## Real code\n\nTrees are read from source alone, with no package at hand: what a library does of which the tool has no declarations is not seen.\n\n"
-            + "Verdicts with their reasons: `tests/SpofAnalyzers.Corpus/RealCode/verdicts.json`. *True*: worth acting on where it runs as it stands. *Acceptable*: as reported, and its owner may live with"
-            + " it. *Debatable*: one could say\neither. *False*: it is not so.\n\n| tree | rule | true | acceptable | debatable | false |\n|---|---|---|---|---|---|\n");
-        foreach (var group in real.GroupBy(v => (v.Tree, v.Rule)).OrderBy(g => g.Key.Tree, StringComparer.Ordinal).ThenBy(g => g.Key.Rule, StringComparer.Ordinal))
+        page.Append(
+            "\n## Real code\n\nTrees are read from source alone, with no package at hand: what a library does of which the tool has no declarations is not seen.\n\n"
+                + "Verdicts with their reasons: `tests/SpofAnalyzers.Corpus/RealCode/verdicts.json`. *True*: worth acting on where it runs as it stands. *Acceptable*: as reported, and its owner may live with"
+                + " it. *Debatable*: one could say\neither. *False*: it is not so.\n\n| tree | rule | true | acceptable | debatable | false |\n|---|---|---|---|---|---|\n"
+        );
+        foreach (
+            var group in real.GroupBy(v => (v.Tree, v.Rule))
+                .OrderBy(g => g.Key.Tree, StringComparer.Ordinal)
+                .ThenBy(g => g.Key.Rule, StringComparer.Ordinal)
+        )
         {
-            page.Append(CultureInfo.InvariantCulture, $"| {group.Key.Tree} | {Link(group.Key.Rule)} | {string.Join(" | ", RealVerdict.Words.Select(w => group.Count(v => v.Says == w)))} |\n");
+            page.Append(
+                CultureInfo.InvariantCulture,
+                $"| {group.Key.Tree} | {Link(group.Key.Rule)} | {string.Join(" | ", RealVerdict.Words.Select(w => group.Count(v => v.Says == w)))} |\n"
+            );
         }
     }
 
     private static string Link(string rule) => $"[{rule}](rules/{rule}.md)";
 
-    private static string Share(int part, int whole) => whole == 0 ? "" : (100.0 * part / whole).ToString("0", CultureInfo.InvariantCulture) + " %";
+    private static string Share(int part, int whole) =>
+        whole == 0 ? "" : (100.0 * part / whole).ToString("0", CultureInfo.InvariantCulture) + " %";
 }

@@ -21,5 +21,6 @@ public sealed class PrecisionPageTests
     }
 
     [Fact]
-    public void Every_host_is_told() => Assert.All(HostVerdicts.All, c => Assert.Equal((c.Class, c.Hosts, 0), (c.Class, c.Right, c.Wrong)));
+    public void Every_host_is_told() =>
+        Assert.All(HostVerdicts.All, c => Assert.Equal((c.Class, c.Hosts, 0), (c.Class, c.Right, c.Wrong)));
 }

@@ -5,7 +5,12 @@ namespace SpofAnalyzers.Corpus;
 /// <param name="Judged">The rules that the program was written for, or null when it was written for all.</param>
 /// <param name="Expected">Rules that must report it.</param>
 /// <param name="Found">Rules that did.</param>
-internal sealed record Verdict(string Program, IReadOnlySet<string>? Judged, IReadOnlySet<string> Expected, IReadOnlySet<string> Found)
+internal sealed record Verdict(
+    string Program,
+    IReadOnlySet<string>? Judged,
+    IReadOnlySet<string> Expected,
+    IReadOnlySet<string> Found
+)
 {
     /// <summary>True when the program says something about the rule.</summary>
     public bool IsAbout(string rule) => Judged is null || Judged.Contains(rule);

@@ -8,22 +8,24 @@ namespace SpofAnalyzers.LanguageServer;
 /// <summary>Shapes of the protocol; lines and characters count from 0.</summary>
 internal static class Lsp
 {
-    public static JsonObject Diagnostic(Diagnostic diagnostic, SourceText text) => new()
-    {
-        ["range"] = Range(diagnostic.Location.SourceSpan, text),
-        ["severity"] = diagnostic.Severity switch
+    public static JsonObject Diagnostic(Diagnostic diagnostic, SourceText text) =>
+        new()
         {
-            DiagnosticSeverity.Error => 1,
-            DiagnosticSeverity.Warning => 2,
-            _ => 3,
-        },
-        ["code"] = diagnostic.Id,
-        ["codeDescription"] = new JsonObject { ["href"] = diagnostic.Descriptor.HelpLinkUri },
-        ["source"] = "SpofAnalyzers",
-        ["message"] = diagnostic.GetMessage(CultureInfo.InvariantCulture),
-    };
+            ["range"] = Range(diagnostic.Location.SourceSpan, text),
+            ["severity"] = diagnostic.Severity switch
+            {
+                DiagnosticSeverity.Error => 1,
+                DiagnosticSeverity.Warning => 2,
+                _ => 3,
+            },
+            ["code"] = diagnostic.Id,
+            ["codeDescription"] = new JsonObject { ["href"] = diagnostic.Descriptor.HelpLinkUri },
+            ["source"] = "SpofAnalyzers",
+            ["message"] = diagnostic.GetMessage(CultureInfo.InvariantCulture),
+        };
 
-    public static JsonObject Edit(TextChange change, SourceText text) => new() { ["range"] = Range(change.Span, text), ["newText"] = change.NewText };
+    public static JsonObject Edit(TextChange change, SourceText text) =>
+        new() { ["range"] = Range(change.Span, text), ["newText"] = change.NewText };
 
     public static TextSpan Span(JsonNode range, SourceText text) =>
         text.Lines.GetTextSpan(new LinePositionSpan(Position(range["start"]!), Position(range["end"]!)));
@@ -36,5 +38,6 @@ internal static class Lsp
         return new JsonObject { ["start"] = Position(lines.Start), ["end"] = Position(lines.End) };
     }
 
-    private static JsonObject Position(LinePosition position) => new() { ["line"] = position.Line, ["character"] = position.Character };
+    private static JsonObject Position(LinePosition position) =>
+        new() { ["line"] = position.Line, ["character"] = position.Character };
 }

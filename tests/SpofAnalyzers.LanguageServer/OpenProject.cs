@@ -57,7 +57,9 @@ internal sealed class OpenProject : IDisposable
             foreach (var fix in _fixes.Where(f => f.FixableDiagnosticIds.Contains(diagnostic.Id)))
             {
                 var offered = new List<CodeAction>();
-                await fix.RegisterCodeFixesAsync(new CodeFixContext(document, diagnostic, (action, _) => offered.Add(action), CancellationToken.None));
+                await fix.RegisterCodeFixesAsync(
+                    new CodeFixContext(document, diagnostic, (action, _) => offered.Add(action), CancellationToken.None)
+                );
                 foreach (var action in offered)
                 {
                     answers.Add(await AnswerAsync(document, text, diagnostic, action));
@@ -78,7 +80,10 @@ internal sealed class OpenProject : IDisposable
             ["title"] = action.Title,
             ["kind"] = "quickfix",
             ["diagnostics"] = new JsonArray(Lsp.Diagnostic(diagnostic, text)),
-            ["edit"] = new JsonObject { ["changes"] = new JsonObject { [new Uri(document.FilePath!).AbsoluteUri] = new JsonArray([.. edits]) } },
+            ["edit"] = new JsonObject
+            {
+                ["changes"] = new JsonObject { [new Uri(document.FilePath!).AbsoluteUri] = new JsonArray([.. edits]) },
+            },
         };
     }
 
@@ -96,7 +101,11 @@ internal sealed class OpenProject : IDisposable
 
     private static IEnumerable<CodeFixProvider> FixesOf(AnalyzerFileReference reference) =>
         TypesOf(reference.GetAssembly())
-            .Where(t => !t.IsAbstract && t.GetCustomAttribute<ExportCodeFixProviderAttribute>()?.Languages.Contains(LanguageNames.CSharp) == true && t.GetConstructor(Type.EmptyTypes) is not null)
+            .Where(t =>
+                !t.IsAbstract
+                && t.GetCustomAttribute<ExportCodeFixProviderAttribute>()?.Languages.Contains(LanguageNames.CSharp) == true
+                && t.GetConstructor(Type.EmptyTypes) is not null
+            )
             .Select(t => (CodeFixProvider)Activator.CreateInstance(t)!);
 
     /// <summary>An assembly of the SDK may need others that are not here; of ours every type loads.</summary>
@@ -106,7 +115,8 @@ internal sealed class OpenProject : IDisposable
         {
             return assembly.GetTypes();
         }
-        catch (ReflectionTypeLoadException some) when (assembly.GetName().Name?.StartsWith("SpofAnalyzers", StringComparison.Ordinal) == false)
+        catch (ReflectionTypeLoadException some)
+            when (assembly.GetName().Name?.StartsWith("SpofAnalyzers", StringComparison.Ordinal) == false)
         {
             return some.Types.OfType<Type>();
         }

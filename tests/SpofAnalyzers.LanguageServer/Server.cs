@@ -56,7 +56,11 @@ internal sealed class Server(MessageStream messages)
                     {
                         ["textDocumentSync"] = 1,
                         ["codeActionProvider"] = true,
-                        ["diagnosticProvider"] = new JsonObject { ["interFileDependencies"] = true, ["workspaceDiagnostics"] = false },
+                        ["diagnosticProvider"] = new JsonObject
+                        {
+                            ["interFileDependencies"] = true,
+                            ["workspaceDiagnostics"] = false,
+                        },
                     },
                 };
             case "textDocument/didOpen":

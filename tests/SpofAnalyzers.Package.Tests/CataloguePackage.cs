@@ -11,9 +11,13 @@ internal static class CataloguePackage
     public static void Write(string feed)
     {
         using var archive = ZipFile.Open(Path.Combine(feed, $"{Id}.{Version}.nupkg"), ZipArchiveMode.Create);
-        Add(archive, Id + ".nuspec", $"""
+        Add(
+            archive,
+            Id + ".nuspec",
+            $"""
             <package><metadata><id>{Id}</id><version>{Version}</version><authors>Contoso</authors><description>Catalogue of Contoso</description></metadata></package>
-            """);
+            """
+        );
         Add(archive, "spof/Contoso.spof.catalogue.json", """{ "thirdPartyHosts": { "partner-pay.io": "packed" } }""");
         Add(archive, $"build/{Id}.props", BuildFileOfThePage());
         Add(archive, $"buildTransitive/{Id}.props", BuildFileOfThePage());
@@ -23,7 +27,9 @@ internal static class CataloguePackage
     private static string BuildFileOfThePage()
     {
         var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs", "analyzer-package.md"));
-        return Assert.Single(page.Split("```xml\n").Skip(1).Select(b => b[..b.IndexOf("```", StringComparison.Ordinal)]), b => b.Contains("*.spof.catalogue.json", StringComparison.Ordinal));
+        return Assert.Single(page.Split("```xml\n").Skip(1).Select(b => b[..b.IndexOf("```", StringComparison.Ordinal)]), b =>
+            b.Contains("*.spof.catalogue.json", StringComparison.Ordinal)
+        );
     }
 
     private static void Add(ZipArchive archive, string path, string text)

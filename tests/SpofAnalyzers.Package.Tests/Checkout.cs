@@ -12,7 +12,8 @@ internal static class Checkout
 
     /// <summary>Where the page of a rule is public.</summary>
     public static string PageOf(string rule) =>
-        typeof(Checkout).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(a => a.Key == "RepositoryUrl").Value + $"/blob/HEAD/docs/rules/{rule}.md";
+        typeof(Checkout).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(a => a.Key == "RepositoryUrl").Value
+        + $"/blob/HEAD/docs/rules/{rule}.md";
 
     private static string Find()
     {

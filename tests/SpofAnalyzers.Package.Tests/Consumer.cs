@@ -73,7 +73,8 @@ internal sealed record Consumer(string Name)
               </PropertyGroup>
               {Items}
             </Project>
-            """);
+            """
+        );
         foreach (var (path, text) in Files.Prepend(("Program.cs", Service)))
         {
             var file = Path.Combine(folder, path);
@@ -97,17 +98,31 @@ internal sealed record Reported(string Id, string Level, string File, int Line, 
         using var log = JsonDocument.Parse(System.IO.File.ReadAllText(path));
         return
         [
-            .. log.RootElement.GetProperty("runs")[0].GetProperty("results").EnumerateArray().Select(r =>
-            {
-                var at = r.TryGetProperty("locations", out var locations) && locations.GetArrayLength() > 0 ? locations[0].GetProperty("physicalLocation") : default;
-                return new Reported(
-                    r.GetProperty("ruleId").GetString()!,
-                    r.GetProperty("level").GetString()!,
-                    at.ValueKind == JsonValueKind.Undefined ? "" : Path.GetFileName(new Uri(at.GetProperty("artifactLocation").GetProperty("uri").GetString()!).LocalPath),
-                    at.ValueKind == JsonValueKind.Undefined ? 0 : at.GetProperty("region").GetProperty("startLine").GetInt32(),
-                    r.GetProperty("message").GetProperty("text").GetString()!,
-                    r.TryGetProperty("suppressions", out var suppressions) && suppressions.GetArrayLength() > 0);
-            }),
+            .. log
+                .RootElement.GetProperty("runs")[0]
+                .GetProperty("results")
+                .EnumerateArray()
+                .Select(r =>
+                {
+                    var at =
+                        r.TryGetProperty("locations", out var locations) && locations.GetArrayLength() > 0
+                            ? locations[0].GetProperty("physicalLocation")
+                            : default;
+                    return new Reported(
+                        r.GetProperty("ruleId").GetString()!,
+                        r.GetProperty("level").GetString()!,
+                        at.ValueKind == JsonValueKind.Undefined
+                            ? ""
+                            : Path.GetFileName(
+                                new Uri(at.GetProperty("artifactLocation").GetProperty("uri").GetString()!).LocalPath
+                            ),
+                        at.ValueKind == JsonValueKind.Undefined
+                            ? 0
+                            : at.GetProperty("region").GetProperty("startLine").GetInt32(),
+                        r.GetProperty("message").GetProperty("text").GetString()!,
+                        r.TryGetProperty("suppressions", out var suppressions) && suppressions.GetArrayLength() > 0
+                    );
+                }),
         ];
     }
 }

@@ -25,21 +25,27 @@ public sealed class ConsumerBuild(PackedPackage package) : IAsyncLifetime
     internal string? Level(string project, string rule) =>
         In(project).Where(r => r.Id == rule && !r.IsSuppressed).Select(r => r.Level).Distinct().SingleOrDefault();
 
-    internal bool IsBuilt(string project) => File.Exists(Path.Combine(_root, project, "bin", "Debug", "net10.0", project + ".dll"));
+    internal bool IsBuilt(string project) =>
+        File.Exists(Path.Combine(_root, project, "bin", "Debug", "net10.0", project + ".dll"));
 
     public async ValueTask InitializeAsync()
     {
-        Write("nuget.config", $"""
+        Write(
+            "nuget.config",
+            $"""
             <configuration>
               <packageSources>
                 <add key="packed" value="{package.Feed}" />
               </packageSources>
             </configuration>
-            """);
+            """
+        );
         Write(".editorconfig", "root = true\n");
         Write("Directory.Build.targets", "<Project />");
         Write("Directory.Packages.props", "<Project />");
-        Write("Directory.Build.props", $"""
+        Write(
+            "Directory.Build.props",
+            $"""
             <Project>
               <PropertyGroup>
                 <TargetFramework>net10.0</TargetFramework>
@@ -52,7 +58,8 @@ public sealed class ConsumerBuild(PackedPackage package) : IAsyncLifetime
                 <PackageReference Include="SpofAnalyzers.Annotations" Version="{package.Version}" PrivateAssets="all" Condition="'$(MSBuildProjectName)' == 'Accepting'" />
               </ItemGroup>
             </Project>
-            """);
+            """
+        );
         CataloguePackage.Write(package.Feed);
         Write("spof.catalogue.json", """{ "thirdPartyHosts": { "partner-pay.io": "partner" } }""");
         foreach (var consumer in Consumers.All)
@@ -62,11 +69,21 @@ public sealed class ConsumerBuild(PackedPackage package) : IAsyncLifetime
 
         var made = await DotNet.RunAsync(_root, Packages, "new", "web", "--name", New, "--no-restore");
         Assert.True(made.ExitCode == 0, made.Output);
-        Write(Path.Combine(New, "Directory.Build.props"), """
+        Write(
+            Path.Combine(New, "Directory.Build.props"),
+            """
             <Project><Import Project="../Directory.Build.props" /><PropertyGroup><TreatWarningsAsErrors>true</TreatWarningsAsErrors></PropertyGroup></Project>
-            """);
+            """
+        );
 
-        Write("Consumers.slnx", "<Solution>\n" + string.Concat(Consumers.All.Select(c => c.Name).Append(New).Select(name => $"  <Project Path=\"{name}/{name}.csproj\" />\n")) + "</Solution>\n");
+        Write(
+            "Consumers.slnx",
+            "<Solution>\n"
+                + string.Concat(
+                    Consumers.All.Select(c => c.Name).Append(New).Select(name => $"  <Project Path=\"{name}/{name}.csproj\" />\n")
+                )
+                + "</Solution>\n"
+        );
         (ExitCode, Output) = await DotNet.RunAsync(_root, Packages, "build", "Consumers.slnx", "-c", "Debug", "-m:2");
     }
 

@@ -12,7 +12,10 @@ public sealed class ConsumerTests(ConsumerBuild build)
         var found = Assert.Single(build.In("Plain"), r => r.Id == "SPOF3006");
         Assert.Equal(("warning", "Program.cs", 11), (found.Level, found.File, found.Line));
         Assert.Contains("'Client' keeps its connections", found.Text, StringComparison.Ordinal);
-        Assert.Matches($@"Program\.cs\(11,\d+\): warning SPOF3006: .* \({Regex.Escape(Checkout.PageOf("SPOF3006"))}\) \[.*Plain\.csproj\]", build.Output);
+        Assert.Matches(
+            $@"Program\.cs\(11,\d+\): warning SPOF3006: .* \({Regex.Escape(Checkout.PageOf("SPOF3006"))}\) \[.*Plain\.csproj\]",
+            build.Output
+        );
         Assert.True(build.IsBuilt("Plain"), build.Output);
     }
 
@@ -36,9 +39,17 @@ public sealed class ConsumerTests(ConsumerBuild build)
     [Fact]
     public void The_page_of_the_package_shows_what_a_build_says() =>
         Assert.Equal(
-            Consumers.PageOfPackage.Split('\n').Where(l => l.StartsWith("Program.cs(", StringComparison.Ordinal)).Select(l => Regex.Replace(l, @",\d+\)", ")")),
-            build.In("Page").Where(r => r.Id.StartsWith("SPOF", StringComparison.Ordinal)).OrderBy(r => r.Line).ThenByDescending(r => r.Id, StringComparer.Ordinal)
-                .Select(r => $"{r.File}({r.Line}): {r.Level} {r.Id}: {r.Text}"));
+            Consumers
+                .PageOfPackage.Split('\n')
+                .Where(l => l.StartsWith("Program.cs(", StringComparison.Ordinal))
+                .Select(l => Regex.Replace(l, @",\d+\)", ")")),
+            build
+                .In("Page")
+                .Where(r => r.Id.StartsWith("SPOF", StringComparison.Ordinal))
+                .OrderBy(r => r.Line)
+                .ThenByDescending(r => r.Id, StringComparer.Ordinal)
+                .Select(r => $"{r.File}({r.Line}): {r.Level} {r.Id}: {r.Text}")
+        );
 
     /// <summary>Nobody's build breaks on the day on which the package comes: a project as the SDK makes it, with warnings as errors.</summary>
     [Fact]
@@ -52,7 +63,11 @@ public sealed class ConsumerTests(ConsumerBuild build)
     public void An_address_is_read_from_the_configuration_file_beside_the_project()
     {
         Assert.Equal("warning", build.Level("Plain", "SPOF3001"));
-        Assert.Contains("api.stripe.com", Assert.Single(build.In("Plain"), r => r.Id == "SPOF3001").Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "api.stripe.com",
+            Assert.Single(build.In("Plain"), r => r.Id == "SPOF3001").Text,
+            StringComparison.Ordinal
+        );
         Assert.Null(build.Level("NoConfiguration", "SPOF3001"));
     }
 
@@ -60,22 +75,32 @@ public sealed class ConsumerTests(ConsumerBuild build)
     public void Only_configuration_and_catalogues_are_added_and_none_twice() =>
         Assert.Equal(
             ["OwnAdditionalFile.settings.json", "appsettings.Production.json", "appsettings.json", "spof.catalogue.json"],
-            File.ReadAllLines(Path.Combine(build.Root, "OwnAdditionalFile", "additional.txt")).Order(StringComparer.Ordinal));
+            File.ReadAllLines(Path.Combine(build.Root, "OwnAdditionalFile", "additional.txt")).Order(StringComparer.Ordinal)
+        );
 
     [Fact]
     public void A_catalogue_in_a_folder_above_the_project_says_who_is_a_third_party()
     {
-        Assert.Contains("'api.partner-pay.io' (partner)", Assert.Single(build.In("Catalogued"), r => r.Id == "SPOF3001").Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "'api.partner-pay.io' (partner)",
+            Assert.Single(build.In("Catalogued"), r => r.Id == "SPOF3001").Text,
+            StringComparison.Ordinal
+        );
         Assert.Equal("warning", build.Level("Catalogued", "SPOF3001"));
         Assert.NotEqual("warning", build.Level("NoCatalogue", "SPOF3001"));
     }
 
     [Fact]
     public void A_catalogue_of_a_package_that_follows_the_documentation_reaches_the_compiler() =>
-        Assert.Contains("'api.partner-pay.io' (packed)", Assert.Single(build.In("CatalogueOfPackage"), r => r.Id == "SPOF3001").Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "'api.partner-pay.io' (packed)",
+            Assert.Single(build.In("CatalogueOfPackage"), r => r.Id == "SPOF3001").Text,
+            StringComparison.Ordinal
+        );
 
     [Fact]
-    public void A_test_project_is_left_alone() => Assert.DoesNotContain(build.In("TestProject"), r => r.Id.StartsWith("SPOF", StringComparison.Ordinal));
+    public void A_test_project_is_left_alone() =>
+        Assert.DoesNotContain(build.In("TestProject"), r => r.Id.StartsWith("SPOF", StringComparison.Ordinal));
 
     [Theory]
     [InlineData("Plain", "warning", "warning", "note")]
@@ -131,17 +156,25 @@ public sealed class ConsumerTests(ConsumerBuild build)
         Assert.True(build.IsBuilt("Accepting"), build.Output);
         Assert.Equal(
             [("Prices.cs", true), ("Program.cs", false)],
-            build.In("Accepting").Where(r => r.Id == "SPOF3006").Select(r => (r.File, r.IsSuppressed)).Order());
+            build.In("Accepting").Where(r => r.Id == "SPOF3006").Select(r => (r.File, r.IsSuppressed)).Order()
+        );
     }
 
     /// <summary>An analyzer that cannot be loaded (CS8032), needs a newer compiler (CS9057) or throws (AD0001) only warns.</summary>
     [Fact]
     public void No_analyzer_fails_to_load_or_throws()
     {
-        Assert.All(Consumers.All, c => Assert.DoesNotContain(build.In(c.Name), r => r.Id is "AD0001" or "CS8032" or "CS9057" or "CS8034" or "CS8785"));
+        Assert.All(Consumers.All, c =>
+            Assert.DoesNotContain(build.In(c.Name), r => r.Id is "AD0001" or "CS8032" or "CS9057" or "CS8034" or "CS8785")
+        );
         Assert.DoesNotMatch("AD0001|CS8032|CS9057|CS8034", build.Output);
     }
 
     private string Line(string project) =>
-        build.Output.Split('\n').FirstOrDefault(l => l.Contains("SPOF3006", StringComparison.Ordinal) && l.Contains(project + ".csproj", StringComparison.Ordinal)) ?? "";
+        build
+            .Output.Split('\n')
+            .FirstOrDefault(l =>
+                l.Contains("SPOF3006", StringComparison.Ordinal) && l.Contains(project + ".csproj", StringComparison.Ordinal)
+            )
+        ?? "";
 }

@@ -45,7 +45,8 @@ internal static class Consumers
         """;
 
     /// <summary>What a gallery of packages shows.</summary>
-    public static string PageOfPackage { get; } = File.ReadAllText(Path.Combine(Checkout.Root, "src", "SpofAnalyzers.Package", "README.md")).ReplaceLineEndings("\n");
+    public static string PageOfPackage { get; } =
+        File.ReadAllText(Path.Combine(Checkout.Root, "src", "SpofAnalyzers.Package", "README.md")).ReplaceLineEndings("\n");
 
     public static IReadOnlyList<Consumer> All { get; } =
     [
@@ -54,7 +55,11 @@ internal static class Consumers
         new("EditorConfigNone") { Files = [(".editorconfig", "[*.cs]\ndotnet_diagnostic.SPOF3006.severity = none\n")] },
         new("WarningsAsErrors") { Properties = "<TreatWarningsAsErrors>true</TreatWarningsAsErrors>" },
         new("TestProject") { Properties = "<IsTestProject>true</IsTestProject>", Files = [("appsettings.json", Payments)] },
-        new("NoConfiguration") { Properties = "<SpofIncludeConfigurationFiles>false</SpofIncludeConfigurationFiles>", Files = [("appsettings.json", Payments)] },
+        new("NoConfiguration")
+        {
+            Properties = "<SpofIncludeConfigurationFiles>false</SpofIncludeConfigurationFiles>",
+            Files = [("appsettings.json", Payments)],
+        },
         new("OwnAdditionalFile")
         {
             Items = """
@@ -63,48 +68,76 @@ internal static class Consumers
                 """,
             Files =
             [
-                ("appsettings.json", Payments), ("appsettings.Production.json", "{}"), ("OwnAdditionalFile.settings.json", "{}"), ("other.json", "{}"),
-                ("bin/appsettings.json", "{}"), ("deep/appsettings.json", "{}"),
+                ("appsettings.json", Payments),
+                ("appsettings.Production.json", "{}"),
+                ("OwnAdditionalFile.settings.json", "{}"),
+                ("other.json", "{}"),
+                ("bin/appsettings.json", "{}"),
+                ("deep/appsettings.json", "{}"),
             ],
         },
         Partner("Catalogued", ""),
         Partner("NoCatalogue", "<SpofIncludeCatalogues>false</SpofIncludeCatalogues>"),
         Partner("CatalogueOfPackage", "<SpofIncludeCatalogues>false</SpofIncludeCatalogues>") with
         {
-            Items = $"""<ItemGroup><PackageReference Include="{CataloguePackage.Id}" Version="{CataloguePackage.Version}" PrivateAssets="all" /></ItemGroup>""",
+            Items =
+                $"""<ItemGroup><PackageReference Include="{CataloguePackage.Id}" Version="{CataloguePackage.Version}" PrivateAssets="all" /></ItemGroup>""",
         },
         Preset("None", "none"),
         Preset("Minimal", "minimal"),
-        Preset("Recommended", "recommended", (".editorconfig", "[*.cs]\ndotnet_analyzer_diagnostic.category-Reliability.severity = error\n")),
+        Preset(
+            "Recommended",
+            "recommended",
+            (".editorconfig", "[*.cs]\ndotnet_analyzer_diagnostic.category-Reliability.severity = error\n")
+        ),
         Preset("Strict", "Strict"),
         Preset("StrictErrors", "strict-errors"),
-        Preset("UserWins", "strict-errors", (".editorconfig", "[*.cs]\ndotnet_diagnostic.SPOF3006.severity = suggestion\n"), (".globalconfig", "is_global = true\ndotnet_diagnostic.SPOF4001.severity = none\n")),
+        Preset(
+            "UserWins",
+            "strict-errors",
+            (".editorconfig", "[*.cs]\ndotnet_diagnostic.SPOF3006.severity = suggestion\n"),
+            (".globalconfig", "is_global = true\ndotnet_diagnostic.SPOF4001.severity = none\n")
+        ),
         Preset("Mistyped", "strickt"),
         // The mode in a file above the project.
         new("InheritedMode")
         {
             Files =
             [
-                ("Directory.Build.props", """<Project><Import Project="../Directory.Build.props" /><PropertyGroup><SpofAnalysisMode>minimal</SpofAnalysisMode></PropertyGroup></Project>"""),
+                (
+                    "Directory.Build.props",
+                    """<Project><Import Project="../Directory.Build.props" /><PropertyGroup><SpofAnalysisMode>minimal</SpofAnalysisMode></PropertyGroup></Project>"""
+                ),
                 ("appsettings.json", Payments),
             ],
         },
-        Language("CSharp7", "7.3", """
+        Language(
+            "CSharp7",
+            "7.3",
+            """
             using System.Threading.Tasks;
             public class Basket
             {
                 public (int Count, decimal Total) Sum { get; set; }
                 public async Task<int> Count() { await Task.Yield(); return Sum.Count is int count ? count : default; }
             }
-            """),
-        Language("CSharp9", "9.0", """
+            """
+        ),
+        Language(
+            "CSharp9",
+            "9.0",
+            """
             public record Basket(string Sku, int Count)
             {
                 public bool IsMany => Count is > 1 and not 3;
                 public static Basket Empty { get; } = new("", 0);
             }
-            """),
-        Language("CSharp12", "12.0", """"
+            """
+        ),
+        Language(
+            "CSharp12",
+            "12.0",
+            """"
             namespace Shop;
             using Line = (string Sku, int Count);
             public class Basket(string owner)
@@ -113,8 +146,12 @@ internal static class Consumers
                 public Line[] Lines { get; } = [("a", 1), .. new Line[] { ("b", 2) }];
                 public string Text => $$"""{{owner}}: {{Lines is [var first, ..]}}""";
             }
-            """"),
-        Language("Newest", "preview", """
+            """"
+        ),
+        Language(
+            "Newest",
+            "preview",
+            """
             namespace Shop;
             public static class Baskets
             {
@@ -129,7 +166,8 @@ internal static class Consumers
                 public int Count(params System.ReadOnlySpan<string> skus) => skus.Length;
                 public static void Rename(Basket basket) => basket?.Name = nameof(System.Collections.Generic.List<>);
             }
-            """),
+            """
+        ),
         new("Page")
         {
             Properties = "<ImplicitUsings>enable</ImplicitUsings><SpofAnalysisMode>strict</SpofAnalysisMode>",
@@ -141,7 +179,9 @@ internal static class Consumers
             Properties = "<LangVersion>7.3</LangVersion>",
             Files =
             [
-                ("Prices.cs", """
+                (
+                    "Prices.cs",
+                    """
                     using SpofAnalyzers;
                     namespace Shop
                     {
@@ -151,16 +191,25 @@ internal static class Consumers
                             internal static readonly System.Net.Http.HttpClient Client = new System.Net.Http.HttpClient();
                         }
                     }
-                    """),
+                    """
+                ),
             ],
         },
     ];
 
     private static Consumer Preset(string name, string mode, params (string Path, string Text)[] files) =>
-        new(name) { Properties = $"<SpofAnalysisMode>{mode}</SpofAnalysisMode>", Files = [("appsettings.json", Payments), ("Register.cs", Register), .. files] };
+        new(name)
+        {
+            Properties = $"<SpofAnalysisMode>{mode}</SpofAnalysisMode>",
+            Files = [("appsettings.json", Payments), ("Register.cs", Register), .. files],
+        };
 
     private static Consumer Partner(string name, string properties) =>
-        new(name) { Properties = properties, Files = [("appsettings.json", """{ "Payments": { "Url": "https://api.partner-pay.io" } }""")] };
+        new(name)
+        {
+            Properties = properties,
+            Files = [("appsettings.json", """{ "Payments": { "Url": "https://api.partner-pay.io" } }""")],
+        };
 
     private static Consumer Language(string name, string version, string code) =>
         new(name) { Properties = $"<LangVersion>{version}</LangVersion>", Files = [("Basket.cs", code)] };

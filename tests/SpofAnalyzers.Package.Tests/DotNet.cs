@@ -10,7 +10,8 @@ internal sealed record DotNetResult(int ExitCode, string Output);
 /// <summary>Runs the SDK as a user does: without the variables that a test run hands down, and with packages in a folder of its own.</summary>
 internal static class DotNet
 {
-    public static Task<DotNetResult> RunAsync(string folder, string packages, params string[] arguments) => RunAsync(StartInfo(folder, packages, arguments));
+    public static Task<DotNetResult> RunAsync(string folder, string packages, params string[] arguments) =>
+        RunAsync(StartInfo(folder, packages, arguments));
 
     /// <summary>Runs a program that the SDK has installed.</summary>
     public static Task<DotNetResult> RunProgramAsync(string program, string folder, params string[] arguments)
@@ -43,7 +44,10 @@ internal static class DotNet
 
     public static ProcessStartInfo StartInfo(string folder, string packages, params string[] arguments)
     {
-        var start = new ProcessStartInfo(Environment.ProcessPath is { } path && Path.GetFileNameWithoutExtension(path) == "dotnet" ? path : "dotnet", arguments)
+        var start = new ProcessStartInfo(
+            Environment.ProcessPath is { } path && Path.GetFileNameWithoutExtension(path) == "dotnet" ? path : "dotnet",
+            arguments
+        )
         {
             WorkingDirectory = folder,
             RedirectStandardInput = true,

@@ -20,36 +20,63 @@ public sealed class LanguageServerTests(ConsumerBuild build)
         var folder = Path.Combine(build.Root, "NoConfiguration");
         var uri = new Uri(Path.Combine(folder, "Program.cs")).AbsoluteUri;
         var typed = Consumer.Service.Replace("HttpClient Client =", "HttpClient JustTyped =", StringComparison.Ordinal);
-        var server = Path.Combine(Checkout.Root, "tests", "SpofAnalyzers.LanguageServer", "bin", Checkout.Configuration, "net10.0", "SpofAnalyzers.LanguageServer.dll");
+        var server = Path.Combine(
+            Checkout.Root,
+            "tests",
+            "SpofAnalyzers.LanguageServer",
+            "bin",
+            Checkout.Configuration,
+            "net10.0",
+            "SpofAnalyzers.LanguageServer.dll"
+        );
         using var process = Process.Start(DotNet.StartInfo(build.Root, build.Packages, server))!;
         var errors = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
         var client = new Client(process);
 
-        var capabilities = await client.AskAsync("initialize", new JsonObject { ["rootUri"] = new Uri(folder).AbsoluteUri, ["capabilities"] = new JsonObject() });
+        var capabilities = await client.AskAsync(
+            "initialize",
+            new JsonObject { ["rootUri"] = new Uri(folder).AbsoluteUri, ["capabilities"] = new JsonObject() }
+        );
         Assert.True((bool)capabilities!["capabilities"]!["codeActionProvider"]!);
-        await client.TellAsync("textDocument/didOpen", new JsonObject
-        {
-            ["textDocument"] = new JsonObject { ["uri"] = uri, ["languageId"] = "csharp", ["version"] = 1, ["text"] = typed },
-        });
+        await client.TellAsync(
+            "textDocument/didOpen",
+            new JsonObject
+            {
+                ["textDocument"] = new JsonObject
+                {
+                    ["uri"] = uri,
+                    ["languageId"] = "csharp",
+                    ["version"] = 1,
+                    ["text"] = typed,
+                },
+            }
+        );
 
-        var report = await client.AskAsync("textDocument/diagnostic", new JsonObject { ["textDocument"] = new JsonObject { ["uri"] = uri } });
+        var report = await client.AskAsync(
+            "textDocument/diagnostic",
+            new JsonObject { ["textDocument"] = new JsonObject { ["uri"] = uri } }
+        );
         var squiggle = Assert.Single(report!["items"]!.AsArray(), d => (string?)d!["code"] == "SPOF3006")!;
         Assert.Equal("new HttpClient()", TextAt(typed, squiggle["range"]!));
         Assert.Equal(2, (int)squiggle["severity"]!);
         Assert.StartsWith("'JustTyped' keeps its connections", (string?)squiggle["message"], StringComparison.Ordinal);
         Assert.Equal(Checkout.PageOf("SPOF3006"), (string?)squiggle["codeDescription"]!["href"]);
 
-        var actions = await client.AskAsync("textDocument/codeAction", new JsonObject
-        {
-            ["textDocument"] = new JsonObject { ["uri"] = uri },
-            ["range"] = squiggle["range"]!.DeepClone(),
-            ["context"] = new JsonObject { ["diagnostics"] = new JsonArray(squiggle.DeepClone()) },
-        });
+        var actions = await client.AskAsync(
+            "textDocument/codeAction",
+            new JsonObject
+            {
+                ["textDocument"] = new JsonObject { ["uri"] = uri },
+                ["range"] = squiggle["range"]!.DeepClone(),
+                ["context"] = new JsonObject { ["diagnostics"] = new JsonArray(squiggle.DeepClone()) },
+            }
+        );
         var action = Assert.Single(actions!.AsArray(), a => (string?)a!["diagnostics"]![0]!["code"] == "SPOF3006")!;
         Assert.Equal("Renew connections every two minutes, so that DNS is asked again", (string?)action["title"]);
         Assert.Equal(
             typed.Replace("new HttpClient()", Fixed, StringComparison.Ordinal),
-            Apply(typed, action["edit"]!["changes"]![uri]!.AsArray()));
+            Apply(typed, action["edit"]!["changes"]![uri]!.AsArray())
+        );
 
         await client.AskAsync("shutdown", null);
         await client.TellAsync("exit", null);
@@ -58,7 +85,10 @@ public sealed class LanguageServerTests(ConsumerBuild build)
     }
 
     private static string Apply(string text, JsonArray edits) =>
-        edits.Select(e => (Start: Offset(text, e!["range"]!["start"]!), End: Offset(text, e["range"]!["end"]!), New: (string)e["newText"]!))
+        edits
+            .Select(e =>
+                (Start: Offset(text, e!["range"]!["start"]!), End: Offset(text, e["range"]!["end"]!), New: (string)e["newText"]!)
+            )
             .OrderByDescending(e => e.Start)
             .Aggregate(text, (t, e) => t[..e.Start] + e.New + t[e.End..]);
 
@@ -83,7 +113,15 @@ public sealed class LanguageServerTests(ConsumerBuild build)
         public async Task<JsonNode?> AskAsync(string method, JsonNode? parameters)
         {
             var id = ++_id;
-            await SendAsync(new JsonObject { ["jsonrpc"] = "2.0", ["id"] = id, ["method"] = method, ["params"] = parameters });
+            await SendAsync(
+                new JsonObject
+                {
+                    ["jsonrpc"] = "2.0",
+                    ["id"] = id,
+                    ["method"] = method,
+                    ["params"] = parameters,
+                }
+            );
             var answer = await ReadAsync();
             Assert.Equal(id, (int)answer["id"]!);
             Assert.True(answer["error"] is null, answer["error"]?.ToString());
@@ -91,13 +129,22 @@ public sealed class LanguageServerTests(ConsumerBuild build)
         }
 
         public Task TellAsync(string method, JsonNode? parameters) =>
-            SendAsync(new JsonObject { ["jsonrpc"] = "2.0", ["method"] = method, ["params"] = parameters });
+            SendAsync(
+                new JsonObject
+                {
+                    ["jsonrpc"] = "2.0",
+                    ["method"] = method,
+                    ["params"] = parameters,
+                }
+            );
 
         private async Task SendAsync(JsonObject message)
         {
             var body = JsonSerializer.SerializeToUtf8Bytes(message);
             var stream = server.StandardInput.BaseStream;
-            await stream.WriteAsync(Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $"Content-Length: {body.Length}\r\n\r\n")));
+            await stream.WriteAsync(
+                Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $"Content-Length: {body.Length}\r\n\r\n"))
+            );
             await stream.WriteAsync(body);
             await stream.FlushAsync();
         }

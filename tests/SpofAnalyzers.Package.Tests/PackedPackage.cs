@@ -23,8 +23,17 @@ public sealed class PackedPackage : IAsyncLifetime
         {
             var project = Path.Combine("src", id == "SpofAnalyzers" ? "SpofAnalyzers.Package" : id);
             var packed = await DotNet.RunAsync(
-                Checkout.Root, Environment.GetEnvironmentVariable("NUGET_PACKAGES") ?? "",
-                "pack", project, "-c", Checkout.Configuration, "--no-build", "-o", Feed, "-p:PackageVersion=" + Version);
+                Checkout.Root,
+                Environment.GetEnvironmentVariable("NUGET_PACKAGES") ?? "",
+                "pack",
+                project,
+                "-c",
+                Checkout.Configuration,
+                "--no-build",
+                "-o",
+                Feed,
+                "-p:PackageVersion=" + Version
+            );
             Assert.True(packed.ExitCode == 0, packed.Output);
             await ZipFile.ExtractToDirectoryAsync(Path.Combine(Feed, $"{id}.{Version}.nupkg"), Content(id));
         }

@@ -15,7 +15,13 @@ public sealed class PackedTool : IAsyncLifetime
     public string Feed => Path.Combine(Folder, "feed");
 
     public static string Runtime { get; } =
-        (OperatingSystem.IsWindows() ? "win" : OperatingSystem.IsMacOS() ? "osx" : "linux") + "-" + RuntimeInformation.OSArchitecture.ToString().ToLowerInvariant();
+        (
+            OperatingSystem.IsWindows() ? "win"
+            : OperatingSystem.IsMacOS() ? "osx"
+            : "linux"
+        )
+        + "-"
+        + RuntimeInformation.OSArchitecture.ToString().ToLowerInvariant();
 
     /// <summary>True where the package for this machine is machine code, as in a release: compiling that takes minutes and a C linker, so it is asked for.</summary>
     public static bool IsNative { get; } = Environment.GetEnvironmentVariable("SPOF_TEST_NATIVE") == "1";
@@ -24,7 +30,8 @@ public sealed class PackedTool : IAsyncLifetime
     public static string Program(string runtime) => $"tools/{(IsNative && runtime == Runtime ? "any" : "net10.0")}/{runtime}/";
 
     /// <summary>The packed file for a runtime; for an empty one, the package that people name.</summary>
-    public string Package(string runtime) => Path.Combine(Feed, $"{Id}.{(runtime.Length == 0 ? "" : runtime + ".")}{Version}.nupkg");
+    public string Package(string runtime) =>
+        Path.Combine(Feed, $"{Id}.{(runtime.Length == 0 ? "" : runtime + ".")}{Version}.nupkg");
 
     public async ValueTask InitializeAsync()
     {
@@ -40,8 +47,20 @@ public sealed class PackedTool : IAsyncLifetime
     private async Task PackAsync(params string[] options)
     {
         var packed = await DotNet.RunAsync(
-            Checkout.Root, Environment.GetEnvironmentVariable("NUGET_PACKAGES") ?? "",
-            ["pack", Path.Combine("src", "Spof.Tool"), "-c", Checkout.Configuration, "-o", Feed, "-p:PackageVersion=" + Version, "-p:BuildProjectReferences=false", .. options]);
+            Checkout.Root,
+            Environment.GetEnvironmentVariable("NUGET_PACKAGES") ?? "",
+            [
+                "pack",
+                Path.Combine("src", "Spof.Tool"),
+                "-c",
+                Checkout.Configuration,
+                "-o",
+                Feed,
+                "-p:PackageVersion=" + Version,
+                "-p:BuildProjectReferences=false",
+                .. options,
+            ]
+        );
         Assert.True(packed.ExitCode == 0, packed.Output);
     }
 
@@ -49,7 +68,10 @@ public sealed class PackedTool : IAsyncLifetime
     internal Task<DotNetResult> RunAsync(string user, params string[] arguments)
     {
         var home = Directory.CreateDirectory(Path.Combine(Folder, user)).FullName;
-        File.WriteAllText(Path.Combine(home, "nuget.config"), $"""<configuration><packageSources><clear /><add key="packed" value="{Feed}" /></packageSources></configuration>""");
+        File.WriteAllText(
+            Path.Combine(home, "nuget.config"),
+            $"""<configuration><packageSources><clear /><add key="packed" value="{Feed}" /></packageSources></configuration>"""
+        );
         var start = DotNet.StartInfo(home, Path.Combine(home, "packages"), arguments);
         start.Environment["DOTNET_CLI_HOME"] = home;
         start.Environment["DOTNET_GENERATE_ASPNET_CERTIFICATE"] = "false";

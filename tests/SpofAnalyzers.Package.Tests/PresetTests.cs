@@ -12,7 +12,8 @@ public sealed class PresetTests(PackedPackage package)
 
     private static readonly DiagnosticDescriptor[] Rules =
     [
-        .. typeof(DefaultRulesAnalyzer).Assembly.GetTypes()
+        .. typeof(DefaultRulesAnalyzer)
+            .Assembly.GetTypes()
             .Where(t => t.GetCustomAttribute<DiagnosticAnalyzerAttribute>() is not null && !t.IsAbstract)
             .Select(t => (DiagnosticAnalyzer)Activator.CreateInstance(t)!)
             .Where(a => a is not DiagnosticSuppressor)
@@ -28,7 +29,10 @@ public sealed class PresetTests(PackedPackage package)
         ["minimal"] = rule => Flagships.Contains(rule.Id) ? "default" : "none",
         ["default"] = _ => null,
         // "default" keeps the severity that the rule chooses for the case, and takes it out of what is set for a whole category.
-        ["recommended"] = rule => rule.Id == "SPOF3015" ? "warning" : rule.IsEnabledByDefault ? "default" : "none",
+        ["recommended"] = rule =>
+            rule.Id == "SPOF3015" ? "warning"
+            : rule.IsEnabledByDefault ? "default"
+            : "none",
         ["strict"] = rule => rule.IsEnabledByDefault ? "warning" : "none",
         ["strict-errors"] = rule => rule.IsEnabledByDefault ? "error" : "none",
     };
@@ -43,10 +47,13 @@ public sealed class PresetTests(PackedPackage package)
         Assert.Equal(["is_global = true", "global_level = -1"], lines[..2]);
         Assert.Equal(
             Rules.Where(r => Presets[name](r) is not null).Select(r => $"dotnet_diagnostic.{r.Id}.severity = {Presets[name](r)}"),
-            lines[2..].Order(StringComparer.Ordinal));
+            lines[2..].Order(StringComparer.Ordinal)
+        );
     }
 
     [Fact]
     public void The_flagship_rules_exist_and_warn() =>
-        Assert.All(Flagships, id => Assert.Contains(Rules, r => r.Id == id && r.IsEnabledByDefault && r.DefaultSeverity == DiagnosticSeverity.Warning));
+        Assert.All(Flagships, id =>
+            Assert.Contains(Rules, r => r.Id == id && r.IsEnabledByDefault && r.DefaultSeverity == DiagnosticSeverity.Warning)
+        );
 }

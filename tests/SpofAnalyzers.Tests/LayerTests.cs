@@ -6,16 +6,41 @@ namespace SpofAnalyzers.Tests;
 /// <summary>The namespaces of the analyzers use each other in one direction.</summary>
 public sealed partial class LayerTests
 {
-    private static readonly string[] Layers = ["Text", "Code", "Libraries", "State", "Resilience", "Connections", "Clients", "Health", "Entries", "Facts", "Rules"];
+    private static readonly string[] Layers =
+    [
+        "Text",
+        "Code",
+        "Libraries",
+        "State",
+        "Resilience",
+        "Connections",
+        "Clients",
+        "Health",
+        "Entries",
+        "Facts",
+        "Rules",
+    ];
 
     [Fact]
     public void A_namespace_uses_only_those_before_it()
     {
         var root = Checkout.Folder("src", "SpofAnalyzers");
-        var wrong = Directory.GetDirectories(root).Select(f => Path.GetFileName(f)!).Where(l => l is not ("bin" or "obj"))
-            .SelectMany(layer => Directory.EnumerateFiles(Path.Combine(root, layer), "*.cs", SearchOption.AllDirectories), (layer, file) => (Layer: layer, File: file))
-            .SelectMany(f => Used().Matches(File.ReadAllText(f.File)).Select(m => m.Groups[1].Value).Where(used => Array.IndexOf(Layers, used) > Array.IndexOf(Layers, f.Layer)),
-                (f, used) => $"{Path.GetRelativePath(root, f.File)} uses {used}");
+        var wrong = Directory
+            .GetDirectories(root)
+            .Select(f => Path.GetFileName(f)!)
+            .Where(l => l is not ("bin" or "obj"))
+            .SelectMany(
+                layer => Directory.EnumerateFiles(Path.Combine(root, layer), "*.cs", SearchOption.AllDirectories),
+                (layer, file) => (Layer: layer, File: file)
+            )
+            .SelectMany(
+                f =>
+                    Used()
+                        .Matches(File.ReadAllText(f.File))
+                        .Select(m => m.Groups[1].Value)
+                        .Where(used => Array.IndexOf(Layers, used) > Array.IndexOf(Layers, f.Layer)),
+                (f, used) => $"{Path.GetRelativePath(root, f.File)} uses {used}"
+            );
         Assert.Empty(wrong);
     }
 

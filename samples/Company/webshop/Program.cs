@@ -10,5 +10,6 @@ internal sealed class Payments(HttpClient client)
 {
     public Task<string[]?> CurrenciesAsync() => client.GetFromJsonAsync<string[]>("currencies");
 
-    public async Task ChargeAsync(decimal amount) => (await client.PostAsJsonAsync("charges", new { amount })).EnsureSuccessStatusCode();
+    public async Task ChargeAsync(decimal amount) =>
+        (await client.PostAsJsonAsync("charges", new { amount })).EnsureSuccessStatusCode();
 }

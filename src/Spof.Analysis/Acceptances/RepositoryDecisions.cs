@@ -7,28 +7,55 @@ namespace Spof.Analysis.Acceptances;
 /// </summary>
 internal static class RepositoryDecisions
 {
-    public static Assessment Apply(Assessment assessment, IReadOnlyCollection<Fragment> fragments, AcceptedRisks ofAll, DateOnly today)
+    public static Assessment Apply(
+        Assessment assessment,
+        IReadOnlyCollection<Fragment> fragments,
+        AcceptedRisks ofAll,
+        DateOnly today
+    )
     {
         var ownership = new Ownership(assessment.System);
-        var entryPoints = assessment.System.Targets.SelectMany(t => t.EntryPoints).ToDictionary(e => e.Id, e => ownership.At(e.Evidence.FirstOrDefault()?.At)?.Repository);
+        var entryPoints = assessment
+            .System.Targets.SelectMany(t => t.EntryPoints)
+            .ToDictionary(e => e.Id, e => ownership.At(e.Evidence.FirstOrDefault()?.At)?.Repository);
         var own = entryPoints.ToLookup(e => e.Value, e => e.Key);
         var rules = fragments.ToDictionary(f => f.Head.Repository, f => f.Body.Rules);
         var found = assessment.Findings.Select(f => (f.RuleId, f.NodeId)).ToHashSet();
         ImmutableArray<RiskEntry> risks =
         [
             .. from fragment in fragments.OrderBy(f => f.Head.Repository, StringComparer.Ordinal)
-               from risk in fragment.Body.Risks
-               where found.Contains((risk.RuleId, risk.NodeId))
-               select new RiskEntry
-               {
-                   Rule = risk.RuleId, Node = risk.NodeId, EntryPoints = [.. own[fragment.Head.Repository].DefaultIfEmpty(fragment.Head.Repository)],
-                   Owner = risk.Owner, Reason = risk.Reason, Until = risk.Until, Ticket = risk.Ticket, At = risk.At,
-               },
+            from risk in fragment.Body.Risks
+            where found.Contains((risk.RuleId, risk.NodeId))
+            select new RiskEntry
+            {
+                Rule = risk.RuleId,
+                Node = risk.NodeId,
+                EntryPoints = [.. own[fragment.Head.Repository].DefaultIfEmpty(fragment.Head.Repository)],
+                Owner = risk.Owner,
+                Reason = risk.Reason,
+                Until = risk.Until,
+                Ticket = risk.Ticket,
+                At = risk.At,
+            },
         ];
-        return RiskAcceptance.Apply(assessment with { Findings = [.. assessment.Findings.Select(WithStatedLevel)] }, ofAll with { Entries = [.. ofAll.Entries, .. risks] }, today);
+        return RiskAcceptance.Apply(
+            assessment with
+            {
+                Findings = [.. assessment.Findings.Select(WithStatedLevel)],
+            },
+            ofAll with
+            {
+                Entries = [.. ofAll.Entries, .. risks],
+            },
+            today
+        );
 
         Finding WithStatedLevel(Finding finding) =>
-            ownership.At(finding.Place?.At) is var (repository, _) && rules.TryGetValue(repository, out var stated) && !stated.IsEmpty && finding.Stops.All(id => entryPoints[id] == repository)
-                ? StatedLevels.Apply(finding, stated) : finding;
+            ownership.At(finding.Place?.At) is var (repository, _)
+            && rules.TryGetValue(repository, out var stated)
+            && !stated.IsEmpty
+            && finding.Stops.All(id => entryPoints[id] == repository)
+                ? StatedLevels.Apply(finding, stated)
+                : finding;
     }
 }

@@ -21,7 +21,10 @@ internal static class RiskAcceptance
         {
             try
             {
-                if (Note(entry, Accept(assessment, findings, taken, nodes, entry, today)) is { } note && !(note.IsStale && risks.IsAskedInPart))
+                if (
+                    Note(entry, Accept(assessment, findings, taken, nodes, entry, today)) is { } note
+                    && !(note.IsStale && risks.IsAskedInPart)
+                )
                 {
                     remarks.Add(note);
                 }
@@ -50,19 +53,35 @@ internal static class RiskAcceptance
         return assessment with
         {
             Findings = [.. findings],
-            System = assessment.System with { Remarks = [.. assessment.System.Remarks.Concat(remarks).Distinct().OrderBy(r => r.At)] },
+            System = assessment.System with
+            {
+                Remarks = [.. assessment.System.Remarks.Concat(remarks).Distinct().OrderBy(r => r.At)],
+            },
         };
     }
 
     /// <returns>How many findings the entry is about, the entry points that it leaves out, and another entry about the same finding.</returns>
     private static (int Found, ImmutableArray<string> LeftOut, RiskEntry? Other) Accept(
-        Assessment assessment, Finding[] findings, Dictionary<int, RiskEntry> taken, Dictionary<string, NamedNode[]> nodes, RiskEntry entry, DateOnly today)
+        Assessment assessment,
+        Finding[] findings,
+        Dictionary<int, RiskEntry> taken,
+        Dictionary<string, NamedNode[]> nodes,
+        RiskEntry entry,
+        DateOnly today
+    )
     {
         var meant = new Dictionary<string, ImmutableArray<string>>(StringComparer.Ordinal);
         var about = new List<int>();
         for (var i = 0; i < findings.Length; i++)
         {
-            if (IsAbout(findings[i], entry) && (entry.Node is not { } node || findings[i].NodeId == node || MeantIn(findings[i].TargetId ?? CodeAlone).Contains(findings[i].NodeId)))
+            if (
+                IsAbout(findings[i], entry)
+                && (
+                    entry.Node is not { } node
+                    || findings[i].NodeId == node
+                    || MeantIn(findings[i].TargetId ?? CodeAlone).Contains(findings[i].NodeId)
+                )
+            )
             {
                 about.Add(i);
             }
@@ -100,14 +119,35 @@ internal static class RiskAcceptance
             var ids = meant.GetOrAdd(target, _ => NodeNames.Find(nodes[target], entry.Node!));
             return ids.Length <= 1
                 ? ids
-                : throw new SettingsException(entry.At, $"'node' {entry.Node} fits several nodes{(target.Length > 0 ? " of " + target : "")}: {string.Join(", ", ids)}");
+                : throw new SettingsException(
+                    entry.At,
+                    $"'node' {entry.Node} fits several nodes{(target.Length > 0 ? " of " + target : "")}: {string.Join(", ", ids)}"
+                );
         }
     }
 
     private static Remark? Note(RiskEntry entry, (int Found, ImmutableArray<string> LeftOut, RiskEntry? Other) accepted) =>
-        accepted.Found == 0 ? new Remark(entry.At, $"the acceptance of {entry.Subject} is stale: there is no such finding; remove the entry", IsError: false) { IsStale = true }
-        : accepted.LeftOut.Length > 0 ? new Remark(entry.At, $"the acceptance of {entry.Subject} does not cover {string.Join(", ", accepted.LeftOut.Distinct())}; the finding stands", IsError: false)
-        : accepted.Other is { } other ? new Remark(entry.At, $"the acceptance of {entry.Subject} repeats that of {other.Subject} ({other.At}); the one with the later day counts", IsError: false)
+        accepted.Found == 0
+            ? new Remark(
+                entry.At,
+                $"the acceptance of {entry.Subject} is stale: there is no such finding; remove the entry",
+                IsError: false
+            )
+            {
+                IsStale = true,
+            }
+        : accepted.LeftOut.Length > 0
+            ? new Remark(
+                entry.At,
+                $"the acceptance of {entry.Subject} does not cover {string.Join(", ", accepted.LeftOut.Distinct())}; the finding stands",
+                IsError: false
+            )
+        : accepted.Other is { } other
+            ? new Remark(
+                entry.At,
+                $"the acceptance of {entry.Subject} repeats that of {other.Subject} ({other.At}); the one with the later day counts",
+                IsError: false
+            )
         : null;
 
     private static bool IsAbout(Finding finding, RiskEntry entry) =>
@@ -118,36 +158,49 @@ internal static class RiskAcceptance
     private static Dictionary<string, NamedNode[]> NodesByTarget(Assessment assessment)
     {
         var targets = assessment.System.Targets.ToDictionary(t => t.Id, StringComparer.Ordinal);
-        return assessment.Findings
-            .GroupBy(f => f.TargetId ?? CodeAlone, StringComparer.Ordinal)
+        return assessment
+            .Findings.GroupBy(f => f.TargetId ?? CodeAlone, StringComparer.Ordinal)
             .ToDictionary(
                 g => g.Key,
-                g => (targets.TryGetValue(g.Key, out var target) ? NamedNode.AllInTarget(target) : [])
-                    .Concat(g.Select(f => new NamedNode(f.NodeId, f.NodeName, [])))
-                    .DistinctBy(n => n.Id)
-                    .ToArray(),
-                StringComparer.Ordinal);
+                g =>
+                    (targets.TryGetValue(g.Key, out var target) ? NamedNode.AllInTarget(target) : [])
+                        .Concat(g.Select(f => new NamedNode(f.NodeId, f.NodeName, [])))
+                        .DistinctBy(n => n.Id)
+                        .ToArray(),
+                StringComparer.Ordinal
+            );
     }
 
     /// <summary>Names of the entry points that the finding stops and the entry does not speak of.</summary>
     private static IEnumerable<string> StopsBeyond(SystemModel system, Finding finding, RiskEntry entry)
     {
         var entryPoints = system.Targets.FirstOrDefault(t => t.Id == finding.TargetId)?.EntryPoints ?? [];
-        return entry.EntryPoints.IsEmpty ? [] : finding.Stops
-            .Select(id => (Id: id, Name: entryPoints.FirstOrDefault(e => e.Id == id)?.Name ?? id))
-            .Where(e => !entry.EntryPoints.Contains(e.Id) && !entry.EntryPoints.Contains(e.Name))
-            .Select(e => e.Name);
+        return entry.EntryPoints.IsEmpty
+            ? []
+            : finding
+                .Stops.Select(id => (Id: id, Name: entryPoints.FirstOrDefault(e => e.Id == id)?.Name ?? id))
+                .Where(e => !entry.EntryPoints.Contains(e.Id) && !entry.EntryPoints.Contains(e.Name))
+                .Select(e => e.Name);
     }
 
     private static Finding With(Finding finding, RiskEntry entry, DateOnly today)
     {
         var late = today.DayNumber - entry.Until.DayNumber;
-        var state = late <= 0 ? AcceptanceState.Accepted : late <= GraceDays ? AcceptanceState.Grace : AcceptanceState.Expired;
+        var state =
+            late <= 0 ? AcceptanceState.Accepted
+            : late <= GraceDays ? AcceptanceState.Grace
+            : AcceptanceState.Expired;
         var isLowered = state == AcceptanceState.Grace && finding.Level > FindingLevel.Warning;
         return finding with
         {
-            Acceptance = new Acceptance(state, entry.Owner, entry.Reason, entry.Until, entry.Ticket, entry.At) { EndsSoon = late is <= 0 and > -GraceDays },
-            Message = state == AcceptanceState.Accepted ? finding.Message : $"{finding.Message} It was accepted by {entry.Owner} until {entry.Until:yyyy-MM-dd}.",
+            Acceptance = new Acceptance(state, entry.Owner, entry.Reason, entry.Until, entry.Ticket, entry.At)
+            {
+                EndsSoon = late is <= 0 and > -GraceDays,
+            },
+            Message =
+                state == AcceptanceState.Accepted
+                    ? finding.Message
+                    : $"{finding.Message} It was accepted by {entry.Owner} until {entry.Until:yyyy-MM-dd}.",
             Level = isLowered ? FindingLevel.Warning : finding.Level,
             LevelReason = isLowered ? $"no error for {GraceDays} days after its acceptance ended" : finding.LevelReason,
         };

@@ -38,9 +38,9 @@ public sealed record RiskEntry
     public static DateOnly LastDay(string text, SourcePosition at, DateOnly today) =>
         !DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var until)
             ? throw new SettingsException(at, $"'until' is no date; write it as 2027-03-31")
-            : until.DayNumber - today.DayNumber > MaxDays
-                ? throw new SettingsException(at, $"'until' is more than {MaxDays} days away")
-                : until;
+        : until.DayNumber - today.DayNumber > MaxDays
+            ? throw new SettingsException(at, $"'until' is more than {MaxDays} days away")
+        : until;
 }
 
 /// <param name="Entries">Valid entries in the order of the file.</param>

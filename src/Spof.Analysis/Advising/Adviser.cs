@@ -22,7 +22,13 @@ internal sealed class Adviser
     /// <param name="findings">All findings, the most urgent first.</param>
     /// <param name="prices">What changes cost.</param>
     /// <param name="cancellation">Ends the work early.</param>
-    public Adviser(TargetIndex index, IEnumerable<CodeProject> projects, IEnumerable<Finding> findings, PriceList prices, CancellationToken cancellation)
+    public Adviser(
+        TargetIndex index,
+        IEnumerable<CodeProject> projects,
+        IEnumerable<Finding> findings,
+        PriceList prices,
+        CancellationToken cancellation
+    )
     {
         _target = index.Target;
         _prices = prices;
@@ -49,7 +55,9 @@ internal sealed class Adviser
 
     /// <summary>True for a finding about a certain single point of failure, which a change may remove.</summary>
     public static bool IsCurable(Finding finding) =>
-        finding.Verdict == Verdict.Certain && (finding.Class is not null || finding.RuleId == "SPOF7010") && finding.Nodes.IsEmpty;
+        finding.Verdict == Verdict.Certain
+        && (finding.Class is not null || finding.RuleId == "SPOF7010")
+        && finding.Nodes.IsEmpty;
 
     /// <summary>
     /// Every change that removes a single point of failure. First come those that cure an error, by how many entry points of the most critical tier
@@ -57,16 +65,16 @@ internal sealed class Adviser
     /// </summary>
     /// <param name="tried">All that was tried out on the same target before, by whatever prices; null to try it now.</param>
     public ImmutableArray<Advice> All(IEnumerable<Advice>? tried = null) =>
-    [
-        .. (tried is null ? _fixes.Values.Select(TryOut) : tried.Where(a => _fixes.ContainsKey(a.Id)).Select(WithPrice))
-            .Where(a => !a.Effect.Removes.IsEmpty)
-            .OrderByDescending(a => Cured(a, tier: 0))
-            .ThenByDescending(a => Cured(a, tier: Levels.LeastCritical))
-            .ThenByDescending(a => a.Effect.WorthForCost)
-            .ThenBy(a => a.Effect.Cost)
-            .ThenByDescending(a => a.Effect.Removes.Length)
-            .ThenBy(a => a.Id, StringComparer.Ordinal),
-    ];
+        [
+            .. (tried is null ? _fixes.Values.Select(TryOut) : tried.Where(a => _fixes.ContainsKey(a.Id)).Select(WithPrice))
+                .Where(a => !a.Effect.Removes.IsEmpty)
+                .OrderByDescending(a => Cured(a, tier: 0))
+                .ThenByDescending(a => Cured(a, tier: Levels.LeastCritical))
+                .ThenByDescending(a => a.Effect.WorthForCost)
+                .ThenBy(a => a.Effect.Cost)
+                .ThenByDescending(a => a.Effect.Removes.Length)
+                .ThenBy(a => a.Id, StringComparer.Ordinal),
+        ];
 
     /// <summary>
     /// The changes to make with a budget: again and again the one that, on top of those chosen, is worth most for its price; then the same without
@@ -85,7 +93,9 @@ internal sealed class Adviser
 
     private IEnumerable<EntryPoint> Stopped(string nodeId, ChangeEffect effect, Func<Finding, bool> counts)
     {
-        var stopped = effect.Removes.Contains(nodeId) ? _losses[nodeId].Where(counts).SelectMany(f => f.Stops).ToHashSet(StringComparer.Ordinal) : [];
+        var stopped = effect.Removes.Contains(nodeId)
+            ? _losses[nodeId].Where(counts).SelectMany(f => f.Stops).ToHashSet(StringComparer.Ordinal)
+            : [];
         return _target.EntryPoints.Where(e => stopped.Contains(e.Id));
     }
 
@@ -96,9 +106,14 @@ internal sealed class Adviser
         var open = advice.Select(a => a.Id).ToList();
         while (open.Count > 0)
         {
-            var next = open
-                .Select(id => (Id: id, Target: _fixes[id].Apply(target)))
-                .Select(t => (t.Id, t.Target, Effect: chosen.Count == 0 ? advice.First(a => a.Id == t.Id).Effect : Try(t.Target, [.. chosen, t.Id])))
+            var next = open.Select(id => (Id: id, Target: _fixes[id].Apply(target)))
+                .Select(t =>
+                    (
+                        t.Id,
+                        t.Target,
+                        Effect: chosen.Count == 0 ? advice.First(a => a.Id == t.Id).Effect : Try(t.Target, [.. chosen, t.Id])
+                    )
+                )
                 .Where(t => t.Effect.Cost <= budget && IsBetter(t.Effect, effect))
                 .OrderByDescending(t => (t.Effect.Worth - effect.Worth) / priceOf(t.Effect.Cost - effect.Cost))
                 .ThenByDescending(t => t.Effect.Removes.Length)
@@ -113,7 +128,12 @@ internal sealed class Adviser
             (target, effect) = (next.Target, next.Effect);
         }
 
-        return new AdvicePlan { Budget = budget, Chosen = [.. chosen], Effect = effect };
+        return new AdvicePlan
+        {
+            Budget = budget,
+            Chosen = [.. chosen],
+            Effect = effect,
+        };
     }
 
     private Advice TryOut(Fix fix)
@@ -131,11 +151,20 @@ internal sealed class Adviser
         };
     }
 
-    private Advice WithPrice(Advice tried) => tried with { Effect = tried.Effect with { Cost = CostOf(_fixes[tried.Id].Apply(_target), [tried.Id]) } };
+    private Advice WithPrice(Advice tried) =>
+        tried with
+        {
+            Effect = tried.Effect with { Cost = CostOf(_fixes[tried.Id].Apply(_target), [tried.Id]) },
+        };
 
-    private static bool IsBetter(ChangeEffect effect, ChangeEffect before) => effect.Worth > before.Worth || effect.Removes.Length > before.Removes.Length;
+    private static bool IsBetter(ChangeEffect effect, ChangeEffect before) =>
+        effect.Worth > before.Worth || effect.Removes.Length > before.Removes.Length;
 
-    private ChangeEffect Try(DeploymentTarget changed, IEnumerable<string> fixes) => _today.Value.With(changed).Since(_today.Value) with { Cost = CostOf(changed, fixes) };
+    private ChangeEffect Try(DeploymentTarget changed, IEnumerable<string> fixes) =>
+        _today.Value.With(changed).Since(_today.Value) with
+        {
+            Cost = CostOf(changed, fixes),
+        };
 
     private double CostOf(DeploymentTarget changed, IEnumerable<string> fixes) =>
         _prices.Between(_target, changed) + (_prices.Change * fixes.Sum(id => _fixes[id].StateMoves));

@@ -8,7 +8,13 @@ namespace Spof.Analysis.Advising;
 /// <param name="Caution">What to look at first.</param>
 /// <param name="Apply">The target with the change made.</param>
 internal sealed record Fix(
-    FixKind Kind, string NodeId, string NodeName, string Text, string Caution, Func<DeploymentTarget, DeploymentTarget> Apply)
+    FixKind Kind,
+    string NodeId,
+    string NodeName,
+    string Text,
+    string Caution,
+    Func<DeploymentTarget, DeploymentTarget> Apply
+)
 {
     /// <summary>The kind in kebab case and the name of the node; the catalogue takes the id of the node where names are not unique.</summary>
     public string Id { get; init; } = IdOf(Kind, NodeName);
@@ -16,5 +22,6 @@ internal sealed record Fix(
     /// <summary>Components whose state must leave their process first: work that the model does not show.</summary>
     public int StateMoves { get; init; }
 
-    public static string IdOf(FixKind kind, string node) => $"{System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString())}:{node}";
+    public static string IdOf(FixKind kind, string node) =>
+        $"{System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString())}:{node}";
 }

@@ -15,8 +15,13 @@ internal sealed class Trial
     private readonly WeakPoints _points;
     private readonly Dictionary<(string, Mode), double> _percent;
 
-    private Trial(DeploymentTarget target, WeakPointSearch search, KeptEstimates estimates, WeakPoints points, Dictionary<(string, Mode), double> percent) =>
-        (_target, _search, _estimates, _points, _percent) = (target, search, estimates, points, percent);
+    private Trial(
+        DeploymentTarget target,
+        WeakPointSearch search,
+        KeptEstimates estimates,
+        WeakPoints points,
+        Dictionary<(string, Mode), double> percent
+    ) => (_target, _search, _estimates, _points, _percent) = (target, search, estimates, points, percent);
 
     public static Trial Today(TargetIndex index, CancellationToken cancellation)
     {
@@ -26,22 +31,33 @@ internal sealed class Trial
     }
 
     /// <summary>The same target with a change. What the change cannot touch is taken over from today.</summary>
-    public Trial With(DeploymentTarget changed) => new(changed, _search, _estimates, _search.After(changed), _estimates.After(changed));
+    public Trial With(DeploymentTarget changed) =>
+        new(changed, _search, _estimates, _search.After(changed), _estimates.After(changed));
 
     /// <summary>What a change did that made this target of the other one.</summary>
     public ChangeEffect Since(Trial today)
     {
-        var names = NamedNode.AllInTarget(_target).DistinctBy(n => n.Id).ToDictionary(n => n.Id, n => n.Name, StringComparer.Ordinal);
+        var names = NamedNode
+            .AllInTarget(_target)
+            .DistinctBy(n => n.Id)
+            .ToDictionary(n => n.Id, n => n.Name, StringComparer.Ordinal);
         var gains = Gains(today);
         return new ChangeEffect
         {
             Removes = [.. today._points.Singles.Except(_points.Singles).Order(StringComparer.Ordinal)],
             LeavesPairs =
             [
-                .. _points.Pairs.Except(today._points.Pairs)
+                .. _points
+                    .Pairs.Except(today._points.Pairs)
                     .Where(p => today._points.Singles.Contains(p.First) || today._points.Singles.Contains(p.Second))
-                    .OrderBy(p => p.First, StringComparer.Ordinal).ThenBy(p => p.Second, StringComparer.Ordinal)
-                    .Select(p => ImmutableArray.Create(names.GetValueOrDefault(p.First, p.First), names.GetValueOrDefault(p.Second, p.Second))),
+                    .OrderBy(p => p.First, StringComparer.Ordinal)
+                    .ThenBy(p => p.Second, StringComparer.Ordinal)
+                    .Select(p =>
+                        ImmutableArray.Create(
+                            names.GetValueOrDefault(p.First, p.First),
+                            names.GetValueOrDefault(p.Second, p.Second)
+                        )
+                    ),
             ],
             Gains = gains,
             Worth = Math.Round(Worth(gains), 1),
@@ -49,15 +65,15 @@ internal sealed class Trial
     }
 
     private ImmutableArray<AvailabilityGain> Gains(Trial today) =>
-    [
-        .. from entryPoint in _target.EntryPoints
-           from mode in Modes.Serving
-           let key = (entryPoint.Id, mode)
-           where _percent.ContainsKey(key) && today._percent.ContainsKey(key)
-           let gain = new AvailabilityGain(entryPoint.Id, mode, today._percent[key], _percent[key], _estimates.IsStated(key))
-           where gain.MinutesPerYear >= LeastMinutes
-           select gain,
-    ];
+        [
+            .. from entryPoint in _target.EntryPoints
+            from mode in Modes.Serving
+            let key = (entryPoint.Id, mode)
+            where _percent.ContainsKey(key) && today._percent.ContainsKey(key)
+            let gain = new AvailabilityGain(entryPoint.Id, mode, today._percent[key], _percent[key], _estimates.IsStated(key))
+            where gain.MinutesPerYear >= LeastMinutes
+            select gain,
+        ];
 
     private double Worth(IEnumerable<AvailabilityGain> gains)
     {

@@ -38,14 +38,25 @@ internal sealed class AvailabilityAnalysis
     /// <param name="index">The target; what the user states about its components takes part.</param>
     /// <param name="figures">What stands in where nothing is stated.</param>
     /// <param name="cancellation">Ends the work early.</param>
-    public static AvailabilityAssessment Estimate(TargetIndex index, AvailabilityFigures figures, CancellationToken cancellation = default)
+    public static AvailabilityAssessment Estimate(
+        TargetIndex index,
+        AvailabilityFigures figures,
+        CancellationToken cancellation = default
+    )
     {
         var analysis = new AvailabilityAnalysis(index, figures, cancellation);
         var read = analysis.EstimateMode(Mode.Read);
-        var write = index.WritesAsItReads ? [.. read.Select(e => e with { Mode = Mode.Write })] : analysis.EstimateMode(Mode.Write);
+        var write = index.WritesAsItReads
+            ? [.. read.Select(e => e with { Mode = Mode.Write })]
+            : analysis.EstimateMode(Mode.Write);
         return new AvailabilityAssessment
         {
-            EntryPoints = [.. Enumerable.Range(0, index.Target.EntryPoints.Length).SelectMany(e => (EntryPointAvailability[])[read[e], write[e]])],
+            EntryPoints =
+            [
+                .. Enumerable
+                    .Range(0, index.Target.EntryPoints.Length)
+                    .SelectMany(e => (EntryPointAvailability[])[read[e], write[e]]),
+            ],
             Figures = analysis._used.All(),
         };
     }
@@ -55,7 +66,10 @@ internal sealed class AvailabilityAnalysis
     /// out.
     /// </summary>
     public static Dictionary<(string EntryPointId, Mode Mode), SolvedEntryPoint> EstimatesOf(
-        TargetIndex index, AvailabilityFigures figures, CancellationToken cancellation = default)
+        TargetIndex index,
+        AvailabilityFigures figures,
+        CancellationToken cancellation = default
+    )
     {
         var analysis = new AvailabilityAnalysis(index, figures, cancellation);
         var estimates = new Dictionary<(string, Mode), SolvedEntryPoint>();
@@ -106,9 +120,15 @@ internal sealed class AvailabilityAnalysis
                 var tops = (favourable.Seen.TopOf(e), unfavourable.Seen.TopOf(e));
                 if (!known.TryGetValue(tops, out var answer))
                 {
-                    answer = _room > 0
-                        ? EstimateEntryPoint(entryPoints[e], mode, Solve(favourable, e), Solve(unfavourable, e))
-                        : new EntryPointAvailability { EntryPointId = entryPoints[e].Id, Mode = mode, WhyNotExact = TooLarge };
+                    answer =
+                        _room > 0
+                            ? EstimateEntryPoint(entryPoints[e], mode, Solve(favourable, e), Solve(unfavourable, e))
+                            : new EntryPointAvailability
+                            {
+                                EntryPointId = entryPoints[e].Id,
+                                Mode = mode,
+                                WhyNotExact = TooLarge,
+                            };
                     known.Add(tops, answer);
                 }
 
@@ -124,7 +144,15 @@ internal sealed class AvailabilityAnalysis
         }
         catch (SystemTreeException problem)
         {
-            return [.. entryPoints.Select(e => new EntryPointAvailability { EntryPointId = e.Id, Mode = mode, WhyNotExact = problem.Message })];
+            return
+            [
+                .. entryPoints.Select(e => new EntryPointAvailability
+                {
+                    EntryPointId = e.Id,
+                    Mode = mode,
+                    WhyNotExact = problem.Message,
+                }),
+            ];
         }
     }
 
@@ -135,7 +163,12 @@ internal sealed class AvailabilityAnalysis
         return Enumerable.Range(0, _index.Target.EntryPoints.Length).OrderBy(e => _index.Target.EntryPoints[e].Tier);
     }
 
-    private static EntryPointAvailability EstimateEntryPoint(EntryPoint entryPoint, Mode mode, SolvedEntryPoint favourable, SolvedEntryPoint unfavourable)
+    private static EntryPointAvailability EstimateEntryPoint(
+        EntryPoint entryPoint,
+        Mode mode,
+        SolvedEntryPoint favourable,
+        SolvedEntryPoint unfavourable
+    )
     {
         // Where all instances are needed, a domain that fails more often takes them together: one loss instead of several. So an end of the
         // figures is not always an end of the range.
@@ -166,7 +199,13 @@ internal sealed class AvailabilityAnalysis
         if (last is null)
         {
             var isStated = tree.Events.Length > 0 && tree.Events.All(x => _figures.ToldOf(x).Grade == FigureGrade.Stated);
-            last = new SolvedEntryPoint(tree, [.. tree.Events.Select(x => system.Figures[x])], isStated, _nodeLimit, _cancellation);
+            last = new SolvedEntryPoint(
+                tree,
+                [.. tree.Events.Select(x => system.Figures[x])],
+                isStated,
+                _nodeLimit,
+                _cancellation
+            );
             _solved[e].Add(last);
             if (last.WhyBounds is not null)
             {

@@ -13,7 +13,14 @@ namespace Spof.Analysis.Availability;
 /// <param name="Grade">How much it can be relied on.</param>
 /// <param name="Source">Where it comes from.</param>
 internal sealed record DefaultFigure(
-    string What, Figure Figure, double Percent, double LowestPercent, double HighestPercent, FigureGrade Grade, string Source)
+    string What,
+    Figure Figure,
+    double Percent,
+    double LowestPercent,
+    double HighestPercent,
+    FigureGrade Grade,
+    string Source
+)
 {
     /// <summary>The same as reports list it, without nodes.</summary>
     public AvailabilityFigure Told { get; } = new(What, Percent, LowestPercent, HighestPercent, Grade, Source, []);
@@ -22,7 +29,15 @@ internal sealed record DefaultFigure(
     public static DefaultFigure FromOutages(string what, params Outage[] outages)
     {
         var figure = outages.Select(o => o.Unavailability).Aggregate(Figure.Any);
-        return new(what, figure, Percent(figure.Expected), Percent(figure.Worst), Percent(figure.Best), outages.Max(o => o.Grade), string.Join("; ", outages.Select(o => o.Source)));
+        return new(
+            what,
+            figure,
+            Percent(figure.Expected),
+            Percent(figure.Worst),
+            Percent(figure.Best),
+            outages.Max(o => o.Grade),
+            string.Join("; ", outages.Select(o => o.Source))
+        );
 
         static double Percent(double unavailability) => Math.Round(100 * (1 - unavailability), 6);
     }
@@ -49,13 +64,31 @@ internal sealed class AvailabilityFigures
             var grade = Enum.Parse<FigureGrade>(Text("grade"), ignoreCase: true);
             if ((Number("perYear") ?? Number("seconds")) is { } measured)
             {
-                measures.Add(key, new Measure(Text("what"), measured, Number("low") ?? measured, Number("high") ?? measured, grade, Text("source")));
+                measures.Add(
+                    key,
+                    new Measure(
+                        Text("what"),
+                        measured,
+                        Number("low") ?? measured,
+                        Number("high") ?? measured,
+                        grade,
+                        Text("source")
+                    )
+                );
                 continue;
             }
 
             var percent = Number("availability")!.Value;
             var (low, high) = (Number("low") ?? percent, Number("high") ?? percent);
-            var figure = new DefaultFigure(Text("what"), Figure.OfPercent(percent, low, high), percent, low, high, grade, Text("source"));
+            var figure = new DefaultFigure(
+                Text("what"),
+                Figure.OfPercent(percent, low, high),
+                percent,
+                low,
+                high,
+                grade,
+                Text("source")
+            );
             if (key.Contains('.', StringComparison.Ordinal))
             {
                 _byHost.Add((key, figure));
@@ -67,7 +100,8 @@ internal sealed class AvailabilityFigures
 
             string Text(string member) => row[member]!.Text;
 
-            double? Number(string member) => row[member] is { } value ? double.Parse(value.Text, CultureInfo.InvariantCulture) : null;
+            double? Number(string member) =>
+                row[member] is { } value ? double.Parse(value.Text, CultureInfo.InvariantCulture) : null;
         }
 
         var outages = new Outages(measures);
@@ -76,7 +110,10 @@ internal sealed class AvailabilityFigures
         {
             foreach (var relocation in Enum.GetValues<Relocation>())
             {
-                _instances.Add((repair, relocation), InstanceFigure.FromOutages(outages.OfProcess(repair), outages.OfHost(relocation)));
+                _instances.Add(
+                    (repair, relocation),
+                    InstanceFigure.FromOutages(outages.OfProcess(repair), outages.OfHost(relocation))
+                );
             }
         }
     }
@@ -98,7 +135,8 @@ internal sealed class AvailabilityFigures
     public DefaultFigure DomainFigure(DomainKind kind) => _general[kind.ToString().ToLowerInvariant()];
 
     /// <summary>The first row whose pattern fits; null for a host that no row knows.</summary>
-    public DefaultFigure? OfHost(string host) => _byHost.Find(row => FileSystemName.MatchesSimpleExpression(row.Host, host, ignoreCase: false)).Figure;
+    public DefaultFigure? OfHost(string host) =>
+        _byHost.Find(row => FileSystemName.MatchesSimpleExpression(row.Host, host, ignoreCase: false)).Figure;
 
     private static AvailabilityFigures ReadShipped()
     {

@@ -6,7 +6,13 @@ namespace Spof.Analysis.Availability;
 /// <param name="IsItsOwn">True when it is about this component and not about any like it; a general default gives way to it.</param>
 /// <param name="Told">The figure as reports list it, without nodes.</param>
 /// <param name="Parts">What it is made of, so that its host can be told apart; null for a figure that somebody states as a whole.</param>
-internal sealed record ComponentFigure(Figure Unavailability, bool IsOfOneInstance, bool IsItsOwn, AvailabilityFigure Told, InstanceFigure? Parts = null)
+internal sealed record ComponentFigure(
+    Figure Unavailability,
+    bool IsOfOneInstance,
+    bool IsItsOwn,
+    AvailabilityFigure Told,
+    InstanceFigure? Parts = null
+)
 {
     public static ComponentFigure ForComponent(Component component, AvailabilityFigures defaults)
     {
@@ -14,10 +20,21 @@ internal sealed record ComponentFigure(Figure Unavailability, bool IsOfOneInstan
         {
             var source = $"{stated.At}{(stated.IsSla ? ", a service level agreement" : "")}";
             return new(
-                stated.IsSla ? Figure.OfPercent(stated.Percent, stated.Percent, stated.Percent) : Figure.OfMeasured(stated.Percent),
+                stated.IsSla
+                    ? Figure.OfPercent(stated.Percent, stated.Percent, stated.Percent)
+                    : Figure.OfMeasured(stated.Percent),
                 stated.IsOfOneInstance,
                 true,
-                new AvailabilityFigure(component.Name, stated.Percent, stated.Percent, stated.Percent, FigureGrade.Stated, source, []));
+                new AvailabilityFigure(
+                    component.Name,
+                    stated.Percent,
+                    stated.Percent,
+                    stated.Percent,
+                    FigureGrade.Stated,
+                    source,
+                    []
+                )
+            );
         }
 
         if (component.Cloud is { HostPattern: { } pattern } cloud && defaults.OfHost(pattern) is { } published)
@@ -25,7 +42,8 @@ internal sealed record ComponentFigure(Figure Unavailability, bool IsOfOneInstan
             return new(published.Figure, !cloud.IsManaged && !component.Instances.IsUnknown, true, published.Told);
         }
 
-        var ofHost = component.Aliases.Prepend(component.Id)
+        var ofHost = component
+            .Aliases.Prepend(component.Id)
             .Where(id => id.StartsWith(HostPrefix, StringComparison.Ordinal))
             .Select(id => defaults.OfHost(id[HostPrefix.Length..]))
             .FirstOrDefault(row => row is not null);

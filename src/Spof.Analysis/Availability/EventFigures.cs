@@ -23,8 +23,10 @@ internal sealed class EventFigures
         for (var d = 0; d < _domains.Length; d++)
         {
             // Nobody tells how often a whole provider is away; what stops with one is told all the same.
-            _domains[d] = index.Domains.KindOf(d) == DomainKind.Provider ? Figure.Zero
-                : index.ComponentsIn(d).Aggregate(defaults.DomainFigure(index.Domains.KindOf(d)).Figure, NoWorseThan);
+            _domains[d] =
+                index.Domains.KindOf(d) == DomainKind.Provider
+                    ? Figure.Zero
+                    : index.ComponentsIn(d).Aggregate(defaults.DomainFigure(index.Domains.KindOf(d)).Figure, NoWorseThan);
         }
     }
 
@@ -51,15 +53,17 @@ internal sealed class EventFigures
 
     /// <summary>A component fails as a whole or instance by instance, as its figure is given; false for the events of the other way.</summary>
     public bool IsToldApart(SystemEvent e) =>
-        e.Kind is SystemEventKind.Domain or SystemEventKind.UnnamedDomain || _components[e.Place].IsOfOneInstance != (e.Kind == SystemEventKind.Whole);
+        e.Kind is SystemEventKind.Domain or SystemEventKind.UnnamedDomain
+        || _components[e.Place].IsOfOneInstance != (e.Kind == SystemEventKind.Whole);
 
     /// <summary>The figure behind the probability of an event, as reports list it.</summary>
-    public AvailabilityFigure ToldOf(SystemEvent e) => e.Kind switch
-    {
-        SystemEventKind.Domain or SystemEventKind.UnnamedDomain => _defaults.DomainFigure(KindOf(e.Failure.Class)).Told,
-        SystemEventKind.NoTakeover => _defaults.Takeover.Told,
-        _ => _components[e.Place].Told,
-    };
+    public AvailabilityFigure ToldOf(SystemEvent e) =>
+        e.Kind switch
+        {
+            SystemEventKind.Domain or SystemEventKind.UnnamedDomain => _defaults.DomainFigure(KindOf(e.Failure.Class)).Told,
+            SystemEventKind.NoTakeover => _defaults.Takeover.Told,
+            _ => _components[e.Place].Told,
+        };
 
     public static DomainKind KindOf(FailureClass failureClass) => CutSets.EventTable.KindOf(failureClass);
 
@@ -69,7 +73,9 @@ internal sealed class EventFigures
         if (_components[component].Parts is { } parts)
         {
             // Made of failures of processes and hosts, it holds nothing of zones and regions.
-            return unnamed.Contains(DomainKind.Host) || _index.Shares[component].Layouts(DomainKind.Host).Length > 0 ? parts.Process : parts.Whole.Figure;
+            return unnamed.Contains(DomainKind.Host) || _index.Shares[component].Layouts(DomainKind.Host).Length > 0
+                ? parts.Process
+                : parts.Whole.Figure;
         }
 
         var own = _components[component].Unavailability;
@@ -102,21 +108,25 @@ internal sealed class EventFigures
 
     /// <summary>The loss of a host that holds nothing but instances of one component lasts until they run elsewhere.</summary>
     private Figure OfUnnamed(DomainKind kind, int component) =>
-        kind == DomainKind.Host && _components[component].Parts is { } parts ? parts.Host : NoWorseThan(_defaults.DomainFigure(kind).Figure, component);
+        kind == DomainKind.Host && _components[component].Parts is { } parts
+            ? parts.Host
+            : NoWorseThan(_defaults.DomainFigure(kind).Figure, component);
 
     /// <summary>A domain is at least as available as one instance in it is said to be.</summary>
-    private Figure NoWorseThan(Figure domain, int component) => _components[component] is { IsItsOwn: true, IsOfOneInstance: true } stated
-        ? Figure.Combine(domain, stated.Unavailability, Math.Min)
-        : domain;
+    private Figure NoWorseThan(Figure domain, int component) =>
+        _components[component] is { IsItsOwn: true, IsOfOneInstance: true } stated
+            ? Figure.Combine(domain, stated.Unavailability, Math.Min)
+            : domain;
 
     /// <summary>A takeover fails, or takes a part of the time in which the primary is away.</summary>
     private Figure NoTakeover(int component)
     {
         const double SecondsInMinute = 60;
         var store = _index.Components[component];
-        var wait = store is { Failover.Seconds: { } seconds, Availability.RepairMinutes: { } repair } && repair > 0
-            ? Math.Min(1, seconds / SecondsInMinute / repair)
-            : 0;
+        var wait =
+            store is { Failover.Seconds: { } seconds, Availability.RepairMinutes: { } repair } && repair > 0
+                ? Math.Min(1, seconds / SecondsInMinute / repair)
+                : 0;
         return _defaults.Takeover.Figure.Select(fails => fails + wait - (fails * wait));
     }
 }

@@ -17,7 +17,10 @@ internal readonly record struct Figure(double Expected, double Best, double Wors
         new(Unavailability(availability), Unavailability(highest), Unavailability(lowest), 0);
 
     public static Figure OfMeasured(double availability) =>
-        OfPercent(availability, availability, availability) with { Measured = Unavailability(availability) };
+        OfPercent(availability, availability, availability) with
+        {
+            Measured = Unavailability(availability),
+        };
 
     /// <summary>Each member by itself.</summary>
     public static Figure Combine(Figure a, Figure b, Func<double, double, double> rule) =>

@@ -36,7 +36,10 @@ internal sealed class KeptEstimates
             return Percent(AvailabilityAnalysis.EstimatesOf(new TargetIndex(changed), _figures, _cancellation));
         }
 
-        return _solved.ToDictionary(s => s.Key, s => AvailabilityAnalysis.Percent(s.Value.UnavailabilityWith(losses[s.Key.Mode])));
+        return _solved.ToDictionary(
+            s => s.Key,
+            s => AvailabilityAnalysis.Percent(s.Value.UnavailabilityWith(losses[s.Key.Mode]))
+        );
     }
 
     private static Dictionary<(string, Mode), double> Percent(Dictionary<(string, Mode), SolvedEntryPoint> solved) =>
@@ -47,14 +50,20 @@ internal sealed class KeptEstimates
     /// </summary>
     private Dictionary<Mode, Dictionary<string, double>>? ChangedLosses(DeploymentTarget changed)
     {
-        if (changed.Dependencies != _target.Dependencies || changed.Domains != _target.Domains || changed.EntryPoints != _target.EntryPoints
-            || changed.Components.Length != _target.Components.Length)
+        if (
+            changed.Dependencies != _target.Dependencies
+            || changed.Domains != _target.Domains
+            || changed.EntryPoints != _target.EntryPoints
+            || changed.Components.Length != _target.Components.Length
+        )
         {
             return null;
         }
 
         var losses = Modes.Serving.ToDictionary(m => m, _ => new Dictionary<string, double>(StringComparer.Ordinal));
-        foreach (var (before, after) in _target.Components.Zip(changed.Components).Where(c => !ReferenceEquals(c.First, c.Second)))
+        foreach (
+            var (before, after) in _target.Components.Zip(changed.Components).Where(c => !ReferenceEquals(c.First, c.Second))
+        )
         {
             if (before.Id != after.Id || !FailsByItself(before) || !FailsByItself(after))
             {
@@ -66,7 +75,11 @@ internal sealed class KeptEstimates
             {
                 // What was too good to be seen is no part of the trees, and must stay so.
                 var loss = becomes[mode].Unavailability(f => f.Expected).Upper;
-                if (!was[mode].HasOneEvent || becomes[mode].WhyBounds is not null || loss > was[mode].Unavailability(f => f.Expected).Upper)
+                if (
+                    !was[mode].HasOneEvent
+                    || becomes[mode].WhyBounds is not null
+                    || loss > was[mode].Unavailability(f => f.Expected).Upper
+                )
                 {
                     return null;
                 }
@@ -79,15 +92,33 @@ internal sealed class KeptEstimates
     }
 
     private static bool FailsByItself(Component component) =>
-        component.Placements.All(p => p.Shares.IsEmpty) && Modes.Serving.All(m => !Redundancy.OfComponent(component, Reading.Favourable, m).HasPrimary);
+        component.Placements.All(p => p.Shares.IsEmpty)
+        && Modes.Serving.All(m => !Redundancy.OfComponent(component, Reading.Favourable, m).HasPrimary);
 
     /// <summary>The component as a target of its own, which needs nothing.</summary>
     private Dictionary<Mode, SolvedEntryPoint> Alone(Component component)
     {
         // Its own entry points stay: they say whether it is a job.
-        var asked = new EntryPoint { Id = component.Id, Name = component.Name, Kind = EntryPointKind.Ingress, ComponentId = component.Id };
+        var asked = new EntryPoint
+        {
+            Id = component.Id,
+            Name = component.Name,
+            Kind = EntryPointKind.Ingress,
+            ComponentId = component.Id,
+        };
         ImmutableArray<EntryPoint> own = [.. _target.EntryPoints.Where(e => e.ComponentId == component.Id).DefaultIfEmpty(asked)];
-        var alone = new TargetIndex(_target with { Components = [component], Dependencies = [], Domains = [], EntryPoints = own });
-        return AvailabilityAnalysis.EstimatesOf(alone, _figures, _cancellation).Where(s => s.Key.EntryPointId == own[0].Id).ToDictionary(s => s.Key.Mode, s => s.Value);
+        var alone = new TargetIndex(
+            _target with
+            {
+                Components = [component],
+                Dependencies = [],
+                Domains = [],
+                EntryPoints = own,
+            }
+        );
+        return AvailabilityAnalysis
+            .EstimatesOf(alone, _figures, _cancellation)
+            .Where(s => s.Key.EntryPointId == own[0].Id)
+            .ToDictionary(s => s.Key.Mode, s => s.Value);
     }
 }

@@ -20,8 +20,11 @@ internal sealed record Outage(Measure Cause, Measure End, Figure Unavailability)
     public FigureGrade Grade => Cause.Grade > End.Grade ? Cause.Grade : End.Grade;
 
     /// <summary>Such as "its host is lost 0.56 times a year (…) and it is started on another host after 380 s (…)".</summary>
-    public string Source => string.Create(
-        CultureInfo.InvariantCulture, $"{Cause.What} {Cause.Expected} times a year ({Cause.Source}), and it is {End.What} after {End.Expected} s ({End.Source})");
+    public string Source =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Cause.What} {Cause.Expected} times a year ({Cause.Source}), and it is {End.What} after {End.Expected} s ({End.Source})"
+        );
 }
 
 /// <summary>One instance: down when its process is, or its host.</summary>
@@ -30,8 +33,12 @@ internal sealed record Outage(Measure Cause, Measure End, Figure Unavailability)
 /// <param name="Whole">Both.</param>
 internal sealed record InstanceFigure(Figure Process, Figure Host, DefaultFigure Whole)
 {
-    public static InstanceFigure FromOutages(Outage process, Outage host) => new(
-        process.Unavailability, host.Unavailability, DefaultFigure.FromOutages($"one instance: {process.End.What}; when its host is lost, {host.End.What}", process, host));
+    public static InstanceFigure FromOutages(Outage process, Outage host) =>
+        new(
+            process.Unavailability,
+            host.Unavailability,
+            DefaultFigure.FromOutages($"one instance: {process.End.What}; when its host is lost, {host.End.What}", process, host)
+        );
 }
 
 /// <summary>
@@ -42,27 +49,37 @@ internal sealed class Outages(IReadOnlyDictionary<string, Measure> measures)
 {
     private const double SecondsInYear = 60 * EntryPointAvailability.MinutesInYear;
 
-    public Outage OfProcess(SelfRepair repair) => repair switch
-    {
-        SelfRepair.None => OutageFor("process-failures", "restart-by-hand"),
-        SelfRepair.Unknown => OutageFor("process-failures", "restart", "restart-by-hand"),
-        _ => OutageFor("process-failures", "restart"),
-    };
+    public Outage OfProcess(SelfRepair repair) =>
+        repair switch
+        {
+            SelfRepair.None => OutageFor("process-failures", "restart-by-hand"),
+            SelfRepair.Unknown => OutageFor("process-failures", "restart", "restart-by-hand"),
+            _ => OutageFor("process-failures", "restart"),
+        };
 
-    public Outage OfHost(Relocation relocation) => relocation switch
-    {
-        Relocation.None => OutageFor("host-failures", "host-repair"),
-        Relocation.WithVolume => OutageFor("host-failures", "relocation-with-volume"),
-        Relocation.OnceHostIsGone => OutageFor("host-failures", "relocation-once-gone"),
-        Relocation.Unknown => OutageFor("host-failures", "relocation", "host-repair"),
-        _ => OutageFor("host-failures", "relocation"),
-    };
+    public Outage OfHost(Relocation relocation) =>
+        relocation switch
+        {
+            Relocation.None => OutageFor("host-failures", "host-repair"),
+            Relocation.WithVolume => OutageFor("host-failures", "relocation-with-volume"),
+            Relocation.OnceHostIsGone => OutageFor("host-failures", "relocation-once-gone"),
+            Relocation.Unknown => OutageFor("host-failures", "relocation", "host-repair"),
+            _ => OutageFor("host-failures", "relocation"),
+        };
 
     private Outage OutageFor(string cause, string end, string? feared = null)
     {
         var (often, lasts) = (measures[cause], measures[end]);
-        return new(often, lasts, new Figure(
-            Share(often.Expected, lasts.Expected), Share(often.Lowest, lasts.Lowest), Share(often.Highest, measures[feared ?? end].Highest), 0));
+        return new(
+            often,
+            lasts,
+            new Figure(
+                Share(often.Expected, lasts.Expected),
+                Share(often.Lowest, lasts.Lowest),
+                Share(often.Highest, measures[feared ?? end].Highest),
+                0
+            )
+        );
     }
 
     private static double Share(double perYear, double seconds) => Math.Min(1, perYear * seconds / SecondsInYear);

@@ -9,7 +9,14 @@ namespace Spof.Analysis.Availability;
 /// </summary>
 internal sealed class ProbabilityBounds(FaultTree tree)
 {
-    private readonly int[] _singles = [.. FaultTreeSolution.Solve(tree, new FaultTreeOptions { MaxOrder = 1, Probability = false }).CutSets?.OfOrder(1).Select(set => set[0]) ?? []];
+    private readonly int[] _singles =
+    [
+        .. FaultTreeSolution
+            .Solve(tree, new FaultTreeOptions { MaxOrder = 1, Probability = false })
+            .CutSets?.OfOrder(1)
+            .Select(set => set[0])
+            ?? [],
+    ];
 
     /// <param name="events">Probability of each event.</param>
     public (double Lower, double Upper) AnyOfEvents(double[] events) =>

@@ -18,13 +18,22 @@ internal sealed class SolvedEntryPoint
     /// <param name="isStated">True when all of them are the user's.</param>
     /// <param name="nodeLimit">Nodes that a diagram may have; beyond, there are only bounds.</param>
     /// <param name="cancellation">Ends the work early.</param>
-    public SolvedEntryPoint(EntryPointTree tree, ImmutableArray<Figure> figures, bool isStated, int nodeLimit, CancellationToken cancellation)
+    public SolvedEntryPoint(
+        EntryPointTree tree,
+        ImmutableArray<Figure> figures,
+        bool isStated,
+        int nodeLimit,
+        CancellationToken cancellation
+    )
     {
         IsStated = isStated;
         _tree = tree;
         _figures = figures;
         var solution = FaultTreeSolution.Solve(
-            tree.WithProbabilities([.. figures.Select(f => f.Expected)]), new FaultTreeOptions { CutSets = false, NodeLimit = nodeLimit }, cancellation);
+            tree.WithProbabilities([.. figures.Select(f => f.Expected)]),
+            new FaultTreeOptions { CutSets = false, NodeLimit = nodeLimit },
+            cancellation
+        );
         _function = solution.Function;
         _bounds = _function is null ? new ProbabilityBounds(tree.Tree) : null;
         WhyBounds = solution.WhyNoProbability;
@@ -45,8 +54,12 @@ internal sealed class SolvedEntryPoint
 
     /// <summary>The same for the expected figures, where some components fail by themselves with another probability.</summary>
     /// <param name="losses">By id; each of these components has one event of its own, or none where it takes no part.</param>
-    public double UnavailabilityWith(IReadOnlyDictionary<string, double> losses) => Unavailability(
-        [.. _tree.Events.Zip(_figures, (e, f) => e.Kind != SystemEventKind.Domain && losses.TryGetValue(e.Failure.NodeId, out var loss) ? loss : f.Expected)]).Upper;
+    public double UnavailabilityWith(IReadOnlyDictionary<string, double> losses) =>
+        Unavailability([
+            .. _tree.Events.Zip(_figures, (e, f) =>
+                e.Kind != SystemEventKind.Domain && losses.TryGetValue(e.Failure.NodeId, out var loss) ? loss : f.Expected
+            ),
+        ]).Upper;
 
     /// <summary>True when nothing brings it down, or one event and no other.</summary>
     public bool HasOneEvent => _tree.Events.Length <= 1;
@@ -80,11 +93,14 @@ internal sealed class SolvedEntryPoint
 
         return
         [
-            .. Enumerable.Range(0, events.Length)
+            .. Enumerable
+                .Range(0, events.Length)
                 .GroupBy(e => (_tree.Events[e].Failure.Class, _tree.Events[e].Failure.NodeId))
                 .Select(g => Share(g.Key.Class, g.Key.NodeId, [.. g]))
                 .Where(s => s.Criticality >= Smallest)
-                .OrderByDescending(s => s.MinutesPerYear).ThenBy(s => s.NodeId, StringComparer.Ordinal).ThenBy(s => s.Class),
+                .OrderByDescending(s => s.MinutesPerYear)
+                .ThenBy(s => s.NodeId, StringComparer.Ordinal)
+                .ThenBy(s => s.Class),
         ];
 
         AvailabilityShare Share(FailureClass failureClass, string node, int[] own)
@@ -102,7 +118,8 @@ internal sealed class SolvedEntryPoint
                 Rounded.RoundToShown((top - without) / top),
                 Rounded.RoundToShown(birnbaum > 0 ? (top - without) / birnbaum * with / top : 0),
                 Rounded.RoundToShown(with / top),
-                without > top * NoDifference ? Rounded.RoundToShown(top / without) : null);
+                without > top * NoDifference ? Rounded.RoundToShown(top / without) : null
+            );
         }
 
         double With(int[] own, double probability)

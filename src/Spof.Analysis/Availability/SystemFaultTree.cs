@@ -27,7 +27,11 @@ public static class SystemFaultTree
         foreach (var mode in Modes.Serving)
         {
             var system = FromMode(index, mode, figures);
-            tops.AddRange(system.Tree.CopyTo(gates).Select((node, e) => ($"{target.EntryPoints[e].Name}-{mode.ToString().ToLowerInvariant()}", node)));
+            tops.AddRange(
+                system
+                    .Tree.CopyTo(gates)
+                    .Select((node, e) => ($"{target.EntryPoints[e].Name}-{mode.ToString().ToLowerInvariant()}", node))
+            );
             foreach (var (e, figure) in system.Figures)
             {
                 probabilities[e] = figure.Expected;
@@ -37,7 +41,12 @@ public static class SystemFaultTree
         var (events, inner, numberOf) = gates.Number([.. tops.Select(t => t.Node)]);
         ImmutableArray<Gate> all = [.. inner, .. tops.Select(t => Top(t.Name, t.Node, numberOf))];
         return new FaultTree(
-            target.Id, all[^1].Name, [.. events.Select(e => new BasicEvent(e.Name, probabilities[e]))], all, events.Length + all.Length - 1);
+            target.Id,
+            all[^1].Name,
+            [.. events.Select(e => new BasicEvent(e.Name, probabilities[e]))],
+            all,
+            events.Length + all.Length - 1
+        );
     }
 
     private static SystemFigures FromMode(TargetIndex index, Mode mode, EventFigures figures)
@@ -52,10 +61,11 @@ public static class SystemFaultTree
         }
     }
 
-    private static Gate Top(string name, int node, Dictionary<int, int> numberOf) => node switch
-    {
-        GateTable.Never => new Gate(name, 1, []),
-        GateTable.Always => new Gate(name, 0, []),
-        _ => new Gate(name, 1, [numberOf[node]]),
-    };
+    private static Gate Top(string name, int node, Dictionary<int, int> numberOf) =>
+        node switch
+        {
+            GateTable.Never => new Gate(name, 1, []),
+            GateTable.Always => new Gate(name, 0, []),
+            _ => new Gate(name, 1, [numberOf[node]]),
+        };
 }

@@ -10,7 +10,9 @@ internal sealed class SystemFigures
     public SystemFigures(FunctionGraph graph, EventFigures figures)
     {
         var all = SystemTree.FromGraph(graph, EventScope.Everything, figures.IsToldApart);
-        var unnamed = all.Events.Where(e => e.Kind == SystemEventKind.UnnamedDomain).ToLookup(e => e.Place, e => EventFigures.KindOf(e.Failure.Class));
+        var unnamed = all
+            .Events.Where(e => e.Kind == SystemEventKind.UnnamedDomain)
+            .ToLookup(e => e.Place, e => EventFigures.KindOf(e.Failure.Class));
         Figures = all.Events.ToDictionary(e => e, e => figures.FigureOfEvent(e, [.. unnamed[e.Place]]));
         Tree = all.Where(e => Figures[e].Most > 0);
         Seen = Tree.WithoutUnseen(e => Figures[e].Most);

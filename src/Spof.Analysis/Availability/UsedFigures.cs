@@ -20,9 +20,12 @@ internal sealed class UsedFigures(EventFigures figures)
     }
 
     public ImmutableArray<AvailabilityFigure> All() =>
-    [
-        .. _nodes.GroupBy(n => n.Key, n => n.Value)
-            .Select(g => g.Key with { NodeIds = [.. g.SelectMany(nodes => nodes).Distinct().Order(StringComparer.Ordinal)] })
-            .OrderBy(f => f.Grade).ThenBy(f => f.What, StringComparer.Ordinal).ThenBy(f => f.Source, StringComparer.Ordinal),
-    ];
+        [
+            .. _nodes
+                .GroupBy(n => n.Key, n => n.Value)
+                .Select(g => g.Key with { NodeIds = [.. g.SelectMany(nodes => nodes).Distinct().Order(StringComparer.Ordinal)] })
+                .OrderBy(f => f.Grade)
+                .ThenBy(f => f.What, StringComparer.Ordinal)
+                .ThenBy(f => f.Source, StringComparer.Ordinal),
+        ];
 }

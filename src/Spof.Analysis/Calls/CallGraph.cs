@@ -15,7 +15,10 @@ internal sealed class CallGraph
         {
             // Routes call as the program that they are part of.
             var own = index.IndexOf(dependency.From);
-            var from = own < 0 || index.Components[own].PartOf is not { } program || dependency.Targets.Contains(program) ? own : index.IndexOf(program);
+            var from =
+                own < 0 || index.Components[own].PartOf is not { } program || dependency.Targets.Contains(program)
+                    ? own
+                    : index.IndexOf(program);
             if (from < 0 || !AnswersRequests(dependency, index.Background[from]))
             {
                 continue;
@@ -23,7 +26,12 @@ internal sealed class CallGraph
 
             foreach (var target in dependency.Targets)
             {
-                if (index.IndexOf(target) is >= 0 and var named && (index.Components[named].PartOf is { } called ? index.IndexOf(called) : named) is var to && to != from && index.Components[to].Kind is not (ComponentKind.Volume or ComponentKind.Node or ComponentKind.Network))
+                if (
+                    index.IndexOf(target) is >= 0 and var named
+                    && (index.Components[named].PartOf is { } called ? index.IndexOf(called) : named) is var to
+                    && to != from
+                    && index.Components[to].Kind is not (ComponentKind.Volume or ComponentKind.Node or ComponentKind.Network)
+                )
                 {
                     _from[from].Add(new ComponentCall(from, to, dependency));
                 }
@@ -44,7 +52,8 @@ internal sealed class CallGraph
     public IReadOnlyList<ComponentCall> From(int component) => _from[component];
 
     private static bool AnswersRequests(Dependency dependency, BackgroundWork.Role background) =>
-        (dependency.Phase & Phase.Request) != 0 || ((dependency.Phase & Phase.Background) != 0 && background == BackgroundWork.Role.Purpose);
+        (dependency.Phase & Phase.Request) != 0
+        || ((dependency.Phase & Phase.Background) != 0 && background == BackgroundWork.Role.Purpose);
 
     /// <summary>The calls as plain needs, so that the order of evaluation of the cut sets serves here too.</summary>
     private static int[] GroupsOf(TargetIndex index, List<ComponentCall>[] hops)

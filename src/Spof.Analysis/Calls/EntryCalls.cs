@@ -30,7 +30,9 @@ internal sealed class EntryCalls
     private RequestAssessment Assess(RequestPaths paths, WorstPaths worst)
     {
         // A route is carried by its proxy, which is no call of its own.
-        var hops = paths.Hops.Where(h => h.Client is not null || _graph.Index.Components[h.From].Kind != ComponentKind.Route).ToArray();
+        var hops = paths
+            .Hops.Where(h => h.Client is not null || _graph.Index.Components[h.From].Kind != ComponentKind.Route)
+            .ToArray();
         var repeated = hops.Where(h => h.Repeats).ToArray();
         return new RequestAssessment
         {
@@ -38,7 +40,14 @@ internal sealed class EntryCalls
             Most = repeated.Length == 0 ? null : Most(paths, worst),
             Late =
             [
-                .. Conflicts.Select(c => new LateAnswer(Id(c.Outer.To), Id(c.Outer.From), c.Seconds, Id(c.Inner[0].To), c.Inner[0].Client!.TotalSeconds))
+                .. Conflicts
+                    .Select(c => new LateAnswer(
+                        Id(c.Outer.To),
+                        Id(c.Outer.From),
+                        c.Seconds,
+                        Id(c.Inner[0].To),
+                        c.Inner[0].Client!.TotalSeconds
+                    ))
                     .OrderBy(c => c.ComponentId, StringComparer.Ordinal),
             ],
             Unlimited = [.. Endless.Select(h => new CallHop(Id(h.From), Id(h.To), h.Attempts))],
@@ -52,8 +61,18 @@ internal sealed class EntryCalls
     private CallMultiplication Most(RequestPaths paths, WorstPaths worst)
     {
         var counts = new CallCounts(paths);
-        var most = paths.Components.Where(c => worst.Factor(c) > 1).OrderByDescending(c => counts[c]).ThenByDescending(worst.Factor).ThenBy(c => c).First();
-        return new CallMultiplication(Id(most), counts[most], worst.Factor(most), [.. worst.PathTo(most).Select(h => new CallHop(Id(h.Hop.From), Id(h.Hop.To), h.Attempts))]);
+        var most = paths
+            .Components.Where(c => worst.Factor(c) > 1)
+            .OrderByDescending(c => counts[c])
+            .ThenByDescending(worst.Factor)
+            .ThenBy(c => c)
+            .First();
+        return new CallMultiplication(
+            Id(most),
+            counts[most],
+            worst.Factor(most),
+            [.. worst.PathTo(most).Select(h => new CallHop(Id(h.Hop.From), Id(h.Hop.To), h.Attempts))]
+        );
     }
 
     private string Id(int component) => _graph.Index.Components[component].Id;

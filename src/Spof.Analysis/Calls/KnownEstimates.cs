@@ -9,7 +9,10 @@ internal static class KnownEstimates
     public static AvailabilityAssessment WithoutOpenCalls(AvailabilityAssessment computed, ImmutableArray<OpenCalls> openCalls)
     {
         var open = openCalls.ToDictionary(o => o.EntryPointId, StringComparer.Ordinal);
-        return computed with { EntryPoints = [.. computed.EntryPoints.Select(e => WithoutOpenCalls(e, open.GetValueOrDefault(e.EntryPointId)))] };
+        return computed with
+        {
+            EntryPoints = [.. computed.EntryPoints.Select(e => WithoutOpenCalls(e, open.GetValueOrDefault(e.EntryPointId)))],
+        };
     }
 
     private static EntryPointAvailability WithoutOpenCalls(EntryPointAvailability estimate, OpenCalls? open)
@@ -21,14 +24,16 @@ internal static class KnownEstimates
         }
 
         var isEmpty = estimate.LowestPercent >= Always;
-        return open is null && !isEmpty ? estimate : estimate with
-        {
-            Percent = null,
-            LowestPercent = null,
-            HighestPercent = isEmpty ? null : estimate.Percent,
-            WhyNotExact = open is null ? "nothing that it needs and that can fail is known" : Reason(open),
-            Shares = [],
-        };
+        return open is null && !isEmpty
+            ? estimate
+            : estimate with
+            {
+                Percent = null,
+                LowestPercent = null,
+                HighestPercent = isEmpty ? null : estimate.Percent,
+                WhyNotExact = open is null ? "nothing that it needs and that can fail is known" : Reason(open),
+                Shares = [],
+            };
     }
 
     private static string Reason(OpenCalls open) =>

@@ -10,7 +10,12 @@ namespace Spof.Analysis.Calls;
 internal sealed class OpenLosses(TargetIndex index)
 {
     private readonly Lazy<(FunctionGraph Graph, Propagation Propagation)[]> _walks = new(() =>
-        [.. Modes.Serving.Select(m => FunctionGraphBuilder.Build(index, m, Reading.Unfavourable)).Select(g => (g, new Propagation(g)))]);
+        [
+            .. Modes
+                .Serving.Select(m => FunctionGraphBuilder.Build(index, m, Reading.Unfavourable))
+                .Select(g => (g, new Propagation(g))),
+        ]
+    );
 
     /// <summary>What is open, whatever is lost.</summary>
     public OpenWays Ways { get; } = new(index);
@@ -53,7 +58,9 @@ internal sealed class OpenLosses(TargetIndex index)
             leading.UnionWith(Leading(graph, propagation, lost));
             open.UnionWith(Ways.EntryPoints.Where(IsDown));
 
-            bool IsDown(int entryPoint) => graph.EntryFunction(index.Target.EntryPoints[entryPoint]) is >= 0 and var function && propagation.IsDown(function);
+            bool IsDown(int entryPoint) =>
+                graph.EntryFunction(index.Target.EntryPoints[entryPoint]) is >= 0 and var function
+                && propagation.IsDown(function);
         }
 
         return [.. open.Except(stopped).Select(e => Ways.OpenCallsOf(e, leading.Contains)).OfType<OpenCalls>()];
@@ -65,7 +72,10 @@ internal sealed class OpenLosses(TargetIndex index)
         var leading = new HashSet<int>();
         while (true)
         {
-            int[] more = [.. Ways.LeadingTo(propagation.Fallen.Select(f => graph.ComponentOf[f])).Where(c => !leading.Contains(c))];
+            int[] more =
+            [
+                .. Ways.LeadingTo(propagation.Fallen.Select(f => graph.ComponentOf[f])).Where(c => !leading.Contains(c)),
+            ];
             if (more.Length == 0)
             {
                 return leading;

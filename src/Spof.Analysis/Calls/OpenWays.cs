@@ -39,14 +39,25 @@ internal sealed class OpenWays
     public OpenCalls? OpenCallsOf(int entryPoint, Func<int, bool> isAsked)
     {
         int[] calls = [.. _ofEntryPoint[entryPoint].Where(isAsked)];
-        return calls.Length == 0 ? null : new OpenCalls(_index.Target.EntryPoints[entryPoint].Id, [.. calls.Take(CallsNamed).Select(c => Told(_calls[c]))], calls.Length);
+        return calls.Length == 0
+            ? null
+            : new OpenCalls(
+                _index.Target.EntryPoints[entryPoint].Id,
+                [.. calls.Take(CallsNamed).Select(c => Told(_calls[c]))],
+                calls.Length
+            );
     }
 
     /// <summary>The same for a <see cref="LossModel"/>.</summary>
     public OpenModel Describe()
     {
         var kinds = _calls.Select(call => call.Kind).Distinct().ToList();
-        int[][] ends = [.. kinds.Select(kind => Enumerable.Range(0, _index.Components.Length).Where(c => CanLeadTo(kind, _index.Components[c])).ToArray())];
+        int[][] ends =
+        [
+            .. kinds.Select(kind =>
+                Enumerable.Range(0, _index.Components.Length).Where(c => CanLeadTo(kind, _index.Components[c])).ToArray()
+            ),
+        ];
         return new(_callers, Array.ConvertAll(_calls, call => kinds.IndexOf(call.Kind)), ends, _ofEntryPoint);
     }
 
@@ -58,8 +69,14 @@ internal sealed class OpenWays
     {
         // Two of a kind are enough: at most one of them is the caller.
         int[] all = [.. components.Distinct()];
-        var ends = _calls.Select(c => c.Kind).Distinct().Select(k => (Kind: k, Ends: all.Where(c => CanLeadTo(k, _index.Components[c])).Take(2).ToArray())).ToArray();
-        return Enumerable.Range(0, _calls.Length).Where(c => Array.Find(ends, e => e.Kind == _calls[c].Kind).Ends.Any(e => e != _callers[c]));
+        var ends = _calls
+            .Select(c => c.Kind)
+            .Distinct()
+            .Select(k => (Kind: k, Ends: all.Where(c => CanLeadTo(k, _index.Components[c])).Take(2).ToArray()))
+            .ToArray();
+        return Enumerable
+            .Range(0, _calls.Length)
+            .Where(c => Array.Find(ends, e => e.Kind == _calls[c].Kind).Ends.Any(e => e != _callers[c]));
     }
 
     /// <summary>
@@ -68,12 +85,32 @@ internal sealed class OpenWays
     /// </summary>
     private static bool CanLeadTo(ComponentKind? kind, Component component) =>
         component.CanFail
-        && component.Kind is not (ComponentKind.ThirdParty or ComponentKind.Scheduler or ComponentKind.Volume or ComponentKind.Node or ComponentKind.Network)
-        && (kind is not { } meant || component.Kind == meant
-            || (meant.IsStore() ? component.Kind == ComponentKind.LoadBalancer || component is { Kind: ComponentKind.Workload, Technology: null } : !component.Kind.IsStore()));
+        && component.Kind
+            is not (
+                ComponentKind.ThirdParty
+                or ComponentKind.Scheduler
+                or ComponentKind.Volume
+                or ComponentKind.Node
+                or ComponentKind.Network
+            )
+        && (
+            kind is not { } meant
+            || component.Kind == meant
+            || (
+                meant.IsStore()
+                    ? component.Kind == ComponentKind.LoadBalancer
+                        || component is { Kind: ComponentKind.Workload, Technology: null }
+                    : !component.Kind.IsStore()
+            )
+        );
 
     private OpenCall Told(UnlinkedEndpoint call) =>
-        new(_index.Components[_index.IndexOf(call.From)].Id, call.Text, call.Reason, call.Evidence.IsEmpty ? null : call.Evidence[0].At);
+        new(
+            _index.Components[_index.IndexOf(call.From)].Id,
+            call.Text,
+            call.Reason,
+            call.Evidence.IsEmpty ? null : call.Evidence[0].At
+        );
 
     private int[][] Walk()
     {
@@ -105,13 +142,18 @@ internal sealed class OpenWays
                 return [];
             }
 
-            return byComponent.GetOrAdd(component, _ => [.. Reach([component], needs, leading.Contains).SelectMany(c => callsOf[c]).Order()]);
+            return byComponent.GetOrAdd(component, _ =>
+                [.. Reach([component], needs, leading.Contains).SelectMany(c => callsOf[c]).Order()]
+            );
         }
     }
 
     private static bool IsOnTheWay(Dependency dependency, BackgroundWork.Role background) =>
         dependency.Strength != Strength.Soft
-        && ((dependency.Phase & Phase.Request) != 0 || ((dependency.Phase & Phase.Background) != 0 && background != BackgroundWork.Role.Aside));
+        && (
+            (dependency.Phase & Phase.Request) != 0
+            || ((dependency.Phase & Phase.Background) != 0 && background != BackgroundWork.Role.Aside)
+        );
 
     private static HashSet<int> Reach(IEnumerable<int> from, List<int>?[] next, Func<int, bool> counts)
     {

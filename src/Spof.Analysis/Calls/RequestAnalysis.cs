@@ -28,5 +28,10 @@ internal static class RequestAnalysis
     }
 
     private static bool Tells(Resilience? client) =>
-        client is { HasRetry: true } or { HasHedging: true } or { TimeoutSeconds: not null } or { TotalSeconds: not null } or { IsUnlimited: true };
+        client
+            is { HasRetry: true }
+                or { HasHedging: true }
+                or { TimeoutSeconds: not null }
+                or { TotalSeconds: not null }
+                or { IsUnlimited: true };
 }

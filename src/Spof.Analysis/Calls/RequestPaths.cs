@@ -29,7 +29,9 @@ internal sealed class RequestPaths
         Components = [.. _distance.Keys.OrderByDescending(c => graph.Groups[c]).ThenBy(c => _distance[c]).ThenBy(c => c)];
         Hops =
         [
-            .. Components.SelectMany(graph.From).Where(h => graph.Groups[h.From] != graph.Groups[h.To] || _distance[h.From] < _distance[h.To]),
+            .. Components
+                .SelectMany(graph.From)
+                .Where(h => graph.Groups[h.From] != graph.Groups[h.To] || _distance[h.From] < _distance[h.To]),
         ];
     }
 

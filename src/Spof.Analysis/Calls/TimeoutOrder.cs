@@ -30,8 +30,11 @@ internal static class TimeoutOrder
             var seconds = outer.Client!.TimeoutSeconds!.Value;
             ComponentCall[] longer =
             [
-                .. calls[component].Where(h => h.Longest > seconds && (h.Dependency.Access & outer.Dependency.Access) != 0)
-                    .OrderByDescending(h => h.Client!.DefaultLimit is null).ThenByDescending(h => h.Longest).ThenBy(h => h.To),
+                .. calls[component]
+                    .Where(h => h.Longest > seconds && (h.Dependency.Access & outer.Dependency.Access) != 0)
+                    .OrderByDescending(h => h.Client!.DefaultLimit is null)
+                    .ThenByDescending(h => h.Longest)
+                    .ThenBy(h => h.To),
             ];
             if (longer.Length > 0)
             {
@@ -44,10 +47,13 @@ internal static class TimeoutOrder
     /// The hop of the caller that gives up first. One that has several clients for the component waits as long as the most patient of them, for
     /// which of them takes which path is not known; and one whose time is not known is left out. A stated time goes before a default.
     /// </summary>
-    private static ComponentCall? Shortest(IEnumerable<ComponentCall> callers) => callers
-        .GroupBy(h => h.From)
-        .Where(g => g.All(h => h.Client?.TimeoutSeconds is not null))
-        .Select(g => g.MaxBy(h => h.Client!.TimeoutSeconds)!)
-        .OrderByDescending(h => h.Client!.DefaultLimit is null).ThenBy(h => h.Client!.TimeoutSeconds).ThenBy(h => h.From)
-        .FirstOrDefault();
+    private static ComponentCall? Shortest(IEnumerable<ComponentCall> callers) =>
+        callers
+            .GroupBy(h => h.From)
+            .Where(g => g.All(h => h.Client?.TimeoutSeconds is not null))
+            .Select(g => g.MaxBy(h => h.Client!.TimeoutSeconds)!)
+            .OrderByDescending(h => h.Client!.DefaultLimit is null)
+            .ThenBy(h => h.Client!.TimeoutSeconds)
+            .ThenBy(h => h.From)
+            .FirstOrDefault();
 }

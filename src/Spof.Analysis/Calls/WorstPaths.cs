@@ -46,7 +46,8 @@ internal sealed class WorstPaths
     public IReadOnlyList<(ComponentCall Hop, int Attempts)> PathTo(int component) => PathOf(Best(component), component);
 
     /// <summary>The way of <see cref="Multiplied"/>.</summary>
-    public IReadOnlyList<(ComponentCall Hop, int Attempts)> MultipliedPathTo(int component) => PathOf(_best.GetValueOrDefault((component, true)), component);
+    public IReadOnlyList<(ComponentCall Hop, int Attempts)> MultipliedPathTo(int component) =>
+        PathOf(_best.GetValueOrDefault((component, true)), component);
 
     private Step? Best(int component)
     {

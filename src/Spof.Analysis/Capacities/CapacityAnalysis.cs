@@ -17,7 +17,8 @@ internal static class CapacityAnalysis
             return null;
         }
 
-        var groups = Enumerable.Range(0, index.Components.Length)
+        var groups = Enumerable
+            .Range(0, index.Components.Length)
             .Where(c => index.Components[c] is { Capacity: not null } or { CanFail: true, Instances.Max: null or > 1 });
         return new CapacityAssessment
         {
@@ -31,11 +32,19 @@ internal static class CapacityAnalysis
     private static IEnumerable<Cascade> Cascades(TargetIndex index, CancellationToken cancellation)
     {
         var certain = new CascadeWalk(index, Reading.Favourable);
-        var possible = Array.Exists(index.Components, c => c.Capacity?.Source == LoadSource.Autoscaler) ? new CascadeWalk(index, Reading.Unfavourable) : null;
+        var possible = Array.Exists(index.Components, c => c.Capacity?.Source == LoadSource.Autoscaler)
+            ? new CascadeWalk(index, Reading.Unfavourable)
+            : null;
         foreach (var (loss, lost) in Losses(index, [.. certain.Candidates.Concat(possible?.Candidates ?? []).Distinct().Order()]))
         {
             cancellation.ThrowIfCancellationRequested();
-            if ((Follow(certain, loss, lost, Verdict.Certain) ?? (possible is null ? null : Follow(possible, loss, lost, Verdict.Possible))) is { } cascade)
+            if (
+                (
+                    Follow(certain, loss, lost, Verdict.Certain)
+                    ?? (possible is null ? null : Follow(possible, loss, lost, Verdict.Possible))
+                ) is
+                { } cascade
+            )
             {
                 yield return cascade;
             }
@@ -50,7 +59,11 @@ internal static class CapacityAnalysis
             }
 
             var entryPoints = index.Target.EntryPoints;
-            var worst = byLoad.OrderBy(s => entryPoints[s.EntryPoint].Tier).ThenBy(s => s.EntryPoint).ThenBy(s => s.Mode).ToArray();
+            var worst = byLoad
+                .OrderBy(s => entryPoints[s.EntryPoint].Tier)
+                .ThenBy(s => s.EntryPoint)
+                .ThenBy(s => s.Mode)
+                .ToArray();
             return new Cascade(
                 loss,
                 verdict,
@@ -58,7 +71,8 @@ internal static class CapacityAnalysis
                 Ids(stops),
                 Ids(byLoad),
                 [.. byLoad.Select(s => s.Mode).Distinct().Order()],
-                worst.Length == 0 ? [] : walk.Witness(worst[0].Mode, worst[0].EntryPoint));
+                worst.Length == 0 ? [] : walk.Witness(worst[0].Mode, worst[0].EntryPoint)
+            );
 
             ImmutableArray<string> Ids(ImmutableArray<(Mode Mode, int EntryPoint)> stopped) =>
                 [.. stopped.Select(s => s.EntryPoint).Distinct().Order().Select(e => entryPoints[e].Id)];
@@ -66,7 +80,10 @@ internal static class CapacityAnalysis
     }
 
     /// <summary>One instance of each candidate, then each named host, zone and region.</summary>
-    private static IEnumerable<(FailureEvent Loss, IReadOnlyDictionary<int, int> Lost)> Losses(TargetIndex index, int[] candidates)
+    private static IEnumerable<(FailureEvent Loss, IReadOnlyDictionary<int, int> Lost)> Losses(
+        TargetIndex index,
+        int[] candidates
+    )
     {
         var isCandidate = candidates.ToHashSet();
         foreach (var c in candidates)

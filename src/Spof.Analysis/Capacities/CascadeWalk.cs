@@ -33,12 +33,20 @@ internal sealed class CascadeWalk
         }
 
         // Whether the load is carried is judged here, so that the graphs know nothing of it.
-        var unloaded = new TargetIndex(index.Target with { Components = [.. index.Target.Components.Select(c => c with { Capacity = null })] });
-        _modes = [.. Modes.Serving.Select(mode =>
-        {
-            var graph = FunctionGraphBuilder.Build(unloaded, mode, reading);
-            return (graph, new Propagation(graph));
-        })];
+        var unloaded = new TargetIndex(
+            index.Target with
+            {
+                Components = [.. index.Target.Components.Select(c => c with { Capacity = null })],
+            }
+        );
+        _modes =
+        [
+            .. Modes.Serving.Select(mode =>
+            {
+                var graph = FunctionGraphBuilder.Build(unloaded, mode, reading);
+                return (graph, new Propagation(graph));
+            }),
+        ];
     }
 
     /// <summary>Components of which the loss of an instance may overload something.</summary>
@@ -47,7 +55,11 @@ internal sealed class CascadeWalk
 
     /// <param name="lost">Instances that are lost, by component.</param>
     /// <returns>What is overloaded, and the entry points that stop by mode: all of them, and those that only the overload stops.</returns>
-    public (ImmutableArray<Overload> Steps, ImmutableArray<(Mode Mode, int EntryPoint)> Stops, ImmutableArray<(Mode Mode, int EntryPoint)> ByLoad) Follow(IReadOnlyDictionary<int, int> lost)
+    public (
+        ImmutableArray<Overload> Steps,
+        ImmutableArray<(Mode Mode, int EntryPoint)> Stops,
+        ImmutableArray<(Mode Mode, int EntryPoint)> ByLoad
+    ) Follow(IReadOnlyDictionary<int, int> lost)
     {
         var steps = ImmutableArray.CreateBuilder<Overload>();
         var overloaded = new HashSet<int>();
@@ -55,7 +67,10 @@ internal sealed class CascadeWalk
         for (var round = 1; ; round++)
         {
             Run(lost, overloaded);
-            var next = lost.Keys.Concat(Fallen().SelectMany(_moving.From)).Distinct().Order()
+            var next = lost
+                .Keys.Concat(Fallen().SelectMany(_moving.From))
+                .Distinct()
+                .Order()
                 .Where(c => _groups.ContainsKey(c) && !IsDown(c))
                 .Select(c => (Component: c, Step: Overloaded(c, lost, round)))
                 .Where(n => n.Step is not null)
@@ -87,20 +102,32 @@ internal sealed class CascadeWalk
     }
 
     /// <summary>What it follows, for a <see cref="LossModel"/>.</summary>
-    public LoadModel Describe(Func<FunctionGraph, LossWalk> walkOf) => new(Array.ConvertAll(_modes, mode => walkOf(mode.Graph)),
-    [
-        .. from one in _groups
-           let capacity = one.Value.Capacity
-           let most = SurvivorLoads.Carriers(_index.Components[one.Key], one.Value.Instances)
-           select new LoadGroup(one.Key, one.Value.Instances, most, capacity.LoadOf(one.Value.Instances), capacity.Most!.Value * capacity.MaxUtilisation, _moving.SourcesOf(one.Key)),
-    ]);
+    public LoadModel Describe(Func<FunctionGraph, LossWalk> walkOf) =>
+        new(
+            Array.ConvertAll(_modes, mode => walkOf(mode.Graph)),
+            [
+                .. from one in _groups
+                let capacity = one.Value.Capacity
+                let most = SurvivorLoads.Carriers(_index.Components[one.Key], one.Value.Instances)
+                select new LoadGroup(
+                    one.Key,
+                    one.Value.Instances,
+                    most,
+                    capacity.LoadOf(one.Value.Instances),
+                    capacity.Most!.Value * capacity.MaxUtilisation,
+                    _moving.SourcesOf(one.Key)
+                ),
+            ]
+        );
 
     private void Run(IReadOnlyDictionary<int, int> lost, HashSet<int> overloaded)
     {
         foreach (var (graph, propagation) in _modes)
         {
-            propagation.Run(lost.SelectMany(l => Functions(graph, l.Key).Where(f => l.Value >= LeafFamilies.DomainThreshold(graph, f)))
-                .Concat(overloaded.SelectMany(c => Functions(graph, c))));
+            propagation.Run(
+                lost.SelectMany(l => Functions(graph, l.Key).Where(f => l.Value >= LeafFamilies.DomainThreshold(graph, f)))
+                    .Concat(overloaded.SelectMany(c => Functions(graph, c)))
+            );
         }
     }
 
@@ -111,8 +138,8 @@ internal sealed class CascadeWalk
     private IEnumerable<int> Fallen() => _modes[0].Propagation.Fallen.Select(f => _modes[0].Graph.ComponentOf[f]);
 
     /// <summary>A component that still reads or writes still takes load.</summary>
-    private bool IsDown(int component) => Array.TrueForAll(
-        _modes, m => m.Propagation.IsDown(m.Graph.Mode == Mode.Read ? component : m.Graph.PrimaryOf[component]));
+    private bool IsDown(int component) =>
+        Array.TrueForAll(_modes, m => m.Propagation.IsDown(m.Graph.Mode == Mode.Read ? component : m.Graph.PrimaryOf[component]));
 
     private IEnumerable<(Mode, int)> Stopped() =>
         from mode in _modes
@@ -132,15 +159,26 @@ internal sealed class CascadeWalk
         var room = carriers * capacity.Most!.Value;
 
         // What is overloaded before anything is lost is not the work of the loss.
-        return left > 0 && (carriers < SurvivorLoads.Carriers(component, instances) || moved > 0) && load > room * capacity.MaxUtilisation
-            ? new Overload(round, component.Id, left, load, room, [.. from.Select(f => _index.Components[f].Id).Order(StringComparer.Ordinal)])
+        return
+            left > 0
+            && (carriers < SurvivorLoads.Carriers(component, instances) || moved > 0)
+            && load > room * capacity.MaxUtilisation
+            ? new Overload(
+                round,
+                component.Id,
+                left,
+                load,
+                room,
+                [.. from.Select(f => _index.Components[f].Id).Order(StringComparer.Ordinal)]
+            )
             : null;
     }
 
     private static (Capacity, int)? GroupOf(Component component, Reading reading)
     {
         var instances = Redundancy.IsThirdParty(component) ? 1 : component.Instances.Min ?? 0;
-        var isKnown = component.Capacity is { Most: not null } capacity
+        var isKnown =
+            component.Capacity is { Most: not null } capacity
             && (capacity.Source == LoadSource.Declared ? component.Instances.IsExact : reading == Reading.Unfavourable);
         return component.CanFail && isKnown && instances > 0 ? (component.Capacity!, instances) : null;
     }

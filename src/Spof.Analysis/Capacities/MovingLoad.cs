@@ -15,13 +15,16 @@ internal sealed class MovingLoad
     public MovingLoad(TargetIndex index)
     {
         _index = index;
-        var callers = index.Target.Dependencies
-            .Where(d => d.Phase != Phase.Startup)
+        var callers = index
+            .Target.Dependencies.Where(d => d.Phase != Phase.Startup)
             .SelectMany(d => d.Targets.Select(t => (Target: index.IndexOf(t), Dependency: d)))
             .ToLookup(c => c.Target, c => c.Dependency);
         for (var c = 0; c < index.Components.Length; c++)
         {
-            if (index.Components[c].Capacity is { Source: LoadSource.Declared, Load: > 0 } && AlternativesOf([.. callers[c]]) is { } alternatives)
+            if (
+                index.Components[c].Capacity is { Source: LoadSource.Declared, Load: > 0 }
+                && AlternativesOf([.. callers[c]]) is { } alternatives
+            )
             {
                 _alternatives.Add(c, alternatives);
             }
@@ -46,7 +49,8 @@ internal sealed class MovingLoad
     }
 
     /// <summary>All whose load may move to a component.</summary>
-    public MovedLoad[] SourcesOf(int component) => [.. _sources[component].Select(from => new MovedLoad(from, _index.Components[from].Capacity!.Load, _alternatives[from]))];
+    public MovedLoad[] SourcesOf(int component) =>
+        [.. _sources[component].Select(from => new MovedLoad(from, _index.Components[from].Capacity!.Load, _alternatives[from]))];
 
     private int[]? AlternativesOf(Dependency[] callers)
     {
@@ -59,6 +63,7 @@ internal sealed class MovingLoad
         return Array.TrueForAll(sets, s => s.AsSpan().SequenceEqual(sets[0])) && sets[0][0] >= 0 ? sets[0] : null;
     }
 
-    private bool HaveOneUnit(int one, int other) => _index.Components[other].Capacity is { Source: LoadSource.Declared } capacity
+    private bool HaveOneUnit(int one, int other) =>
+        _index.Components[other].Capacity is { Source: LoadSource.Declared } capacity
         && capacity.Unit.Equals(_index.Components[one].Capacity!.Unit, StringComparison.OrdinalIgnoreCase);
 }

@@ -18,7 +18,12 @@ internal static class SurvivorLoads
         var instances = Redundancy.IsThirdParty(component) ? 1 : component.Instances.Min;
         if (component is not { CanFail: true, Capacity: { } capacity } || instances is not { } n || n == 0)
         {
-            return new GroupLoad { ComponentId = component.Id, Instances = instances ?? 0, UnknownReason = WhyNotKnown(component) };
+            return new GroupLoad
+            {
+                ComponentId = component.Id,
+                Instances = instances ?? 0,
+                UnknownReason = WhyNotKnown(component),
+            };
         }
 
         var load = capacity.LoadOf(n);
@@ -32,14 +37,18 @@ internal static class SurvivorLoads
             Utilisation = Math.Round(load / (Carriers(component, n) * capacity.Assured), Digits),
             Needed = Redundancy.SharesLoad(component) ? capacity.NeededFor(load) : 1,
             Losses = [.. losses],
-            Verdict = Worst([.. losses.Select(l => l.Verdict), JudgeLoad(component, capacity, n, Carriers(component, n)).Verdict]),
+            Verdict = Worst([
+                .. losses.Select(l => l.Verdict),
+                JudgeLoad(component, capacity, n, Carriers(component, n)).Verdict,
+            ]),
             Margin = losses.Min(l => l.Margin),
         };
     }
 
     /// <summary>How full the others are when so many instances are lost; null where that is not known.</summary>
     public static SurvivorLoad? After(Component component, int lost) =>
-        component is { CanFail: true, Capacity: { } capacity, Instances.Min: > 0 and var n } && !Redundancy.IsThirdParty(component)
+        component is { CanFail: true, Capacity: { } capacity, Instances.Min: > 0 and var n }
+        && !Redundancy.IsThirdParty(component)
             ? After(component, capacity, n, new Loss(FailureClass.Instance, Math.Min(lost, n), Math.Min(lost, n), null))
             : null;
 
@@ -76,7 +85,8 @@ internal static class SurvivorLoads
             Math.Round(load / room, Digits),
             load == 0 ? null : Math.Round((room * capacity.MaxUtilisation / load) - 1, Digits),
             verdict,
-            reason);
+            reason
+        );
     }
 
     private static (LoadVerdict Verdict, string? Reason) JudgeLoad(Component component, Capacity capacity, int n, int carriers)
@@ -98,10 +108,12 @@ internal static class SurvivorLoads
         }
 
         // At peak an autoscaler runs more instances than its minimum.
-        return capacity.Source == LoadSource.Declared && !component.Instances.IsExact
+        return
+            capacity.Source == LoadSource.Declared
+            && !component.Instances.IsExact
             && (component.Instances.Max is not { } max || capacity.NeededFor(load) <= max)
-                ? (LoadVerdict.Unknown, "how many instances run at this load is not declared")
-                : (LoadVerdict.Overloaded, null);
+            ? (LoadVerdict.Unknown, "how many instances run at this load is not declared")
+            : (LoadVerdict.Overloaded, null);
     }
 
     private static IEnumerable<Loss> Losses(TargetIndex index, int number, int n)
@@ -122,16 +134,23 @@ internal static class SurvivorLoads
             }
 
             var least = Math.Clamp(Math.Max(named, unnamed is null ? 0 : unnamed.Min ?? 1), 1, n);
-            yield return new Loss(failureClass, least, unnamed is null ? least : Math.Clamp(unnamed.Max ?? n, least, n), unnamed?.Reason);
+            yield return new Loss(
+                failureClass,
+                least,
+                unnamed is null ? least : Math.Clamp(unnamed.Max ?? n, least, n),
+                unnamed?.Reason
+            );
         }
     }
 
     /// <summary>Why nothing can be said about the load of a component.</summary>
     public static string WhyNotKnown(Component component) =>
         component.Unknowns.FirstOrDefault(u => u.What == Unknown.Load)?.Reason
-        ?? (component.Capacity is null ? "no load is declared, and no autoscaler keeps one"
+        ?? (
+            component.Capacity is null ? "no load is declared, and no autoscaler keeps one"
             : !component.CanFail ? "it has no instances that can be lost one by one; state the capacity of its members"
-            : component.Instances.Reason ?? "no instance runs");
+            : component.Instances.Reason ?? "no instance runs"
+        );
 
     /// <param name="Class">What is lost.</param>
     /// <param name="Least">Instances that are certainly lost with it.</param>

@@ -41,7 +41,11 @@ internal sealed class ChangedPart
     public static ChangedPart? Between(NeedIndex before, DeploymentTarget changed)
     {
         var index = before.Index;
-        if (changed.Domains != index.Target.Domains || changed.EntryPoints != index.Target.EntryPoints || ChangedComponents(index, changed) is not { } components)
+        if (
+            changed.Domains != index.Target.Domains
+            || changed.EntryPoints != index.Target.EntryPoints
+            || ChangedComponents(index, changed) is not { } components
+        )
         {
             return null;
         }
@@ -49,14 +53,23 @@ internal sealed class ChangedPart
         var dependencies = Differences(index.Target.Dependencies, changed.Dependencies);
         var touched = Touched(
             before,
-            components.Keys
-                .Concat(dependencies.Where(d => d < index.Target.Dependencies.Length).Select(index.Dependencies.From))
-                .Concat(dependencies.Where(d => d < changed.Dependencies.Length).Select(d => index.IndexOf(changed.Dependencies[d].From))));
+            components
+                .Keys.Concat(dependencies.Where(d => d < index.Target.Dependencies.Length).Select(index.Dependencies.From))
+                .Concat(
+                    dependencies
+                        .Where(d => d < changed.Dependencies.Length)
+                        .Select(d => index.IndexOf(changed.Dependencies[d].From))
+                )
+        );
 
         ImmutableArray<Dependency> needs =
         [
-            .. touched.SelectMany(c => before.DependenciesOf(c).ToArray()).Union(dependencies).Where(d => d < changed.Dependencies.Length)
-                .Order().Select(d => changed.Dependencies[d]),
+            .. touched
+                .SelectMany(c => before.DependenciesOf(c).ToArray())
+                .Union(dependencies)
+                .Where(d => d < changed.Dependencies.Length)
+                .Order()
+                .Select(d => changed.Dependencies[d]),
         ];
         var ends = needs.SelectMany(d => d.Targets).Select(index.IndexOf).Where(c => c >= 0).Except(touched).ToHashSet();
         int[] entryPoints = [.. touched.SelectMany(c => before.EntryPoints[c]).Order()];
@@ -67,8 +80,13 @@ internal sealed class ChangedPart
                 Dependencies = needs,
                 EntryPoints = [.. entryPoints.Select(e => changed.EntryPoints[e])],
             },
-            index.Domains);
-        return new ChangedPart(part, [.. part.Components.Select(c => index.IndexOf(c.Id) is var number && ends.Contains(number) ? number : -1)], entryPoints);
+            index.Domains
+        );
+        return new ChangedPart(
+            part,
+            [.. part.Components.Select(c => index.IndexOf(c.Id) is var number && ends.Contains(number) ? number : -1)],
+            entryPoints
+        );
     }
 
     /// <summary>By number; null when names changed, or a component lies in a domain that nobody knew.</summary>
@@ -84,9 +102,11 @@ internal sealed class ChangedPart
         foreach (var c in Differences(before, changed.Components))
         {
             var component = changed.Components[c];
-            if (component.Id != before[c].Id
+            if (
+                component.Id != before[c].Id
                 || !component.Aliases.AsSpan().SequenceEqual(before[c].Aliases.AsSpan())
-                || component.Placements.Any(p => p.Shares.Any(s => index.Domains.IndexOf(s.DomainId) < 0)))
+                || component.Placements.Any(p => p.Shares.Any(s => index.Domains.IndexOf(s.DomainId) < 0))
+            )
             {
                 return null;
             }

@@ -13,13 +13,16 @@ internal sealed class DecidingUnknowns(TargetIndex index)
     public ImmutableArray<Unknown> OfComponent(int number, Universe universe)
     {
         var key = (number, WithPlaces: universe != Universe.Instances);
-        return _ofComponents.TryGetValue(key, out var known) ? known : _ofComponents[key] = [.. InComponent(index.Components[number], key.WithPlaces)];
+        return _ofComponents.TryGetValue(key, out var known)
+            ? known
+            : _ofComponents[key] = [.. InComponent(index.Components[number], key.WithPlaces)];
     }
 
     /// <param name="number">The dependency.</param>
     /// <param name="isBackground">True where it counts only if the entry point is there for the background work of the caller.</param>
     public ImmutableArray<Unknown> OfDependency(int number, bool isBackground) =>
-        _ofDependencies.TryGetValue((number, isBackground), out var known) ? known
+        _ofDependencies.TryGetValue((number, isBackground), out var known)
+            ? known
             : _ofDependencies[(number, isBackground)] = [.. InDependency(index.Target.Dependencies[number], isBackground)];
 
     private static IEnumerable<Unknown> InComponent(Component component, bool withPlaces)
@@ -72,7 +75,8 @@ internal sealed class DecidingUnknowns(TargetIndex index)
                 yield return new Unknown(
                     $"strength of the dependency of '{NameOf(dependency.From)}' on '{NameOf(dependency.Targets[0])}'",
                     "nothing shows whether the caller fails without it",
-                    dependency.Evidence.FirstOrDefault()?.At);
+                    dependency.Evidence.FirstOrDefault()?.At
+                );
             }
 
             foreach (var stated in dependency.Unknowns)
@@ -86,7 +90,8 @@ internal sealed class DecidingUnknowns(TargetIndex index)
             yield return new Unknown(
                 $"purpose of the background work of '{NameOf(dependency.From)}'",
                 "nothing shows whether the entry point is there for it",
-                dependency.Evidence.FirstOrDefault()?.At);
+                dependency.Evidence.FirstOrDefault()?.At
+            );
         }
     }
 

@@ -51,12 +51,12 @@ internal sealed class EventTable
 
     /// <summary>One table for each universe, in their order.</summary>
     public static EventTable[] All(TargetIndex index) =>
-    [
-        ForInstances(index),
-        ForDomains(index, Universe.Hosts),
-        ForDomains(index, Universe.Zones),
-        ForDomains(index, Universe.Regions),
-    ];
+        [
+            ForInstances(index),
+            ForDomains(index, Universe.Hosts),
+            ForDomains(index, Universe.Zones),
+            ForDomains(index, Universe.Regions),
+        ];
 
     public static EventTable ForInstances(TargetIndex index)
     {
@@ -109,7 +109,9 @@ internal sealed class EventTable
 
         for (var c = 0; c < index.Components.Length; c++)
         {
-            var mayShare = index.Components[c].Placements.Any(p => p.Kind == kind && p.Shares.IsEmpty && (index.Components[c].CanFail || p.IsOfMembers));
+            var mayShare = index
+                .Components[c]
+                .Placements.Any(p => p.Kind == kind && p.Shares.IsEmpty && (index.Components[c].CanFail || p.IsOfMembers));
             table.UnnamedEvent[c] = mayShare ? table.Count : -1;
             if (mayShare)
             {
@@ -124,19 +126,21 @@ internal sealed class EventTable
     public int PairedCount => Universe == Universe.Instances ? Count : NamedCount;
 
     /// <summary>Kind of the domains of this failure class.</summary>
-    public static DomainKind KindOf(FailureClass failureClass) => failureClass switch
-    {
-        FailureClass.Host => DomainKind.Host,
-        FailureClass.Zone => DomainKind.Zone,
-        _ => DomainKind.Region,
-    };
+    public static DomainKind KindOf(FailureClass failureClass) =>
+        failureClass switch
+        {
+            FailureClass.Host => DomainKind.Host,
+            FailureClass.Zone => DomainKind.Zone,
+            _ => DomainKind.Region,
+        };
 
-    private static FailureClass ClassOf(Universe universe) => universe switch
-    {
-        Universe.Hosts => FailureClass.Host,
-        Universe.Zones => FailureClass.Zone,
-        _ => FailureClass.Region,
-    };
+    private static FailureClass ClassOf(Universe universe) =>
+        universe switch
+        {
+            Universe.Hosts => FailureClass.Host,
+            Universe.Zones => FailureClass.Zone,
+            _ => FailureClass.Region,
+        };
 
     private void AddEvent(FailureEvent failure, int place)
     {

@@ -40,7 +40,10 @@ internal sealed class Explainer
     public ImmutableArray<string> Witness(int entryPoint)
     {
         var graph = _solution.Graph;
-        return [.. _propagation.WayTo(_solution.Asked[entryPoint]).ConvertAll(f => graph.Index.Components[graph.ComponentOf[f]].Id)];
+        return
+        [
+            .. _propagation.WayTo(_solution.Asked[entryPoint]).ConvertAll(f => graph.Index.Components[graph.ComponentOf[f]].Id),
+        ];
     }
 
     /// <summary>What would have to be known to tell whether the loss really stops the entry point.</summary>
@@ -82,7 +85,9 @@ internal sealed class Explainer
             }
         }
 
-        return found.Count < 2 ? [.. found] : [.. found.Distinct().OrderBy(u => u.What, StringComparer.Ordinal).ThenBy(u => u.Reason, StringComparer.Ordinal)];
+        return found.Count < 2
+            ? [.. found]
+            : [.. found.Distinct().OrderBy(u => u.What, StringComparer.Ordinal).ThenBy(u => u.Reason, StringComparer.Ordinal)];
 
         void Open(int function)
         {
@@ -96,9 +101,14 @@ internal sealed class Explainer
         {
             var dependency = graph.Index.Target.Dependencies[number];
             var role = graph.Index.Background[graph.Index.IndexOf(dependency.From)];
-            found.AddRange(_unknowns.OfDependency(
-                number,
-                graph.Mode != Mode.Start && role == BackgroundWork.Role.Unknown && (dependency.Phase & Phase.Request) == 0).AsSpan());
+            found.AddRange(
+                _unknowns
+                    .OfDependency(
+                        number,
+                        graph.Mode != Mode.Start && role == BackgroundWork.Role.Unknown && (dependency.Phase & Phase.Request) == 0
+                    )
+                    .AsSpan()
+            );
         }
     }
 }

@@ -38,7 +38,14 @@ internal sealed class FamilySolver
     }
 
     private FamilySolver(
-        MonotoneGraph graph, EvaluationOrder order, FamilyTable leaves, int eventCount, int pairedEvents, int maxOrder, CancellationToken cancellation)
+        MonotoneGraph graph,
+        EvaluationOrder order,
+        FamilyTable leaves,
+        int eventCount,
+        int pairedEvents,
+        int maxOrder,
+        CancellationToken cancellation
+    )
     {
         _graph = graph;
         _order = order;
@@ -71,7 +78,8 @@ internal sealed class FamilySolver
         int eventCount,
         int pairedEvents,
         int maxOrder,
-        CancellationToken cancellation)
+        CancellationToken cancellation
+    )
     {
         var solver = Keep(graph, order, asked, leaves, eventCount, pairedEvents, maxOrder, cancellation);
         return Array.ConvertAll(asked, solver.FamilyOfFunction);
@@ -86,7 +94,8 @@ internal sealed class FamilySolver
         int eventCount,
         int pairedEvents,
         int maxOrder,
-        CancellationToken cancellation)
+        CancellationToken cancellation
+    )
     {
         var solver = new FamilySolver(graph, order, leaves, eventCount, pairedEvents, maxOrder, cancellation);
         if (eventCount > 0)
@@ -158,9 +167,7 @@ internal sealed class FamilySolver
 
             // Without a gate, one walk around the cycle finds everything.
             var place = members.ContainsAnyInRange(_graph.FunctionCount, int.MaxValue) ? Place.OnCycleWithGate : Place.OnCycle;
-            while (UpdateAll(members, place))
-            {
-            }
+            while (UpdateAll(members, place)) { }
         }
     }
 
@@ -203,7 +210,11 @@ internal sealed class FamilySolver
 
         var newSingles = CollectionsMarshal.AsSpan(_singles);
         var newPairs = CollectionsMarshal.AsSpan(_pairs);
-        if (isRepeated && _families.Singles(_row[vertex]).SequenceEqual(newSingles) && _families.Pairs(_row[vertex]).SequenceEqual(newPairs))
+        if (
+            isRepeated
+            && _families.Singles(_row[vertex]).SequenceEqual(newSingles)
+            && _families.Pairs(_row[vertex]).SequenceEqual(newPairs)
+        )
         {
             return false;
         }

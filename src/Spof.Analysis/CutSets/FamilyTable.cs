@@ -36,7 +36,13 @@ internal sealed class FamilyTable
     {
         var singles = Singles(row);
         return singles.BinarySearch(loss.First) >= 0
-            || (!loss.IsSingle && (singles.BinarySearch(loss.Second) >= 0 || Pairs(row).BinarySearch(CutFamily.Pair(loss.First, loss.Second)) >= 0));
+            || (
+                !loss.IsSingle
+                && (
+                    singles.BinarySearch(loss.Second) >= 0
+                    || Pairs(row).BinarySearch(CutFamily.Pair(loss.First, loss.Second)) >= 0
+                )
+            );
     }
 
     public bool HasSameRowsAs(FamilyTable other) =>

@@ -29,7 +29,14 @@ internal sealed class GateFamily<TSet>(int eventCount, int pairedEvents)
     /// <param name="pairs">Is given the sets of order 2, in no order, each once.</param>
     /// <param name="cancellation">Ends the work early.</param>
     public void Combine(
-        FamilyTable families, ReadOnlySpan<int> children, int threshold, int maxOrder, List<int> singles, List<long> pairs, CancellationToken cancellation)
+        FamilyTable families,
+        ReadOnlySpan<int> children,
+        int threshold,
+        int maxOrder,
+        List<int> singles,
+        List<long> pairs,
+        CancellationToken cancellation
+    )
     {
         var (withSingles, withPairs) = (0, 0);
         foreach (var child in children)
@@ -179,7 +186,7 @@ internal sealed class GateFamily<TSet>(int eventCount, int pairedEvents)
         }
 
         Array.Sort(_childPairs, _childOfPair, 0, count);
-        for (var at = 0; at < count;)
+        for (var at = 0; at < count; )
         {
             var pair = _childPairs[at];
             var hits = _hits[CutFamily.First(pair)].Union(_hits[CutFamily.Second(pair)]);

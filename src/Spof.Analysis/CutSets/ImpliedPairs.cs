@@ -18,10 +18,12 @@ internal sealed class ImpliedPairs
         _graph = graph;
         _instances = instances;
         _listed = listed;
-        _partners = listed.Pairs
-            .SelectMany(p => CutFamily.First(p) == CutFamily.Second(p)
-                ? new[] { (CutFamily.First(p), CutFamily.Second(p)) }
-                : [(CutFamily.First(p), CutFamily.Second(p)), (CutFamily.Second(p), CutFamily.First(p))])
+        _partners = listed
+            .Pairs.SelectMany(p =>
+                CutFamily.First(p) == CutFamily.Second(p)
+                    ? new[] { (CutFamily.First(p), CutFamily.Second(p)) }
+                    : [(CutFamily.First(p), CutFamily.Second(p)), (CutFamily.Second(p), CutFamily.First(p))]
+            )
             .ToLookup(p => p.Item1, p => p.Item2);
     }
 

@@ -22,7 +22,16 @@ internal sealed class KeptCutSets
         _graph = graph;
         _events = events;
         int[] asked = [.. graph.Index.Target.EntryPoints.Select(graph.EntryFunction)];
-        _solver = FamilySolver.Keep(graph, order, asked, LeafFamilies.FromGraph(graph, events, MaxOrder), events.Count, events.PairedCount, MaxOrder, cancellation);
+        _solver = FamilySolver.Keep(
+            graph,
+            order,
+            asked,
+            LeafFamilies.FromGraph(graph, events, MaxOrder),
+            events.Count,
+            events.PairedCount,
+            MaxOrder,
+            cancellation
+        );
         Families = [.. asked.Select(_solver.FamilyOfFunction)];
     }
 
@@ -44,7 +53,8 @@ internal sealed class KeptCutSets
             count,
             _events.Universe == Universe.Instances ? count : _events.NamedCount,
             MaxOrder,
-            cancellation);
+            cancellation
+        );
     }
 
     /// <summary>What is lost, by its number in the families of the target.</summary>
@@ -72,7 +82,8 @@ internal sealed class KeptCutSets
             {
                 leaves.AddFamily(
                     [.. own.Singles(f).ToArray().Select(Moved)],
-                    [.. own.Pairs(f).ToArray().Select(p => CutFamily.Pair(Moved(CutFamily.First(p)), Moved(CutFamily.Second(p))))]);
+                    [.. own.Pairs(f).ToArray().Select(p => CutFamily.Pair(Moved(CutFamily.First(p)), Moved(CutFamily.Second(p))))]
+                );
             }
         }
 

@@ -150,7 +150,10 @@ internal static class LeafFamilies
         {
             if (placement.Kind == kind && placement.Shares.IsEmpty)
             {
-                var together = graph.Reading == Reading.Favourable ? placement.Together.Min ?? 1 : placement.Together.Max ?? graph.Redundancy[component].Instances;
+                var together =
+                    graph.Reading == Reading.Favourable
+                        ? placement.Together.Min ?? 1
+                        : placement.Together.Max ?? graph.Redundancy[component].Instances;
                 most = Math.Max(most, together);
             }
         }

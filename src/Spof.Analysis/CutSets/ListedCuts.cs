@@ -59,15 +59,21 @@ internal sealed class ListedCuts(EventTable[] events, Dictionary<Mode, SolvedMod
             yield break;
         }
 
-        var implied = universe == Universe.Instances
-            ? null
-            : new ImpliedPairs(
-                solution.Graph, events[(int)Universe.Instances], solution.Families[(int)Universe.Instances][entryPoint]);
+        var implied =
+            universe == Universe.Instances
+                ? null
+                : new ImpliedPairs(
+                    solution.Graph,
+                    events[(int)Universe.Instances],
+                    solution.Families[(int)Universe.Instances][entryPoint]
+                );
         foreach (var pair in family.Pairs)
         {
             var loss = Loss.LossOfPair(pair);
-            if ((implied is null || !implied.Implies(events[(int)universe], pair))
-                && (mode != Mode.Start || !StopsServing(loss, entryPoint, universe, verdict)))
+            if (
+                (implied is null || !implied.Implies(events[(int)universe], pair))
+                && (mode != Mode.Start || !StopsServing(loss, entryPoint, universe, verdict))
+            )
             {
                 yield return loss;
             }

@@ -7,7 +7,13 @@ internal sealed class ModeSolution
 {
     private readonly Lazy<EvaluationOrder> _order;
 
-    private ModeSolution(FunctionGraph graph, int[] asked, Lazy<EvaluationOrder> order, FamilyTable[] leaves, CutFamily[][] families)
+    private ModeSolution(
+        FunctionGraph graph,
+        int[] asked,
+        Lazy<EvaluationOrder> order,
+        FamilyTable[] leaves,
+        CutFamily[][] families
+    )
     {
         _order = order;
         Graph = graph;
@@ -36,7 +42,12 @@ internal sealed class ModeSolution
     /// <param name="earlier">Other solutions, whose answers are taken over where the question is the same.</param>
     /// <param name="cancellation">Ends the work early.</param>
     public static ModeSolution Solve(
-        FunctionGraph graph, EventTable[] events, int maxOrder, List<ModeSolution> earlier, CancellationToken cancellation)
+        FunctionGraph graph,
+        EventTable[] events,
+        int maxOrder,
+        List<ModeSolution> earlier,
+        CancellationToken cancellation
+    )
     {
         int[] asked = [.. graph.Index.Target.EntryPoints.Select(graph.EntryFunction)];
         var alike = earlier.Where(s => s.Asked.AsSpan().SequenceEqual(asked) && s.Graph.HasSameStructureAs(graph)).ToArray();
@@ -53,7 +64,16 @@ internal sealed class ModeSolution
                 continue;
             }
 
-            families[u] = FamilySolver.Solve(graph, order.Value, asked, leaves[u], events[u].Count, events[u].PairedCount, maxOrder, cancellation);
+            families[u] = FamilySolver.Solve(
+                graph,
+                order.Value,
+                asked,
+                leaves[u],
+                events[u].Count,
+                events[u].PairedCount,
+                maxOrder,
+                cancellation
+            );
         }
 
         return new ModeSolution(graph, asked, order, leaves, families);

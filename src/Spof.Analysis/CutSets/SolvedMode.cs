@@ -12,7 +12,13 @@ internal sealed record SolvedMode(ModeSolution Favourable, ModeSolution Unfavour
     /// <param name="earlier">Solutions of other modes, whose answers are taken over where the question is the same; grows.</param>
     /// <param name="cancellation">Ends the work early.</param>
     public static SolvedMode Solve(
-        TargetIndex index, EventTable[] events, Mode mode, int maxOrder, List<ModeSolution> earlier, CancellationToken cancellation)
+        TargetIndex index,
+        EventTable[] events,
+        Mode mode,
+        int maxOrder,
+        List<ModeSolution> earlier,
+        CancellationToken cancellation
+    )
     {
         var favourable = Solve(Reading.Favourable);
         earlier.Insert(0, favourable);

@@ -16,7 +16,8 @@ internal sealed class TargetAnalysis
         Dictionary<Mode, SolvedMode> solutions,
         ImmutableArray<EntryCalls> requests,
         OpenLosses open,
-        TargetAssessment assessment)
+        TargetAssessment assessment
+    )
     {
         Open = open;
         Index = index;
@@ -49,9 +50,12 @@ internal sealed class TargetAnalysis
         var solutions = new Dictionary<Mode, SolvedMode>();
         foreach (var mode in Modes.All)
         {
-            solutions.Add(mode, mode == Mode.Write && index.WritesAsItReads
-                ? solutions[Mode.Read]
-                : SolvedMode.Solve(index, events, mode, Math.Min(options.MaxOrder, 2), earlier, cancellation));
+            solutions.Add(
+                mode,
+                mode == Mode.Write && index.WritesAsItReads
+                    ? solutions[Mode.Read]
+                    : SolvedMode.Solve(index, events, mode, Math.Min(options.MaxOrder, 2), earlier, cancellation)
+            );
         }
 
         var listed = new ListedCuts(events, solutions);
@@ -70,7 +74,12 @@ internal sealed class TargetAnalysis
 
             for (var e = 0; e < entryPoints.Length; e++)
             {
-                answers[e, m] = new EntryPointAssessment { EntryPointId = entryPoints[e].Id, Mode = mode, CutSets = explained[e] };
+                answers[e, m] = new EntryPointAssessment
+                {
+                    EntryPointId = entryPoints[e].Id,
+                    Mode = mode,
+                    CutSets = explained[e],
+                };
             }
         }
 
@@ -90,18 +99,28 @@ internal sealed class TargetAnalysis
                 OpenCalls = openCalls,
                 Capacity = CapacityAnalysis.AnalyzeCapacity(index, options.LoadFactor, cancellation),
                 JointLosses = JointLossTable.TableOfLosses(index),
-                Availability = options.Availability ? KnownEstimates.WithoutOpenCalls(AvailabilityAnalysis.Estimate(index, AvailabilityFigures.Default, cancellation), openCalls) : null,
+                Availability = options.Availability
+                    ? KnownEstimates.WithoutOpenCalls(
+                        AvailabilityAnalysis.Estimate(index, AvailabilityFigures.Default, cancellation),
+                        openCalls
+                    )
+                    : null,
                 Requests = [.. requests.Select(r => r.Assessment)],
                 HigherOrders = HigherOrderAnalysis.CountCutSets(solutions, options.MaxOrder, cancellation),
-            });
+            }
+        );
     }
 
     private static ImmutableArray<CutSet>[] Explain(
-        SolvedMode solved, EventTable[] events, DecidingUnknowns unknowns, List<ListedCut>[] cuts, CancellationToken cancellation)
+        SolvedMode solved,
+        EventTable[] events,
+        DecidingUnknowns unknowns,
+        List<ListedCut>[] cuts,
+        CancellationToken cancellation
+    )
     {
         var explained = cuts.Select(c => new List<CutSet>(c.Count)).ToArray();
-        var byLoss = cuts
-            .SelectMany((list, entryPoint) => list.Select(cut => (Cut: cut, EntryPoint: entryPoint)))
+        var byLoss = cuts.SelectMany((list, entryPoint) => list.Select(cut => (Cut: cut, EntryPoint: entryPoint)))
             .GroupBy(x => x.Cut, x => x.EntryPoint);
         var certain = new Explainer(solved.Favourable, solved.Favourable, events, unknowns);
         var possible = new Explainer(solved.Unfavourable, solved.Favourable, events, unknowns);
@@ -115,8 +134,15 @@ internal sealed class TargetAnalysis
             var lost = EventsOf(events[(int)cut.Universe], cut.Loss);
             foreach (var entryPoint in group)
             {
-                explained[entryPoint].Add(new CutSet(
-                    lost, cut.Verdict, explainer.Witness(entryPoint), isCertain ? [] : explainer.Unknowns(entryPoint)));
+                explained[entryPoint]
+                    .Add(
+                        new CutSet(
+                            lost,
+                            cut.Verdict,
+                            explainer.Witness(entryPoint),
+                            isCertain ? [] : explainer.Unknowns(entryPoint)
+                        )
+                    );
             }
         }
 

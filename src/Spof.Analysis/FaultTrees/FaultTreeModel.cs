@@ -14,7 +14,8 @@ public sealed record FaultTreeModel(
     string Name,
     ImmutableArray<GateDefinition> Gates,
     ImmutableArray<EventDefinition> Events,
-    ImmutableArray<HouseDefinition> HouseEvents);
+    ImmutableArray<HouseDefinition> HouseEvents
+);
 
 public sealed record GateDefinition(string Name, Formula Formula, Place Place = default);
 
@@ -50,7 +51,12 @@ public sealed record ConstantFormula(bool Value) : Formula;
 /// <param name="Maximum">How many arguments may hold, for <see cref="FormulaOperator.Cardinality"/>.</param>
 /// <param name="Place">Where it is written.</param>
 public sealed record OperationFormula(
-    FormulaOperator Operator, ImmutableArray<Formula> Arguments, int Minimum = 0, int Maximum = 0, Place Place = default) : Formula;
+    FormulaOperator Operator,
+    ImmutableArray<Formula> Arguments,
+    int Minimum = 0,
+    int Maximum = 0,
+    Place Place = default
+) : Formula;
 
 public enum FormulaOperator
 {

@@ -27,8 +27,11 @@ public sealed record FaultTreeSolution
     private Probabilities? Probabilities => _probabilities ??= Function is null ? null : new Probabilities(Tree, Function);
 
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
-    public static FaultTreeSolution Solve(FaultTree tree, FaultTreeOptions? options = null, CancellationToken cancellation = default) =>
-        new FaultTreeSolver(tree, options ?? new FaultTreeOptions(), cancellation).Solve();
+    public static FaultTreeSolution Solve(
+        FaultTree tree,
+        FaultTreeOptions? options = null,
+        CancellationToken cancellation = default
+    ) => new FaultTreeSolver(tree, options ?? new FaultTreeOptions(), cancellation).Solve();
 }
 
 /// <summary>
@@ -43,4 +46,10 @@ public sealed record FaultTreeSolution
 /// <param name="RiskAchievementWorth">P1 / P.</param>
 /// <param name="RiskReductionWorth">P / P0; infinite when nothing happens without the event.</param>
 public sealed record EventImportance(
-    int Event, double Birnbaum, double Criticality, double FussellVesely, double RiskAchievementWorth, double RiskReductionWorth);
+    int Event,
+    double Birnbaum,
+    double Criticality,
+    double FussellVesely,
+    double RiskAchievementWorth,
+    double RiskReductionWorth
+);

@@ -14,7 +14,10 @@ internal sealed class AffectedEntryPoints(TargetAnalysis analysis)
     /// <param name="modes">The functions asked about.</param>
     /// <returns>The modes in which an entry point stops, and the positions of the entry points, ascending.</returns>
     public (ImmutableArray<Mode> Modes, ImmutableArray<int> EntryPoints) WhereDown(
-        IReadOnlyCollection<int> components, Verdict verdict, params IEnumerable<Mode> modes)
+        IReadOnlyCollection<int> components,
+        Verdict verdict,
+        params IEnumerable<Mode> modes
+    )
     {
         var affected = ImmutableArray.CreateBuilder<Mode>();
         var stopped = new SortedSet<int>();
@@ -23,7 +26,8 @@ internal sealed class AffectedEntryPoints(TargetAnalysis analysis)
             var solution = analysis.Solutions[mode].For(verdict);
             var propagation = _propagations.GetOrAdd(solution, _ => new Propagation(solution.Graph));
             propagation.Run(components.Concat(components.Select(c => solution.Graph.PrimaryOf[c])));
-            var hit = Enumerable.Range(0, solution.Asked.Length)
+            var hit = Enumerable
+                .Range(0, solution.Asked.Length)
                 .Where(e => solution.Asked[e] >= 0 && propagation.IsDown(solution.Asked[e]))
                 .ToArray();
             if (hit.Length > 0)

@@ -29,7 +29,10 @@ internal sealed class AlreadySaid(TargetAnalysis analysis)
         var domain = index.Domains.IndexOf(lost.NodeId);
         foreach (var component in domain >= 0 ? index.ComponentsIn(domain) : [index.IndexOf(lost.NodeId)])
         {
-            var instances = domain >= 0 ? index.Shares[component].LostWith(kind, domain, -1) : LeafFamilies.InOneUnnamed(graph, component, kind);
+            var instances =
+                domain >= 0
+                    ? index.Shares[component].LostWith(kind, domain, -1)
+                    : LeafFamilies.InOneUnnamed(graph, component, kind);
             if (LeafFamilies.MembersMayShare(graph, component, kind) || IsDown(graph, component, component, instances, immune))
             {
                 yield return component;

@@ -25,7 +25,10 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
         var estimates = analysis.Assessment.Availability?.EntryPoints.ToLookup(e => e.EntryPointId, StringComparer.Ordinal);
         foreach (var entryPoint in _target.EntryPoints)
         {
-            EntryPointAvailability[] missed = [.. estimates?[entryPoint.Id].Where(e => Known(e) < entryPoint.TargetOf(e.Mode)) ?? []];
+            EntryPointAvailability[] missed =
+            [
+                .. estimates?[entryPoint.Id].Where(e => Known(e) < entryPoint.TargetOf(e.Mode)) ?? [],
+            ];
             if (missed.Length > 0)
             {
                 yield return OfMissed(entryPoint, missed);
@@ -44,17 +47,26 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
         var isProven = missed.Any(e => e.AtMostPercent < entryPoint.TargetOf(e.Mode));
         var worst = missed.MinBy(e => (isProven ? e.AtMostPercent ?? 100 : Known(e)) - entryPoint.TargetOf(e.Mode))!;
         var (percent, wanted) = ((isProven ? worst.AtMostPercent : Known(worst))!.Value, entryPoint.TargetOf(worst.Mode)!.Value);
-        var what = missed.Length == 1 ? $"{(worst.Mode == Mode.Read ? "Reading" : "Writing")} through '{entryPoint.Name}'" : $"'{entryPoint.Name}'";
+        var what =
+            missed.Length == 1
+                ? $"{(worst.Mode == Mode.Read ? "Reading" : "Writing")} through '{entryPoint.Name}'"
+                : $"'{entryPoint.Name}'";
         var (down, allowed) = (EntryPointAvailability.MinutesPerYear(percent), EntryPointAvailability.MinutesPerYear(wanted));
 
         // Near to the target one digit would not tell the two apart.
         var isExact = isProven || worst.IsStated || down < 2 * allowed;
-        var shares = worst.Shares.Take(SharesNamed).Select(s => $"'{NameOf(s.NodeId)}' ({Downtime.Text(s.MinutesPerYear, isExact)})").ToArray();
+        var shares = worst
+            .Shares.Take(SharesNamed)
+            .Select(s => $"'{NameOf(s.NodeId)}' ({Downtime.Text(s.MinutesPerYear, isExact)})")
+            .ToArray();
         return new FindingDraft
         {
             RuleId = Missed,
-            Level = isProven ? JudgedLevel.Warning("measured figures show it") : JudgedLevel.Note("it is an estimate that no measured figures prove"),
-            Message = $"{what} {(isProven ? $"reaches at most {Percent(percent)}," : "is estimated to be")} below its target of {Percent(wanted)}: "
+            Level = isProven
+                ? JudgedLevel.Warning("measured figures show it")
+                : JudgedLevel.Note("it is an estimate that no measured figures prove"),
+            Message =
+                $"{what} {(isProven ? $"reaches at most {Percent(percent)}," : "is estimated to be")} below its target of {Percent(wanted)}: "
                 + $"{Downtime.Text(down, isExact)} of downtime a year where {Downtime.Exact(allowed)} are allowed."
                 + (shares.Length == 0 ? "" : $" Most comes from {string.Join(", ", shares)}."),
             NodeId = entryPoint.Id,
@@ -73,7 +85,10 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
         from impact in Impact.All(analysis, 1)
         let lost = impact.Cut.Events[0]
         let entryPoint = _target.EntryPoints[impact.EntryPoint]
-        where impact.Cut.Verdict == Verdict.Certain && lost.Class <= FailureClass.ThirdParty && entryPoint.TargetOf(impact.Mode) is not null
+        where
+            impact.Cut.Verdict == Verdict.Certain
+            && lost.Class <= FailureClass.ThirdParty
+            && entryPoint.TargetOf(impact.Mode) is not null
         let component = analysis.Index.Components[analysis.Index.IndexOf(lost.NodeId)]
         let figure = ComponentFigure.ForComponent(component, AvailabilityFigures.Default)
         let allowed = ShareOfOne * (100 - entryPoint.TargetOf(impact.Mode)!.Value) / 100
@@ -81,14 +96,19 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
         group (impact.Mode, EntryPoint: entryPoint, Allowed: allowed) by (Component: component, Figure: figure) into needs
         select OfMissingNine(needs.Key.Component, needs.Key.Figure, [.. needs]);
 
-    private Finding OfMissingNine(Component component, ComponentFigure figure, (Mode Mode, EntryPoint EntryPoint, double Allowed)[] needs)
+    private Finding OfMissingNine(
+        Component component,
+        ComponentFigure figure,
+        (Mode Mode, EntryPoint EntryPoint, double Allowed)[] needs
+    )
     {
         var strictest = needs.MinBy(n => n.Allowed);
         return new FindingDraft
         {
             RuleId = ExtraNine,
             Level = JudgedLevel.Note("a missing reserve stops nothing by itself"),
-            Message = $"'{component.Name}' is available for {Percent(figure.Told.Percent)} of the time, but '{strictest.EntryPoint.Name}' cannot do without it and needs "
+            Message =
+                $"'{component.Name}' is available for {Percent(figure.Told.Percent)} of the time, but '{strictest.EntryPoint.Name}' cannot do without it and needs "
                 + $"{Percent(100 * (1 - strictest.Allowed))}: a tenth of what its target of {Percent(strictest.EntryPoint.TargetOf(strictest.Mode)!.Value)} allows.",
             NodeId = component.Id,
             NodeName = component.Name,
@@ -105,9 +125,10 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
     private IEnumerable<Evidence> EvidenceOf(string nodeId) =>
         analysis.Index.IndexOf(nodeId) is >= 0 and var c ? analysis.Index.Components[c].Evidence.Take(1) : [];
 
-    private string NameOf(string nodeId) => analysis.Index.IndexOf(nodeId) is >= 0 and var c
-        ? analysis.Index.Components[c].Name
-        : _target.Domains.FirstOrDefault(d => d.Id == nodeId)?.Name ?? nodeId;
+    private string NameOf(string nodeId) =>
+        analysis.Index.IndexOf(nodeId) is >= 0 and var c
+            ? analysis.Index.Components[c].Name
+            : _target.Domains.FirstOrDefault(d => d.Id == nodeId)?.Name ?? nodeId;
 
     private static string Percent(double percent) => percent.ToString("0.#####", CultureInfo.InvariantCulture) + " %";
 }

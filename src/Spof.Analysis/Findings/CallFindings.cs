@@ -19,7 +19,10 @@ internal sealed class CallFindings(TargetAnalysis analysis)
     public IEnumerable<Finding> All()
     {
         var entryPoints = analysis.Requests;
-        return new MultipliedRetries(this).FindingsFrom(entryPoints).Concat(new LateAnswers(this).FindingsFrom(entryPoints)).Concat(new EndlessCalls(this).FindingsFrom(entryPoints));
+        return new MultipliedRetries(this)
+            .FindingsFrom(entryPoints)
+            .Concat(new LateAnswers(this).FindingsFrom(entryPoints))
+            .Concat(new EndlessCalls(this).FindingsFrom(entryPoints));
     }
 
     public string NameOf(int component) => _index.Components[component].Name;
@@ -35,12 +38,22 @@ internal sealed class CallFindings(TargetAnalysis analysis)
     /// <param name="fix">What to do.</param>
     /// <param name="hops">The calls that show it, from the outside to the inside.</param>
     public Finding Make(
-        string ruleId, FindingLevel level, int component, string discriminator, IReadOnlyList<EntryPoint> entryPoints, string message, string fix, IReadOnlyList<ComponentCall> hops)
+        string ruleId,
+        FindingLevel level,
+        int component,
+        string discriminator,
+        IReadOnlyList<EntryPoint> entryPoints,
+        string message,
+        string fix,
+        IReadOnlyList<ComponentCall> hops
+    )
     {
         var node = _index.Components[component];
-        var confidence = hops.Select(h => Confidences.WeakestHop(h.Dependency.Evidence)).Aggregate(Confidence.VeryHigh, Confidences.Weakest);
+        var confidence = hops.Select(h => Confidences.WeakestHop(h.Dependency.Evidence))
+            .Aggregate(Confidence.VeryHigh, Confidences.Weakest);
         var tier = entryPoints.Min(e => e.Tier);
-        var judged = level < FindingLevel.Warning ? JudgedLevel.Note("that it comes to this is not proven")
+        var judged =
+            level < FindingLevel.Warning ? JudgedLevel.Note("that it comes to this is not proven")
             : tier > Levels.LeastCritical ? JudgedLevel.Note($"the most critical entry point is of tier {tier}")
             : confidence < Confidence.Medium ? JudgedLevel.Note(Levels.LowConfidence)
             : JudgedLevel.Warning($"it is proven for an entry point of tier {tier}");
@@ -59,8 +72,8 @@ internal sealed class CallFindings(TargetAnalysis analysis)
             Verdict = judged.Level == FindingLevel.Warning ? Verdict.Certain : Verdict.Possible,
             Fix = fix,
             Discriminator = discriminator,
-            Properties = ImmutableSortedDictionary<string, string>.Empty
-                .Add("entryPoints", string.Join(' ', entryPoints.Take(EntryPointsNamed).Select(e => e.Id)))
+            Properties = ImmutableSortedDictionary<string, string>
+                .Empty.Add("entryPoints", string.Join(' ', entryPoints.Take(EntryPointsNamed).Select(e => e.Id)))
                 .Add("entryPointCount", entryPoints.Count.ToString(CultureInfo.InvariantCulture)),
         }.In(analysis);
     }

@@ -18,7 +18,11 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
             // Instances come before domains: a domain tells what no single instance in it has told. That it takes too many instances for
             // a declared load is in its cut sets.
             var isDomain = cascade.Loss.Class > FailureClass.ThirdParty;
-            var news = cascade.Steps.Where(s => !isDomain || (!told.Contains(s.ComponentId) && (cascade.Verdict == Verdict.Possible || !s.From.IsEmpty))).ToArray();
+            var news = cascade
+                .Steps.Where(s =>
+                    !isDomain || (!told.Contains(s.ComponentId) && (cascade.Verdict == Verdict.Possible || !s.From.IsEmpty))
+                )
+                .ToArray();
             if (news.Length > 0 && (cascade.StopsByLoad.Length > 0 || !isDomain))
             {
                 yield return FromCascade(cascade);
@@ -32,26 +36,41 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
     {
         var node = cascade.Loss.NodeId;
         var component = evidence.ComponentOf(node);
-        var name = component?.Name ?? _target.Domains.FirstOrDefault(d => d.Id == node)?.Name ?? node[(node.LastIndexOf('/') + 1)..];
+        var name = component?.Name
+            ?? _target.Domains.FirstOrDefault(d => d.Id == node)?.Name
+            ?? node[(node.LastIndexOf('/') + 1)..];
         var stops = cascade.StopsByLoad.IsEmpty ? [] : cascade.Stops;
         var entryPoints = _target.EntryPoints.Where(e => stops.Contains(e.Id)).ToArray();
         ImmutableArray<Evidence> chain =
         [
-            .. cascade.Steps.Select(s => evidence.ComponentOf(s.ComponentId)!)
+            .. cascade
+                .Steps.Select(s => evidence.ComponentOf(s.ComponentId)!)
                 .SelectMany(c => c.Capacity!.Evidence.Concat(c.Evidence.Take(1)))
                 .Concat(component?.Evidence.Take(1) ?? [])
                 .Distinct()
                 .OrderBy(e => e.Layer),
         ];
-        var confidence = entryPoints.Length == 0 ? Confidences.WeakestHop(chain)
-            : Confidences.Weakest(Confidences.WeakestHop(chain), evidence.ConfidenceOf(
-                cascade.Witness, cascade.Modes[0], entryPoints.First(e => evidence.ComponentOf(e.ComponentId)?.Id == cascade.Witness[^1]), []));
+        var confidence =
+            entryPoints.Length == 0
+                ? Confidences.WeakestHop(chain)
+                : Confidences.Weakest(
+                    Confidences.WeakestHop(chain),
+                    evidence.ConfidenceOf(
+                        cascade.Witness,
+                        cascade.Modes[0],
+                        entryPoints.First(e => evidence.ComponentOf(e.ComponentId)?.Id == cascade.Witness[^1]),
+                        []
+                    )
+                );
         var isCascading = cascade.Steps.Any(s => !s.From.IsEmpty);
         var hit = cascade.Stops.ToHashSet(StringComparer.Ordinal);
         return new FindingDraft
         {
             RuleId = isCascading ? Cascading : Survivors,
-            Level = entryPoints.Length == 0 ? JudgedLevel.Note("no entry point stops because of it") : Levels.OfOverload(cascade.Loss.Class, cascade.Verdict, entryPoints.Min(e => e.Tier), confidence),
+            Level =
+                entryPoints.Length == 0
+                    ? JudgedLevel.Note("no entry point stops because of it")
+                    : Levels.OfOverload(cascade.Loss.Class, cascade.Verdict, entryPoints.Min(e => e.Tier), confidence),
             Message = Message(cascade, component, name, entryPoints),
             NodeId = node,
             NodeName = name,
@@ -65,24 +84,36 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
             Verdict = cascade.Verdict,
             Fix = isCascading ? Fixes.CascadingLoad : Fixes.Overload,
             Discriminator = "capacity",
-            Properties = ImmutableSortedDictionary<string, string>.Empty
-                .Add("class", "capacity")
+            Properties = ImmutableSortedDictionary<string, string>
+                .Empty.Add("class", "capacity")
                 .Add("utilisation", cascade.Steps[0].Utilisation.ToString("0.####", CultureInfo.InvariantCulture)),
         }.In(analysis);
     }
 
     private string Message(Cascade cascade, Component? component, string name, EntryPoint[] stops)
     {
-        var lost = component is null ? $"{cascade.Loss.Class.ToString().ToLowerInvariant()} '{name}'"
+        var lost =
+            component is null ? $"{cascade.Loss.Class.ToString().ToLowerInvariant()} '{name}'"
             : component.Instances.Min > 1 ? $"one of {component.Instances.Min} instances of '{name}'"
             : $"'{name}'";
-        var first = stops.Length == 0
-            ? $"Losing {lost} {(cascade.Verdict == Verdict.Certain ? "overloads" : "may overload")} what is left; no entry point stops because of it."
-            : Messages.Losing(lost, cascade.Modes, cascade.Verdict, [.. stops.Select(e => e.Name)], _target.EntryPoints.Length);
+        var first =
+            stops.Length == 0
+                ? $"Losing {lost} {(cascade.Verdict == Verdict.Certain ? "overloads" : "may overload")} what is left; no entry point stops because of it."
+                : Messages.Losing(
+                    lost,
+                    cascade.Modes,
+                    cascade.Verdict,
+                    [.. stops.Select(e => e.Name)],
+                    _target.EntryPoints.Length
+                );
         var steps = cascade.Steps.Select(s =>
-            $"{(s.Round == 1 ? "" : "then ")}'{evidence.ComponentOf(s.ComponentId)!.Name}' gets {Math.Ceiling(s.Utilisation * 100)} % on {Messages.Instances(s.Instances)}");
+            $"{(s.Round == 1 ? "" : "then ")}'{evidence.ComponentOf(s.ComponentId)!.Name}' gets {Math.Ceiling(s.Utilisation * 100)} % on {Messages.Instances(s.Instances)}"
+        );
         var when = cascade.Verdict == Verdict.Certain ? "What" : "With the instances at the target of their autoscaler, what";
-        var before = cascade.Verdict == Verdict.Certain ? analysis.Assessment.Capacity!.Groups.FirstOrDefault(g => g.ComponentId == component?.Id)?.Utilisation : null;
+        var before =
+            cascade.Verdict == Verdict.Certain
+                ? analysis.Assessment.Capacity!.Groups.FirstOrDefault(g => g.ComponentId == component?.Id)?.Utilisation
+                : null;
         return $"{first} {when} is left cannot carry the load: {Messages.Names([.. steps])}."
             + (before > 1 ? $" It is overfull before anything is lost: {Math.Ceiling(before.Value * 100)} %." : "");
     }

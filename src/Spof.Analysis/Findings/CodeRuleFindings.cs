@@ -13,20 +13,28 @@ internal static class CodeRuleFindings
     {
         var findings = systemFindings.ToArray();
         var aboutThirdParty = ThirdPartiesByName(system, findings);
-        var byLine = Enumerable.Range(0, findings.Length)
-            .SelectMany(i => findings[i].Chain.Where(e => e.Layer == EvidenceLayer.Code), (i, e) => (At: e.At with { Column = 1 }, Finding: i))
+        var byLine = Enumerable
+            .Range(0, findings.Length)
+            .SelectMany(
+                i => findings[i].Chain.Where(e => e.Layer == EvidenceLayer.Code),
+                (i, e) => (At: e.At with { Column = 1 }, Finding: i)
+            )
             .ToLookup(x => x.At, x => x.Finding);
         var alone = new List<CodeFinding>();
         foreach (var code in system.CodeFindings)
         {
             var isJudged = false;
-            var same = code.RuleId == ThirdPartyClient ? NamesIn(code).SelectMany(name => aboutThirdParty[name]).Distinct()
+            var same =
+                code.RuleId == ThirdPartyClient ? NamesIn(code).SelectMany(name => aboutThirdParty[name]).Distinct()
                 : code.Stated is null && code.Evidence.FirstOrDefault(e => e.Layer == EvidenceLayer.Code) is { } first
                     ? byLine[first.At with { Column = 1 }].Where(i => SaysTheSame(findings[i], code))
                 : [];
             foreach (var i in same)
             {
-                findings[i] = findings[i] with { Chain = [.. findings[i].Chain.Concat(code.Evidence).DistinctBy(e => (e.At, e.Text)).OrderBy(e => e.Layer)] };
+                findings[i] = findings[i] with
+                {
+                    Chain = [.. findings[i].Chain.Concat(code.Evidence).DistinctBy(e => (e.At, e.Text)).OrderBy(e => e.Layer)],
+                };
                 isJudged |= findings[i].TargetRole == TargetRole.Judged;
             }
 
@@ -49,12 +57,20 @@ internal static class CodeRuleFindings
     /// <summary>Positions of the findings about the loss of a third party, by every id that it has.</summary>
     private static ILookup<string, int> ThirdPartiesByName(SystemModel system, Finding[] findings)
     {
-        var aliases = system.Targets
-            .SelectMany(t => t.Components.Where(c => c.Kind == ComponentKind.ThirdParty).Select(c => (Target: t.Id, Component: c)))
+        var aliases = system
+            .Targets.SelectMany(t =>
+                t.Components.Where(c => c.Kind == ComponentKind.ThirdParty).Select(c => (Target: t.Id, Component: c))
+            )
             .ToLookup(x => (x.Target, x.Component.Id), x => x.Component.Aliases);
-        return Enumerable.Range(0, findings.Length)
+        return Enumerable
+            .Range(0, findings.Length)
             .Where(i => findings[i] is { RuleId: "SPOF7001", Class: FailureClass.ThirdParty })
-            .SelectMany(i => aliases[(findings[i].TargetId!, findings[i].NodeId)].SelectMany(a => a).Prepend(findings[i].NodeId).Select(name => (Name: name, Finding: i)))
+            .SelectMany(i =>
+                aliases[(findings[i].TargetId!, findings[i].NodeId)]
+                    .SelectMany(a => a)
+                    .Prepend(findings[i].NodeId)
+                    .Select(name => (Name: name, Finding: i))
+            )
             .ToLookup(x => x.Name, x => x.Finding, StringComparer.Ordinal);
     }
 
@@ -94,7 +110,11 @@ internal static class CodeRuleFindings
             Confidence = confidence,
             Verdict = Verdict.Certain,
             Fix = code.Fix,
-            Fingerprint = Fingerprints.FingerprintOf(code.RuleId, code.NodeId, number == 1 ? code.ProjectId : $"{code.ProjectId}#{number}"),
+            Fingerprint = Fingerprints.FingerprintOf(
+                code.RuleId,
+                code.NodeId,
+                number == 1 ? code.ProjectId : $"{code.ProjectId}#{number}"
+            ),
             Rank = Ranks.OfCode(level.Level, confidence),
             Properties = code.Properties.SetItem("project", code.ProjectId),
             Stated = code.Stated,

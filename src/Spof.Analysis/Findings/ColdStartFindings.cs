@@ -18,8 +18,8 @@ internal sealed class ColdStartFindings
     {
         _analysis = analysis;
         _target = analysis.Index.Target;
-        _needs = _target.Dependencies
-            .Where(d => d.Strength == Strength.Hard && (d.Phase & Phase.Startup) != 0)
+        _needs = _target
+            .Dependencies.Where(d => d.Strength == Strength.Hard && (d.Phase & Phase.Startup) != 0)
             .ToLookup(d => analysis.Index.IndexOf(d.From));
         _affected = new AffectedEntryPoints(analysis);
     }
@@ -44,9 +44,11 @@ internal sealed class ColdStartFindings
     private HashSet<int> Stuck()
     {
         var stuck = _needs.Select(w => w.Key).Where(c => c >= 0).ToHashSet();
-        while (stuck.RemoveWhere(c => _needs[c].All(d => d.Targets.Count(t => !stuck.Contains(_analysis.Index.IndexOf(t))) >= d.Needed)) > 0)
-        {
-        }
+        while (
+            stuck.RemoveWhere(c =>
+                _needs[c].All(d => d.Targets.Count(t => !stuck.Contains(_analysis.Index.IndexOf(t))) >= d.Needed)
+            ) > 0
+        ) { }
 
         return stuck;
     }
@@ -72,21 +74,31 @@ internal sealed class ColdStartFindings
     private Finding FromCycle(int[] cycle)
     {
         var components = cycle.Select(c => _analysis.Index.Components[c]).ToArray();
-        EntryPoint[] stopped = [.. _affected.WhereDown(cycle, Verdict.Certain, Mode.Start).EntryPoints.Select(e => _target.EntryPoints[e])];
+        EntryPoint[] stopped =
+        [
+            .. _affected.WhereDown(cycle, Verdict.Certain, Mode.Start).EntryPoints.Select(e => _target.EntryPoints[e]),
+        ];
         ImmutableArray<Evidence> chain =
         [
-            .. cycle.SelectMany(c => _needs[c]).Where(d => d.Targets.Any(t => cycle.Contains(_analysis.Index.IndexOf(t))))
-                .SelectMany(d => d.Evidence).Distinct().OrderBy(e => e.Layer),
+            .. cycle
+                .SelectMany(c => _needs[c])
+                .Where(d => d.Targets.Any(t => cycle.Contains(_analysis.Index.IndexOf(t))))
+                .SelectMany(d => d.Evidence)
+                .Distinct()
+                .OrderBy(e => e.Layer),
         ];
         var confidence = Confidences.WeakestHop(chain);
-        var level = confidence < Confidence.Medium ? JudgedLevel.Note(Levels.LowConfidence)
-            : stopped.Any(e => e.Tier <= Levels.LeastCritical) ? JudgedLevel.Warning("it keeps an entry point of tier 0 or 1 from starting")
+        var level =
+            confidence < Confidence.Medium ? JudgedLevel.Note(Levels.LowConfidence)
+            : stopped.Any(e => e.Tier <= Levels.LeastCritical)
+                ? JudgedLevel.Warning("it keeps an entry point of tier 0 or 1 from starting")
             : JudgedLevel.Note("no entry point that it keeps from starting is of tier 0 or 1");
         return new FindingDraft
         {
             RuleId = RuleId,
             Level = level,
-            Message = $"{Messages.Names([.. components.Select(c => $"'{c.Name}'")])} need each other to start: after a full stop none of them comes up by itself.",
+            Message =
+                $"{Messages.Names([.. components.Select(c => $"'{c.Name}'")])} need each other to start: after a full stop none of them comes up by itself.",
             NodeId = string.Join('+', components.Select(c => c.Id)),
             NodeName = string.Join(" and ", components.Select(c => c.Name)),
             Modes = [Mode.Start],

@@ -10,19 +10,21 @@ internal sealed class DrainFindings(TargetAnalysis analysis)
         where component is { DrainBlockedBy: not null, CanFail: true }
         select FromBlockingBudget(component, component.DrainBlockedBy!);
 
-    private Finding FromBlockingBudget(Component component, Evidence budget) => new FindingDraft
-    {
-        RuleId = "SPOF7008",
-        Level = JudgedLevel.Note("a blocked drain stops nothing by itself"),
-        Message = $"The disruption budget of '{component.Name}' ({budget.Text}) {(component.Instances.Max == 1 ? "never lets its only instance" : "lets none of its instances")} go: each "
-            + "drain of a node that runs one hangs, and with it the upgrade of the cluster, until somebody forces it.",
-        NodeId = component.Id,
-        NodeName = component.Name,
-        Stops = false,
-        Chain = [component.Evidence[0], budget],
-        Witness = [component.Id],
-        Confidence = Confidence.VeryHigh,
-        Fix = component.Instances.Max == 1 ? Fixes.BudgetOfOne : Fixes.Budget,
-        Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "drain"),
-    }.In(analysis);
+    private Finding FromBlockingBudget(Component component, Evidence budget) =>
+        new FindingDraft
+        {
+            RuleId = "SPOF7008",
+            Level = JudgedLevel.Note("a blocked drain stops nothing by itself"),
+            Message =
+                $"The disruption budget of '{component.Name}' ({budget.Text}) {(component.Instances.Max == 1 ? "never lets its only instance" : "lets none of its instances")} go: each "
+                + "drain of a node that runs one hangs, and with it the upgrade of the cluster, until somebody forces it.",
+            NodeId = component.Id,
+            NodeName = component.Name,
+            Stops = false,
+            Chain = [component.Evidence[0], budget],
+            Witness = [component.Id],
+            Confidence = Confidence.VeryHigh,
+            Fix = component.Instances.Max == 1 ? Fixes.BudgetOfOne : Fixes.Budget,
+            Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "drain"),
+        }.In(analysis);
 }

@@ -10,19 +10,22 @@ internal sealed class EndlessCalls(CallFindings findings)
         + "slowest good answer needs makes an outage of its own.";
 
     /// <summary>One for each pair of caller and called.</summary>
-    public IEnumerable<Finding> FindingsFrom(IReadOnlyList<EntryCalls> entryPoints) => entryPoints
-        .SelectMany(e => e.Endless.Select(h => (e.EntryPoint, Hop: h)))
-        .GroupBy(c => (c.Hop.From, c.Hop.To))
-        .Select(g => FindingAbout([.. g.Select(c => c.EntryPoint).Distinct()], g.First().Hop));
+    public IEnumerable<Finding> FindingsFrom(IReadOnlyList<EntryCalls> entryPoints) =>
+        entryPoints
+            .SelectMany(e => e.Endless.Select(h => (e.EntryPoint, Hop: h)))
+            .GroupBy(c => (c.Hop.From, c.Hop.To))
+            .Select(g => FindingAbout([.. g.Select(c => c.EntryPoint).Distinct()], g.First().Hop));
 
-    private Finding FindingAbout(IReadOnlyList<EntryPoint> entryPoints, ComponentCall hop) => findings.Make(
-        "SPOF7022",
-        hop.Fails ? FindingLevel.Warning : FindingLevel.Note,
-        hop.From,
-        "endless/" + findings.IdOf(hop.To),
-        entryPoints,
-        $"Nothing ends a call of '{findings.NameOf(hop.From)}' to '{findings.NameOf(hop.To)}' when the answer does not come, and nothing before it on the way "
-            + $"from {CallFindings.Names(entryPoints)} does: when it hangs, all that wait for it hang too.",
-        Fix,
-        [hop]);
+    private Finding FindingAbout(IReadOnlyList<EntryPoint> entryPoints, ComponentCall hop) =>
+        findings.Make(
+            "SPOF7022",
+            hop.Fails ? FindingLevel.Warning : FindingLevel.Note,
+            hop.From,
+            "endless/" + findings.IdOf(hop.To),
+            entryPoints,
+            $"Nothing ends a call of '{findings.NameOf(hop.From)}' to '{findings.NameOf(hop.To)}' when the answer does not come, and nothing before it on the way "
+                + $"from {CallFindings.Names(entryPoints)} does: when it hangs, all that wait for it hang too.",
+            Fix,
+            [hop]
+        );
 }

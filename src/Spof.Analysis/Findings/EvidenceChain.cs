@@ -32,11 +32,16 @@ internal sealed class EvidenceChain
     /// <param name="entryPoint">The entry point at the end of the witness.</param>
     /// <param name="placed">Domain and placement evidence when a domain is lost.</param>
     public ImmutableArray<Evidence> ChainOfEvidence(
-        ImmutableArray<string> witness, Mode mode, EntryPoint entryPoint, IEnumerable<Evidence> placed)
+        ImmutableArray<string> witness,
+        Mode mode,
+        EntryPoint entryPoint,
+        IEnumerable<Evidence> placed
+    )
     {
-        var first = witness.Length > 1
-            ? HopOf(witness[1], witness[0], mode)?.Evidence.AsEnumerable() ?? []
-            : entryPoint.Evidence.DistinctBy(e => e.Layer); // One port of several is enough to show it.
+        var first =
+            witness.Length > 1
+                ? HopOf(witness[1], witness[0], mode)?.Evidence.AsEnumerable() ?? []
+                : entryPoint.Evidence.DistinctBy(e => e.Layer); // One port of several is enough to show it.
         var own = ComponentOf(witness[0])?.Evidence ?? [];
         return [.. Crossings(witness, mode).Concat(first.Concat(placed).Concat(own.Take(1)).OrderBy(e => e.Layer)).Distinct()];
     }
@@ -46,7 +51,10 @@ internal sealed class EvidenceChain
     {
         for (var i = witness.Length - 1; i > 1 && ComponentOf(witness[i]) is { Repository: { } caller }; i--)
         {
-            if (caller != ComponentOf(witness[i - 1])?.Repository && HopOf(witness[i], witness[i - 1], mode)?.Evidence is [var call, ..])
+            if (
+                caller != ComponentOf(witness[i - 1])?.Repository
+                && HopOf(witness[i], witness[i - 1], mode)?.Evidence is [var call, ..]
+            )
             {
                 yield return call;
             }
@@ -67,7 +75,9 @@ internal sealed class EvidenceChain
             var from = _index.IndexOf(witness[i]);
             if (!_confidences.TryGetValue((from, to, mode), out var ofHop))
             {
-                _confidences[(from, to, mode)] = ofHop = Confidences.WeakestHop(HopOf(witness[i], witness[i - 1], mode)?.Evidence ?? []);
+                _confidences[(from, to, mode)] = ofHop = Confidences.WeakestHop(
+                    HopOf(witness[i], witness[i - 1], mode)?.Evidence ?? []
+                );
             }
 
             (weakest, to) = (Confidences.Weakest(weakest, ofHop), from);
@@ -78,7 +88,9 @@ internal sealed class EvidenceChain
 
     /// <summary>The setting without which the loss would not get beyond the first that needs what is lost; null where it would.</summary>
     public Weakness? CauseOf(ImmutableArray<string> witness, Mode mode) =>
-        witness is [var lost, var first, ..] && HopOf(first, lost, mode)?.Weakness is { IsCause: true } weakness ? weakness : null;
+        witness is [var lost, var first, ..] && HopOf(first, lost, mode)?.Weakness is { IsCause: true } weakness
+            ? weakness
+            : null;
 
     public Component? ComponentOf(string id) => _index.IndexOf(id) is >= 0 and var c ? _index.Components[c] : null;
 
@@ -99,10 +111,11 @@ internal sealed class EvidenceChain
         static (bool, Confidence) Rank(Dependency d) => (d.Strength == Strength.Hard, Confidences.WeakestHop(d.Evidence));
     }
 
-    private static bool Serves(Dependency dependency, Mode mode) => mode switch
-    {
-        Mode.Read => (dependency.Access & Access.Read) != 0 && dependency.Phase != Phase.Startup,
-        Mode.Write => (dependency.Access & Access.Write) != 0 && dependency.Phase != Phase.Startup,
-        _ => true,
-    };
+    private static bool Serves(Dependency dependency, Mode mode) =>
+        mode switch
+        {
+            Mode.Read => (dependency.Access & Access.Read) != 0 && dependency.Phase != Phase.Startup,
+            Mode.Write => (dependency.Access & Access.Write) != 0 && dependency.Phase != Phase.Startup,
+            _ => true,
+        };
 }

@@ -74,52 +74,67 @@ internal sealed record FindingDraft
         }
 
         var hit = Hit.Select(e => target.EntryPoints[e]).ToDictionary(e => e.Id, StringComparer.Ordinal);
-        OpenCalls[] open = [.. analysis.Open.After(Nodes.IsEmpty ? [NodeId] : [.. Nodes.Distinct()]).Where(o => !hit.ContainsKey(o.EntryPointId))];
+        OpenCalls[] open =
+        [
+            .. analysis.Open.After(Nodes.IsEmpty ? [NodeId] : [.. Nodes.Distinct()]).Where(o => !hit.ContainsKey(o.EntryPointId)),
+        ];
         EntryPoint[] possible = [.. hit.Values.ExceptBy(EntryPoints.Select(e => e.Id), e => e.Id)];
-        return open.Length + possible.Length == 0 ? finding : finding with
-        {
-            Message = Class is null ? Message : Message + Messages.MayStop(possible) + Messages.Open(target, open),
-            Survives = FirstOthers(target.EntryPoints, Hit, open),
-            SurvivesCount = finding.SurvivesCount - open.Length,
-            NotKnown = [.. possible.Select(e => e.Id).Concat(open.Select(o => o.EntryPointId)).Take(SurvivorsNamed)],
-        };
+        return open.Length + possible.Length == 0
+            ? finding
+            : finding with
+            {
+                Message = Class is null ? Message : Message + Messages.MayStop(possible) + Messages.Open(target, open),
+                Survives = FirstOthers(target.EntryPoints, Hit, open),
+                SurvivesCount = finding.SurvivesCount - open.Length,
+                NotKnown = [.. possible.Select(e => e.Id).Concat(open.Select(o => o.EntryPointId)).Take(SurvivorsNamed)],
+            };
     }
 
-    private Finding In(DeploymentTarget target) => new()
-    {
-        RuleId = RuleId,
-        Level = Level.Level,
-        LevelReason = Level.Reason,
-        Message = Message,
-        NodeId = NodeId,
-        NodeName = NodeName,
-        TargetId = target.Id,
-        TargetRole = target.Role,
-        Class = Class,
-        Modes = Modes,
-        Nodes = Nodes,
-        Stops = Stops ? [.. EntryPoints.Select(e => e.Id)] : [],
-        Survives = Hit is null ? [] : FirstOthers(target.EntryPoints, Hit, []),
-        SurvivesCount = Hit is null ? 0 : target.EntryPoints.Length - Hit.Count,
-        Chain = Chain,
-        Witness = Witness,
-        Confidence = Confidence,
-        Verdict = Verdict,
-        Fix = Fix,
-        Unknowns = Unknowns,
-        Fingerprint = Fingerprints.FingerprintOf(RuleId, NodeId, $"{target.Id}/{Discriminator ?? Class?.ToString() ?? "state"}"),
-        Rank = Ranks.RankOfFinding(
-            Level.Level,
-            EntryPoints.Select(e => e.Tier).DefaultIfEmpty(LeastTier).Min(),
-            EntryPoints.Count,
-            target.EntryPoints.Length,
-            RankedAs ?? Class,
-            Confidence,
-            target.Role),
-        Properties = Properties,
-    };
+    private Finding In(DeploymentTarget target) =>
+        new()
+        {
+            RuleId = RuleId,
+            Level = Level.Level,
+            LevelReason = Level.Reason,
+            Message = Message,
+            NodeId = NodeId,
+            NodeName = NodeName,
+            TargetId = target.Id,
+            TargetRole = target.Role,
+            Class = Class,
+            Modes = Modes,
+            Nodes = Nodes,
+            Stops = Stops ? [.. EntryPoints.Select(e => e.Id)] : [],
+            Survives = Hit is null ? [] : FirstOthers(target.EntryPoints, Hit, []),
+            SurvivesCount = Hit is null ? 0 : target.EntryPoints.Length - Hit.Count,
+            Chain = Chain,
+            Witness = Witness,
+            Confidence = Confidence,
+            Verdict = Verdict,
+            Fix = Fix,
+            Unknowns = Unknowns,
+            Fingerprint = Fingerprints.FingerprintOf(
+                RuleId,
+                NodeId,
+                $"{target.Id}/{Discriminator ?? Class?.ToString() ?? "state"}"
+            ),
+            Rank = Ranks.RankOfFinding(
+                Level.Level,
+                EntryPoints.Select(e => e.Tier).DefaultIfEmpty(LeastTier).Min(),
+                EntryPoints.Count,
+                target.EntryPoints.Length,
+                RankedAs ?? Class,
+                Confidence,
+                target.Role
+            ),
+            Properties = Properties,
+        };
 
-    private static ImmutableArray<string> FirstOthers(ImmutableArray<EntryPoint> entryPoints, IReadOnlyList<int> hit, OpenCalls[] open)
+    private static ImmutableArray<string> FirstOthers(
+        ImmutableArray<EntryPoint> entryPoints,
+        IReadOnlyList<int> hit,
+        OpenCalls[] open
+    )
     {
         var others = ImmutableArray.CreateBuilder<string>(SurvivorsNamed);
         var notKnown = open.Length == 0 ? null : open.Select(o => o.EntryPointId).ToHashSet(StringComparer.Ordinal);

@@ -17,7 +17,8 @@ internal static class Fixes
         "Lower the number of instances that are needed, or give each part of the data a replica of its own. More instances alone make it "
         + "worse: each one is needed.";
 
-    public const string AskSentinels = "Where sentinels watch them, name the sentinels instead, with 'serviceName': they know which member is the primary.";
+    public const string AskSentinels =
+        "Where sentinels watch them, name the sentinels instead, with 'serviceName': they know which member is the primary.";
 
     public const string OneMemberNamed =
         "Name the cluster's own address or all its members in the connection of each caller, so that another one is asked when this one is away. A client that asks the first "
@@ -113,7 +114,9 @@ internal static class Fixes
         "On the one host of a Compose project both still stop with it, so run what must not stop where several hosts share it (Kubernetes, Docker Swarm). ";
 
     public const string ComposeWorkload =
-        "Run at least two instances behind one address. " + OneComposeHost + "Check first that no state lives in the process and that two at once do no harm "
+        "Run at least two instances behind one address. "
+        + OneComposeHost
+        + "Check first that no state lives in the process and that two at once do no harm "
         + "(timers, migrations, locks).";
 
     private const string ForeignStore =
@@ -127,63 +130,66 @@ internal static class Fixes
     /// <summary>What has to happen before a second instance helps: it would not see the state of the first one.</summary>
     public static string MoveState(string state) => $"Move {state} to a shared store";
 
-    public static string OfDomain(FailureClass failureClass, TargetKind target) => failureClass switch
-    {
-        FailureClass.Host or FailureClass.Zone when target == TargetKind.Compose => ComposeHost,
-        FailureClass.Host => Host,
-        FailureClass.Zone => Zone,
-        _ => Region,
-    };
+    public static string OfDomain(FailureClass failureClass, TargetKind target) =>
+        failureClass switch
+        {
+            FailureClass.Host or FailureClass.Zone when target == TargetKind.Compose => ComposeHost,
+            FailureClass.Host => Host,
+            FailureClass.Zone => Zone,
+            _ => Region,
+        };
 
     /// <summary>What to do about an outside host: a store that others run is still a store, and no payment provider.</summary>
     public static string OfOutsideHost(Component component) =>
         component.StoreBehind is null ? OfSingleInstance(ComponentKind.ThirdParty) : ForeignStore;
 
-    public static string OfSingleInstance(ComponentKind kind) => kind switch
-    {
-        ComponentKind.Database =>
-            "Add a standby with automatic failover, and a connection string that follows it. A standby on the same host or volume adds "
-            + "nothing, and an asynchronous one lacks the last writes.",
-        ComponentKind.Cache =>
-            "Let callers go on without it (short timeout, an error counts as a miss), or run replicas with automatic failover. Without the "
-            + "cache the store behind it carries the full load: check that it can.",
-        ComponentKind.Broker =>
-            "Run three members with replicated queues or topics (quorum queues), and list them all in the connection; of a managed broker, take the "
-            + "form that is replicated over zones or regions. A cluster whose queues are not replicated still loses those of a lost member.",
-        ComponentKind.ObjectStore =>
-            "Use a replicated store (erasure coding over at least four nodes, or a managed service). Deleting or overwriting is replicated "
-            + "too, so keep versions or backups.",
-        ComponentKind.SearchEngine =>
-            "Run three nodes that may be master, with at least one replica of each index. Two nodes cannot form a majority.",
-        ComponentKind.Coordination =>
-            "Run three or five members on different hosts and zones. An even number adds cost without tolerating more.",
-        ComponentKind.LoadBalancer or ComponentKind.Gateway =>
-            "Run two behind a floating address, or use the platform's load balancer. Both take the same configuration, so roll a change out "
-            + "to one first.",
-        ComponentKind.Dns =>
-            "Use at least two name servers in different networks. Long record lifetimes delay every later move.",
-        ComponentKind.ThirdParty =>
-            "Add a fallback for when it is away: a second provider, a queue that retries later, or a reduced answer. A second provider "
-            + "differs in limits and semantics and must be exercised; a queue must not repeat payments.",
-        ComponentKind.IdentityProvider =>
-            "Run two instances on a replicated store, and let callers validate tokens with cached keys. Cached keys delay the effect of a "
-            + "revocation.",
-        ComponentKind.SecretStore =>
-            "Run it replicated, and let services keep what they read at start. Kept secrets go stale when they are rotated.",
-        ComponentKind.Volume =>
-            "Use replicated storage or a store that replicates by itself. A volume bound to one zone still goes with its zone.",
-        ComponentKind.Node =>
-            "Run at least two nodes and spread the instances over them. Check that the one that stays can carry the load.",
-        ComponentKind.Network =>
-            "Double the device or gateway, one a zone. Routes must fail over by themselves, or the second one stays unused.",
-        ComponentKind.Scheduler =>
-            "Run two with leader election, and make jobs safe to run twice: after a change of leader one may.",
-        ComponentKind.Route => "Add a second backend to the route.",
-        _ =>
-            "Run at least two instances, spread over hosts and zones. Check first that no state lives in the process and that two "
-            + "at once do no harm (timers, migrations, locks).",
-    };
+    public static string OfSingleInstance(ComponentKind kind) =>
+        kind switch
+        {
+            ComponentKind.Database =>
+                "Add a standby with automatic failover, and a connection string that follows it. A standby on the same host or volume adds "
+                    + "nothing, and an asynchronous one lacks the last writes.",
+            ComponentKind.Cache =>
+                "Let callers go on without it (short timeout, an error counts as a miss), or run replicas with automatic failover. Without the "
+                    + "cache the store behind it carries the full load: check that it can.",
+            ComponentKind.Broker =>
+                "Run three members with replicated queues or topics (quorum queues), and list them all in the connection; of a managed broker, take the "
+                    + "form that is replicated over zones or regions. A cluster whose queues are not replicated still loses those of a lost member.",
+            ComponentKind.ObjectStore =>
+                "Use a replicated store (erasure coding over at least four nodes, or a managed service). Deleting or overwriting is replicated "
+                    + "too, so keep versions or backups.",
+            ComponentKind.SearchEngine =>
+                "Run three nodes that may be master, with at least one replica of each index. Two nodes cannot form a majority.",
+            ComponentKind.Coordination =>
+                "Run three or five members on different hosts and zones. An even number adds cost without tolerating more.",
+            ComponentKind.LoadBalancer or ComponentKind.Gateway =>
+                "Run two behind a floating address, or use the platform's load balancer. Both take the same configuration, so roll a change out "
+                    + "to one first.",
+            ComponentKind.Dns =>
+                "Use at least two name servers in different networks. Long record lifetimes delay every later move.",
+            ComponentKind.ThirdParty =>
+                "Add a fallback for when it is away: a second provider, a queue that retries later, or a reduced answer. A second provider "
+                    + "differs in limits and semantics and must be exercised; a queue must not repeat payments.",
+            ComponentKind.IdentityProvider =>
+                "Run two instances on a replicated store, and let callers validate tokens with cached keys. Cached keys delay the effect of a "
+                    + "revocation.",
+            ComponentKind.SecretStore =>
+                "Run it replicated, and let services keep what they read at start. Kept secrets go stale when they are rotated.",
+            ComponentKind.Volume =>
+                "Use replicated storage or a store that replicates by itself. A volume bound to one zone still goes with its zone.",
+            ComponentKind.Node =>
+                "Run at least two nodes and spread the instances over them. Check that the one that stays can carry the load.",
+            ComponentKind.Network =>
+                "Double the device or gateway, one a zone. Routes must fail over by themselves, or the second one stays unused.",
+            ComponentKind.Scheduler =>
+                "Run two with leader election, and make jobs safe to run twice: after a change of leader one may.",
+            ComponentKind.Route => "Add a second backend to the route.",
+            _ =>
+                "Run at least two instances, spread over hosts and zones. Check first that no state lives in the process and that two "
+                    + "at once do no harm (timers, migrations, locks).",
+        };
 
     /// <summary>How starts do without a component, where no change of code helps; else null.</summary>
-    public static Remedy? OfStartOutsideOfCode(DeploymentTarget target, string id) => target.Dependencies.FirstOrDefault(d => d.StartFix is not null && d.Targets.Contains(id))?.StartFix;
+    public static Remedy? OfStartOutsideOfCode(DeploymentTarget target, string id) =>
+        target.Dependencies.FirstOrDefault(d => d.StartFix is not null && d.Targets.Contains(id))?.StartFix;
 }

@@ -71,7 +71,11 @@ internal sealed class Impacts
     /// <param name="entryPoints">Those of the target.</param>
     /// <param name="own">What the finding is made for.</param>
     /// <param name="all">All that the loss does, the own impacts among it.</param>
-    public static Impacts FromEntryPoints(ImmutableArray<EntryPoint> entryPoints, IReadOnlyCollection<Impact> own, IReadOnlyCollection<Impact> all)
+    public static Impacts FromEntryPoints(
+        ImmutableArray<EntryPoint> entryPoints,
+        IReadOnlyCollection<Impact> own,
+        IReadOnlyCollection<Impact> all
+    )
     {
         var verdict = own.Min(i => i.Cut.Verdict);
         return new Impacts(entryPoints, [.. own.Where(i => i.Cut.Verdict == verdict)], all);
@@ -79,15 +83,26 @@ internal sealed class Impacts
 
     /// <summary>The impact with the highest level, then the surest, then the shortest way.</summary>
     public (Impact Impact, JudgedLevel Level, Confidence Confidence) Leading(
-        Func<Impact, Confidence> confidenceOf, Func<Impact, int, Confidence, JudgedLevel> levelOf)
+        Func<Impact, Confidence> confidenceOf,
+        Func<Impact, int, Confidence, JudgedLevel> levelOf
+    )
     {
         var judged = Own.Select(i =>
         {
             var confidence = confidenceOf(i);
             return (Impact: i, Level: levelOf(i, _entryPoints[i.EntryPoint].Tier, confidence), Confidence: confidence);
         });
-        var leading = judged.MinBy(j => (-(int)j.Level.Level, -(int)j.Confidence, j.Impact.Cut.Witness.Length, j.Impact.EntryPoint, (int)j.Impact.Mode));
-        return Own.All(i => i.EntryPoint == Own[0].EntryPoint) ? leading
-            : leading with { Level = leading.Level with { Reason = $"{leading.Level.Reason} (judged by '{_entryPoints[leading.Impact.EntryPoint].Name}')" } };
+        var leading = judged.MinBy(j =>
+            (-(int)j.Level.Level, -(int)j.Confidence, j.Impact.Cut.Witness.Length, j.Impact.EntryPoint, (int)j.Impact.Mode)
+        );
+        return Own.All(i => i.EntryPoint == Own[0].EntryPoint)
+            ? leading
+            : leading with
+            {
+                Level = leading.Level with
+                {
+                    Reason = $"{leading.Level.Reason} (judged by '{_entryPoints[leading.Impact.EntryPoint].Name}')",
+                },
+            };
     }
 }

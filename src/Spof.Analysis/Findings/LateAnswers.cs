@@ -13,11 +13,21 @@ internal sealed class LateAnswers(CallFindings findings)
     /// One for each component in the middle, about the caller that gives up first. Where both times are defaults nobody has decided anything,
     /// and only the assessment tells of it.
     /// </summary>
-    public IEnumerable<Finding> FindingsFrom(IReadOnlyList<EntryCalls> entryPoints) => entryPoints
-        .SelectMany(e => e.Conflicts.Select(c => (e.EntryPoint, Conflict: c)))
-        .Where(c => c.Conflict.Outer.Client!.DefaultLimit is null || c.Conflict.Inner[0].Client!.DefaultLimit is null)
-        .GroupBy(c => c.Conflict.Outer.To)
-        .Select(g => FindingAbout([.. g.Select(c => c.EntryPoint)], g.Select(c => c.Conflict).OrderByDescending(c => c.IsStated).ThenBy(c => c.Seconds).ThenBy(c => c.Outer.From).First()));
+    public IEnumerable<Finding> FindingsFrom(IReadOnlyList<EntryCalls> entryPoints) =>
+        entryPoints
+            .SelectMany(e => e.Conflicts.Select(c => (e.EntryPoint, Conflict: c)))
+            .Where(c => c.Conflict.Outer.Client!.DefaultLimit is null || c.Conflict.Inner[0].Client!.DefaultLimit is null)
+            .GroupBy(c => c.Conflict.Outer.To)
+            .Select(g =>
+                FindingAbout(
+                    [.. g.Select(c => c.EntryPoint)],
+                    g.Select(c => c.Conflict)
+                        .OrderByDescending(c => c.IsStated)
+                        .ThenBy(c => c.Seconds)
+                        .ThenBy(c => c.Outer.From)
+                        .First()
+                )
+            );
 
     private Finding FindingAbout(IReadOnlyList<EntryPoint> entryPoints, TimeoutOrder.Conflict conflict)
     {
@@ -26,7 +36,9 @@ internal sealed class LateAnswers(CallFindings findings)
         var seconds = CallFindings.Number(conflict.Seconds);
         var longest = inner.Client!.TotalSeconds is { } total ? $"{CallFindings.Number(total)} s{Attempts(inner)}" : "any time";
         var others = conflict.Inner.Select(h => h.To).Distinct().Count() - 1;
-        var defaults = new[] { outer.Client!.DefaultLimit, inner.Client.DefaultLimit }.OfType<string>().Select(d => $" ({d} is left at its default.)");
+        var defaults = new[] { outer.Client!.DefaultLimit, inner.Client.DefaultLimit }
+            .OfType<string>()
+            .Select(d => $" ({d} is left at its default.)");
         return findings.Make(
             "SPOF7021",
             conflict.IsStated ? FindingLevel.Warning : FindingLevel.Note,
@@ -36,10 +48,12 @@ internal sealed class LateAnswers(CallFindings findings)
             $"'{findings.NameOf(outer.From)}' waits {seconds} s for '{name}', which may wait {longest} for '{findings.NameOf(inner.To)}'"
                 + $"{(others == 0 ? "" : $" and too long for {others} more")}: what it does after {seconds} s answers nobody.{string.Concat(defaults)}",
             Fix,
-            [outer, inner]);
+            [outer, inner]
+        );
     }
 
-    private static string Attempts(ComponentCall hop) => hop.Repeats && hop.Client!.TimeoutSeconds is { } each && each < hop.Client.TotalSeconds
-        ? $" ({hop.Attempts} attempts of {CallFindings.Number(each)} s)"
-        : "";
+    private static string Attempts(ComponentCall hop) =>
+        hop.Repeats && hop.Client!.TimeoutSeconds is { } each && each < hop.Client.TotalSeconds
+            ? $" ({hop.Attempts} attempts of {CallFindings.Number(each)} s)"
+            : "";
 }

@@ -32,7 +32,9 @@ internal static class Levels
         {
             FailureClass.Instance or FailureClass.ThirdParty => OfComponent(mode, tier, confidence),
             FailureClass.Host or FailureClass.Zone => tier <= LeastCritical
-                ? JudgedLevel.Warning($"a {Word(failureClass)} is a warning at most, and this one stops an entry point of tier {tier}")
+                ? JudgedLevel.Warning(
+                    $"a {Word(failureClass)} is a warning at most, and this one stops an entry point of tier {tier}"
+                )
                 : JudgedLevel.Note($"a {Word(failureClass)} that stops an entry point of tier {tier} is a note"),
             _ => JudgedLevel.Note($"a {Word(failureClass)} is a note at most"),
         };

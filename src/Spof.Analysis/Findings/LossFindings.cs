@@ -28,8 +28,8 @@ internal sealed class LossFindings
         _state = state;
         _members = new ClusterMembers(analysis.Index);
         _reasons = new Lazy<Needs>(() => new Needs(analysis.Index));
-        _needs = _target.Dependencies
-            .Where(d => d.Strength != Strength.Soft && d.Phase != Phase.Startup)
+        _needs = _target
+            .Dependencies.Where(d => d.Strength != Strength.Soft && d.Phase != Phase.Startup)
             .ToLookup(d => analysis.Index.IndexOf(d.From));
     }
 
@@ -66,9 +66,11 @@ internal sealed class LossFindings
 
             // Where nothing constrains the instances, one note a component says so, for the smallest domain. A domain around one that
             // certainly stops the same is no question any more.
-            var open = classes.Except(certain)
+            var open = classes
+                .Except(certain)
                 .Where(c => certain.All(k => k.Class > c.Class) && !FallsWithNamed(nodeId, EventTable.KindOf(c.Class)))
-                .OrderBy(c => c.Class).ToArray();
+                .OrderBy(c => c.Class)
+                .ToArray();
             if (open.Length > 0)
             {
                 yield return OfUnnamedDomain([.. open.Select(c => c.Class)], nodeId, open[0].Impacts);
@@ -137,29 +139,42 @@ internal sealed class LossFindings
             : null;
         var causes = impacts.Own.Where(i => i.Mode != Mode.Start).Select(i => _evidence.CauseOf(i.Cut.Witness, i.Mode));
         var cause = causes.Contains(null) ? null : causes.FirstOrDefault();
-        var fix = startOnly && _members.ClusterOf(component) is null ? Fixes.OfStartOutsideOfCode(_target, nodeId)?.ToString() ?? Fixes.StartUp
+        var fix =
+            startOnly && _members.ClusterOf(component) is null
+                ? Fixes.OfStartOutsideOfCode(_target, nodeId)?.ToString() ?? Fixes.StartUp
             : cause is not null ? cause.Fix.ToString()
-            : _members.ClusterOf(component) is { } cluster ? Fixes.OneMemberNamed + (cluster.Kind == ComponentKind.Cache ? " " + Fixes.AskSentinels : "")
-            : component.InstanceFix is { } ofService ? (_state.StateNames(component) is { } kept ? $"{Fixes.MoveState(kept)} first. " : "") + ofService
+            : _members.ClusterOf(component) is { } cluster
+                ? Fixes.OneMemberNamed + (cluster.Kind == ComponentKind.Cache ? " " + Fixes.AskSentinels : "")
+            : component.InstanceFix is { } ofService
+                ? (_state.StateNames(component) is { } kept ? $"{Fixes.MoveState(kept)} first. " : "") + ofService
             : isManual ? Fixes.ManualFailover
             : onlyPrimary ? Fixes.PrimaryWithoutFailover
             : component is { Replication: ReplicationStyle.Unknown, Instances.Min: > 1 } ? Fixes.UnknownReplication
             : failureClass == FailureClass.Instance && component.Instances.Min > 1 ? Fixes.EveryInstanceNeeded
-            : _state.StateNames(component) is { } state ? $"{Fixes.MoveState(state)} and then run two instances. {Fixes.StateMovesFirst}"
+            : _state.StateNames(component) is { } state
+                ? $"{Fixes.MoveState(state)} and then run two instances. {Fixes.StateMovesFirst}"
             : _reasons.Value.AreForOnlyCopy(_analysis.Index.IndexOf(nodeId)) ? Fixes.OnlyCopy
             : component is { Kind: ComponentKind.Workload, Instances: { Min: 1, Max: > 1 } } ? Fixes.LowerBound
             : failureClass == FailureClass.ThirdParty || IsForeignService(component) ? Fixes.OfOutsideHost(component)
-            : !_reasons.Value.AreShown(_analysis.Index.IndexOf(nodeId)) ? Fixes.NeedNotShown + Fixes.OfSingleInstance(component.Kind)
+            : !_reasons.Value.AreShown(_analysis.Index.IndexOf(nodeId))
+                ? Fixes.NeedNotShown + Fixes.OfSingleInstance(component.Kind)
             : component.Kind == ComponentKind.Workload && _target.RunsAs == TargetKind.Compose ? Fixes.ComposeWorkload
             : component.LosesItsData() ? Fixes.VolumeFirst + Fixes.OfSingleInstance(component.Kind)
             : Fixes.OfSingleInstance(component.Kind);
-        return Build(new Lost(isManual ? "SPOF7006" : "SPOF7001", failureClass, nodeId, component.Name, impacts, fix)
-        {
-            Message = Messages.Losing(lost, impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length, until)
-                + (cause is not null ? " " + cause.Reason : component.Repair == SelfRepair.None ? " Nothing starts it again when it ends." : ""),
-            WhyMinor = WhyMinor(component, impacts),
-            Properties = cause is null ? Properties(component) : Properties(component).Add(Cause, cause.Kind.ToString()),
-        });
+        return Build(
+            new Lost(isManual ? "SPOF7006" : "SPOF7001", failureClass, nodeId, component.Name, impacts, fix)
+            {
+                Message =
+                    Messages.Losing(lost, impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length, until)
+                    + (
+                        cause is not null ? " " + cause.Reason
+                        : component.Repair == SelfRepair.None ? " Nothing starts it again when it ends."
+                        : ""
+                    ),
+                WhyMinor = WhyMinor(component, impacts),
+                Properties = cause is null ? Properties(component) : Properties(component).Add(Cause, cause.Kind.ToString()),
+            }
+        );
     }
 
     /// <summary>Why hardly anybody would run a second one, where only work of a lower tier stops and nobody has set it a target; else null.</summary>
@@ -173,7 +188,10 @@ internal sealed class LossFindings
 
         var isRestarted = lost.Repair is SelfRepair.OnExit or SelfRepair.OnExitOrUnhealthy || lost.Cloud is { IsMachine: false };
         return lost.Technology == ProductImages.TestMailServer ? "a test mail server delivers nothing"
-            : isRestarted && stopped.TrueForAll(e => e.WaitsIn is not null && (_evidence.ComponentOf(e.ComponentId)!.PartOf ?? e.ComponentId) == lost.Id)
+            : isRestarted
+            && stopped.TrueForAll(e =>
+                e.WaitsIn is not null && (_evidence.ComponentOf(e.ComponentId)!.PartOf ?? e.ComponentId) == lost.Id
+            )
                 ? $"it is started again, and its work waits in '{stopped[0].WaitsIn}' meanwhile"
             : null;
     }
@@ -188,14 +206,21 @@ internal sealed class LossFindings
         var name = domain?.Name ?? nodeId[(nodeId.LastIndexOf('/') + 1)..];
         string[] deciding = [.. impacts.Told.Select(i => i.Cut.Witness[0]).Distinct()];
         var components = deciding.Select(c => $"'{_evidence.ComponentOf(c)!.Name}'").ToArray();
-        return Build(new Lost(RuleOf(failureClass), failureClass, nodeId, name, impacts, FixOfDomain(failureClass, deciding))
-        {
-            Message = Messages.Losing(
-                    $"{WordOf(failureClass)} '{name}'", impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length)
-                + $" It takes too many instances of {Messages.Names(components)} with it.",
-            Placed = impact => PlacementEvidence(impact.Cut.Witness[0], failureClass),
-            Chain = PinnedTo(nodeId, deciding, impacts.Stopped),
-        });
+        return Build(
+            new Lost(RuleOf(failureClass), failureClass, nodeId, name, impacts, FixOfDomain(failureClass, deciding))
+            {
+                Message =
+                    Messages.Losing(
+                        $"{WordOf(failureClass)} '{name}'",
+                        impacts.Modes,
+                        impacts.Verdict,
+                        impacts.StoppedNames,
+                        _entryPoints.Length
+                    ) + $" It takes too many instances of {Messages.Names(components)} with it.",
+                Placed = impact => PlacementEvidence(impact.Cut.Witness[0], failureClass),
+                Chain = PinnedTo(nodeId, deciding, impacts.Stopped),
+            }
+        );
     }
 
     private Finding OfUnnamedDomain(ImmutableArray<FailureClass> classes, string nodeId, Impacts impacts)
@@ -204,30 +229,44 @@ internal sealed class LossFindings
         var word = string.Join(" or ", classes.Select(WordOf));
         var certain = impacts.Verdict == Verdict.Certain;
         var placement = component.Placements.First(p => p.Kind == EventTable.KindOf(classes[0]) && p.Shares.IsEmpty);
-        var lost = component.Cloud?.IsManaged == true ? $"the {word} of '{component.Name}'"
-            : certain
-            ? $"the {word} that holds {placement.Together.Min} of {component.Instances} instances of '{component.Name}'"
+        var lost =
+            component.Cloud?.IsManaged == true ? $"the {word} of '{component.Name}'"
+            : certain ? $"the {word} that holds {placement.Together.Min} of {component.Instances} instances of '{component.Name}'"
             : $"one {word} with several instances of '{component.Name}'";
-        var fix = certain && classes[0] == FailureClass.Host && component.Relocation is Relocation.WithVolume or Relocation.None ? Fixes.VolumeOfOneHost : FixOfDomain(classes[0], nodeId);
-        return Build(new Lost(RuleOf(classes[0]), classes[0], nodeId, component.Name, impacts, fix)
-        {
-            Message = Messages.Losing(lost, impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length)
-                + (certain ? "" : component.Cloud is not null ? " Nothing shows that it is spread over zones." : $" Nothing keeps them on different {string.Join(" or ", classes.Select(c => WordOf(c) + "s"))}."),
-            Placed = _ => placement.Evidence,
-            Properties = Properties(component),
-        });
+        var fix =
+            certain && classes[0] == FailureClass.Host && component.Relocation is Relocation.WithVolume or Relocation.None
+                ? Fixes.VolumeOfOneHost
+                : FixOfDomain(classes[0], nodeId);
+        return Build(
+            new Lost(RuleOf(classes[0]), classes[0], nodeId, component.Name, impacts, fix)
+            {
+                Message =
+                    Messages.Losing(lost, impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length)
+                    + (
+                        certain ? ""
+                        : component.Cloud is not null ? " Nothing shows that it is spread over zones."
+                        : $" Nothing keeps them on different {string.Join(" or ", classes.Select(c => WordOf(c) + "s"))}."
+                    ),
+                Placed = _ => placement.Evidence,
+                Properties = Properties(component),
+            }
+        );
     }
 
     private string FixOfDomain(FailureClass failureClass, params string[] components) =>
-        failureClass == FailureClass.Zone && components.Select(id => _evidence.ComponentOf(id)!.Cloud?.ZoneFix).Distinct().ToList() is var own && !own.Contains(null)
-            ? string.Join(' ', own) : Fixes.OfDomain(failureClass, _target.RunsAs);
+        failureClass == FailureClass.Zone
+        && components.Select(id => _evidence.ComponentOf(id)!.Cloud?.ZoneFix).Distinct().ToList() is var own
+        && !own.Contains(null)
+            ? string.Join(' ', own)
+            : Fixes.OfDomain(failureClass, _target.RunsAs);
 
     private Finding Build(Lost draft)
     {
         var impacts = draft.Impacts;
         var (impact, level, confidence) = impacts.Leading(
             i => _evidence.ConfidenceOf(i.Cut.Witness, i.Mode, _entryPoints[i.EntryPoint], draft.Placed(i)),
-            (i, tier, c) => Levels.OfSingle(draft.Class, i.Cut.Verdict, i.Mode, tier, c));
+            (i, tier, c) => Levels.OfSingle(draft.Class, i.Cut.Verdict, i.Mode, tier, c)
+        );
         var unknowns = impacts.Told.SelectMany(i => i.Cut.Unknowns).Distinct().ToImmutableArray();
         return new FindingDraft
         {
@@ -240,7 +279,13 @@ internal sealed class LossFindings
             Modes = impacts.Modes,
             EntryPoints = impacts.StoppedEntryPoints,
             Hit = impacts.Hit,
-            Chain = draft.Chain ?? _evidence.ChainOfEvidence(impact.Cut.Witness, impact.Mode, _entryPoints[impact.EntryPoint], draft.Placed(impact)),
+            Chain = draft.Chain
+                ?? _evidence.ChainOfEvidence(
+                    impact.Cut.Witness,
+                    impact.Mode,
+                    _entryPoints[impact.EntryPoint],
+                    draft.Placed(impact)
+                ),
             Witness = impact.Cut.Witness,
             Confidence = confidence,
             Verdict = impacts.Verdict,
@@ -265,7 +310,11 @@ internal sealed class LossFindings
     {
         var index = _analysis.Index;
         var graph = _analysis.Solutions[Mode.Write].Favourable.Graph;
-        var down = LostNodes.FromNodes(index, [new LostNode(domainId)]).DownIn(graph).Select(f => index.Components[graph.ComponentOf[f]].Id).ToHashSet(StringComparer.Ordinal);
+        var down = LostNodes
+            .FromNodes(index, [new LostNode(domainId)])
+            .DownIn(graph)
+            .Select(f => index.Components[graph.ComponentOf[f]].Id)
+            .ToHashSet(StringComparer.Ordinal);
         return
         [
             .. deciding
@@ -321,12 +370,13 @@ internal sealed class LossFindings
         return properties.ToImmutable();
     }
 
-    private static string RuleOf(FailureClass failureClass) => failureClass switch
-    {
-        FailureClass.Host => "SPOF7003",
-        FailureClass.Zone => "SPOF7004",
-        _ => "SPOF7005",
-    };
+    private static string RuleOf(FailureClass failureClass) =>
+        failureClass switch
+        {
+            FailureClass.Host => "SPOF7003",
+            FailureClass.Zone => "SPOF7004",
+            _ => "SPOF7005",
+        };
 
     private static string WordOf(FailureClass failureClass) => failureClass.ToString().ToLowerInvariant();
 
@@ -343,6 +393,7 @@ internal sealed class LossFindings
         /// <summary>The chain where it is not that of the witness.</summary>
         public ImmutableArray<Evidence>? Chain { get; init; }
 
-        public ImmutableSortedDictionary<string, string> Properties { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+        public ImmutableSortedDictionary<string, string> Properties { get; init; } =
+            ImmutableSortedDictionary<string, string>.Empty;
     }
 }

@@ -13,12 +13,18 @@ internal static class Messages
     /// <param name="total">Entry points of the target.</param>
     /// <param name="until">A condition after the verb phrase, such as "until a person fails over"; or null.</param>
     public static string Losing(
-        string lost, IReadOnlyList<Mode> modes, Verdict verdict, IReadOnlyList<string> stops, int total, string? until = null) =>
-        $"Losing {lost} {Stops(modes, verdict, stops, total)}{(until is null ? "" : " " + until)}: {Names(stops)}.";
+        string lost,
+        IReadOnlyList<Mode> modes,
+        Verdict verdict,
+        IReadOnlyList<string> stops,
+        int total,
+        string? until = null
+    ) => $"Losing {lost} {Stops(modes, verdict, stops, total)}{(until is null ? "" : " " + until)}: {Names(stops)}.";
 
-    public static string Names(IReadOnlyList<string> names) => names.Count <= NamesShown
-        ? string.Join(", ", names)
-        : $"{string.Join(", ", names.Take(NamesShown))} and {names.Count - NamesShown} more";
+    public static string Names(IReadOnlyList<string> names) =>
+        names.Count <= NamesShown
+            ? string.Join(", ", names)
+            : $"{string.Join(", ", names.Take(NamesShown))} and {names.Count - NamesShown} more";
 
     /// <summary>What would have to be known, as a second sentence; empty when nothing is missing.</summary>
     public static string NotKnown(IEnumerable<Unknown> unknowns)

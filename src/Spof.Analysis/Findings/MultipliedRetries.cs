@@ -14,22 +14,47 @@ internal sealed class MultipliedRetries(CallFindings findings)
     {
         var found = entryPoints.SelectMany(e => e.Multiplied.Select(p => (e.EntryPoint, Path: p))).ToList();
         var inner = found.SelectMany(f => f.Path.Hops.SkipLast(1)).ToHashSet();
-        return found.Where(f => !inner.Contains(f.Path.Hops[^1])).GroupBy(f => f.Path.Hops[^1].From)
+        return found
+            .Where(f => !inner.Contains(f.Path.Hops[^1]))
+            .GroupBy(f => f.Path.Hops[^1].From)
             .Select(g => FindingAbout(g.Key, [.. g]));
     }
 
     private Finding FindingAbout(int caller, IReadOnlyList<(EntryPoint EntryPoint, MultipliedPath Path)> found)
     {
-        var (entryPoint, worst) = found.OrderByDescending(f => f.Path.IsSustained).ThenByDescending(f => f.Path.Factor).ThenBy(f => f.Path.Hops[^1].To).First();
+        var (entryPoint, worst) = found
+            .OrderByDescending(f => f.Path.IsSustained)
+            .ThenByDescending(f => f.Path.Factor)
+            .ThenBy(f => f.Path.Hops[^1].To)
+            .First();
         EntryPoint[] concerned = [.. found.Select(f => f.EntryPoint).Distinct()];
         var repeated = worst.Hops.Where(h => h.Repeats).ToArray();
         var target = findings.NameOf(worst.Hops[^1].To);
         var others = found.Select(f => f.Path.Hops[^1].To).Distinct().Count(t => t != worst.Hops[^1].To);
-        var message = $"When '{target}' fails, one request of '{entryPoint.Name}' can become {CallFindings.Number(worst.Factor)} calls of it: "
-            + string.Join(" × ", repeated.Select(h => $"{h.Attempts} by '{findings.NameOf(h.From)}'")) + "."
-            + (others == 0 ? "" : $" {others} more {(others == 1 ? "dependency" : "dependencies")} of '{findings.NameOf(caller)}' can be hit in the same way.")
-            + (worst.IsSustained ? "" : worst.Hops.Any(h => h.Client?.HasCircuitBreaker == true) ? " A circuit breaker ends it after some failures." : " Whether a circuit breaker ends it is not known.");
-        var finding = findings.Make("SPOF7020", worst.IsSustained ? FindingLevel.Warning : FindingLevel.Note, caller, "retries", concerned, message, Fix, worst.Hops);
+        var message =
+            $"When '{target}' fails, one request of '{entryPoint.Name}' can become {CallFindings.Number(worst.Factor)} calls of it: "
+            + string.Join(" × ", repeated.Select(h => $"{h.Attempts} by '{findings.NameOf(h.From)}'"))
+            + "."
+            + (
+                others == 0
+                    ? ""
+                    : $" {others} more {(others == 1 ? "dependency" : "dependencies")} of '{findings.NameOf(caller)}' can be hit in the same way."
+            )
+            + (
+                worst.IsSustained ? ""
+                : worst.Hops.Any(h => h.Client?.HasCircuitBreaker == true) ? " A circuit breaker ends it after some failures."
+                : " Whether a circuit breaker ends it is not known."
+            );
+        var finding = findings.Make(
+            "SPOF7020",
+            worst.IsSustained ? FindingLevel.Warning : FindingLevel.Note,
+            caller,
+            "retries",
+            concerned,
+            message,
+            Fix,
+            worst.Hops
+        );
         return finding with
         {
             Chain = [.. repeated.Select(h => CallFindings.EvidenceOf(h).FirstOrDefault()).OfType<Evidence>().Distinct()], // What repeats a call is said first, its times later.

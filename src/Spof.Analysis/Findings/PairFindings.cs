@@ -34,16 +34,27 @@ internal sealed class PairFindings
     {
         var serving = Impact.All(_analysis, order: 2).Where(i => i.Mode != Mode.Start).ToArray();
         var pairs = serving.ToLookup(NodesOf);
-        var singles = Impact.All(_analysis, order: 1)
+        var singles = Impact
+            .All(_analysis, order: 1)
             .Where(i => i.Mode != Mode.Start && i.Cut.Events[0].Class <= FailureClass.ThirdParty)
             .ToLookup(i => i.Cut.Events[0].NodeId, StringComparer.Ordinal);
         return serving
             .Where(i => i.Cut.Verdict == Verdict.Certain && IsPlausible(i.Cut))
             .GroupBy(NodesOf)
-            .Select(own => OfPair(
-                own.Key.First, own.Key.Second, Impacts.FromEntryPoints(_entryPoints, [.. own], [.. pairs[own.Key], .. singles[own.Key.First].Union(singles[own.Key.Second])])));
+            .Select(own =>
+                OfPair(
+                    own.Key.First,
+                    own.Key.Second,
+                    Impacts.FromEntryPoints(
+                        _entryPoints,
+                        [.. own],
+                        [.. pairs[own.Key], .. singles[own.Key.First].Union(singles[own.Key.Second])]
+                    )
+                )
+            );
 
-        static (string First, string Second) NodesOf(Impact impact) => (impact.Cut.Events[0].NodeId, impact.Cut.Events[^1].NodeId);
+        static (string First, string Second) NodesOf(Impact impact) =>
+            (impact.Cut.Events[0].NodeId, impact.Cut.Events[^1].NodeId);
     }
 
     private bool IsPlausible(CutSet cut)
@@ -69,7 +80,8 @@ internal sealed class PairFindings
     }
 
     private static bool IsRepairedByHand(Component component) =>
-        component.Replication == ReplicationStyle.PrimaryReplica && component.Failover.Kind is FailoverKind.None or FailoverKind.Manual;
+        component.Replication == ReplicationStyle.PrimaryReplica
+        && component.Failover.Kind is FailoverKind.None or FailoverKind.Manual;
 
     private bool AreKeptApart(Component first, Component second)
     {
@@ -98,7 +110,8 @@ internal sealed class PairFindings
         Evidence[] declared = [.. a.Evidence.Take(1), .. b.Evidence.Take(1)];
         var (impact, level, confidence) = impacts.Leading(
             i => _evidence.ConfidenceOf(i.Cut.Witness, i.Mode, _entryPoints[i.EntryPoint], declared),
-            (_, tier, c) => Levels.OfPair(tier, c));
+            (_, tier, c) => Levels.OfPair(tier, c)
+        );
         var lost = first == second ? $"two instances of '{a.Name}'" : $"'{a.Name}' and '{b.Name}' together";
         return new FindingDraft
         {
@@ -115,7 +128,8 @@ internal sealed class PairFindings
             Chain = _evidence.ChainOfEvidence(impact.Cut.Witness, impact.Mode, _entryPoints[impact.EntryPoint], declared),
             Witness = impact.Cut.Witness,
             Confidence = confidence,
-            Fix = failureClass == FailureClass.ThirdParty ? Fixes.PairOfThirdParties
+            Fix =
+                failureClass == FailureClass.ThirdParty ? Fixes.PairOfThirdParties
                 : IsRepairedByHand(a) || IsRepairedByHand(b) ? Fixes.ManualFailover
                 : Fixes.Pair,
         }.In(_analysis);

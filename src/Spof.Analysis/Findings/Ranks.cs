@@ -8,9 +8,17 @@ namespace Spof.Analysis.Findings;
 internal static class Ranks
 {
     public static double RankOfFinding(
-        FindingLevel level, int tier, int stopped, int entryPoints, FailureClass? failureClass, Confidence confidence, TargetRole role)
+        FindingLevel level,
+        int tier,
+        int stopped,
+        int entryPoints,
+        FailureClass? failureClass,
+        Confidence confidence,
+        TargetRole role
+    )
     {
-        var points = Band(level)
+        var points =
+            Band(level)
             + (12 * (3 - Math.Clamp(tier, 0, 3)) / 3.0)
             + (entryPoints == 0 ? 0 : 9.0 * stopped / entryPoints)
             + ClassPoints(failureClass)
@@ -21,23 +29,25 @@ internal static class Ranks
     /// <summary>A finding of the code alone: its level and confidence are all there is.</summary>
     public static double OfCode(FindingLevel level, Confidence confidence) => Band(level) + ConfidencePoints(confidence);
 
-    private static double Band(FindingLevel level) => level switch
-    {
-        FindingLevel.Error => 70,
-        FindingLevel.Warning => 40,
-        FindingLevel.Note => 10,
-        _ => 0,
-    };
+    private static double Band(FindingLevel level) =>
+        level switch
+        {
+            FindingLevel.Error => 70,
+            FindingLevel.Warning => 40,
+            FindingLevel.Note => 10,
+            _ => 0,
+        };
 
-    private static double ClassPoints(FailureClass? failureClass) => failureClass switch
-    {
-        FailureClass.Instance => 5,
-        FailureClass.ThirdParty => 4,
-        FailureClass.Host => 4,
-        FailureClass.Zone => 3,
-        FailureClass.Region => 1,
-        _ => 2,
-    };
+    private static double ClassPoints(FailureClass? failureClass) =>
+        failureClass switch
+        {
+            FailureClass.Instance => 5,
+            FailureClass.ThirdParty => 4,
+            FailureClass.Host => 4,
+            FailureClass.Zone => 3,
+            FailureClass.Region => 1,
+            _ => 2,
+        };
 
     private static double ConfidencePoints(Confidence confidence) => (int)confidence + 1;
 }

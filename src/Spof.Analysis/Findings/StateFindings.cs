@@ -42,26 +42,40 @@ internal sealed class StateFindings
     /// <param name="found">Findings of one target.</param>
     public static IEnumerable<Finding> JoinWithLoss(IReadOnlyCollection<Finding> found)
     {
-        var state = found.Where(f => f.RuleId == RuleId && f.Properties["instances"] == "1").ToDictionary(f => f.NodeId, StringComparer.Ordinal);
-        var joined = found.Where(f => f is { RuleId: "SPOF7001", Class: FailureClass.Instance, Verdict: Verdict.Certain } && state.ContainsKey(f.NodeId)).ToHashSet();
+        var state = found
+            .Where(f => f.RuleId == RuleId && f.Properties["instances"] == "1")
+            .ToDictionary(f => f.NodeId, StringComparer.Ordinal);
+        var joined = found
+            .Where(f =>
+                f is { RuleId: "SPOF7001", Class: FailureClass.Instance, Verdict: Verdict.Certain } && state.ContainsKey(f.NodeId)
+            )
+            .ToHashSet();
         var said = joined.Select(f => f.NodeId).ToHashSet(StringComparer.Ordinal);
-        return found.Where(f => f.RuleId != RuleId || !said.Contains(f.NodeId)).Select(f => joined.Contains(f) ? Join(f, state[f.NodeId]) : f);
+        return found
+            .Where(f => f.RuleId != RuleId || !said.Contains(f.NodeId))
+            .Select(f => joined.Contains(f) ? Join(f, state[f.NodeId]) : f);
     }
 
-    private static Finding Join(Finding loss, Finding state) => loss with
-    {
-        Message = $"{loss.Message} A second instance would not see what it keeps in the process ({state.Properties[Held]}).",
-        Chain = [.. state.Chain.Concat(loss.Chain).Distinct().OrderBy(e => e.Layer)],
-        Properties = loss.Properties.SetItem(Held, state.Properties[Held]),
-    };
+    private static Finding Join(Finding loss, Finding state) =>
+        loss with
+        {
+            Message = $"{loss.Message} A second instance would not see what it keeps in the process ({state.Properties[Held]}).",
+            Chain = [.. state.Chain.Concat(loss.Chain).Distinct().OrderBy(e => e.Layer)],
+            Properties = loss.Properties.SetItem(Held, state.Properties[Held]),
+        };
 
     private Finding FromStateHolders(int number, Component component, StateHolder[] holders)
     {
         var (modes, stopped) = _affected.WhereDown([number], Verdict.Certain, Modes.Serving);
         var (_, hit) = _affected.WhereDown([number], Verdict.Possible, Modes.Serving);
-        var evidence = holders[0].Evidence.Concat(holders.Skip(1).SelectMany(h => h.Evidence.Take(1))).Concat(component.Evidence.Take(1)).OrderBy(e => e.Layer).ToImmutableArray();
+        var evidence = holders[0]
+            .Evidence.Concat(holders.Skip(1).SelectMany(h => h.Evidence.Take(1)))
+            .Concat(component.Evidence.Take(1))
+            .OrderBy(e => e.Layer)
+            .ToImmutableArray();
         var confidence = Confidences.WeakestHop(evidence);
-        var level = confidence < Confidence.Medium ? JudgedLevel.Note(Levels.LowConfidence)
+        var level =
+            confidence < Confidence.Medium ? JudgedLevel.Note(Levels.LowConfidence)
             : stopped.Length > 0 ? JudgedLevel.Warning("an entry point stops without what holds the state")
             : JudgedLevel.Note("no entry point certainly stops without what holds the state");
         var mayRunTwice = component.Instances.Min > 1 || component.Instances.Max > 1;
@@ -83,8 +97,8 @@ internal sealed class StateFindings
             Witness = [component.Id],
             Confidence = confidence,
             Fix = $"{Fixes.MoveState(names)}. {Fixes.StateMovesFirst}",
-            Properties = ImmutableSortedDictionary<string, string>.Empty
-                .Add("class", "dataLoss")
+            Properties = ImmutableSortedDictionary<string, string>
+                .Empty.Add("class", "dataLoss")
                 .Add(Held, names)
                 .Add("instances", component.Instances.ToString()),
         }.In(_analysis);

@@ -28,7 +28,8 @@ internal static class SystemFindings
 
         return
         [
-            .. CodeRuleFindings.Join(system, found.ConvertAll(f => OfStandIn(f, system)))
+            .. CodeRuleFindings
+                .Join(system, found.ConvertAll(f => OfStandIn(f, system)))
                 .Select(WithValueHops)
                 .OrderByDescending(f => f.Rank)
                 .ThenBy(f => f.RuleId, StringComparer.Ordinal)
@@ -40,18 +41,34 @@ internal static class SystemFindings
 
     /// <summary>Nobody runs two of anything on a developer's machine; a third party is the same in production.</summary>
     private static Finding OfStandIn(Finding finding, SystemModel system) =>
-        finding is { Level: > FindingLevel.Note, Class: not FailureClass.ThirdParty } && WhyNotProduction(system.Targets.FirstOrDefault(t => t.Id == finding.TargetId)) is { } reason
-            ? finding with { Level = FindingLevel.Note, LevelReason = "it is so in development; " + reason }
+        finding is { Level: > FindingLevel.Note, Class: not FailureClass.ThirdParty }
+        && WhyNotProduction(system.Targets.FirstOrDefault(t => t.Id == finding.TargetId)) is { } reason
+            ? finding with
+            {
+                Level = FindingLevel.Note,
+                LevelReason = "it is so in development; " + reason,
+            }
             : finding;
 
-    private static string? WhyNotProduction(DeploymentTarget? target) => target switch
-    {
-        { StandsInFor: { } format } => $"{format}, which deploys to production, is not read",
-        { IsUnpublished: true } => "nothing shows that the app host is published",
-        _ => null,
-    };
+    private static string? WhyNotProduction(DeploymentTarget? target) =>
+        target switch
+        {
+            { StandsInFor: { } format } => $"{format}, which deploys to production, is not read",
+            { IsUnpublished: true } => "nothing shows that the app host is published",
+            _ => null,
+        };
 
     /// <summary>After a line of a template comes that of the value which was put there.</summary>
-    private static Finding WithValueHops(Finding finding) => finding.Chain.All(e => e.At.ValueAt is null) ? finding
-        : finding with { Chain = [.. finding.Chain.SelectMany(e => e.At.ValueAt is { } value ? [e, e with { At = value, Text = "its value" }] : new[] { e })] };
+    private static Finding WithValueHops(Finding finding) =>
+        finding.Chain.All(e => e.At.ValueAt is null)
+            ? finding
+            : finding with
+            {
+                Chain =
+                [
+                    .. finding.Chain.SelectMany(e =>
+                        e.At.ValueAt is { } value ? [e, e with { At = value, Text = "its value" }] : new[] { e }
+                    ),
+                ],
+            };
 }

@@ -27,7 +27,10 @@ internal sealed class TierFindings(TargetAnalysis analysis)
             }
 
             var (modes, entryPoints) = _affected.WhereDown([c], Verdict.Certain, Modes.Serving);
-            EntryPoint[] higher = [.. entryPoints.Select(e => _target.EntryPoints[e]).Where(e => e.Tier <= LeastCritical && e.Tier < stated.Tier)];
+            EntryPoint[] higher =
+            [
+                .. entryPoints.Select(e => _target.EntryPoints[e]).Where(e => e.Tier <= LeastCritical && e.Tier < stated.Tier),
+            ];
             if (higher.Length > 0)
             {
                 yield return FromStatedTier(component, stated, modes, higher);
@@ -35,19 +38,33 @@ internal sealed class TierFindings(TargetAnalysis analysis)
         }
     }
 
-    private Finding FromStatedTier(Component component, StatedTier stated, ImmutableArray<Mode> modes, EntryPoint[] entryPoints) => new FindingDraft
-    {
-        RuleId = "SPOF7040",
-        Level = JudgedLevel.Warning("it concerns an entry point of tier 0 or 1"),
-        Message = string.Create(CultureInfo.InvariantCulture, $"'{component.Name}' is declared as tier {stated.Tier}, and ")
-            + Messages.Names([.. entryPoints.Select(e => string.Create(CultureInfo.InvariantCulture, $"{e.Name} (tier {e.Tier})"))])
-            + $" {(entryPoints.Length == 1 ? "stops" : "stop")} without it: it may be away for longer than a critical entry point can bear.",
-        NodeId = component.Id,
-        NodeName = component.Name,
-        Modes = modes,
-        EntryPoints = entryPoints,
-        Chain = [.. entryPoints[0].Evidence.Take(1), new Evidence(EvidenceLayer.Config, stated.At, $"tier: {stated.Tier.ToString(CultureInfo.InvariantCulture)}"), .. component.Evidence.Take(1)],
-        Confidence = Confidence.High,
-        Fix = Fixes.LowerTier,
-    }.In(analysis);
+    private Finding FromStatedTier(
+        Component component,
+        StatedTier stated,
+        ImmutableArray<Mode> modes,
+        EntryPoint[] entryPoints
+    ) =>
+        new FindingDraft
+        {
+            RuleId = "SPOF7040",
+            Level = JudgedLevel.Warning("it concerns an entry point of tier 0 or 1"),
+            Message =
+                string.Create(CultureInfo.InvariantCulture, $"'{component.Name}' is declared as tier {stated.Tier}, and ")
+                + Messages.Names([
+                    .. entryPoints.Select(e => string.Create(CultureInfo.InvariantCulture, $"{e.Name} (tier {e.Tier})")),
+                ])
+                + $" {(entryPoints.Length == 1 ? "stops" : "stop")} without it: it may be away for longer than a critical entry point can bear.",
+            NodeId = component.Id,
+            NodeName = component.Name,
+            Modes = modes,
+            EntryPoints = entryPoints,
+            Chain =
+            [
+                .. entryPoints[0].Evidence.Take(1),
+                new Evidence(EvidenceLayer.Config, stated.At, $"tier: {stated.Tier.ToString(CultureInfo.InvariantCulture)}"),
+                .. component.Evidence.Take(1),
+            ],
+            Confidence = Confidence.High,
+            Fix = Fixes.LowerTier,
+        }.In(analysis);
 }

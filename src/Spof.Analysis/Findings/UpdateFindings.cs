@@ -14,31 +14,47 @@ internal sealed class UpdateFindings(TargetAnalysis analysis)
         for (var c = 0; c < analysis.Index.Components.Length; c++)
         {
             var component = analysis.Index.Components[c];
-            if (component is { Update: UpdateStyle.AllAtOnce, UpdateAt: { } at, Instances.Min: > 1, CanFail: true }
-                && _affected.WhereDown([c], Verdict.Certain, Modes.Serving) is { EntryPoints.IsEmpty: false } stopped)
+            if (
+                component is { Update: UpdateStyle.AllAtOnce, UpdateAt: { } at, Instances.Min: > 1, CanFail: true }
+                && _affected.WhereDown([c], Verdict.Certain, Modes.Serving) is { EntryPoints.IsEmpty: false } stopped
+            )
             {
-                yield return FromUpdateStyle(component, at, stopped.Modes, [.. stopped.EntryPoints.Select(e => _target.EntryPoints[e])], _affected.WhereDown([c], Verdict.Possible, Modes.Serving).EntryPoints);
+                yield return FromUpdateStyle(
+                    component,
+                    at,
+                    stopped.Modes,
+                    [.. stopped.EntryPoints.Select(e => _target.EntryPoints[e])],
+                    _affected.WhereDown([c], Verdict.Possible, Modes.Serving).EntryPoints
+                );
             }
         }
     }
 
-    private Finding FromUpdateStyle(Component component, Evidence at, ImmutableArray<Mode> modes, EntryPoint[] stopped, ImmutableArray<int> hit) => new FindingDraft
-    {
-        RuleId = "SPOF7007",
-        Level = stopped.Any(e => e.Tier <= Levels.LeastCritical)
-            ? JudgedLevel.Warning("each deployment stops an entry point of tier 0 or 1")
-            : JudgedLevel.Note("no entry point that it stops is of tier 0 or 1"),
-        Message = $"All {component.Instances} instances of '{component.Name}' take a new version at once: each deployment stops "
-            + $"{Messages.Names([.. stopped.Select(e => e.Name)])} until it answers, and a bad one until somebody rolls it back.",
-        NodeId = component.Id,
-        NodeName = component.Name,
-        Modes = modes,
-        EntryPoints = stopped,
-        Hit = hit,
-        Chain = [.. component.Evidence.Take(1).Append(at).Distinct()],
-        Witness = [component.Id],
-        Confidence = Confidence.VeryHigh,
-        Fix = Fixes.Update,
-        Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "badDeployment"),
-    }.In(analysis);
+    private Finding FromUpdateStyle(
+        Component component,
+        Evidence at,
+        ImmutableArray<Mode> modes,
+        EntryPoint[] stopped,
+        ImmutableArray<int> hit
+    ) =>
+        new FindingDraft
+        {
+            RuleId = "SPOF7007",
+            Level = stopped.Any(e => e.Tier <= Levels.LeastCritical)
+                ? JudgedLevel.Warning("each deployment stops an entry point of tier 0 or 1")
+                : JudgedLevel.Note("no entry point that it stops is of tier 0 or 1"),
+            Message =
+                $"All {component.Instances} instances of '{component.Name}' take a new version at once: each deployment stops "
+                + $"{Messages.Names([.. stopped.Select(e => e.Name)])} until it answers, and a bad one until somebody rolls it back.",
+            NodeId = component.Id,
+            NodeName = component.Name,
+            Modes = modes,
+            EntryPoints = stopped,
+            Hit = hit,
+            Chain = [.. component.Evidence.Take(1).Append(at).Distinct()],
+            Witness = [component.Id],
+            Confidence = Confidence.VeryHigh,
+            Fix = Fixes.Update,
+            Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "badDeployment"),
+        }.In(analysis);
 }

@@ -11,9 +11,14 @@ internal sealed class WeaknessFindings(TargetAnalysis analysis)
     public const string Probe = "SPOF7009";
 
     /// <summary>One for each probe and for each list of backends, however many dependencies or routes it has.</summary>
-    public IEnumerable<Finding> All() => analysis.Index.Target.Dependencies
-        .Where(d => d is { Strength: Strength.Hard, Weakness.Kind: not (WeaknessKind.NoFailover or WeaknessKind.TooFewCopies) })
-        .OrderBy(d => d.Weakness!.Kind).DistinctBy(d => d.Evidence[^1].At).Select(FromDependency);
+    public IEnumerable<Finding> All() =>
+        analysis
+            .Index.Target.Dependencies.Where(d =>
+                d is { Strength: Strength.Hard, Weakness.Kind: not (WeaknessKind.NoFailover or WeaknessKind.TooFewCopies) }
+            )
+            .OrderBy(d => d.Weakness!.Kind)
+            .DistinctBy(d => d.Evidence[^1].At)
+            .Select(FromDependency);
 
     private Finding FromDependency(Dependency dependency)
     {
@@ -27,7 +32,9 @@ internal sealed class WeaknessFindings(TargetAnalysis analysis)
             {
                 WeaknessKind.Liveness => JudgedLevel.Warning("a short outage of the dependency becomes a long one of all routes"),
                 WeaknessKind.ReadinessOfOptional => JudgedLevel.Warning("the probe alone makes the dependency needed"),
-                WeaknessKind.ReadinessOfSome => JudgedLevel.Note("the program does not do all of its work without the dependency anyway"),
+                WeaknessKind.ReadinessOfSome => JudgedLevel.Note(
+                    "the program does not do all of its work without the dependency anyway"
+                ),
                 _ => JudgedLevel.Note("a backend that has ended is passed over"),
             },
             Message = isProxy ? $"The backends of '{component.Name}' are redundant only in part: {reason}" : reason,

@@ -29,12 +29,15 @@ internal sealed class ClusterMembers
             return workload;
         }
 
-        return _joinedBy.TryGetValue(member.Id, out var id) && Find(id) is { CanFail: false } cluster && GoesOnByItself(cluster) ? cluster : null;
+        return _joinedBy.TryGetValue(member.Id, out var id) && Find(id) is { CanFail: false } cluster && GoesOnByItself(cluster)
+            ? cluster
+            : null;
     }
 
     private Component? Find(string id) => _index.IndexOf(id) is >= 0 and var at ? _index.Components[at] : null;
 
     /// <summary>Where a person must fail over, another address helps nobody: it takes no writes.</summary>
     private static bool GoesOnByItself(Component cluster) =>
-        cluster.Replication is not (ReplicationStyle.None or ReplicationStyle.Unknown) && cluster.Failover.Kind is FailoverKind.Automatic or FailoverKind.ActiveActive;
+        cluster.Replication is not (ReplicationStyle.None or ReplicationStyle.Unknown)
+        && cluster.Failover.Kind is FailoverKind.Automatic or FailoverKind.ActiveActive;
 }

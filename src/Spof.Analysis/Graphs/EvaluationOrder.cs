@@ -95,8 +95,7 @@ internal sealed class EvaluationOrder
             member = _members[_open++];
             GroupOf[member] = _ends.Count;
             _members[_closed++] = member;
-        }
-        while (member != vertex);
+        } while (member != vertex);
         _ends.Add(_closed);
     }
 

@@ -106,19 +106,22 @@ internal static class FunctionGraphBuilder
         }
 
         return (dependency.Phase & Phase.Request) != 0
-            || ((dependency.Phase & Phase.Background) != 0
-                && (background == BackgroundWork.Role.Purpose || (background == BackgroundWork.Role.Unknown && unfavourable)));
+            || (
+                (dependency.Phase & Phase.Background) != 0
+                && (background == BackgroundWork.Role.Purpose || (background == BackgroundWork.Role.Unknown && unfavourable))
+            );
     }
 
-    private static bool NeedsPrimary(Dependency dependency, Mode mode) => dependency.Reaches switch
-    {
-        Access.Write => true,
-        Access.Read => false,
-        _ => mode switch
+    private static bool NeedsPrimary(Dependency dependency, Mode mode) =>
+        dependency.Reaches switch
         {
-            Mode.Read => false,
-            Mode.Write => true,
-            _ => (dependency.Access & Access.Write) != 0,
-        },
-    };
+            Access.Write => true,
+            Access.Read => false,
+            _ => mode switch
+            {
+                Mode.Read => false,
+                Mode.Write => true,
+                _ => (dependency.Access & Access.Write) != 0,
+            },
+        };
 }

@@ -28,7 +28,9 @@ internal sealed class NeedIndex
 
         (_ownStart, _own) = ByComponent(own, index.Components.Length);
         (_userStart, _users) = ByComponent(users, index.Components.Length);
-        EntryPoints = index.Target.EntryPoints.Select((e, i) => (Component: index.IndexOf(e.ComponentId), EntryPoint: i)).ToLookup(e => e.Component, e => e.EntryPoint);
+        EntryPoints = index
+            .Target.EntryPoints.Select((e, i) => (Component: index.IndexOf(e.ComponentId), EntryPoint: i))
+            .ToLookup(e => e.Component, e => e.EntryPoint);
     }
 
     public TargetIndex Index { get; }

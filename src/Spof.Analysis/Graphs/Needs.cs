@@ -12,7 +12,8 @@ internal sealed class Needs
     {
         _index = index;
         var hard = index.Target.Dependencies.Where(d => d.Strength == Strength.Hard).ToArray();
-        _onComponent = hard.SelectMany(d => d.Targets, (d, target) => (Dependency: d, Target: index.IndexOf(target))).ToLookup(n => n.Target, n => n.Dependency);
+        _onComponent = hard.SelectMany(d => d.Targets, (d, target) => (Dependency: d, Target: index.IndexOf(target)))
+            .ToLookup(n => n.Target, n => n.Dependency);
         _ofComponent = hard.ToLookup(d => index.IndexOf(d.From));
         _shown = Shown();
     }
@@ -29,7 +30,8 @@ internal sealed class Needs
         && _onComponent[component].Select(d => _index.IndexOf(d.From)).Distinct().ToArray() is { Length: > 0 } callers
         && !callers.SelectMany(caller => _ofComponent[caller]).SelectMany(d => d.Targets).Select(_index.IndexOf).Any(MayHoldData);
 
-    private bool MayHoldData(int component) => component < 0 || _index.Components[component].Kind is not (ComponentKind.Cache or ComponentKind.Broker);
+    private bool MayHoldData(int component) =>
+        component < 0 || _index.Components[component].Kind is not (ComponentKind.Cache or ComponentKind.Broker);
 
     private HashSet<int> Shown()
     {
@@ -53,5 +55,7 @@ internal sealed class Needs
     }
 
     private static bool IsShown(Dependency dependency, Component target) =>
-        target.Kind.IsStore() || dependency.Evidence.Any(e => e.Layer == EvidenceLayer.Code) || dependency.Evidence.All(e => e.How != Certainty.Inferred);
+        target.Kind.IsStore()
+        || dependency.Evidence.Any(e => e.Layer == EvidenceLayer.Code)
+        || dependency.Evidence.All(e => e.How != Certainty.Inferred);
 }

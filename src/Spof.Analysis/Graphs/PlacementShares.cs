@@ -15,8 +15,10 @@ internal sealed class PlacementShares
         _byKind = [At(DomainKind.Host), At(DomainKind.Zone), At(DomainKind.Region), At(DomainKind.Provider)];
         AsDeclared =
         [
-            .. placements.Where(p => !p.Shares.IsEmpty && p.Kind <= DomainKind.Region)
-                .Select(p => LayoutOf(p, p.Kind, domains)).Where(l => l.Domains.Length > 0),
+            .. placements
+                .Where(p => !p.Shares.IsEmpty && p.Kind <= DomainKind.Region)
+                .Select(p => LayoutOf(p, p.Kind, domains))
+                .Where(l => l.Domains.Length > 0),
         ];
 
         Layout[] At(DomainKind kind)
@@ -41,9 +43,8 @@ internal sealed class PlacementShares
     internal readonly record struct Layout(int[] Domains, int[] Instances, bool IsComplete)
     {
         /// <summary>Instances lost with the domains at these two positions, which may be the same.</summary>
-        public int Lost(int i, int j) => IsComplete && Domains.Length == (i == j ? 1 : 2)
-            ? All
-            : Instances[i] + (i == j ? 0 : Instances[j]);
+        public int Lost(int i, int j) =>
+            IsComplete && Domains.Length == (i == j ? 1 : 2) ? All : Instances[i] + (i == j ? 0 : Instances[j]);
 
         public int LostWith(int domain, int otherDomain)
         {

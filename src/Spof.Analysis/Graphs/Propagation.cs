@@ -27,9 +27,12 @@ internal sealed class Propagation
     public Propagation(MonotoneGraph graph, EvaluationOrder? asked = null)
     {
         _graph = graph;
-        (_userStart, _user, _userNeed) = Reverse(graph.FunctionCount, graph.NeedStart, graph.NeedChild, f => asked is null || asked.GroupOf[f] >= 0);
-        (_gateUserStart, _gateUser, _) = Reverse(
-            graph.FunctionCount, graph.GateChildStart, graph.GateChild, g => asked is null || asked.GroupOf[graph.FunctionCount + g] >= 0);
+        (_userStart, _user, _userNeed) = Reverse(graph.FunctionCount, graph.NeedStart, graph.NeedChild, f =>
+            asked is null || asked.GroupOf[f] >= 0
+        );
+        (_gateUserStart, _gateUser, _) = Reverse(graph.FunctionCount, graph.GateChildStart, graph.GateChild, g =>
+            asked is null || asked.GroupOf[graph.FunctionCount + g] >= 0
+        );
         _gateOwner = new int[graph.GateCount];
         for (var f = 0; f < graph.FunctionCount; f++)
         {
@@ -122,7 +125,12 @@ internal sealed class Propagation
     }
 
     // For each target the sources that point to it, and at which position they do.
-    private static (int[] Start, int[] Source, int[] Position) Reverse(int targets, int[] start, int[] target, Func<int, bool> counts)
+    private static (int[] Start, int[] Source, int[] Position) Reverse(
+        int targets,
+        int[] start,
+        int[] target,
+        Func<int, bool> counts
+    )
     {
         var reverseStart = new int[targets + 1];
         ForEach((_, p) => reverseStart[target[p] + 1]++);
@@ -134,11 +142,13 @@ internal sealed class Propagation
         var source = new int[reverseStart[targets]];
         var position = new int[source.Length];
         var next = reverseStart.AsSpan(0, targets).ToArray();
-        ForEach((s, p) =>
-        {
-            var at = next[target[p]]++;
-            (source[at], position[at]) = (s, p);
-        });
+        ForEach(
+            (s, p) =>
+            {
+                var at = next[target[p]]++;
+                (source[at], position[at]) = (s, p);
+            }
+        );
         return (reverseStart, source, position);
 
         void ForEach(Action<int, int> take)

@@ -36,7 +36,9 @@ internal readonly record struct Redundancy(int Instances, int Threshold, bool Ha
         }
 
         var favourable = reading == Reading.Favourable;
-        var (instances, required) = favourable ? Fewest(component, RequiredFor(component, mode)) : Most(component, RequiredFor(component, mode));
+        var (instances, required) = favourable
+            ? Fewest(component, RequiredFor(component, mode))
+            : Most(component, RequiredFor(component, mode));
         if (SharesNoState(component, favourable))
         {
             required = instances;
@@ -47,17 +49,23 @@ internal readonly record struct Redundancy(int Instances, int Threshold, bool Ha
         required = Math.Clamp(loadDecides ? forLoad : required, 0, instances);
 
         var failover = component.Failover.Kind;
-        var hasPrimary = component.Replication == ReplicationStyle.PrimaryReplica
+        var hasPrimary =
+            component.Replication == ReplicationStyle.PrimaryReplica
             && failover is FailoverKind.None or FailoverKind.Manual or FailoverKind.Unknown
             && (component.Instances.Min ?? component.Instances.Max ?? Many) > 1;
         return new(
             instances,
             required == 0 ? Never : instances - required + 1,
             hasPrimary,
-            hasPrimary && (failover != FailoverKind.Unknown || !favourable))
+            hasPrimary && (failover != FailoverKind.Unknown || !favourable)
+        )
         {
             LoadDecides = loadDecides,
-            TakesOver = mode == Mode.Write && component.Replication == ReplicationStyle.PrimaryReplica && failover == FailoverKind.Automatic && instances > 1,
+            TakesOver =
+                mode == Mode.Write
+                && component.Replication == ReplicationStyle.PrimaryReplica
+                && failover == FailoverKind.Automatic
+                && instances > 1,
         };
     }
 
@@ -96,6 +104,5 @@ internal readonly record struct Redundancy(int Instances, int Threshold, bool Ha
     }
 
     private static bool SharesNoState(Component component, bool favourable) =>
-        component.Replication == ReplicationStyle.Sharded
-        || (component.Replication == ReplicationStyle.Unknown && !favourable);
+        component.Replication == ReplicationStyle.Sharded || (component.Replication == ReplicationStyle.Unknown && !favourable);
 }

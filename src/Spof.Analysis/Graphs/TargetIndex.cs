@@ -13,12 +13,15 @@ internal sealed class TargetIndex
     {
         Target = target;
         _writesAsItReads = new Lazy<bool>(() =>
-            AsksTheSame(Reading.Favourable) && AsksTheSame(Reading.Unfavourable) && AsksTheSame(Reading.Favourable, withSoft: true));
+            AsksTheSame(Reading.Favourable)
+            && AsksTheSame(Reading.Unfavourable)
+            && AsksTheSame(Reading.Favourable, withSoft: true)
+        );
         var jobs = Jobs(target);
         Components =
         [
-            .. target.Components
-                .OrderBy(c => c.Id, StringComparer.Ordinal)
+            .. target
+                .Components.OrderBy(c => c.Id, StringComparer.Ordinal)
                 .Select(c => jobs.Contains(c.Id) ? c with { CanFail = false } : c),
         ];
         _componentByName = new Dictionary<string, int>(Components.Length, StringComparer.Ordinal);
@@ -88,13 +91,18 @@ internal sealed class TargetIndex
     private static HashSet<string> Jobs(DeploymentTarget target)
     {
         var entryPoints = target.EntryPoints;
-        var jobs = entryPoints.Where(e => e.Kind == EntryPointKind.ScheduledJob).Select(e => e.ComponentId).ToHashSet(StringComparer.Ordinal);
+        var jobs = entryPoints
+            .Where(e => e.Kind == EntryPointKind.ScheduledJob)
+            .Select(e => e.ComponentId)
+            .ToHashSet(StringComparer.Ordinal);
         jobs.ExceptWith(entryPoints.Where(e => e.Kind != EntryPointKind.ScheduledJob).Select(e => e.ComponentId));
         return jobs;
     }
 
-    private bool AsksTheSame(Reading reading, bool withSoft = false) => FunctionGraphBuilder.Build(this, Mode.Write, reading, withSoft)
-        .AsksTheSameAs(FunctionGraphBuilder.Build(this, Mode.Read, reading, withSoft));
+    private bool AsksTheSame(Reading reading, bool withSoft = false) =>
+        FunctionGraphBuilder
+            .Build(this, Mode.Write, reading, withSoft)
+            .AsksTheSameAs(FunctionGraphBuilder.Build(this, Mode.Read, reading, withSoft));
 
     private void Place(int component, int domain)
     {

@@ -21,10 +21,18 @@ internal static class HigherOrderAnalysis
     /// <param name="solutions">The solved modes of a target.</param>
     /// <param name="maxOrder">Largest number of losses; up to 2 there is nothing to add to the solved families.</param>
     /// <param name="cancellation">Ends the work early.</param>
-    public static ImmutableArray<HigherOrderCutSets> CountCutSets(Dictionary<Mode, SolvedMode> solutions, int maxOrder, CancellationToken cancellation) =>
-        maxOrder <= 2 ? [] : [.. Modes.Serving.SelectMany(m => OfMode(solutions[m].Favourable, m, maxOrder, cancellation))];
+    public static ImmutableArray<HigherOrderCutSets> CountCutSets(
+        Dictionary<Mode, SolvedMode> solutions,
+        int maxOrder,
+        CancellationToken cancellation
+    ) => maxOrder <= 2 ? [] : [.. Modes.Serving.SelectMany(m => OfMode(solutions[m].Favourable, m, maxOrder, cancellation))];
 
-    private static IEnumerable<HigherOrderCutSets> OfMode(ModeSolution solution, Mode mode, int maxOrder, CancellationToken cancellation)
+    private static IEnumerable<HigherOrderCutSets> OfMode(
+        ModeSolution solution,
+        Mode mode,
+        int maxOrder,
+        CancellationToken cancellation
+    )
     {
         var entryPoints = solution.Graph.Index.Target.EntryPoints;
         SystemTree tree;
@@ -34,37 +42,56 @@ internal static class HigherOrderAnalysis
         }
         catch (SystemTreeException problem)
         {
-            return entryPoints.Select(e => new HigherOrderCutSets { EntryPointId = e.Id, Mode = mode, WhyNotComputed = problem.Message });
+            return entryPoints.Select(e => new HigherOrderCutSets
+            {
+                EntryPointId = e.Id,
+                Mode = mode,
+                WhyNotComputed = problem.Message,
+            });
         }
 
         // Entry points that go down together have the same sets, with a way of their own.
         var solved = new Dictionary<int, (FaultTreeSolution Solution, UnitTree Tree)>();
         var witnesses = new InstanceWitnesses(solution);
-        return entryPoints.Select((entryPoint, e) =>
-        {
-            if (!solved.TryGetValue(tree.TopOf(e), out var answer))
+        return entryPoints.Select(
+            (entryPoint, e) =>
             {
-                var units = UnitTree.FromEntryPoint(tree.Below(e));
-                var options = new FaultTreeOptions { MaxOrder = maxOrder, Probability = false, NodeLimit = NodeLimit };
-                solved.Add(tree.TopOf(e), answer = (FaultTreeSolution.Solve(units.Tree, options, cancellation), units));
-            }
+                if (!solved.TryGetValue(tree.TopOf(e), out var answer))
+                {
+                    var units = UnitTree.FromEntryPoint(tree.Below(e));
+                    var options = new FaultTreeOptions
+                    {
+                        MaxOrder = maxOrder,
+                        Probability = false,
+                        NodeLimit = NodeLimit,
+                    };
+                    solved.Add(tree.TopOf(e), answer = (FaultTreeSolution.Solve(units.Tree, options, cancellation), units));
+                }
 
-            var sets = answer.Solution.CutSets;
-            return new HigherOrderCutSets
-            {
-                EntryPointId = entryPoint.Id,
-                Mode = mode,
-                WhyNotComputed = answer.Solution.WhyNoCutSets,
-                Counts = sets is null ? [] : [.. Enumerable.Range(1, maxOrder).Select(o => new CutSetCount(o, CountOf(sets, o)))],
-                CutSets = sets is null ? [] :
-                [
-                    .. Enumerable.Range(3, maxOrder - 2).SelectMany(sets.OfOrder).Take(Listed)
-                        .Select(s => answer.Tree.Failures(s))
-                        .Select(lost => new CutSet(lost, Verdict.Certain, witnesses.WitnessesOfLoss(lost, e), []))
-                        .Order(CutSetOrder.Instance),
-                ],
-            };
-        });
+                var sets = answer.Solution.CutSets;
+                return new HigherOrderCutSets
+                {
+                    EntryPointId = entryPoint.Id,
+                    Mode = mode,
+                    WhyNotComputed = answer.Solution.WhyNoCutSets,
+                    Counts = sets is null
+                        ? []
+                        : [.. Enumerable.Range(1, maxOrder).Select(o => new CutSetCount(o, CountOf(sets, o)))],
+                    CutSets = sets is null
+                        ? []
+                        :
+                        [
+                            .. Enumerable
+                                .Range(3, maxOrder - 2)
+                                .SelectMany(sets.OfOrder)
+                                .Take(Listed)
+                                .Select(s => answer.Tree.Failures(s))
+                                .Select(lost => new CutSet(lost, Verdict.Certain, witnesses.WitnessesOfLoss(lost, e), []))
+                                .Order(CutSetOrder.Instance),
+                        ],
+                };
+            }
+        );
     }
 
     private static ulong CountOf(MinimalCutSets sets, int order) =>

@@ -24,8 +24,11 @@ internal sealed class InstanceWitnesses(ModeSolution solution)
             yield return component;
         }
 
-        if (graph.PrimaryOf[component] is var primary && primary != component
-            && (redundancy.PrimaryDecides ? lost.Any(e => e.Role is not null) : lost.Sum(e => e.Count) >= redundancy.Threshold))
+        if (
+            graph.PrimaryOf[component] is var primary
+            && primary != component
+            && (redundancy.PrimaryDecides ? lost.Any(e => e.Role is not null) : lost.Sum(e => e.Count) >= redundancy.Threshold)
+        )
         {
             yield return primary;
         }

@@ -36,7 +36,16 @@ internal sealed record UnitTree(FaultTree Tree, ImmutableArray<FailureEvent> Uni
         }
 
         var (name, top) = (entryPoint.Tree.Name, nodeOf[entryPoint.Tree.Top]);
-        return new(new FaultTree(name, name, [.. units.Select((u, i) => new BasicEvent(FormattableString.Invariant($"{u.NodeId} {i}"), null))], [.. gates], top), [.. units]);
+        return new(
+            new FaultTree(
+                name,
+                name,
+                [.. units.Select((u, i) => new BasicEvent(FormattableString.Invariant($"{u.NodeId} {i}"), null))],
+                [.. gates],
+                top
+            ),
+            [.. units]
+        );
 
         int[] Losses(FailureEvent failure)
         {
@@ -54,7 +63,9 @@ internal sealed record UnitTree(FaultTree Tree, ImmutableArray<FailureEvent> Uni
 
     /// <summary>The losses of a cut set, sorted by class and node.</summary>
     public ImmutableArray<FailureEvent> Failures(ImmutableArray<int> set) =>
-    [
-        .. set.GroupBy(u => Units[u]).Select(g => g.Key with { Count = g.Count() }).Order(Comparer<FailureEvent>.Create(CutSetOrder.Compare)),
-    ];
+        [
+            .. set.GroupBy(u => Units[u])
+                .Select(g => g.Key with { Count = g.Count() })
+                .Order(Comparer<FailureEvent>.Create(CutSetOrder.Compare)),
+        ];
 }

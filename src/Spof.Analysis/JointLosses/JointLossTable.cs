@@ -29,7 +29,11 @@ internal sealed class JointLossTable
         var table = new JointLossTable(index);
         return
         [
-            .. table.Domains().Concat(table.ThirdParties()).Concat(table.SharedParts()).Concat(table.Data())
+            .. table
+                .Domains()
+                .Concat(table.ThirdParties())
+                .Concat(table.SharedParts())
+                .Concat(table.Data())
                 .OrderBy(l => ((int)l.Cause, -l.Stops.Length, -l.MayStop.Length))
                 .ThenBy(l => l.NodeId, StringComparer.Ordinal),
         ];
@@ -53,7 +57,8 @@ internal sealed class JointLossTable
 
     /// <summary>Every instance runs what all take from one place, so redundancy inside a component does not count.</summary>
     private IEnumerable<JointLoss> SharedParts() =>
-        from part in Components(_ => true).SelectMany(c => _index.Components[c].SharedParts, (c, part) => (Component: c, Part: part))
+        from part in Components(_ => true)
+            .SelectMany(c => _index.Components[c].SharedParts, (c, part) => (Component: c, Part: part))
         group part by part.Part.Id into users
         select LoseComponents(JointCause.BadDeployment, users.Key, users.First().Part.Name, [.. users.Select(u => u.Component)]);
 
@@ -72,12 +77,18 @@ internal sealed class JointLossTable
     {
         if (components is [var only])
         {
-            return (_alone.TryGetValue(only, out var known) ? known : _alone[only] = LoseAll()) with { Cause = cause, NodeId = id, Name = name };
+            return (_alone.TryGetValue(only, out var known) ? known : _alone[only] = LoseAll()) with
+            {
+                Cause = cause,
+                NodeId = id,
+                Name = name,
+            };
         }
 
         return LoseAll();
 
-        JointLoss LoseAll() => Lose(cause, id, name, graph => components.Concat(components.Select(c => graph.PrimaryOf[c])).Distinct());
+        JointLoss LoseAll() =>
+            Lose(cause, id, name, graph => components.Concat(components.Select(c => graph.PrimaryOf[c])).Distinct());
     }
 
     private static IEnumerable<int> DownWith(FunctionGraph graph, int domain, IEnumerable<int> inside)
@@ -86,8 +97,11 @@ internal sealed class JointLossTable
         return inside
             .SelectMany(c => (int[])[c, graph.PrimaryOf[c]])
             .Distinct()
-            .Where(f => LeafFamilies.DomainThreshold(graph, f) is var threshold && threshold != Redundancy.Never
-                && graph.Index.Shares[graph.ComponentOf[f]].LostWith(kind, domain, -1) >= threshold);
+            .Where(f =>
+                LeafFamilies.DomainThreshold(graph, f) is var threshold
+                && threshold != Redundancy.Never
+                && graph.Index.Shares[graph.ComponentOf[f]].LostWith(kind, domain, -1) >= threshold
+            );
     }
 
     private JointLoss Lose(JointCause cause, string id, string name, Func<FunctionGraph, IEnumerable<int>> downIn)
@@ -126,6 +140,8 @@ internal sealed class JointLossTable
         };
 
         ImmutableArray<string> In(EntryPointState state) =>
-            !states.ContainsValue(state) ? [] : [.. states.Where(s => s.Value == state).Select(s => s.Key).Order().Select(e => _entryPoints[e].Id)];
+            !states.ContainsValue(state)
+                ? []
+                : [.. states.Where(s => s.Value == state).Select(s => s.Key).Order().Select(e => _entryPoints[e].Id)];
     }
 }

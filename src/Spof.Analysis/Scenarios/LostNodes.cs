@@ -33,19 +33,24 @@ internal sealed record LostNodes(ImmutableArray<string> Ids, Dictionary<int, int
             }
             else
             {
-                throw new ArgumentException($"There is no component or domain '{id}' in target '{index.Target.Id}'.", nameof(nodes));
+                throw new ArgumentException(
+                    $"There is no component or domain '{id}' in target '{index.Target.Id}'.",
+                    nameof(nodes)
+                );
             }
         }
 
         return new(
             [
-                .. components.Keys.Select(c => index.Components[c].Id)
+                .. components
+                    .Keys.Select(c => index.Components[c].Id)
                     .Concat(domains.Select(index.Domains.IdOf))
                     .Distinct()
                     .Order(StringComparer.Ordinal),
             ],
             components,
-            index.Domains.Within(domains));
+            index.Domains.Within(domains)
+        );
     }
 
     public IEnumerable<int> DownIn(FunctionGraph graph)
@@ -54,10 +59,12 @@ internal sealed record LostNodes(ImmutableArray<string> Ids, Dictionary<int, int
         {
             var component = graph.ComponentOf[f];
             var threshold = LeafFamilies.DomainThreshold(graph, f);
-            if (Overloads.BringsDown(component, graph.Reading)
+            if (
+                Overloads.BringsDown(component, graph.Reading)
                 || (Components.TryGetValue(component, out var instances) && instances >= threshold)
                 || (threshold != Redundancy.Never && graph.Index.Shares[component].LostWith(Domains) >= threshold)
-                || (graph.Reading == Reading.Unfavourable && MayGoWithAnInstance(graph.Index, graph.Index.Components[component])))
+                || (graph.Reading == Reading.Unfavourable && MayGoWithAnInstance(graph.Index, graph.Index.Components[component]))
+            )
             {
                 yield return f;
             }
@@ -73,15 +80,22 @@ internal sealed record LostNodes(ImmutableArray<string> Ids, Dictionary<int, int
     /// <summary>The components of which one instance holds a pod, queue or topic for which a caller has no other; none for any other part.</summary>
     public static IEnumerable<int> HoldersOf(TargetIndex index, Component part)
     {
-        if (part.LivesOn is not { } whole || index.IndexOf(whole) < 0 || !index.Target.Dependencies.Any(d => d.Targets is [var only] && only == part.Id))
+        if (
+            part.LivesOn is not { } whole
+            || index.IndexOf(whole) < 0
+            || !index.Target.Dependencies.Any(d => d.Targets is [var only] && only == part.Id)
+        )
         {
             return [];
         }
 
-        var members = index.Components[index.IndexOf(whole)].CanFail ? [whole] : index.Target.Dependencies.Where(d => d.From == whole && d.Targets.Length > 1).SelectMany(d => d.Targets);
+        var members = index.Components[index.IndexOf(whole)].CanFail
+            ? [whole]
+            : index.Target.Dependencies.Where(d => d.From == whole && d.Targets.Length > 1).SelectMany(d => d.Targets);
         return members.Select(index.IndexOf).Where(c => c >= 0);
     }
 
     /// <summary>Nobody says which instances are gone, so that one of them may be the one that holds it.</summary>
-    private bool MayGoWithAnInstance(TargetIndex index, Component part) => HoldersOf(index, part).Any(c => Components.GetValueOrDefault(c) > 0 || index.Shares[c].LostWith(Domains) > 0);
+    private bool MayGoWithAnInstance(TargetIndex index, Component part) =>
+        HoldersOf(index, part).Any(c => Components.GetValueOrDefault(c) > 0 || index.Shares[c].LostWith(Domains) > 0);
 }

@@ -21,13 +21,21 @@ internal sealed class OverloadsAfter
             return None;
         }
 
-        var instances = Enumerable.Range(0, index.Components.Length)
-            .Select(c => (Component: c, Lost: Math.Max(lost.Components.GetValueOrDefault(c), index.Shares[c].LostWith(lost.Domains))))
+        var instances = Enumerable
+            .Range(0, index.Components.Length)
+            .Select(c =>
+                (Component: c, Lost: Math.Max(lost.Components.GetValueOrDefault(c), index.Shares[c].LostWith(lost.Domains)))
+            )
             .Where(l => l.Lost > 0)
             .ToDictionary(l => l.Component, l => l.Lost);
         var certain = new CascadeWalk(index, Reading.Favourable).Follow(instances).Steps;
-        var possible = new CascadeWalk(index, Reading.Unfavourable).Follow(instances).Steps.Where(p => !certain.Any(c => c.ComponentId == p.ComponentId));
-        var after = new OverloadsAfter { Steps = [.. certain.Select(o => (o, Verdict.Certain)), .. possible.Select(o => (o, Verdict.Possible))] };
+        var possible = new CascadeWalk(index, Reading.Unfavourable)
+            .Follow(instances)
+            .Steps.Where(p => !certain.Any(c => c.ComponentId == p.ComponentId));
+        var after = new OverloadsAfter
+        {
+            Steps = [.. certain.Select(o => (o, Verdict.Certain)), .. possible.Select(o => (o, Verdict.Possible))],
+        };
         foreach (var (overload, verdict) in after.Steps)
         {
             (verdict == Verdict.Certain ? after._certain : after._possible).Add(index.IndexOf(overload.ComponentId));

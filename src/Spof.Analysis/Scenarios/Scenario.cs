@@ -13,20 +13,27 @@ internal sealed class Scenario
 
     public Scenario(TargetIndex index, Mode mode)
     {
-        _walks = [.. new[] { EntryPointState.Stopped, EntryPointState.PossiblyStopped, EntryPointState.Degraded }.Zip(GraphsOf(index, mode), Walk)];
+        _walks =
+        [
+            .. new[] { EntryPointState.Stopped, EntryPointState.PossiblyStopped, EntryPointState.Degraded }.Zip(
+                GraphsOf(index, mode),
+                Walk
+            ),
+        ];
         var entryPoints = index.Target.EntryPoints;
         _entryPointsAt = Enumerable.Range(0, entryPoints.Length).ToLookup(e => _walks[0].Graph.EntryFunction(entryPoints[e]));
 
-        static (EntryPointState, FunctionGraph, Propagation) Walk(EntryPointState state, FunctionGraph graph) => (state, graph, new Propagation(graph));
+        static (EntryPointState, FunctionGraph, Propagation) Walk(EntryPointState state, FunctionGraph graph) =>
+            (state, graph, new Propagation(graph));
     }
 
     /// <summary>Those that tell what is stopped, possibly stopped and degraded.</summary>
     public static FunctionGraph[] GraphsOf(TargetIndex index, Mode mode) =>
-    [
-        FunctionGraphBuilder.Build(index, mode, Reading.Favourable),
-        FunctionGraphBuilder.Build(index, mode, Reading.Unfavourable),
-        FunctionGraphBuilder.Build(index, mode, Reading.Favourable, withSoft: true),
-    ];
+        [
+            FunctionGraphBuilder.Build(index, mode, Reading.Favourable),
+            FunctionGraphBuilder.Build(index, mode, Reading.Unfavourable),
+            FunctionGraphBuilder.Build(index, mode, Reading.Favourable, withSoft: true),
+        ];
 
     /// <param name="downIn">The functions of a graph that are lost by themselves.</param>
     public void Lose(Func<FunctionGraph, IEnumerable<int>> downIn)

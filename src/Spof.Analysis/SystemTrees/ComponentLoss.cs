@@ -36,17 +36,30 @@ internal sealed class ComponentLoss(FunctionGraph graph, GateTable gates, EventS
         {
             if (scope.Holds(kind) && LeafFamilies.MayShareUnnamed(graph, kind, component))
             {
-                ways.Add(gates.Event(new SystemEvent(
-                    SystemEventKind.UnnamedDomain, new FailureEvent(DomainLoss.ClassOf(kind), graph.Index.Components[component].Id), component)));
+                ways.Add(
+                    gates.Event(
+                        new SystemEvent(
+                            SystemEventKind.UnnamedDomain,
+                            new FailureEvent(DomainLoss.ClassOf(kind), graph.Index.Components[component].Id),
+                            component
+                        )
+                    )
+                );
             }
         }
 
         // Without a bound there is always one more instance; unless each is needed.
         if (Has(EventScope.Instances) && (redundancy.Instances < Redundancy.Many || redundancy.Threshold == 1))
         {
-            ways.AddRange(Has(EventScope.OnDemand) && redundancy.TakesOver
-                ? [.. InstancesAreLost(component, withPrimary: true), gates.And(PrimaryIsLost(component), NoTakeover(component))]
-                : InstancesAreLost(component, redundancy.HasPrimary));
+            ways.AddRange(
+                Has(EventScope.OnDemand) && redundancy.TakesOver
+                    ?
+                    [
+                        .. InstancesAreLost(component, withPrimary: true),
+                        gates.And(PrimaryIsLost(component), NoTakeover(component)),
+                    ]
+                    : InstancesAreLost(component, redundancy.HasPrimary)
+            );
         }
 
         return gates.Or(ways);
@@ -72,7 +85,9 @@ internal sealed class ComponentLoss(FunctionGraph graph, GateTable gates, EventS
 
             if (withPrimary)
             {
-                ways.Add(gates.And(takes, Primary(component), Lose(threshold - taken - 1, pool - taken, true, ref beforeWithPrimary)));
+                ways.Add(
+                    gates.And(takes, Primary(component), Lose(threshold - taken - 1, pool - taken, true, ref beforeWithPrimary))
+                );
             }
         }
 
@@ -93,9 +108,11 @@ internal sealed class ComponentLoss(FunctionGraph graph, GateTable gates, EventS
     /// <summary>
     /// Which domain holds the primary is not known: favourably it is only lost with all instances, unfavourably with any of them.
     /// </summary>
-    private int PrimaryIsLost(int component) => gates.Or(
-        Has(EventScope.Instances) ? Primary(component) : GateTable.Never,
-        _domains.Takes(component, graph.Reading == Reading.Favourable ? graph.Redundancy[component].Instances : 1));
+    private int PrimaryIsLost(int component) =>
+        gates.Or(
+            Has(EventScope.Instances) ? Primary(component) : GateTable.Never,
+            _domains.Takes(component, graph.Reading == Reading.Favourable ? graph.Redundancy[component].Instances : 1)
+        );
 
     private int Primary(int component) =>
         gates.Event(new SystemEvent(SystemEventKind.Primary, Failure(component, 1) with { Role = "primary" }, component));
@@ -103,9 +120,10 @@ internal sealed class ComponentLoss(FunctionGraph graph, GateTable gates, EventS
     private int NoTakeover(int component) =>
         gates.Event(new SystemEvent(SystemEventKind.NoTakeover, Failure(component, 0), component));
 
-    private int FailsAsAWhole(int component) => Has(EventScope.OnDemand)
-        ? gates.Event(new SystemEvent(SystemEventKind.Whole, Failure(component, 0), component))
-        : GateTable.Never;
+    private int FailsAsAWhole(int component) =>
+        Has(EventScope.OnDemand)
+            ? gates.Event(new SystemEvent(SystemEventKind.Whole, Failure(component, 0), component))
+            : GateTable.Never;
 
     private FailureEvent Failure(int component, int count)
     {

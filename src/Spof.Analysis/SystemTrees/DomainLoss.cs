@@ -12,9 +12,10 @@ internal sealed class DomainLoss(TargetIndex index, GateTable gates, EventScope 
     private readonly int[] _isGone = new int[index.Domains.Count];
 
     /// <summary>The node "domains take at least so many instances of this component".</summary>
-    public int Takes(int component, int instances) => instances <= 0
-        ? GateTable.Always
-        : gates.Or(index.Shares[component].AsDeclared.Select(layout => Takes(layout, instances)));
+    public int Takes(int component, int instances) =>
+        instances <= 0
+            ? GateTable.Always
+            : gates.Or(index.Shares[component].AsDeclared.Select(layout => Takes(layout, instances)));
 
     /// <summary>
     /// The numbers of instances below <paramref name="limit"/> that domains may take, ascending, from 0. Sums of shares; all domains of
@@ -73,7 +74,9 @@ internal sealed class DomainLoss(TargetIndex index, GateTable gates, EventScope 
             {
                 var share = layout.Instances[domain];
                 node = gates.Or(
-                    gates.And(gone[domain], From(domain + 1, wanted - share, held - share)), From(domain + 1, wanted, held - share));
+                    gates.And(gone[domain], From(domain + 1, wanted - share, held - share)),
+                    From(domain + 1, wanted, held - share)
+                );
                 known.Add((domain, wanted), node);
             }
 
@@ -87,19 +90,34 @@ internal sealed class DomainLoss(TargetIndex index, GateTable gates, EventScope 
         if (_isGone[domain] == 0)
         {
             // Kept one higher, so that 0 means not asked yet.
-            _isGone[domain] = 1 + gates.Or(Kinds.Where(k => scope.Holds(k)).Select(k => index.Domains.Enclosing(domain, k)).Where(d => d >= 0).Select(Lost));
+            _isGone[domain] =
+                1
+                + gates.Or(
+                    Kinds
+                        .Where(k => scope.Holds(k))
+                        .Select(k => index.Domains.Enclosing(domain, k))
+                        .Where(d => d >= 0)
+                        .Select(Lost)
+                );
         }
 
         return _isGone[domain] - 1;
     }
 
-    private int Lost(int domain) => gates.Event(
-        new SystemEvent(SystemEventKind.Domain, new FailureEvent(ClassOf(index.Domains.KindOf(domain)), index.Domains.IdOf(domain)), domain));
+    private int Lost(int domain) =>
+        gates.Event(
+            new SystemEvent(
+                SystemEventKind.Domain,
+                new FailureEvent(ClassOf(index.Domains.KindOf(domain)), index.Domains.IdOf(domain)),
+                domain
+            )
+        );
 
-    public static FailureClass ClassOf(DomainKind kind) => kind switch
-    {
-        DomainKind.Host => FailureClass.Host,
-        DomainKind.Zone => FailureClass.Zone,
-        _ => FailureClass.Region,
-    };
+    public static FailureClass ClassOf(DomainKind kind) =>
+        kind switch
+        {
+            DomainKind.Host => FailureClass.Host,
+            DomainKind.Zone => FailureClass.Zone,
+            _ => FailureClass.Region,
+        };
 }

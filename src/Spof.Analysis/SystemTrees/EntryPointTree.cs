@@ -9,13 +9,22 @@ internal sealed record EntryPointTree(FaultTree Tree, ImmutableArray<SystemEvent
 {
     /// <param name="probabilities">In the order of the events.</param>
     public FaultTree WithProbabilities(ImmutableArray<double> probabilities) =>
-        new(Tree.Name, Tree.TopName, [.. Tree.Events.Select((e, i) => e with { Probability = probabilities[i] })], Tree.Gates, Tree.Top);
+        new(
+            Tree.Name,
+            Tree.TopName,
+            [.. Tree.Events.Select((e, i) => e with { Probability = probabilities[i] })],
+            Tree.Gates,
+            Tree.Top
+        );
 
     /// <summary>True when the other one has the same events and gates.</summary>
     public bool IsSameAs(EntryPointTree other) =>
         Events.AsSpan().SequenceEqual(other.Events.AsSpan())
         && Tree.Gates.Length == other.Tree.Gates.Length
-        && Tree.Gates.Zip(other.Tree.Gates).All(g => g.First.Threshold == g.Second.Threshold && g.First.Children.AsSpan().SequenceEqual(g.Second.Children.AsSpan()));
+        && Tree.Gates.Zip(other.Tree.Gates)
+            .All(g =>
+                g.First.Threshold == g.Second.Threshold && g.First.Children.AsSpan().SequenceEqual(g.Second.Children.AsSpan())
+            );
 
     /// <summary>Numbers what lies below the top, events first.</summary>
     internal static EntryPointTree FromGates(GateTable gates, int top, string name)
@@ -29,6 +38,15 @@ internal sealed record EntryPointTree(FaultTree Tree, ImmutableArray<SystemEvent
 
         // A top event that is one basic event still is a gate.
         tree = tree.IsEmpty ? [new Gate(name, 1, [0])] : tree.SetItem(tree.Length - 1, tree[^1] with { Name = name });
-        return new(new FaultTree(name, name, ImmutableArray.CreateRange(events, e => new BasicEvent(e.Name, null)), tree, events.Length + tree.Length - 1), events);
+        return new(
+            new FaultTree(
+                name,
+                name,
+                ImmutableArray.CreateRange(events, e => new BasicEvent(e.Name, null)),
+                tree,
+                events.Length + tree.Length - 1
+            ),
+            events
+        );
     }
 }

@@ -21,11 +21,12 @@ internal enum EventScope
 
 internal static class EventScopes
 {
-    public static bool Holds(this EventScope scope, DomainKind kind) => kind switch
-    {
-        DomainKind.Host => (scope & EventScope.Hosts) != 0,
-        DomainKind.Zone => (scope & EventScope.Zones) != 0,
-        DomainKind.Region => (scope & EventScope.Regions) != 0,
-        _ => false,
-    };
+    public static bool Holds(this EventScope scope, DomainKind kind) =>
+        kind switch
+        {
+            DomainKind.Host => (scope & EventScope.Hosts) != 0,
+            DomainKind.Zone => (scope & EventScope.Zones) != 0,
+            DomainKind.Region => (scope & EventScope.Regions) != 0,
+            _ => false,
+        };
 }

@@ -57,20 +57,29 @@ internal sealed class FunctionNodes
         {
             if (function < _graph.FunctionCount)
             {
-                _gates.Name(_nodes[function], _graph.Index.Components[_graph.ComponentOf[function]].Id + (_graph.IsPrimary(function) ? ": writing" : ""));
+                _gates.Name(
+                    _nodes[function],
+                    _graph.Index.Components[_graph.ComponentOf[function]].Id + (_graph.IsPrimary(function) ? ": writing" : "")
+                );
             }
         }
     }
 
     /// <summary>What brings the function down and is no part of the group.</summary>
-    private IEnumerable<int> Causes(int function, int group) => _graph.Needs(function).ToArray()
-        .Concat(GatesOf(function))
-        .Where(v => _order.GroupOf[v] != group)
-        .Select(v => _nodes[v])
-        .Prepend(_losses.LossOfFunction(function));
+    private IEnumerable<int> Causes(int function, int group) =>
+        _graph
+            .Needs(function)
+            .ToArray()
+            .Concat(GatesOf(function))
+            .Where(v => _order.GroupOf[v] != group)
+            .Select(v => _nodes[v])
+            .Prepend(_losses.LossOfFunction(function));
 
     private IEnumerable<int> GatesOf(int function) =>
-        Enumerable.Range(_graph.FunctionCount + _graph.GateStart[function], _graph.GateStart[function + 1] - _graph.GateStart[function]);
+        Enumerable.Range(
+            _graph.FunctionCount + _graph.GateStart[function],
+            _graph.GateStart[function + 1] - _graph.GateStart[function]
+        );
 
     private int Gate(int vertex, Func<int, int> nodeOf)
     {
@@ -90,8 +99,11 @@ internal sealed class FunctionNodes
         var children = inner.Values.Sum(r => 1L + r.Gates.Length);
         if (children * gates.Length > LargestCycle)
         {
-            throw new SystemTreeException(FormattableString.Invariant(
-                $"'{_graph.Index.Components[_graph.ComponentOf[functions[0]]].Name}' stands in a cycle of {functions.Length} components with {gates.Length} alternatives"));
+            throw new SystemTreeException(
+                FormattableString.Invariant(
+                    $"'{_graph.Index.Components[_graph.ComponentOf[functions[0]]].Name}' stands in a cycle of {functions.Length} components with {gates.Length} alternatives"
+                )
+            );
         }
 
         var down = gates.ToDictionary(g => g, _ => GateTable.Never);
@@ -116,9 +128,10 @@ internal sealed class FunctionNodes
             _nodes[gate] = down[gate];
         }
 
-        int NodeOf(int child) => inner.TryGetValue(child, out var reached)
-            ? _gates.Or(reached.Gates.Select(g => down[g]).Prepend(reached.Causes))
-            : _nodes[child];
+        int NodeOf(int child) =>
+            inner.TryGetValue(child, out var reached)
+                ? _gates.Or(reached.Gates.Select(g => down[g]).Prepend(reached.Causes))
+                : _nodes[child];
     }
 
     /// <summary>What the function reaches by plain needs inside of its group: causes from outside, and gates of the group.</summary>
@@ -131,6 +144,9 @@ internal sealed class FunctionNodes
             open.AddRange(_graph.Needs(open[next]).ToArray().Where(f => _order.GroupOf[f] == group && seen.Add(f)));
         }
 
-        return (_gates.Or(open.SelectMany(f => Causes(f, group))), [.. open.SelectMany(GatesOf).Where(g => _order.GroupOf[g] == group).Distinct()]);
+        return (
+            _gates.Or(open.SelectMany(f => Causes(f, group))),
+            [.. open.SelectMany(GatesOf).Where(g => _order.GroupOf[g] == group).Distinct()]
+        );
     }
 }

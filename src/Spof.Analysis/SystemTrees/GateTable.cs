@@ -138,7 +138,8 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
         foreach (var node in Below(tops))
         {
             var (threshold, children, happening) = _nodes[node];
-            var copy = !isKept(node) ? Never
+            var copy =
+                !isKept(node) ? Never
                 : happening is null ? other.AtLeast(threshold, children.Select(c => moved[c]))
                 : other.Event(happening);
             moved.Add(node, copy);
@@ -153,7 +154,9 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
 
     /// <summary>What lies below the nodes in the form of a fault tree, with events first.</summary>
     /// <returns>Events, gates, and the new number of each node.</returns>
-    public (ImmutableArray<SystemEvent> Events, ImmutableArray<Gate> Gates, Dictionary<int, int> NumberOf) Number(IReadOnlyList<int> tops)
+    public (ImmutableArray<SystemEvent> Events, ImmutableArray<Gate> Gates, Dictionary<int, int> NumberOf) Number(
+        IReadOnlyList<int> tops
+    )
     {
         var below = Below(tops);
         var events = below.FindAll(n => _nodes[n].Event is not null);
@@ -163,8 +166,15 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
         gates.ForEach(n => numberOf.Add(n, numberOf.Count));
         return (
             [.. events.ConvertAll(n => _nodes[n].Event!)],
-            [.. gates.ConvertAll(n => new Gate(NameOf(n) ?? FormattableString.Invariant($"gate-{numberOf[n]}"), _nodes[n].Threshold, ImmutableArray.CreateRange(_nodes[n].Children, c => numberOf[c])))],
-            numberOf);
+            [
+                .. gates.ConvertAll(n => new Gate(
+                    NameOf(n) ?? FormattableString.Invariant($"gate-{numberOf[n]}"),
+                    _nodes[n].Threshold,
+                    ImmutableArray.CreateRange(_nodes[n].Children, c => numberOf[c])
+                )),
+            ],
+            numberOf
+        );
     }
 
     private static List<int> Distinct(IEnumerable<int> children)

@@ -32,15 +32,18 @@ internal sealed record SystemEvent(SystemEventKind Kind, FailureEvent Failure, i
     public override int GetHashCode() => HashCode.Combine(Kind, Place, Failure.Class, Rung);
 
     /// <summary>Unique in its tree.</summary>
-    public string Name => Kind switch
-    {
-        SystemEventKind.Instances when Rung.Pool > 1 => FormattableString.Invariant($"{Failure.NodeId}: {Rung.Lost} of {Rung.Pool}"),
-        SystemEventKind.Primary => Failure.NodeId + ": primary",
-        SystemEventKind.UnnamedDomain => $"{Failure.NodeId}: its {Failure.Class.ToString().ToLowerInvariant()}",
-        SystemEventKind.Whole => Failure.NodeId + ": as a whole",
-        SystemEventKind.NoTakeover => Failure.NodeId + ": no takeover",
-        _ => Failure.NodeId,
-    };
+    public string Name =>
+        Kind switch
+        {
+            SystemEventKind.Instances when Rung.Pool > 1 => FormattableString.Invariant(
+                $"{Failure.NodeId}: {Rung.Lost} of {Rung.Pool}"
+            ),
+            SystemEventKind.Primary => Failure.NodeId + ": primary",
+            SystemEventKind.UnnamedDomain => $"{Failure.NodeId}: its {Failure.Class.ToString().ToLowerInvariant()}",
+            SystemEventKind.Whole => Failure.NodeId + ": as a whole",
+            SystemEventKind.NoTakeover => Failure.NodeId + ": no takeover",
+            _ => Failure.NodeId,
+        };
 }
 
 /// <summary>

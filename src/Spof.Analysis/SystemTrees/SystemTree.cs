@@ -36,7 +36,8 @@ internal sealed class SystemTree
     public int TopOf(int entryPoint) => _tops[entryPoint];
 
     /// <summary>The same system where some events cannot happen.</summary>
-    public SystemTree Where(Func<SystemEvent, bool> canHappen) => Events.All(canHappen) ? this : WhereNode(n => _gates[n].Event is not { } e || canHappen(e));
+    public SystemTree Where(Func<SystemEvent, bool> canHappen) =>
+        Events.All(canHappen) ? this : WhereNode(n => _gates[n].Event is not { } e || canHappen(e));
 
     /// <summary>The same system without redundancy that is too good to be seen in a probability, see <see cref="UnseenGates"/>.</summary>
     /// <param name="most">The greatest probability that an event may be given.</param>

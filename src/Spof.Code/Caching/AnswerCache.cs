@@ -12,7 +12,8 @@ namespace Spof.Code.Caching;
 /// <param name="question">All that decides the answer besides the files below the root and what is installed.</param>
 public sealed class AnswerCache(CodeReaderOptions options, string question)
 {
-    private readonly string _folder = options.CacheFolder ?? throw new ArgumentException("There is no folder to keep anything in.", nameof(options));
+    private readonly string _folder = options.CacheFolder
+        ?? throw new ArgumentException("There is no folder to keep anything in.", nameof(options));
     private string? _key;
 
     /// <summary>The answer to this question when it was last asked; null where something has changed since, or nothing can be told.</summary>
@@ -63,7 +64,14 @@ public sealed class AnswerCache(CodeReaderOptions options, string question)
     }
 
     private string? Key(CancellationToken cancellationToken) =>
-        InputFingerprint.FingerprintInputs(new ScanRoot(options.RootPath, options.FolderPath), options, PackageFolders.FoldersToSearch(options), ofAllFiles: true, cancellationToken) is { } inputs
+        InputFingerprint.FingerprintInputs(
+            new ScanRoot(options.RootPath, options.FolderPath),
+            options,
+            PackageFolders.FoldersToSearch(options),
+            ofAllFiles: true,
+            cancellationToken
+        )
+            is { } inputs
             ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{inputs}\n{question}")))
             : null;
 

@@ -24,7 +24,9 @@ internal static class CacheEntry
 
         var bytes = new byte[file.Length];
         file.ReadExactly(bytes);
-        return bytes.Length > SHA256.HashSizeInBytes && Checksum(key, bytes.AsSpan(SHA256.HashSizeInBytes)).AsSpan().SequenceEqual(bytes.AsSpan(0, SHA256.HashSizeInBytes))
+        return
+            bytes.Length > SHA256.HashSizeInBytes
+            && Checksum(key, bytes.AsSpan(SHA256.HashSizeInBytes)).AsSpan().SequenceEqual(bytes.AsSpan(0, SHA256.HashSizeInBytes))
             ? new MemoryStream(bytes, SHA256.HashSizeInBytes, bytes.Length - SHA256.HashSizeInBytes, writable: false)
             : null;
     }

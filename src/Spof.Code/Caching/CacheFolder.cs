@@ -22,7 +22,11 @@ internal static class CacheFolder
     {
         var oldest = DateTime.UtcNow - Kept;
         var folders = new[] { folder, Path.Join(folder, ProgramWorkCache.Folder) }.Where(Directory.Exists);
-        foreach (var file in folders.SelectMany(f => new DirectoryInfo(f).EnumerateFiles("*.json*")).Where(f => f.LastWriteTimeUtc < oldest))
+        foreach (
+            var file in folders
+                .SelectMany(f => new DirectoryInfo(f).EnumerateFiles("*.json*"))
+                .Where(f => f.LastWriteTimeUtc < oldest)
+        )
         {
             file.Delete();
         }

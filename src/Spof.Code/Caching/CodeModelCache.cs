@@ -71,7 +71,14 @@ internal sealed class CodeModelCache
         }
     }
 
-    private string? Fingerprint() => InputFingerprint.FingerprintInputs(_root, _options, PackageFolders.FoldersToSearch(_options), ofAllFiles: false, _cancellationToken);
+    private string? Fingerprint() =>
+        InputFingerprint.FingerprintInputs(
+            _root,
+            _options,
+            PackageFolders.FoldersToSearch(_options),
+            ofAllFiles: false,
+            _cancellationToken
+        );
 
     private string PathOf(string key) => Path.Join(_folder, key + ".json");
 
@@ -80,10 +87,7 @@ internal sealed class CodeModelCache
         var isExcluded = new PathPatterns(_options.Exclude).In(_root);
         return model with
         {
-            Projects =
-            [
-                .. model.Projects.Select(p => p with { Configuration = ConfigurationOf(p, isExcluded) }),
-            ],
+            Projects = [.. model.Projects.Select(p => p with { Configuration = ConfigurationOf(p, isExcluded) })],
         };
     }
 
@@ -91,7 +95,10 @@ internal sealed class CodeModelCache
     {
         var directory = Path.GetDirectoryName(Path.GetFullPath(project.Path, _root.Folder))!;
         var added = AddedConfiguration.FromEarlierFiles(
-            project.Configuration.Select(c => Path.GetRelativePath(directory, Path.GetFullPath(c.Path, _root.Folder)).Replace(Path.DirectorySeparatorChar, '/')));
+            project.Configuration.Select(c =>
+                Path.GetRelativePath(directory, Path.GetFullPath(c.Path, _root.Folder)).Replace(Path.DirectorySeparatorChar, '/')
+            )
+        );
         return ConfigurationFiles.Read(_root, directory, project.AssemblyName, isExcluded, added).Files;
     }
 }

@@ -14,12 +14,31 @@ namespace Spof.Code.Caching;
 internal static class InputFingerprint
 {
     /// <summary>Folders whose content reading never opens.</summary>
-    private static readonly HashSet<string> SkippedFolders = new(StringComparer.OrdinalIgnoreCase) { ".git", ".vs", "node_modules" };
+    private static readonly HashSet<string> SkippedFolders = new(StringComparer.OrdinalIgnoreCase)
+    {
+        ".git",
+        ".vs",
+        "node_modules",
+    };
 
     /// <summary>Files whose content counts; of all others only that they are there.</summary>
     private static readonly HashSet<string> ReadExtensions = new(StringComparer.OrdinalIgnoreCase)
     {
-        ".cs", ".razor", ".cshtml", ".csproj", ".shproj", ".projitems", ".props", ".targets", ".sln", ".slnx", ".slnf", ".json", ".config", ".editorconfig", ".globalconfig",
+        ".cs",
+        ".razor",
+        ".cshtml",
+        ".csproj",
+        ".shproj",
+        ".projitems",
+        ".props",
+        ".targets",
+        ".sln",
+        ".slnx",
+        ".slnf",
+        ".json",
+        ".config",
+        ".editorconfig",
+        ".globalconfig",
     };
 
     /// <summary>No reader takes a larger file, in bytes.</summary>
@@ -28,7 +47,26 @@ internal static class InputFingerprint
     /// <summary>Files that no reader opens: their length and time count instead of their content.</summary>
     private static readonly HashSet<string> BinaryExtensions = new(StringComparer.OrdinalIgnoreCase)
     {
-        ".dll", ".exe", ".pdb", ".so", ".dylib", ".cache", ".nupkg", ".snupkg", ".zip", ".gz", ".tar", ".png", ".jpg", ".jpeg", ".gif", ".ico", ".woff", ".woff2", ".pdf", ".mp4",
+        ".dll",
+        ".exe",
+        ".pdb",
+        ".so",
+        ".dylib",
+        ".cache",
+        ".nupkg",
+        ".snupkg",
+        ".zip",
+        ".gz",
+        ".tar",
+        ".png",
+        ".jpg",
+        ".jpeg",
+        ".gif",
+        ".ico",
+        ".woff",
+        ".woff2",
+        ".pdf",
+        ".mp4",
     };
 
     /// <param name="root">The repository.</param>
@@ -37,7 +75,13 @@ internal static class InputFingerprint
     /// <param name="ofAllFiles">True to cover what the readers of manifests and settings open as well, which may be any file.</param>
     /// <param name="cancellationToken">Stops it.</param>
     /// <returns>Hexadecimal digits; null when a folder cannot be read, so that nothing can be said.</returns>
-    public static string? FingerprintInputs(ScanRoot root, CodeReaderOptions options, IReadOnlyList<string> packageFolders, bool ofAllFiles, CancellationToken cancellationToken)
+    public static string? FingerprintInputs(
+        ScanRoot root,
+        CodeReaderOptions options,
+        IReadOnlyList<string> packageFolders,
+        bool ofAllFiles,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
@@ -47,8 +91,25 @@ internal static class InputFingerprint
 
             // A folder below the root is compiled with build files above it and with projects and files of its neighbours: all of the root counts.
             Append(hash, Path.GetRelativePath(root.Path, root.Folder));
-            Append(hash, string.Join('\n', options.Exclude.Concat(["", options.TargetPath, options.Environment, ..options.InternalDomains, "", ..options.ResilienceMethods])));
-            foreach (var folder in packageFolders.Concat(SdkLocation.Folders().SelectMany(f => new[] { Path.Join(f, "packs"), Path.Join(f, "shared") })))
+            Append(
+                hash,
+                string.Join(
+                    '\n',
+                    options.Exclude.Concat([
+                        "",
+                        options.TargetPath,
+                        options.Environment,
+                        .. options.InternalDomains,
+                        "",
+                        .. options.ResilienceMethods,
+                    ])
+                )
+            );
+            foreach (
+                var folder in packageFolders.Concat(
+                    SdkLocation.Folders().SelectMany(f => new[] { Path.Join(f, "packs"), Path.Join(f, "shared") })
+                )
+            )
             {
                 AppendFolders(hash, folder);
             }
@@ -64,7 +125,12 @@ internal static class InputFingerprint
 
     /// <summary>What tells this build of the readers from all others.</summary>
     public static string ToolVersion() =>
-        string.Join(' ', new[] { typeof(CodeReader), typeof(SpofAnalyzers.Facts.FactExtractor), typeof(Model.CodeModel) }.Select(t => t.Assembly.ManifestModule.ModuleVersionId));
+        string.Join(
+            ' ',
+            new[] { typeof(CodeReader), typeof(SpofAnalyzers.Facts.FactExtractor), typeof(Model.CodeModel) }.Select(t =>
+                t.Assembly.ManifestModule.ModuleVersionId
+            )
+        );
 
     /// <summary>Names of what is installed; a folder gets a new time when a version is added below it.</summary>
     private static void AppendFolders(IncrementalHash hash, string folder)
@@ -80,15 +146,25 @@ internal static class InputFingerprint
         }
     }
 
-    private static void AppendTree(IncrementalHash hash, ScanRoot root, string? cache, bool ofAllFiles, CancellationToken cancellationToken)
+    private static void AppendTree(
+        IncrementalHash hash,
+        ScanRoot root,
+        string? cache,
+        bool ofAllFiles,
+        CancellationToken cancellationToken
+    )
     {
         var files = Files(new DirectoryInfo(root.Path), cache).ToArray();
         var contents = new ConcurrentDictionary<string, byte[]>(StringComparer.Ordinal);
         Parallel.ForEach(
             // A link that leaves the root is not followed when reading either.
-            files.Where(f => (ofAllFiles ? IsReadAsText(f) : ReadExtensions.Contains(f.Extension)) && (f.LinkTarget is null || root.Contains(f.FullName))),
+            files.Where(f =>
+                (ofAllFiles ? IsReadAsText(f) : ReadExtensions.Contains(f.Extension))
+                && (f.LinkTarget is null || root.Contains(f.FullName))
+            ),
             new ParallelOptions { CancellationToken = cancellationToken, MaxDegreeOfParallelism = Environment.ProcessorCount },
-            file => contents[file.FullName] = HashOf(file.FullName));
+            file => contents[file.FullName] = HashOf(file.FullName)
+        );
         foreach (var file in files)
         {
             Append(hash, Path.GetRelativePath(root.Path, file.FullName));
@@ -125,13 +201,22 @@ internal static class InputFingerprint
     /// <summary>All files in a fixed order, but for those whose paths are too long for anybody to open. Links to folders count by their names; where they lead inside the root, it is walked anyway.</summary>
     private static IEnumerable<FileInfo> Files(DirectoryInfo folder, string? cache)
     {
-        foreach (var entry in folder.EnumerateFileSystemInfos().Where(e => e.FullName.Length > 0).OrderBy(e => e.Name, StringComparer.Ordinal))
+        foreach (
+            var entry in folder
+                .EnumerateFileSystemInfos()
+                .Where(e => e.FullName.Length > 0)
+                .OrderBy(e => e.Name, StringComparer.Ordinal)
+        )
         {
             if (entry is FileInfo file)
             {
                 yield return file;
             }
-            else if (entry is DirectoryInfo { LinkTarget: null } below && !SkippedFolders.Contains(entry.Name) && entry.FullName != cache)
+            else if (
+                entry is DirectoryInfo { LinkTarget: null } below
+                && !SkippedFolders.Contains(entry.Name)
+                && entry.FullName != cache
+            )
             {
                 foreach (var inside in Files(below, cache))
                 {

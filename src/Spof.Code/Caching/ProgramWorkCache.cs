@@ -64,15 +64,26 @@ internal static class ProgramWorkCache
 
     /// <summary>A record writes all its single values by itself; its lists are added.</summary>
     private static IEnumerable<string> TextsOf(ProgramSource source) =>
-    [
-        InputFingerprint.ToolVersion(), $"{source.Name} {source.Kind} {source.MayUseDapr} {source.Own.Length}",
-        .. source.Trees.Select((tree, i) => i > 0 && tree.Options == source.Trees[i - 1].Options ? tree.FilePath
-            : $"{tree.FilePath}\0{((CSharpParseOptions)tree.Options).LanguageVersion} {string.Join(' ', tree.Options.PreprocessorSymbolNames)}"),
-        .. source.Dependencies.SelectMany(d => new[]
-        {
-            d.ToString(), string.Join(' ', d.TypeNames), string.Join(' ', d.Addresses), string.Join(' ', d.Calls), string.Join(' ', d.Passes.Select(p => $"{p.Tree.FilePath}:{p.Start}")),
-        }),
-    ];
+        [
+            InputFingerprint.ToolVersion(),
+            $"{source.Name} {source.Kind} {source.MayUseDapr} {source.Own.Length}",
+            .. source.Trees.Select(
+                (tree, i) =>
+                    i > 0 && tree.Options == source.Trees[i - 1].Options
+                        ? tree.FilePath
+                        : $"{tree.FilePath}\0{((CSharpParseOptions)tree.Options).LanguageVersion} {string.Join(' ', tree.Options.PreprocessorSymbolNames)}"
+            ),
+            .. source.Dependencies.SelectMany(d =>
+                new[]
+                {
+                    d.ToString(),
+                    string.Join(' ', d.TypeNames),
+                    string.Join(' ', d.Addresses),
+                    string.Join(' ', d.Calls),
+                    string.Join(' ', d.Passes.Select(p => $"{p.Tree.FilePath}:{p.Start}")),
+                }
+            ),
+        ];
 
     private static string HashOf(IEnumerable<string> texts, SyntaxTree[] files)
     {

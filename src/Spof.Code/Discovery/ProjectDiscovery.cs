@@ -35,7 +35,13 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
     {
         if (!root.Contains(target))
         {
-            _gaps.Add(new Gap(new SourcePosition(Path.GetFileName(target), 1), "The path lies outside the scanned root; not read.", GapKind.Error));
+            _gaps.Add(
+                new Gap(
+                    new SourcePosition(Path.GetFileName(target), 1),
+                    "The path lies outside the scanned root; not read.",
+                    GapKind.Error
+                )
+            );
         }
         else if (Directory.Exists(target))
         {
@@ -48,7 +54,9 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
         else if (IsSolution(target))
         {
             await AddSolutionAsync(target, cancellationToken);
-            _unlisted.AddRange(ProjectsAndSolutionsIn(Path.GetDirectoryName(target)!).Where(f => IsProject(f) && !_projects.ContainsKey(f)));
+            _unlisted.AddRange(
+                ProjectsAndSolutionsIn(Path.GetDirectoryName(target)!).Where(f => IsProject(f) && !_projects.ContainsKey(f))
+            );
         }
         else
         {
@@ -82,7 +90,8 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
     }
 
     private IEnumerable<string> ProjectsAndSolutionsIn(string folder) =>
-        new FolderWalk(root, _gaps) { Skip = isExcluded }.Files(folder)
+        new FolderWalk(root, _gaps) { Skip = isExcluded }
+            .Files(folder)
             .Where(f => !isExcluded(f) && (IsSolution(f) || f.EndsWith("proj", StringComparison.OrdinalIgnoreCase)));
 
     private async Task AddSolutionAsync(string path, CancellationToken cancellationToken)
@@ -122,15 +131,15 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
         }
     }
 
-    private static string? Language(string path) => Path.GetExtension(path).ToUpperInvariant() switch
-    {
-        ".VBPROJ" => "Visual Basic",
-        ".FSPROJ" => "F#",
-        _ => null,
-    };
+    private static string? Language(string path) =>
+        Path.GetExtension(path).ToUpperInvariant() switch
+        {
+            ".VBPROJ" => "Visual Basic",
+            ".FSPROJ" => "F#",
+            _ => null,
+        };
 
-    private static bool IsSolution(string path) =>
-        Path.GetExtension(path).ToUpperInvariant() is ".SLN" or ".SLNX" or ".SLNF";
+    private static bool IsSolution(string path) => Path.GetExtension(path).ToUpperInvariant() is ".SLN" or ".SLNX" or ".SLNF";
 
     private static bool IsProject(string path) => path.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase);
 

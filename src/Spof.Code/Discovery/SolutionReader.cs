@@ -11,7 +11,12 @@ internal static class SolutionReader
 {
     private const long MaxBytes = 16 * 1024 * 1024;
 
-    private static readonly JsonDocumentOptions FilterFormat = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true, MaxDepth = 16 };
+    private static readonly JsonDocumentOptions FilterFormat = new()
+    {
+        CommentHandling = JsonCommentHandling.Skip,
+        AllowTrailingCommas = true,
+        MaxDepth = 16,
+    };
 
     /// <param name="root">The scanned root.</param>
     /// <param name="path">Full path of the solution.</param>
@@ -19,7 +24,11 @@ internal static class SolutionReader
     /// <param name="cancellationToken">Stops the reading.</param>
     /// <returns>The solution that the projects belong to and their full paths, whatever their language.</returns>
     public static async Task<(string Solution, ImmutableArray<string> Projects)> ReadAsync(
-        ScanRoot root, string path, ICollection<Gap> gaps, CancellationToken cancellationToken)
+        ScanRoot root,
+        string path,
+        ICollection<Gap> gaps,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
@@ -39,18 +48,32 @@ internal static class SolutionReader
                 SafeXml.Load(path);
             }
 
-            var serializer = SolutionSerializers.GetSerializerByMoniker(path) ?? throw new InvalidDataException("it is no known kind of solution");
+            var serializer = SolutionSerializers.GetSerializerByMoniker(path)
+                ?? throw new InvalidDataException("it is no known kind of solution");
             RegularFile.Require(path);
             var solution = await serializer.OpenAsync(path, cancellationToken);
             return (path, [.. solution.SolutionProjects.Select(p => ScanRoot.Combine(Path.GetDirectoryName(path)!, p.FilePath))]);
         }
         catch (SolutionException e)
         {
-            gaps.Add(new Gap(root.At(path, e.Line ?? 1, e.Column ?? 1), "Solution cannot be read: it is not well-formed.", GapKind.Error));
+            gaps.Add(
+                new Gap(
+                    root.At(path, e.Line ?? 1, e.Column ?? 1),
+                    "Solution cannot be read: it is not well-formed.",
+                    GapKind.Error
+                )
+            );
         }
-        catch (Exception e) when (e is XmlException or JsonException or IOException or UnauthorizedAccessException or InvalidDataException)
+        catch (Exception e)
+            when (e is XmlException or JsonException or IOException or UnauthorizedAccessException or InvalidDataException)
         {
-            gaps.Add(new Gap(root.At(path, e is XmlException { LineNumber: > 0 } x ? x.LineNumber : 1), $"Solution cannot be read: {Reasons.ReasonOfException(e)}.", GapKind.Error));
+            gaps.Add(
+                new Gap(
+                    root.At(path, e is XmlException { LineNumber: > 0 } x ? x.LineNumber : 1),
+                    $"Solution cannot be read: {Reasons.ReasonOfException(e)}.",
+                    GapKind.Error
+                )
+            );
         }
 
         return (path, []);
@@ -61,10 +84,15 @@ internal static class SolutionReader
         RegularFile.Require(path);
         var text = File.ReadAllText(path);
         using var document = JsonDocument.Parse(text, FilterFormat);
-        if (document.RootElement.ValueKind != JsonValueKind.Object
-            || !document.RootElement.TryGetProperty("solution", out var filter) || filter.ValueKind != JsonValueKind.Object
-            || !filter.TryGetProperty("path", out var target) || target.ValueKind != JsonValueKind.String
-            || !filter.TryGetProperty("projects", out var projects) || projects.ValueKind != JsonValueKind.Array)
+        if (
+            document.RootElement.ValueKind != JsonValueKind.Object
+            || !document.RootElement.TryGetProperty("solution", out var filter)
+            || filter.ValueKind != JsonValueKind.Object
+            || !filter.TryGetProperty("path", out var target)
+            || target.ValueKind != JsonValueKind.String
+            || !filter.TryGetProperty("projects", out var projects)
+            || projects.ValueKind != JsonValueKind.Array
+        )
         {
             throw new InvalidDataException("it names no solution or no projects");
         }
@@ -72,11 +100,23 @@ internal static class SolutionReader
         var solution = ScanRoot.Combine(Path.GetDirectoryName(path)!, target.GetString()!);
         if (root.Contains(solution) && !File.Exists(solution))
         {
-            gaps.Add(new Gap(root.At(path, LineOf(text, "path")), $"Solution '{root.Relative(solution)}' of the filter does not exist.", GapKind.Error));
+            gaps.Add(
+                new Gap(
+                    root.At(path, LineOf(text, "path")),
+                    $"Solution '{root.Relative(solution)}' of the filter does not exist.",
+                    GapKind.Error
+                )
+            );
         }
 
         var folder = Path.GetDirectoryName(solution)!;
-        ImmutableArray<string> listed = [.. projects.EnumerateArray().Where(p => p.ValueKind == JsonValueKind.String).Select(p => ScanRoot.Combine(folder, p.GetString()!))];
+        ImmutableArray<string> listed =
+        [
+            .. projects
+                .EnumerateArray()
+                .Where(p => p.ValueKind == JsonValueKind.String)
+                .Select(p => ScanRoot.Combine(folder, p.GetString()!)),
+        ];
         if (listed.IsEmpty)
         {
             gaps.Add(new Gap(root.At(path, LineOf(text, "projects")), "The filter lists no project.", GapKind.Error));

@@ -15,7 +15,10 @@ internal static class CalledDependencies
             {
                 if (Kept(mapped.Dependency, reading) is { } dependency)
                 {
-                    yield return CalledDependency.FromClient(dependency.Id, client, mapped.Calls) with { Addresses = AddressesOf(dependency) };
+                    yield return CalledDependency.FromClient(dependency.Id, client, mapped.Calls) with
+                    {
+                        Addresses = AddressesOf(dependency),
+                    };
                 }
             }
         }
@@ -27,7 +30,10 @@ internal static class CalledDependencies
             {
                 if (Kept(mapped, reading) is { } dependency)
                 {
-                    yield return CalledDependency.FromConnection(dependency.Id, connection) with { Addresses = AddressesOf(dependency) };
+                    yield return CalledDependency.FromConnection(dependency.Id, connection) with
+                    {
+                        Addresses = AddressesOf(dependency),
+                    };
                 }
             }
         }
@@ -38,9 +44,13 @@ internal static class CalledDependencies
 
     /// <summary>The same dependency as the project keeps it, where another of that name may have taken its id.</summary>
     private static CodeDependency? Kept(CodeDependency mapped, ProjectReading reading) =>
-        reading.Dependencies.FirstOrDefault(d => d.Id == mapped.Id && IsSame(d, mapped)) ?? reading.Dependencies.FirstOrDefault(d => IsSame(d, mapped));
+        reading.Dependencies.FirstOrDefault(d => d.Id == mapped.Id && IsSame(d, mapped))
+        ?? reading.Dependencies.FirstOrDefault(d => IsSame(d, mapped));
 
     private static bool IsSame(CodeDependency a, CodeDependency b) =>
-        a.Name == b.Name && a.Technology == b.Technology && a.Phase == b.Phase && a.Address.Key == b.Address.Key
-            && a.Evidence.FirstOrDefault()?.At == b.Evidence.FirstOrDefault()?.At;
+        a.Name == b.Name
+        && a.Technology == b.Technology
+        && a.Phase == b.Phase
+        && a.Address.Key == b.Address.Key
+        && a.Evidence.FirstOrDefault()?.At == b.Evidence.FirstOrDefault()?.At;
 }

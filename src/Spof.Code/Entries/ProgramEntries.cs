@@ -9,7 +9,15 @@ namespace Spof.Code.Entries;
 /// <summary>Finds what starts work in the programs of a scan, each with the source of all projects that run in its process.</summary>
 internal static class ProgramEntries
 {
-    private static readonly string[] Servers = ["WebApplication", "WebHost", "ConfigureWebHost", "ConfigureWebHostDefaults", "WebHostBuilder", "HttpTrigger"];
+    private static readonly string[] Servers =
+    [
+        "WebApplication",
+        "WebHost",
+        "ConfigureWebHost",
+        "ConfigureWebHostDefaults",
+        "WebHostBuilder",
+        "HttpTrigger",
+    ];
 
     private static readonly EntryKind[] Kinds = [.. Enum.GetNames<EntryForm>().Select(Enum.Parse<EntryKind>)];
 
@@ -21,19 +29,43 @@ internal static class ProgramEntries
         ImmutableArray<string> sidecarClients = dapr is null ? [] : [.. dependencies.Where(dapr.StandsFor).Select(d => d.Id)];
         if (dapr is not null)
         {
-            code = new ProgramCode(trees, [.. dependencies.Where(d => !sidecarClients.Contains(d.Id)), .. dapr.Called], cancellationToken);
+            code = new ProgramCode(
+                trees,
+                [.. dependencies.Where(d => !sidecarClients.Contains(d.Id)), .. dapr.Called],
+                cancellationToken
+            );
         }
 
         // A worker or console program that starts no server answers none of the routes that the projects it references declare.
-        var serves = source.Kind is not (ProjectKind.Worker or ProjectKind.Console)
-            || Servers.Any(name => trees.Any(t => NameMentions.MentionsOfName(name, t, cancellationToken).Any(n => StartsServer(n) && !StartsOtherProgram(n, source))));
+        var serves =
+            source.Kind is not (ProjectKind.Worker or ProjectKind.Console)
+            || Servers.Any(name =>
+                trees.Any(t =>
+                    NameMentions
+                        .MentionsOfName(name, t, cancellationToken)
+                        .Any(n => StartsServer(n) && !StartsOtherProgram(n, source))
+                )
+            );
         var facts = EntryFacts.Extract(code, source.Own);
-        ImmutableArray<Gap> gaps = serves && facts.Select(f => f.Entry).FirstOrDefault(DaprCalls.ListsSubscriptions) is { } page
+        ImmutableArray<Gap> gaps =
+            serves
+            && facts.Select(f => f.Entry).FirstOrDefault(DaprCalls.ListsSubscriptions) is { } page
             && !(dapr ??= new(code, source.Name)).AddSubscriptions(page, [.. facts.Select(f => f.Entry)])
-            ? [new(EvidenceMap.ToEvidence(page.At).At, "Not all subscriptions at '/dapr/subscribe' could be read: which routes take messages is not known.")]
-            : [];
-        var entries = facts.Select(e => dapr?.Complete(e) ?? e)
-            .Where(e => e.Entry.Form is not (EntryForm.Route or EntryForm.Health) || source.Own.Contains(e.Entry.At.SyntaxTree) || (serves && !IsTopLevel(e.Entry.At)));
+                ?
+                [
+                    new(
+                        EvidenceMap.ToEvidence(page.At).At,
+                        "Not all subscriptions at '/dapr/subscribe' could be read: which routes take messages is not known."
+                    ),
+                ]
+                : [];
+        var entries = facts
+            .Select(e => dapr?.Complete(e) ?? e)
+            .Where(e =>
+                e.Entry.Form is not (EntryForm.Route or EntryForm.Health)
+                || source.Own.Contains(e.Entry.At.SyntaxTree)
+                || (serves && !IsTopLevel(e.Entry.At))
+            );
         var (messages, hops) = (new MessageFacts(code), new SharedHops(facts.Count));
         return new ProgramWork
         {
@@ -42,17 +74,31 @@ internal static class ProgramEntries
             ThroughSidecar = [.. dapr?.Dependencies ?? []],
             Entries = [.. entries.Select(e => Map(e, hops)).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)],
             AsksForQuorumQueues = messages.AsksForQuorumQueues(),
-            Messages = [.. dapr?.Messages ?? [], .. messages.Find().Select(m => Map(m) with { IsTemporary = !m.IsSent && messages.DeclaresTemporaryQueue() })],
+            Messages =
+            [
+                .. dapr?.Messages ?? [],
+                .. messages.Find().Select(m => Map(m) with { IsTemporary = !m.IsSent && messages.DeclaresTemporaryQueue() }),
+            ],
         };
     }
 
     /// <summary><c>builder.WebHost</c> sets up a server that somebody else starts.</summary>
-    private static bool StartsServer(SyntaxNode name) => name.Parent is ExpressionSyntax or AttributeSyntax
-        && !(name is IdentifierNameSyntax { Identifier.ValueText: "WebHost", Parent: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax } access } && access.Name == name);
+    private static bool StartsServer(SyntaxNode name) =>
+        name.Parent is ExpressionSyntax or AttributeSyntax
+        && !(
+            name
+                is IdentifierNameSyntax
+                {
+                    Identifier.ValueText: "WebHost",
+                    Parent: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax } access
+                }
+            && access.Name == name
+        );
 
     /// <summary>A program that is referenced does not start.</summary>
     private static bool StartsOtherProgram(SyntaxNode node, ProgramSource source) =>
-        !source.Own.Contains(node.SyntaxTree) && (IsTopLevel(node) || node.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText == "Program");
+        !source.Own.Contains(node.SyntaxTree)
+        && (IsTopLevel(node) || node.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText == "Program");
 
     private static bool IsTopLevel(SyntaxNode node) => node.FirstAncestorOrSelf<GlobalStatementSyntax>() is not null;
 
@@ -63,25 +109,36 @@ internal static class ProgramEntries
             Key = message.Key,
         };
 
-    private static ProgramEntry Map(EntryFact fact, SharedHops hops) => new(
-        Kinds[(int)fact.Entry.Form], fact.Entry.Name, [.. fact.Needs.Select(need => Map(need, fact.Entry, hops))], hops.At(fact.Entry.At),
-        [
-            .. fact.IsCutOff ? [new Unknown("needs", "the program has more code than is followed from its entries")] : Array.Empty<Unknown>(),
-            .. fact.Entry.Unread is { } reason ? [new Unknown("needs", reason, hops.At(fact.Entry.At).At)] : Array.Empty<Unknown>(),
-        ]);
+    private static ProgramEntry Map(EntryFact fact, SharedHops hops) =>
+        new(
+            Kinds[(int)fact.Entry.Form],
+            fact.Entry.Name,
+            [.. fact.Needs.Select(need => Map(need, fact.Entry, hops))],
+            hops.At(fact.Entry.At),
+            [
+                .. fact.IsCutOff
+                    ? [new Unknown("needs", "the program has more code than is followed from its entries")]
+                    : Array.Empty<Unknown>(),
+                .. fact.Entry.Unread is { } reason
+                    ? [new Unknown("needs", reason, hops.At(fact.Entry.At).At)]
+                    : Array.Empty<Unknown>(),
+            ]
+        );
 
-    private static EntryNeed Map(EntryNeedFact need, Entry entry, SharedHops hops) => new(need.Dependency, LevelOf(need.Need), Access.Both, need.Reason, hops.Along(need.Way))
-    {
-        When = need.When is { } choice ? new SettingCondition(choice.Key, [.. choice.Values], choice.IsOneOf) : null,
-        Route = need.Route,
-        IsOfIntegration = entry.AsksByIntegration.Contains(need.Dependency),
-    };
+    private static EntryNeed Map(EntryNeedFact need, Entry entry, SharedHops hops) =>
+        new(need.Dependency, LevelOf(need.Need), Access.Both, need.Reason, hops.Along(need.Way))
+        {
+            When = need.When is { } choice ? new SettingCondition(choice.Key, [.. choice.Values], choice.IsOneOf) : null,
+            Route = need.Route,
+            IsOfIntegration = entry.AsksByIntegration.Contains(need.Dependency),
+        };
 
-    private static NeedLevel LevelOf(Need need) => need switch
-    {
-        Need.Hard => NeedLevel.Hard,
-        Need.Soft => NeedLevel.Soft,
-        Need.Start => NeedLevel.Start,
-        _ => NeedLevel.Unknown,
-    };
+    private static NeedLevel LevelOf(Need need) =>
+        need switch
+        {
+            Need.Hard => NeedLevel.Hard,
+            Need.Soft => NeedLevel.Soft,
+            Need.Start => NeedLevel.Start,
+            _ => NeedLevel.Unknown,
+        };
 }

@@ -9,10 +9,23 @@ namespace Spof.Code.Entries;
 /// <param name="Own">The files of the project that is the program.</param>
 /// <param name="Trees">The files of all projects that run in its process.</param>
 /// <param name="Dependencies">What those projects may ask, and how.</param>
-internal sealed record ProgramSource(string Name, ProjectKind Kind, bool MayUseDapr, ImmutableArray<SyntaxTree> Own, SyntaxTree[] Trees, CalledDependency[] Dependencies)
+internal sealed record ProgramSource(
+    string Name,
+    ProjectKind Kind,
+    bool MayUseDapr,
+    ImmutableArray<SyntaxTree> Own,
+    SyntaxTree[] Trees,
+    CalledDependency[] Dependencies
+)
 {
     /// <param name="parts">The program, and then the projects that it references.</param>
-    public static ProgramSource OfParts(ProjectReading[] parts) => new(
-        parts[0].File.LogicalName, parts[0].File.Kind, parts.Any(DaprCalls.MayBeIn), parts[0].Sources.All,
-        [.. parts.SelectMany(p => p.Sources.All).Distinct()], [.. parts.SelectMany(CalledDependencies.In)]);
+    public static ProgramSource OfParts(ProjectReading[] parts) =>
+        new(
+            parts[0].File.LogicalName,
+            parts[0].File.Kind,
+            parts.Any(DaprCalls.MayBeIn),
+            parts[0].Sources.All,
+            [.. parts.SelectMany(p => p.Sources.All).Distinct()],
+            [.. parts.SelectMany(CalledDependencies.In)]
+        );
 }

@@ -16,7 +16,10 @@ internal static class BinaryLog
     /// <returns>Compiler calls by full path of the project.</returns>
     /// <exception cref="InvalidDataException">The file is no binary log, or it holds no call of the C# compiler.</exception>
     public static IReadOnlyDictionary<string, CompilerInvocation> Read(
-        string path, IReadOnlyDictionary<string, string> frameworks, CancellationToken cancellationToken)
+        string path,
+        IReadOnlyDictionary<string, string> frameworks,
+        CancellationToken cancellationToken
+    )
     {
         var invocations = new Dictionary<string, CompilerInvocation>(ScanRoot.PathComparer);
         try
@@ -29,14 +32,17 @@ internal static class BinaryLog
                 }
             }
         }
-        catch (Exception e) when (e is IOException or NotSupportedException or InvalidDataException or FormatException or ArgumentException)
+        catch (Exception e)
+            when (e is IOException or NotSupportedException or InvalidDataException or FormatException or ArgumentException)
         {
             throw new InvalidDataException("the file is no binary log that can be read", e);
         }
 
         return invocations.Count > 0
             ? invocations
-            : throw new InvalidDataException("the binary log holds no call of the C# compiler; write it with a full build (-bl --no-incremental)");
+            : throw new InvalidDataException(
+                "the binary log holds no call of the C# compiler; write it with a full build (-bl --no-incremental)"
+            );
     }
 
     // The reader sets fields of these events by their names.
@@ -52,8 +58,10 @@ internal static class BinaryLog
             {
                 projects[started.ProjectContextId] = Path.GetFullPath(file);
             }
-            else if (record.Args is TaskCommandLineEventArgs { TaskName: CompilerTask, BuildEventContext: { } called } call
-                && projects.TryGetValue(called.ProjectContextId, out var project))
+            else if (
+                record.Args is TaskCommandLineEventArgs { TaskName: CompilerTask, BuildEventContext: { } called } call
+                && projects.TryGetValue(called.ProjectContextId, out var project)
+            )
             {
                 yield return new CompilerInvocation(project, IsRestored: true, References: null, ArgumentsOf(call.CommandLine));
             }
@@ -64,11 +72,16 @@ internal static class BinaryLog
     private static IReadOnlyList<string> ArgumentsOf(string commandLine)
     {
         var words = CommandLineParser.SplitCommandLineIntoArguments(commandLine, removeHashComments: false).ToArray();
-        var compiler = Array.FindIndex(words, w => CompilerNames.Contains(Path.GetFileName(w.Trim('"')), StringComparer.OrdinalIgnoreCase));
+        var compiler = Array.FindIndex(words, w =>
+            CompilerNames.Contains(Path.GetFileName(w.Trim('"')), StringComparer.OrdinalIgnoreCase)
+        );
         return words[(compiler + 1)..];
     }
 
     /// <summary>The output of a build for several frameworks lies in a folder named after each.</summary>
     private static bool IsFor(string framework, IEnumerable<string> arguments) =>
-        arguments.Any(a => a.StartsWith("/out:", StringComparison.Ordinal) && a.Replace('\\', '/').Split('/').Contains(framework, StringComparer.OrdinalIgnoreCase));
+        arguments.Any(a =>
+            a.StartsWith("/out:", StringComparison.Ordinal)
+            && a.Replace('\\', '/').Split('/').Contains(framework, StringComparer.OrdinalIgnoreCase)
+        );
 }

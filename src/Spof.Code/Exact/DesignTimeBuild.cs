@@ -11,7 +11,10 @@ internal readonly record struct ProjectToEvaluate(string Path, string? TargetFra
 /// <param name="Failures">Codes of the errors by full path of the project.</param>
 /// <param name="IsSdkMissing">True when the SDK that is asked for is not installed, so that nothing was evaluated.</param>
 internal sealed record DesignTimeResult(
-    IReadOnlyDictionary<string, CompilerInvocation> Invocations, IReadOnlyDictionary<string, IReadOnlyList<string>> Failures, bool IsSdkMissing);
+    IReadOnlyDictionary<string, CompilerInvocation> Invocations,
+    IReadOnlyDictionary<string, IReadOnlyList<string>> Failures,
+    bool IsSdkMissing
+);
 
 /// <summary>
 /// Asks the user's own SDK how it would call the compiler: one child <c>dotnet msbuild</c> for all projects. It evaluates project files
@@ -35,7 +38,11 @@ internal sealed class DesignTimeBuild
     /// <param name="cancellationToken">Ends the child with everything it has started.</param>
     /// <exception cref="System.ComponentModel.Win32Exception">The SDK could not be started.</exception>
     public static async Task<T> RunAsync<T>(
-        IReadOnlyCollection<ProjectToEvaluate> projects, string workingFolder, Func<DesignTimeResult, T> use, CancellationToken cancellationToken)
+        IReadOnlyCollection<ProjectToEvaluate> projects,
+        string workingFolder,
+        Func<DesignTimeResult, T> use,
+        CancellationToken cancellationToken
+    )
     {
         var scratch = Directory.CreateTempSubdirectory("spof-exact-").FullName;
         try
@@ -55,16 +62,23 @@ internal sealed class DesignTimeBuild
     {
         Directory.CreateDirectory(Path.Join(_scratch, OutputFolder));
         // The Base… property must stay: packages are found through it.
-        Write(PropsFile, $"""
+        Write(
+            PropsFile,
+            $"""
             <Project>
               <PropertyGroup>
-                <_SpofFolder>{ProjectText.Escape(_scratch)}/$(MSBuildProjectName)-$([MSBuild]::StableStringHash('$(MSBuildProjectFullPath)'))/</_SpofFolder>
+                <_SpofFolder>{ProjectText.Escape(
+                _scratch
+            )}/$(MSBuildProjectName)-$([MSBuild]::StableStringHash('$(MSBuildProjectFullPath)'))/</_SpofFolder>
                 <IntermediateOutputPath>$(_SpofFolder)obj/</IntermediateOutputPath>
                 <OutDir>$(_SpofFolder)bin/</OutDir>
               </PropertyGroup>
             </Project>
-            """);
-        Write(TargetsFile, $"""
+            """
+        );
+        Write(
+            TargetsFile,
+            $"""
             <Project>
               <Target Name="SpofWriteCompilerArguments" DependsOnTargets="Compile">
                 <ItemGroup>
@@ -73,52 +87,64 @@ internal sealed class DesignTimeBuild
                   <_SpofReference Include="@(ProjectReference)" Condition="'%(ProjectReference.ReferenceOutputAssembly)' != 'false'" />
                   <_SpofLine Include="@(_SpofReference->'reference=%(FullPath)')" />
                 </ItemGroup>
-                <WriteLinesToFile File="{ProjectText.Escape(_scratch)}/{OutputFolder}/$([System.Guid]::NewGuid()).txt" Lines="@(_SpofLine);@(CscCommandLineArgs)" Overwrite="true" />
+                <WriteLinesToFile File="{ProjectText.Escape(
+                _scratch
+            )}/{OutputFolder}/$([System.Guid]::NewGuid()).txt" Lines="@(_SpofLine);@(CscCommandLineArgs)" Overwrite="true" />
               </Target>
             </Project>
-            """);
+            """
+        );
         var items = projects.Select(p => new XElement(
             "ToEvaluate",
             new XAttribute("Include", ProjectText.Escape(p.Path)),
-            p.TargetFramework is { } framework ? new XAttribute("AdditionalProperties", "TargetFramework=" + ProjectText.Escape(framework)) : null));
-        Write(ProjectFile, new XElement(
-            "Project",
-            new XElement("ItemGroup", items),
+            p.TargetFramework is { } framework
+                ? new XAttribute("AdditionalProperties", "TargetFramework=" + ProjectText.Escape(framework))
+                : null
+        ));
+        Write(
+            ProjectFile,
             new XElement(
-                "Target",
-                new XAttribute("Name", "Evaluate"),
+                "Project",
+                new XElement("ItemGroup", items),
                 new XElement(
-                    "MSBuild",
-                    new XAttribute("Projects", "@(ToEvaluate)"),
-                    new XAttribute("Targets", "SpofWriteCompilerArguments"),
-                    new XAttribute("BuildInParallel", "true"),
-                    new XAttribute("ContinueOnError", "true")))).ToString());
+                    "Target",
+                    new XAttribute("Name", "Evaluate"),
+                    new XElement(
+                        "MSBuild",
+                        new XAttribute("Projects", "@(ToEvaluate)"),
+                        new XAttribute("Targets", "SpofWriteCompilerArguments"),
+                        new XAttribute("BuildInParallel", "true"),
+                        new XAttribute("ContinueOnError", "true")
+                    )
+                )
+            ).ToString()
+        );
     }
 
     private void Write(string name, string content) => File.WriteAllText(Path.Join(_scratch, name), content);
 
     private IEnumerable<string> Arguments() =>
-    [
-        "msbuild",
-        Path.Join(_scratch, ProjectFile),
-        "-t:Evaluate",
-        "-nologo",
-        "-nodeReuse:false",
-        "-v:q",
-        "-clp:ErrorsOnly;NoSummary",
-        "-p:Configuration=Release",
-        "-p:DesignTimeBuild=true",
-        "-p:BuildProjectReferences=false",
-        "-p:BuildingProject=false",
-        "-p:SkipCompilerExecution=true",
-        "-p:ProvideCommandLineArgs=true",
-        "-p:SkipCopyBuildProduct=true",
-        "-p:ContinueOnError=ErrorAndContinue",
-        // Of a project that was built already the compile step would be skipped as up to date.
-        "-p:NonExistentFile=__NonExistentSubDir__/__NonExistentFile__",
-        "-p:CustomBeforeMicrosoftCommonProps=" + Path.Join(_scratch, PropsFile),
-        "-p:CustomAfterMicrosoftCommonTargets=" + Path.Join(_scratch, TargetsFile),
-    ];
+        [
+            "msbuild",
+            Path.Join(_scratch, ProjectFile),
+            "-t:Evaluate",
+            "-nologo",
+            "-nodeReuse:false",
+            "-v:q",
+            "-clp:ErrorsOnly;NoSummary",
+            "-p:Configuration=Release",
+            "-p:DesignTimeBuild=true",
+            "-p:BuildProjectReferences=false",
+            "-p:BuildingProject=false",
+            "-p:SkipCompilerExecution=true",
+            "-p:ProvideCommandLineArgs=true",
+            "-p:SkipCopyBuildProduct=true",
+            "-p:ContinueOnError=ErrorAndContinue",
+            // Of a project that was built already the compile step would be skipped as up to date.
+            "-p:NonExistentFile=__NonExistentSubDir__/__NonExistentFile__",
+            "-p:CustomBeforeMicrosoftCommonProps=" + Path.Join(_scratch, PropsFile),
+            "-p:CustomAfterMicrosoftCommonTargets=" + Path.Join(_scratch, TargetsFile),
+        ];
 
     private DesignTimeResult Result(SdkOutput output)
     {

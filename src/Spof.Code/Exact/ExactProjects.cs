@@ -16,7 +16,10 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
     /// <summary>Asks the SDK.</summary>
     public async Task<IReadOnlyDictionary<string, ProjectFile>> EvaluateAsync(CancellationToken cancellationToken)
     {
-        var asked = projects.Values.Where(p => p.Kind != ProjectKind.Test).Select(p => new ProjectToEvaluate(p.Path, p.ChosenFramework)).ToArray();
+        var asked = projects
+            .Values.Where(p => p.Kind != ProjectKind.Test)
+            .Select(p => new ProjectToEvaluate(p.Path, p.ChosenFramework))
+            .ToArray();
         if (asked.Length == 0)
         {
             return projects;
@@ -36,23 +39,30 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
     /// <exception cref="InvalidDataException">The log cannot be read, or tells of none of the projects.</exception>
     public IReadOnlyDictionary<string, ProjectFile> FromLog(string path, CancellationToken cancellationToken)
     {
-        var frameworks = projects.Values.Where(p => p.ChosenFramework is not null).ToDictionary(p => p.Path, p => p.ChosenFramework!, ScanRoot.PathComparer);
+        var frameworks = projects
+            .Values.Where(p => p.ChosenFramework is not null)
+            .ToDictionary(p => p.Path, p => p.ChosenFramework!, ScanRoot.PathComparer);
         var invocations = BinaryLog.Read(path, frameworks, cancellationToken);
         return invocations.Keys.Any(projects.ContainsKey)
             ? Apply(invocations, "binlog", GapKind.Note, _ => "the log does not tell how the project is compiled")
-            : throw new InvalidDataException("the binary log tells of none of the scanned projects; it must come from a build of this folder");
+            : throw new InvalidDataException(
+                "the binary log tells of none of the scanned projects; it must come from a build of this folder"
+            );
     }
 
     private IReadOnlyDictionary<string, ProjectFile> Apply(DesignTimeResult result)
     {
         if (result.IsSdkMissing)
         {
-            return FromSource(root.FileAbove("global.json", root.Folder) ?? root.Folder, "the .NET SDK that is asked for is not installed");
+            return FromSource(
+                root.FileAbove("global.json", root.Folder) ?? root.Folder,
+                "the .NET SDK that is asked for is not installed"
+            );
         }
 
-        return Apply(
-            result.Invocations, "exact", GapKind.Error,
-            path => $"the SDK does not evaluate the project{(result.Failures.TryGetValue(path, out var codes) ? $" ({codes[0]})" : "")}");
+        return Apply(result.Invocations, "exact", GapKind.Error, path =>
+            $"the SDK does not evaluate the project{(result.Failures.TryGetValue(path, out var codes) ? $" ({codes[0]})" : "")}"
+        );
     }
 
     /// <summary>All projects as they were read, with the reason why nothing tells more of them.</summary>
@@ -67,7 +77,11 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
     /// <param name="kind">What it means that a project is not told of.</param>
     /// <param name="reason">Why it is not, by the path of the project.</param>
     private Dictionary<string, ProjectFile> Apply(
-        IReadOnlyDictionary<string, CompilerInvocation> invocations, string loader, GapKind kind, Func<string, string> reason)
+        IReadOnlyDictionary<string, CompilerInvocation> invocations,
+        string loader,
+        GapKind kind,
+        Func<string, string> reason
+    )
     {
         var exact = new Dictionary<string, ProjectFile>(projects, ScanRoot.PathComparer);
         foreach (var project in projects.Values.Where(p => p.Kind != ProjectKind.Test))
@@ -101,22 +115,51 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
             LanguageVersion = arguments.ParseOptions.LanguageVersion,
             IsNullable = arguments.CompilationOptions.NullableContextOptions != NullableContextOptions.Disable,
             AllowsUnsafe = arguments.CompilationOptions.AllowUnsafe,
-            NoWarn = [.. arguments.CompilationOptions.SpecificDiagnosticOptions.Where(o => o.Value == ReportDiagnostic.Suppress).Select(o => o.Key).Order(StringComparer.Ordinal)],
+            NoWarn =
+            [
+                .. arguments
+                    .CompilationOptions.SpecificDiagnosticOptions.Where(o => o.Value == ReportDiagnostic.Suppress)
+                    .Select(o => o.Key)
+                    .Order(StringComparer.Ordinal),
+            ],
             PreprocessorSymbols = [.. arguments.ParseOptions.PreprocessorSymbolNames.Order(StringComparer.Ordinal)],
             Sources = [.. files.Where(root.Contains).Order(StringComparer.Ordinal)],
-            Generated = [.. files.Where(f => !root.Contains(f)).Select(f => Generated(f, project, loader, reported)).OfType<GeneratedSource>().OrderBy(g => g.Name, StringComparer.Ordinal)],
+            Generated =
+            [
+                .. files
+                    .Where(f => !root.Contains(f))
+                    .Select(f => Generated(f, project, loader, reported))
+                    .OfType<GeneratedSource>()
+                    .OrderBy(g => g.Name, StringComparer.Ordinal),
+            ],
             // The log of a whole build names what that build generated.
             GeneratedBefore = loader == "binlog" ? [] : project.GeneratedBefore,
             // Both stand in generated sources now.
             Usings = [],
             Friends = [],
             ProjectReferences = invocation.References is { } references
-                ? [.. references.Where(r => projects.ContainsKey(r) && !ScanRoot.PathComparer.Equals(r, project.Path)).Distinct(ScanRoot.PathComparer).Order(StringComparer.Ordinal)]
+                ?
+                [
+                    .. references
+                        .Where(r => projects.ContainsKey(r) && !ScanRoot.PathComparer.Equals(r, project.Path))
+                        .Distinct(ScanRoot.PathComparer)
+                        .Order(StringComparer.Ordinal),
+                ]
                 : project.ProjectReferences,
             CompilerReferences = invocation.IsRestored
-                ? [.. arguments.MetadataReferences.Select(r => Path.GetFullPath(r.Reference, project.Directory)).Distinct(ScanRoot.PathComparer)]
+                ?
+                [
+                    .. arguments
+                        .MetadataReferences.Select(r => Path.GetFullPath(r.Reference, project.Directory))
+                        .Distinct(ScanRoot.PathComparer),
+                ]
                 : null,
-            GivenCatalogues = [.. arguments.AdditionalFiles.Select(f => Path.GetFullPath(f.Path, project.Directory)).Where(Catalogue.IsCatalogue)],
+            GivenCatalogues =
+            [
+                .. arguments
+                    .AdditionalFiles.Select(f => Path.GetFullPath(f.Path, project.Directory))
+                    .Where(Catalogue.IsCatalogue),
+            ],
             Gaps = [.. reported],
         };
     }
@@ -130,7 +173,12 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {
-            reported.Add(new Gap(root.At(project.Path), $"--{loader}: generated source '{Path.GetFileName(path)}' cannot be read: {Reasons.ReasonOfException(e)}."));
+            reported.Add(
+                new Gap(
+                    root.At(project.Path),
+                    $"--{loader}: generated source '{Path.GetFileName(path)}' cannot be read: {Reasons.ReasonOfException(e)}."
+                )
+            );
             return null;
         }
     }

@@ -20,7 +20,12 @@ internal sealed partial record SdkOutput(int ExitCode, string Text)
         foreach (Match line in ErrorLine().Matches(Text))
         {
             // A project that cannot even be opened is named by the file alone; the project is then the one that asked for it.
-            foreach (var file in new[] { line.Groups["file"].Value, line.Groups["project"].Value }.Where(Path.IsPathFullyQualified).Select(Path.GetFullPath).Distinct(ScanRoot.PathComparer))
+            foreach (
+                var file in new[] { line.Groups["file"].Value, line.Groups["project"].Value }
+                    .Where(Path.IsPathFullyQualified)
+                    .Select(Path.GetFullPath)
+                    .Distinct(ScanRoot.PathComparer)
+            )
             {
                 var codes = errors.GetOrNew(file);
                 if (!codes.Contains(line.Groups["code"].Value))
@@ -34,7 +39,10 @@ internal sealed partial record SdkOutput(int ExitCode, string Text)
     }
 
     /// <summary>"/full/file(1,2): error NETSDK1004: text [/full/path.csproj]"; only the code is used, for the text is the repository's.</summary>
-    [GeneratedRegex(@"^[ \t]*(?<file>[^\n]*?)(\(\d[\d,]*\))?\s?: error (?<code>[A-Za-z]+\d+):.*?(\[(?<project>[^\]\n]+?proj)(::[^\]\n]*)?\])?\r?$", RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"^[ \t]*(?<file>[^\n]*?)(\(\d[\d,]*\))?\s?: error (?<code>[A-Za-z]+\d+):.*?(\[(?<project>[^\]\n]+?proj)(::[^\]\n]*)?\])?\r?$",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex ErrorLine();
 }
 
@@ -45,7 +53,11 @@ internal static class SdkProcess
     /// <param name="arguments">Its arguments.</param>
     /// <param name="cancellationToken">Ends the child with everything it has started.</param>
     /// <exception cref="System.ComponentModel.Win32Exception">It could not be started.</exception>
-    public static async Task<SdkOutput> RunAsync(string workingFolder, IEnumerable<string> arguments, CancellationToken cancellationToken)
+    public static async Task<SdkOutput> RunAsync(
+        string workingFolder,
+        IEnumerable<string> arguments,
+        CancellationToken cancellationToken
+    )
     {
         var start = new ProcessStartInfo(SdkLocation.DotnetHost())
         {

@@ -5,7 +5,9 @@ internal static class AlternativeMap
 {
     public static ImmutableArray<CodeDependency> Join(IReadOnlyList<MappedDependency> dependencies)
     {
-        var byCall = dependencies.SelectMany(d => d.Calls.Select(c => (c.Location, d.Dependency.Id))).ToLookup(c => c.Location, c => c.Id);
+        var byCall = dependencies
+            .SelectMany(d => d.Calls.Select(c => (c.Location, d.Dependency.Id)))
+            .ToLookup(c => c.Location, c => c.Id);
         return [.. dependencies.Select(d => Join(d, byCall))];
     }
 
@@ -18,14 +20,26 @@ internal static class AlternativeMap
             return dependency;
         }
 
-        var firsts = deciding.SelectMany(c => c.AlternativeOf).SelectMany(l => byCall[l]).Distinct().Order(StringComparer.Ordinal).ToImmutableArray();
+        var firsts = deciding
+            .SelectMany(c => c.AlternativeOf)
+            .SelectMany(l => byCall[l])
+            .Distinct()
+            .Order(StringComparer.Ordinal)
+            .ToImmutableArray();
         return firsts.Contains(dependency.Id) ? dependency // The same provider asked again stands in for nobody.
             : firsts.Length > 0 ? dependency with { AlternativeTo = firsts }
             : dependency.Strength != Strength.Hard ? dependency
             : dependency with
             {
                 Strength = Strength.Unknown,
-                Unknowns = [new Unknown(Unknown.Strength, $"'{dependency.Name}' is only called where something else has failed, and the code does not show what", EvidenceMap.ToEvidence(deciding[0].Location)?.At)],
+                Unknowns =
+                [
+                    new Unknown(
+                        Unknown.Strength,
+                        $"'{dependency.Name}' is only called where something else has failed, and the code does not show what",
+                        EvidenceMap.ToEvidence(deciding[0].Location)?.At
+                    ),
+                ],
             };
     }
 }

@@ -31,8 +31,8 @@ internal static class ClientMap
         }
 
         var own = AddressMap.ToCodeAddress(client.Address);
-        var elsewhere = client.Calls
-            .Where(c => c.Address is not null)
+        var elsewhere = client
+            .Calls.Where(c => c.Address is not null)
             .Select(c => (Call: c, Address: AddressMap.ToCodeAddress(c.Address!)))
             .Where(c => !IsSame(c.Address, own))
             .ToLookup(c => Discriminator(c.Address));
@@ -40,20 +40,33 @@ internal static class ClientMap
         var calls = client.Calls.Where(c => !others.Contains(c)).ToArray();
         if (calls.Length > 0 || others.Count == 0 || own.Key is not null || !own.Endpoints.IsEmpty)
         {
-            var doubt = calls.Length == 0 && others.Count > 0 ? $"every call of '{client.Name}' that was read names another host in full" : null;
+            var doubt =
+                calls.Length == 0 && others.Count > 0
+                    ? $"every call of '{client.Name}' that was read names another host in full"
+                    : null;
             yield return Dependency(client, id, own, calls, kind, Naming(calls, !client.IsAddressed), doubt);
         }
 
         foreach (var group in elsewhere)
         {
-            yield return Dependency(client, id + "@" + group.Key, group.First().Address, [.. group.Select(c => c.Call)], kind, Naming([.. group.Select(c => c.Call)], true));
+            yield return Dependency(
+                client,
+                id + "@" + group.Key,
+                group.First().Address,
+                [.. group.Select(c => c.Call)],
+                kind,
+                Naming([.. group.Select(c => c.Call)], true)
+            );
         }
     }
 
     /// <summary>Hosts of which the next is asked when one is away: each stands in for the one before it.</summary>
     private static IEnumerable<MappedDependency> Routed(ClientFact client, HedgingRoutes routes, string id, ProjectKind kind)
     {
-        var hosts = routes.Hosts.Select(h => (Address: AddressMap.ToCodeAddress(h), h.Location)).DistinctBy(h => Discriminator(h.Address)).ToArray();
+        var hosts = routes
+            .Hosts.Select(h => (Address: AddressMap.ToCodeAddress(h), h.Location))
+            .DistinctBy(h => Discriminator(h.Address))
+            .ToArray();
         var before = default(string);
         foreach (var (i, (address, location)) in hosts.Index())
         {
@@ -80,7 +93,14 @@ internal static class ClientMap
     /// <param name="naming">What names the host, where the client does not.</param>
     /// <param name="doubt">Why it is open whether anything needs the address, where not the calls leave it open.</param>
     private static MappedDependency Dependency(
-        ClientFact client, string id, CodeAddress address, IReadOnlyList<CallSite> calls, ProjectKind kind, IEnumerable<Location> naming, string? doubt = null)
+        ClientFact client,
+        string id,
+        CodeAddress address,
+        IReadOnlyList<CallSite> calls,
+        ProjectKind kind,
+        IEnumerable<Location> naming,
+        string? doubt = null
+    )
     {
         var strength = StrengthOf(client, calls);
         var counted = strength == Strength.Hard ? MappedDependency.Deciding(calls) : calls;
@@ -94,13 +114,21 @@ internal static class ClientMap
                 Resilience = ResilienceMap.ToResilience(client, calls),
                 Strength = strength,
                 Access = counted.Count > 0 && counted.All(c => !c.IsUnsafe) ? Access.Read : Access.Both,
-                Phase = PhaseMap.ToPhase(counted.Count == 0 ? UsePhase.Request : counted.Aggregate((UsePhase)0, (p, c) => p | c.Phase), kind),
-                Evidence = EvidenceMap.ToEvidence(client.IsMatchedByName, [.. naming, client.Location, client.Registration, .. calls.Select(c => c.Location)]),
-                Unknowns = strength == Strength.Unknown && (doubt ?? ReasonOf(client, calls)) is { } reason
-                    ? [new Unknown(Unknown.Strength, reason, EvidenceMap.ToEvidence(client.Location)?.At)]
-                    : [],
+                Phase = PhaseMap.ToPhase(
+                    counted.Count == 0 ? UsePhase.Request : counted.Aggregate((UsePhase)0, (p, c) => p | c.Phase),
+                    kind
+                ),
+                Evidence = EvidenceMap.ToEvidence(
+                    client.IsMatchedByName,
+                    [.. naming, client.Location, client.Registration, .. calls.Select(c => c.Location)]
+                ),
+                Unknowns =
+                    strength == Strength.Unknown && (doubt ?? ReasonOf(client, calls)) is { } reason
+                        ? [new Unknown(Unknown.Strength, reason, EvidenceMap.ToEvidence(client.Location)?.At)]
+                        : [],
             },
-            calls);
+            calls
+        );
     }
 
     /// <summary>
@@ -110,18 +138,25 @@ internal static class ClientMap
     private static Strength StrengthOf(ClientFact client, IReadOnlyList<CallSite> calls) =>
         calls.Count == 0 ? Strength.Unknown
         : calls.All(c => c.Outcome == CallOutcome.Substitutes) ? Strength.Soft
-        : client.Use != ClientUse.Used || client.Resilience.HasFallback == true || client.Routes is { UnknownReason: not null } || !calls.Any(c => c.Fails) ? Strength.Unknown
+        : client.Use != ClientUse.Used
+        || client.Resilience.HasFallback == true
+        || client.Routes is { UnknownReason: not null }
+        || !calls.Any(c => c.Fails)
+            ? Strength.Unknown
         : Strength.Hard;
 
     /// <summary>Why it is not known whether the caller fails; null where the code only shows no call, as of a generated client.</summary>
     private static string? ReasonOf(ClientFact client, IReadOnlyList<CallSite> calls) =>
         client.Use != ClientUse.Used ? $"'{client.Name}' is registered but nothing in the code that was read uses it"
-        : calls.FirstOrDefault(c => c.UnusedType is not null && c.Outcome != CallOutcome.Substitutes) is { UnusedType: { } type } && !calls.Any(c => c.Fails)
+        : calls.FirstOrDefault(c => c.UnusedType is not null && c.Outcome != CallOutcome.Substitutes) is { UnusedType: { } type }
+        && !calls.Any(c => c.Fails)
             ? $"nothing in the code that was read uses '{type}'"
         : client.IsMatchedByName && calls.Count > 0 && calls.All(c => c.Outcome == CallOutcome.Unknown)
             ? $"the calls of '{client.Name}' are told by their names only, which do not show whether its caller fails"
-        : calls.Count > 0 && !calls.Any(c => c.Fails) ? $"a handler goes on when '{client.Name}' fails, and the code after it does not show whether its caller fails"
-        : calls.Count > 0 && client.Routes is { UnknownReason: { } reason } ? $"a hedging handler sends the calls of '{client.Name}' elsewhere, and {reason}"
+        : calls.Count > 0 && !calls.Any(c => c.Fails)
+            ? $"a handler goes on when '{client.Name}' fails, and the code after it does not show whether its caller fails"
+        : calls.Count > 0 && client.Routes is { UnknownReason: { } reason }
+            ? $"a hedging handler sends the calls of '{client.Name}' elsewhere, and {reason}"
         : calls.Count > 0 ? $"a fallback stands around '{client.Name}', and the calls do not show whether it answers by itself"
         : null;
 
@@ -133,7 +168,9 @@ internal static class ClientMap
     private static IEnumerable<Location> Named(CallSite call)
     {
         var (name, at) = (call.Address!.Location.GetLineSpan(), call.Location.GetLineSpan());
-        return name.Path == at.Path && name.StartLinePosition.Line == at.StartLinePosition.Line ? [call.Location] : [call.Address.Location, call.Location];
+        return name.Path == at.Path && name.StartLinePosition.Line == at.StartLinePosition.Line
+            ? [call.Location]
+            : [call.Address.Location, call.Location];
     }
 
     private static bool IsSame(CodeAddress a, CodeAddress b) =>

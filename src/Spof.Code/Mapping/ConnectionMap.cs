@@ -29,9 +29,13 @@ internal static class ConnectionMap
             Phase = PhaseMap.ToPhase(connection.Phase, kind),
             IsOfOwnEndpoints = connection.IsOfOwnEndpoints,
             Sections = connection.Sections.Count == 0 ? null : [.. connection.Sections],
-            IsDirect = connection.Options.Concat(EndpointParser.Parse(connection.Address.Text ?? "", connection.Server.Text).Options).Contains(ConnectionOptions.Direct),
+            IsDirect = connection
+                .Options.Concat(EndpointParser.Parse(connection.Address.Text ?? "", connection.Server.Text).Options)
+                .Contains(ConnectionOptions.Direct),
             Evidence = EvidenceMap.ToEvidence(connection.IsMatchedByName, [connection.Location, connection.Registration]),
-            Unknowns = DoubtOf(connection) is { } doubt ? [new Unknown(Unknown.Strength, doubt, EvidenceMap.ToEvidence(connection.Location)?.At)] : [],
+            Unknowns = DoubtOf(connection) is { } doubt
+                ? [new Unknown(Unknown.Strength, doubt, EvidenceMap.ToEvidence(connection.Location)?.At)]
+                : [],
         };
         if (!connection.FailsStart || dependency.Strength == Strength.Hard)
         {
@@ -39,20 +43,30 @@ internal static class ConnectionMap
             yield break;
         }
 
-        yield return dependency with { Id = dependency.Id + "@start", Strength = Strength.Hard, Phase = Phase.Startup, Unknowns = [] };
+        yield return dependency with
+        {
+            Id = dependency.Id + "@start",
+            Strength = Strength.Hard,
+            Phase = Phase.Startup,
+            Unknowns = [],
+        };
         if (dependency.Phase != Phase.Startup)
         {
-            yield return dependency with { Phase = dependency.Phase & ~Phase.Startup };
+            yield return dependency with
+            {
+                Phase = dependency.Phase & ~Phase.Startup,
+            };
         }
     }
 
-    private static Strength StrengthOf(ConnectionFact connection) => connection switch
-    {
-        { Use: not ClientUse.Used } or { Library.Doubt: not null } => Strength.Unknown,
-        { FailsCaller: true } => Strength.Hard,
-        { FailsCaller: false } => Strength.Soft,
-        _ => Strength.Unknown,
-    };
+    private static Strength StrengthOf(ConnectionFact connection) =>
+        connection switch
+        {
+            { Use: not ClientUse.Used } or { Library.Doubt: not null } => Strength.Unknown,
+            { FailsCaller: true } => Strength.Hard,
+            { FailsCaller: false } => Strength.Soft,
+            _ => Strength.Unknown,
+        };
 
     /// <summary>Why it is open whether anything needs the connection; null where something does, as far as the code shows.</summary>
     private static string? DoubtOf(ConnectionFact connection) =>

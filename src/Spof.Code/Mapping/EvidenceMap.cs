@@ -32,7 +32,9 @@ internal static class EvidenceMap
 
     /// <summary>The same places, the first of them told by its name where the fact is.</summary>
     public static ImmutableArray<Evidence> ToEvidence(bool isMatchedByName, params IEnumerable<Location?> locations) =>
-        ToEvidence(locations) is [var first, ..] hops && isMatchedByName ? hops.SetItem(0, first with { How = Certainty.Inferred }) : ToEvidence(locations);
+        ToEvidence(locations) is [var first, ..] hops && isMatchedByName
+            ? hops.SetItem(0, first with { How = Certainty.Inferred })
+            : ToEvidence(locations);
 
     /// <summary>Null for a place that is in no file.</summary>
     public static Evidence? ToEvidence(Location location, Certainty how = Certainty.Declared)
@@ -46,7 +48,11 @@ internal static class EvidenceMap
         var span = location.GetLineSpan();
         var at = new SourcePosition(span.Path, span.StartLinePosition.Line + 1, span.StartLinePosition.Character + 1);
         return new Evidence(
-            location.IsInSource ? EvidenceLayer.Code : EvidenceLayer.Config, at, location.SourceTree is { } tree ? LineOf(tree, span.StartLinePosition.Line) : "", how);
+            location.IsInSource ? EvidenceLayer.Code : EvidenceLayer.Config,
+            at,
+            location.SourceTree is { } tree ? LineOf(tree, span.StartLinePosition.Line) : "",
+            how
+        );
     }
 
     /// <summary>The place where a node begins.</summary>
@@ -58,7 +64,9 @@ internal static class EvidenceMap
     }
 
     private static string LineOf(SyntaxTree tree, int number) =>
-        Lines.GetValue(tree, static _ => new(concurrencyLevel: 1, capacity: 7)).GetOrAdd(number, static (at, file) => TextOf(file, file.GetText().Lines[at], null), tree);
+        Lines
+            .GetValue(tree, static _ => new(concurrencyLevel: 1, capacity: 7))
+            .GetOrAdd(number, static (at, file) => TextOf(file, file.GetText().Lines[at], null), tree);
 
     private static string TextOf(SyntaxTree tree, TextLine line, SyntaxNode? inLine)
     {

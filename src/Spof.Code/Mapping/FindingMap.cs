@@ -9,11 +9,16 @@ internal static class FindingMap
 {
     public static CodeFinding ToCodeFinding(RuleFinding finding, string assembly)
     {
-        var properties = finding.Properties
-            .Where(p => !string.IsNullOrEmpty(p.Value))
+        var properties = finding
+            .Properties.Where(p => !string.IsNullOrEmpty(p.Value))
             .ToImmutableSortedDictionary(p => p.Key, p => Redaction.Text(p.Value!), StringComparer.Ordinal);
-        var message = finding is { IsOpen: true, Connection: not null } ? "" : string.Format(
-            CultureInfo.InvariantCulture, finding.Rule.MessageFormat.ToString(CultureInfo.InvariantCulture), [.. finding.Arguments.Cast<object>()]);
+        var message = finding is { IsOpen: true, Connection: not null }
+            ? ""
+            : string.Format(
+                CultureInfo.InvariantCulture,
+                finding.Rule.MessageFormat.ToString(CultureInfo.InvariantCulture),
+                [.. finding.Arguments.Cast<object>()]
+            );
         return new CodeFinding(
             finding.Rule.Id,
             finding.Severity switch
@@ -28,7 +33,8 @@ internal static class FindingMap
             NodeOf(finding, assembly, properties),
             "code:" + assembly,
             [.. EvidenceMap.ToEvidence([finding.Location, .. finding.AdditionalLocations]).Select(e => Named(e, properties))],
-            properties);
+            properties
+        );
     }
 
     public static StatedAcceptance? StatedOf(AcceptanceInCode? acceptance) =>
@@ -38,7 +44,12 @@ internal static class FindingMap
 
     /// <summary>Of a configuration file the key is shown, never the line: it may hold a password.</summary>
     private static Evidence Named(Evidence evidence, ImmutableSortedDictionary<string, string> properties) =>
-        evidence is { Layer: EvidenceLayer.Config, Text: "" } && properties.TryGetValue("configKey", out var key) ? evidence with { Text = key } : evidence;
+        evidence is { Layer: EvidenceLayer.Config, Text: "" } && properties.TryGetValue("configKey", out var key)
+            ? evidence with
+            {
+                Text = key,
+            }
+            : evidence;
 
     /// <summary>The third party, else the client, else the type that the place belongs to, else the project.</summary>
     private static string NodeOf(RuleFinding finding, string assembly, ImmutableSortedDictionary<string, string> properties)
@@ -48,11 +59,19 @@ internal static class FindingMap
             return "host:" + host.ToLowerInvariant();
         }
 
-        return "code:" + assembly
-            + (properties.TryGetValue("clientName", out var client) ? "/" + client : TypeAt(finding.Location) is { } type ? "/" + type : "");
+        return "code:"
+            + assembly
+            + (
+                properties.TryGetValue("clientName", out var client) ? "/" + client
+                : TypeAt(finding.Location) is { } type ? "/" + type
+                : ""
+            );
     }
 
     private static string? TypeAt(Location location) =>
-        location.SourceTree?.GetRoot().FindNode(location.SourceSpan)
-            .FirstAncestorOrSelf<Microsoft.CodeAnalysis.CSharp.Syntax.TypeDeclarationSyntax>()?.Identifier.ValueText;
+        location
+            .SourceTree?.GetRoot()
+            .FindNode(location.SourceSpan)
+            .FirstAncestorOrSelf<Microsoft.CodeAnalysis.CSharp.Syntax.TypeDeclarationSyntax>()
+            ?.Identifier.ValueText;
 }

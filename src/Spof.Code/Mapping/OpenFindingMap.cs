@@ -29,13 +29,30 @@ internal sealed class OpenFindingMap(Compilation compilation, CancellationToken 
             WithSeveralInstances = isChosen && choice is null ? null : finding.Replicated?.Consequence,
             SharedPath = finding.Replicated?.Path,
             When = choice is null ? null : new SettingCondition(choice.Key, [.. choice.Values], choice.IsOneOf),
-            Connection = finding.Connection is not var (use, address) ? null : new OpenConnection(
-                AddressMap.ToCodeAddress(address), use.Driver.ToString(), use.Name, [.. use.Options], [.. use.ExemptHosts], finding.Rule.MessageFormat.ToString(CultureInfo.InvariantCulture)),
+            Connection = finding.Connection is not var (use, address)
+                ? null
+                : new OpenConnection(
+                    AddressMap.ToCodeAddress(address),
+                    use.Driver.ToString(),
+                    use.Name,
+                    [.. use.Options],
+                    [.. use.ExemptHosts],
+                    finding.Rule.MessageFormat.ToString(CultureInfo.InvariantCulture)
+                ),
         };
     }
 
     /// <summary>The only line that makes a class a hosted service; null for all else.</summary>
     private InvocationExpressionSyntax? RegistrationOf(SyntaxNode node) =>
-        node is TypeDeclarationSyntax type && _code.Value.Declared.CallsNamed("AddHostedService")
-            .Where(call => RegistrationReader.TypeArgumentsOf(call) is { Arguments: [var added] } && TreeNames.NameOf(added) == type.Identifier.ValueText).ToArray() is [var only] ? only : null;
+        node is TypeDeclarationSyntax type
+        && _code
+            .Value.Declared.CallsNamed("AddHostedService")
+            .Where(call =>
+                RegistrationReader.TypeArgumentsOf(call) is { Arguments: [var added] }
+                && TreeNames.NameOf(added) == type.Identifier.ValueText
+            )
+            .ToArray()
+            is [var only]
+            ? only
+            : null;
 }

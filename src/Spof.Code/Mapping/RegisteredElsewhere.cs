@@ -13,16 +13,26 @@ internal static class RegisteredElsewhere
     {
         foreach (var reading in readings.Values.Where(r => r.Facts.Clients.Any(c => !c.IsRegistered)))
         {
-            var programs = order.Sorted
-                .Where(p => p.OutputKind != OutputKind.DynamicallyLinkedLibrary && order.ClosureOf(p).Any(c => ScanRoot.PathComparer.Equals(c.Path, reading.File.Path)))
-                .Select(p => readings[p.Path]).Where(r => r.HasFacts).ToArray();
+            var programs = order
+                .Sorted.Where(p =>
+                    p.OutputKind != OutputKind.DynamicallyLinkedLibrary
+                    && order.ClosureOf(p).Any(c => ScanRoot.PathComparer.Equals(c.Path, reading.File.Path))
+                )
+                .Select(p => readings[p.Path])
+                .Where(r => r.HasFacts)
+                .ToArray();
             if (programs.Length > 0)
             {
-                reading.Facts = reading.Facts with { Clients = [.. reading.Facts.Clients.Where(c => c.IsRegistered || !programs.All(p => Has(p, c)))] };
+                reading.Facts = reading.Facts with
+                {
+                    Clients = [.. reading.Facts.Clients.Where(c => c.IsRegistered || !programs.All(p => Has(p, c)))],
+                };
             }
         }
     }
 
-    private static bool Has(ProjectReading program, ClientFact client) => program.Facts.Clients.Any(
-        c => c.IsRegistered && c.Name == client.Name && client.Calls.All(own => c.Calls.Any(call => call.Location == own.Location)));
+    private static bool Has(ProjectReading program, ClientFact client) =>
+        program.Facts.Clients.Any(c =>
+            c.IsRegistered && c.Name == client.Name && client.Calls.All(own => c.Calls.Any(call => call.Location == own.Location))
+        );
 }

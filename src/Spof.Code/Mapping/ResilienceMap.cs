@@ -61,16 +61,19 @@ internal static class ResilienceMap
     }
 
     /// <summary>What is left where the program ends some calls earlier: no request takes longer than its client allows, and each may end before.</summary>
-    public static CodeDependency EndedEarlier(CodeDependency dependency) => dependency with
-    {
-        Resilience = dependency.Resilience with
+    public static CodeDependency EndedEarlier(CodeDependency dependency) =>
+        dependency with
         {
-            HasTimeout = true,
-            TimeoutSeconds = dependency.Technology is Technology.Http or Technology.Grpc ? dependency.Resilience.TimeoutSeconds : null,
-            TotalSeconds = null,
-            IsUnlimited = false,
-        },
-    };
+            Resilience = dependency.Resilience with
+            {
+                HasTimeout = true,
+                TimeoutSeconds = dependency.Technology is Technology.Http or Technology.Grpc
+                    ? dependency.Resilience.TimeoutSeconds
+                    : null,
+                TotalSeconds = null,
+                IsUnlimited = false,
+            },
+        };
 
     private static double? Finite(double? seconds) => seconds is { } known && double.IsFinite(known) ? known : null;
 }

@@ -17,15 +17,42 @@ internal static class ShownCode
     /// <summary>Digits of a number that is shown whatever they are.</summary>
     private const int LongestNumber = 5;
 
-    private static readonly SearchValues<char> NameSigns = SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_ .,;()[]{}<>=!?:&|+-*%^~");
+    private static readonly SearchValues<char> NameSigns = SearchValues.Create(
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_ .,;()[]{}<>=!?:&|+-*%^~"
+    );
 
-    private static readonly SearchValues<char> PathSigns = SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/{}:*-");
+    private static readonly SearchValues<char> PathSigns = SearchValues.Create(
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/{}:*-"
+    );
 
     /// <summary>Calls whose first text is a name: of a client, a setting, a route, a queue.</summary>
     private static readonly string[] NamingCalls =
     [
-        "Map", "Get", "Add", "Use", "CreateClient", "CreateSender", "CreateReceiver", "CreateProcessor", "CreateLogger", "BasicPublish", "BasicConsume", "BasicGet",
-        "ReceiveEndpoint", "Subscribe", "Publish", "Host", "ToTable", "Entity", "Bind", "Configure", "WithName", "RequireRateLimiting", "Find", "Queue", "Exchange",
+        "Map",
+        "Get",
+        "Add",
+        "Use",
+        "CreateClient",
+        "CreateSender",
+        "CreateReceiver",
+        "CreateProcessor",
+        "CreateLogger",
+        "BasicPublish",
+        "BasicConsume",
+        "BasicGet",
+        "ReceiveEndpoint",
+        "Subscribe",
+        "Publish",
+        "Host",
+        "ToTable",
+        "Entity",
+        "Bind",
+        "Configure",
+        "WithName",
+        "RequireRateLimiting",
+        "Find",
+        "Queue",
+        "Exchange",
     ];
 
     /// <summary>By the name of a call: few names are called in many lines.</summary>
@@ -37,8 +64,36 @@ internal static class ShownCode
     /// <summary>Last words of properties and parameters that hold names.</summary>
     private static readonly HashSet<string> NamingWords = new(StringComparer.Ordinal)
     {
-        "host", "hostname", "server", "servers", "queue", "topic", "exchange", "address", "url", "uri", "endpoint", "path", "route", "routing", "schema", "database", "table", "container",
-        "region", "zone", "name", "bucket", "subscription", "group", "pattern", "template", "section", "scheme", "type", "environment",
+        "host",
+        "hostname",
+        "server",
+        "servers",
+        "queue",
+        "topic",
+        "exchange",
+        "address",
+        "url",
+        "uri",
+        "endpoint",
+        "path",
+        "route",
+        "routing",
+        "schema",
+        "database",
+        "table",
+        "container",
+        "region",
+        "zone",
+        "name",
+        "bucket",
+        "subscription",
+        "group",
+        "pattern",
+        "template",
+        "section",
+        "scheme",
+        "type",
+        "environment",
     };
 
     /// <param name="tree">The tree.</param>
@@ -46,8 +101,12 @@ internal static class ShownCode
     /// <param name="inLine">A node that begins in it, where one is at hand.</param>
     public static string LineOf(SyntaxTree tree, TextSpan line, SyntaxNode? inLine = null)
     {
-        var (near, at) = inLine is null && tree.GetRoot().FindToken(line.Start) is var first ? (first.Parent!, first.SpanStart) : (inLine!, inLine!.SpanStart);
-        return (line.Contains(at) && IsPlainCode(near) ? OfPlainCode(near, tree.GetText(), line) : null) ?? Redaction.CodeLine(OfTokens(tree, line));
+        var (near, at) =
+            inLine is null && tree.GetRoot().FindToken(line.Start) is var first
+                ? (first.Parent!, first.SpanStart)
+                : (inLine!, inLine!.SpanStart);
+        return (line.Contains(at) && IsPlainCode(near) ? OfPlainCode(near, tree.GetText(), line) : null)
+            ?? Redaction.CodeLine(OfTokens(tree, line));
     }
 
     /// <summary>False inside of an interpolated text, and in a file of which the parser has not understood all: there, what looks like names may be anything.</summary>
@@ -83,7 +142,11 @@ internal static class ShownCode
             }
 
             var token = near.FindToken(start + at);
-            if (token.Kind() is not (SyntaxKind.StringLiteralToken or SyntaxKind.NumericLiteralToken) || token.SpanStart != start + at || at + token.Span.Length > code.Length)
+            if (
+                token.Kind() is not (SyntaxKind.StringLiteralToken or SyntaxKind.NumericLiteralToken)
+                || token.SpanStart != start + at
+                || at + token.Span.Length > code.Length
+            )
             {
                 return null;
             }
@@ -98,14 +161,21 @@ internal static class ShownCode
     }
 
     private static bool IsRoutePath(SyntaxToken literal) =>
-        literal.Parent!.Parent is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } && NameOf(call) is "MapGet" or "MapPost" or "MapPut" or "MapPatch" or "MapDelete"
-        && literal.ValueText is ['/', ..] path && !path.AsSpan().ContainsAnyExcept(PathSigns) && !path.Contains("//", StringComparison.Ordinal);
+        literal.Parent!.Parent is ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call }
+        && NameOf(call) is "MapGet" or "MapPost" or "MapPut" or "MapPatch" or "MapDelete"
+        && literal.ValueText is ['/', ..] path
+        && !path.AsSpan().ContainsAnyExcept(PathSigns)
+        && !path.Contains("//", StringComparison.Ordinal);
 
     /// <summary>Where a number, a second blank or a sign stands that may open a text or a comment.</summary>
     private static int EndOfNames(string code, int at)
     {
-        while (at < code.Length && NameSigns.Contains(code[at]) && !(code[at] == ' ' && code[at - 1] == ' ')
-            && !(char.IsAsciiDigit(code[at]) && (at == 0 || !(char.IsAsciiLetterOrDigit(code[at - 1]) || code[at - 1] == '_'))))
+        while (
+            at < code.Length
+            && NameSigns.Contains(code[at])
+            && !(code[at] == ' ' && code[at - 1] == ' ')
+            && !(char.IsAsciiDigit(code[at]) && (at == 0 || !(char.IsAsciiLetterOrDigit(code[at - 1]) || code[at - 1] == '_')))
+        )
         {
             at++;
         }
@@ -143,15 +213,23 @@ internal static class ShownCode
         return shown.ToString().ReplaceLineEndings(" ");
     }
 
-    private static string Shown(SyntaxToken token) => token.Kind() switch
-    {
-        SyntaxKind.StringLiteralToken or SyntaxKind.SingleLineRawStringLiteralToken or SyntaxKind.MultiLineRawStringLiteralToken
-            or SyntaxKind.Utf8StringLiteralToken or SyntaxKind.Utf8SingleLineRawStringLiteralToken or SyntaxKind.Utf8MultiLineRawStringLiteralToken =>
-            "\"" + ShownText.TextToShow(token.ValueText, IsName(token.Parent!, token.ValueText)) + "\"",
-        SyntaxKind.InterpolatedStringTextToken => Part(token),
-        SyntaxKind.NumericLiteralToken when token.Text.Count(char.IsAsciiDigit) > LongestNumber && !token.Text.EndsWith("000", StringComparison.Ordinal) => Redaction.Mask,
-        _ => token.Text,
-    };
+    private static string Shown(SyntaxToken token) =>
+        token.Kind() switch
+        {
+            SyntaxKind.StringLiteralToken
+            or SyntaxKind.SingleLineRawStringLiteralToken
+            or SyntaxKind.MultiLineRawStringLiteralToken
+            or SyntaxKind.Utf8StringLiteralToken
+            or SyntaxKind.Utf8SingleLineRawStringLiteralToken
+            or SyntaxKind.Utf8MultiLineRawStringLiteralToken => "\""
+                + ShownText.TextToShow(token.ValueText, IsName(token.Parent!, token.ValueText))
+                + "\"",
+            SyntaxKind.InterpolatedStringTextToken => Part(token),
+            SyntaxKind.NumericLiteralToken
+                when token.Text.Count(char.IsAsciiDigit) > LongestNumber
+                    && !token.Text.EndsWith("000", StringComparison.Ordinal) => Redaction.Mask,
+            _ => token.Text,
+        };
 
     /// <summary>A piece of an interpolated text: an address at its beginning is shown, and the names of a path.</summary>
     private static string Part(SyntaxToken token)
@@ -164,7 +242,9 @@ internal static class ShownCode
         var isFirst = whole.Contents[0] == token.Parent;
         var text = token.ValueText;
         return isFirst ? ShownText.Beginning(text, whole.Contents.Count == 1, IsName(whole, text))
-            : text.StartsWith('/') && whole.Contents[0] is InterpolationSyntax or InterpolatedStringTextSyntax { TextToken.ValueText: ['/', ..] } ? PathText.PathOfUrl(text)
+            : text.StartsWith('/')
+            && whole.Contents[0] is InterpolationSyntax or InterpolatedStringTextSyntax { TextToken.ValueText: ['/', ..] }
+                ? PathText.PathOfUrl(text)
             : text.All(c => !char.IsLetterOrDigit(c)) ? text
             : Redaction.Mask;
     }
@@ -173,7 +253,12 @@ internal static class ShownCode
     private static bool IsName(SyntaxNode literal, string text)
     {
         var place = literal.Parent;
-        while (place is ParenthesizedExpressionSyntax or PostfixUnaryExpressionSyntax or BinaryExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceExpression })
+        while (
+            place
+                is ParenthesizedExpressionSyntax
+                    or PostfixUnaryExpressionSyntax
+                    or BinaryExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceExpression }
+        )
         {
             place = place.Parent;
         }
@@ -182,32 +267,51 @@ internal static class ShownCode
         {
             ArgumentSyntax { NameColon.Name.Identifier.ValueText: var name } => NamesSomething(name),
             ArgumentSyntax { Parent: BracketedArgumentListSyntax } => true,
-            ArgumentSyntax { Parent: ArgumentListSyntax { Parent: InvocationExpressionSyntax call } list } argument =>
-                NameOf(call) is var method && TakesName.GetOrAdd(method, IsNamingCall) && (IsFirstText(list, argument) || BeginsWith(method, NamesOnly)),
-            ArgumentSyntax { Parent: ArgumentListSyntax { Parent: ObjectCreationExpressionSyntax { Type: var type } } } => text.StartsWith('/') && type.ToString() is "Uri" or "HttpRequestMessage" or "RestRequest" or "PathString",
+            ArgumentSyntax { Parent: ArgumentListSyntax { Parent: InvocationExpressionSyntax call } list } argument => NameOf(
+                call
+            )
+                is var method
+                && TakesName.GetOrAdd(method, IsNamingCall)
+                && (IsFirstText(list, argument) || BeginsWith(method, NamesOnly)),
+            ArgumentSyntax { Parent: ArgumentListSyntax { Parent: ObjectCreationExpressionSyntax { Type: var type } } } =>
+                text.StartsWith('/') && type.ToString() is "Uri" or "HttpRequestMessage" or "RestRequest" or "PathString",
             AttributeArgumentSyntax { Parent.Parent: AttributeSyntax attribute } => !SpeaksOfSecret(attribute.Name.ToString()),
-            AssignmentExpressionSyntax { Left: var left } => NamesSomething(left is MemberAccessExpressionSyntax member ? member.Name.Identifier.ValueText : (left as IdentifierNameSyntax)?.Identifier.ValueText ?? ""),
+            AssignmentExpressionSyntax { Left: var left } => NamesSomething(
+                left is MemberAccessExpressionSyntax member
+                    ? member.Name.Identifier.ValueText
+                    : (left as IdentifierNameSyntax)?.Identifier.ValueText ?? ""
+            ),
             _ => false,
         };
     }
 
-    private static bool IsNamingCall(string method) => method is not ("Add" or "GetBytes") && BeginsWith(method, NamingCalls) && !SpeaksOfSecret(method);
+    private static bool IsNamingCall(string method) =>
+        method is not ("Add" or "GetBytes") && BeginsWith(method, NamingCalls) && !SpeaksOfSecret(method);
 
-    private static bool BeginsWith(string method, string[] starts) => Array.Exists(starts, start => method.StartsWith(start, StringComparison.Ordinal));
+    private static bool BeginsWith(string method, string[] starts) =>
+        Array.Exists(starts, start => method.StartsWith(start, StringComparison.Ordinal));
 
     private static bool IsFirstText(ArgumentListSyntax list, ArgumentSyntax argument) =>
-        list.Arguments.IndexOf(static a => a.Expression is LiteralExpressionSyntax { RawKind: (int)SyntaxKind.StringLiteralExpression } or InterpolatedStringExpressionSyntax) is var first
+        list.Arguments.IndexOf(static a =>
+            a.Expression
+                is LiteralExpressionSyntax { RawKind: (int)SyntaxKind.StringLiteralExpression }
+                    or InterpolatedStringExpressionSyntax
+        )
+            is var first
         && (first < 0 || first >= list.Arguments.IndexOf(argument));
 
-    private static string NameOf(InvocationExpressionSyntax call) => call.Expression switch
-    {
-        MemberAccessExpressionSyntax member => member.Name.Identifier.ValueText,
-        MemberBindingExpressionSyntax member => member.Name.Identifier.ValueText,
-        SimpleNameSyntax name => name.Identifier.ValueText,
-        _ => "",
-    };
+    private static string NameOf(InvocationExpressionSyntax call) =>
+        call.Expression switch
+        {
+            MemberAccessExpressionSyntax member => member.Name.Identifier.ValueText,
+            MemberBindingExpressionSyntax member => member.Name.Identifier.ValueText,
+            SimpleNameSyntax name => name.Identifier.ValueText,
+            _ => "",
+        };
 
-    private static bool NamesSomething(string name) => !SpeaksOfSecret(name) && KeyWords.SplitIntoWords(name) is [.., var last] && NamingWords.Contains(last);
+    private static bool NamesSomething(string name) =>
+        !SpeaksOfSecret(name) && KeyWords.SplitIntoWords(name) is [.., var last] && NamingWords.Contains(last);
 
-    private static bool SpeaksOfSecret(string name) => Redaction.IsSecretKey(name) || Redaction.IsUserKey(name) || CodeSecrets.TakesCredentials(name);
+    private static bool SpeaksOfSecret(string name) =>
+        Redaction.IsSecretKey(name) || Redaction.IsUserKey(name) || CodeSecrets.TakesCredentials(name);
 }

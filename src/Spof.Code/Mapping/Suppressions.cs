@@ -23,15 +23,27 @@ internal static class Suppressions
         return (isStated ? finding.With(CodeFinding.LevelStated, "true") : finding) with { Severity = severity };
 
         Diagnostic? Effective(DiagnosticSeverity own) =>
-            CompilationWithAnalyzers.GetEffectiveDiagnostics([(finding with { Severity = own }).ToDiagnostic(compilation)], compilation).FirstOrDefault();
+            CompilationWithAnalyzers
+                .GetEffectiveDiagnostics([(finding with { Severity = own }).ToDiagnostic(compilation)], compilation)
+                .FirstOrDefault();
     }
 
     /// <summary>Says what is not shown, so that nothing is lost silently; null when everything is.</summary>
     public static Assumption? Note(IEnumerable<string> suppressed)
     {
-        var counts = suppressed.GroupBy(id => id, StringComparer.Ordinal).OrderBy(g => g.Key, StringComparer.Ordinal).Select(g => $"{g.Key} ({g.Count()})").ToArray();
-        return counts.Length == 0 ? null : new Assumption(
-            "accepted-in-code",
-            string.Create(CultureInfo.InvariantCulture, $"What code rules would say is taken as accepted where the code suppresses it, or an .editorconfig file or NoWarn switches it off: {string.Join(", ", counts)}."));
+        var counts = suppressed
+            .GroupBy(id => id, StringComparer.Ordinal)
+            .OrderBy(g => g.Key, StringComparer.Ordinal)
+            .Select(g => $"{g.Key} ({g.Count()})")
+            .ToArray();
+        return counts.Length == 0
+            ? null
+            : new Assumption(
+                "accepted-in-code",
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"What code rules would say is taken as accepted where the code suppresses it, or an .editorconfig file or NoWarn switches it off: {string.Join(", ", counts)}."
+                )
+            );
     }
 }

@@ -49,7 +49,10 @@ internal ref struct Condition
         while (TakeWord("or"))
         {
             var right = And();
-            result = result == true || right == true ? true : result is null || right is null ? null : false;
+            result =
+                result == true || right == true ? true
+                : result is null || right is null ? null
+                : false;
         }
 
         return result;
@@ -61,7 +64,10 @@ internal ref struct Condition
         while (TakeWord("and"))
         {
             var right = Comparison();
-            result = result == false || right == false ? false : result is null || right is null ? null : true;
+            result =
+                result == false || right == false ? false
+                : result is null || right is null ? null
+                : true;
         }
 
         return result;
@@ -118,12 +124,14 @@ internal ref struct Condition
             }
         }
 
-        return !left.IsUnderstood ? null : left.Text.Trim().ToUpperInvariant() switch
-        {
-            "TRUE" or "ON" or "YES" => true,
-            "FALSE" or "OFF" or "NO" => false,
-            _ => null,
-        };
+        return !left.IsUnderstood
+            ? null
+            : left.Text.Trim().ToUpperInvariant() switch
+            {
+                "TRUE" or "ON" or "YES" => true,
+                "FALSE" or "OFF" or "NO" => false,
+                _ => null,
+            };
     }
 
     private static bool? Compare(ExpandedText left, string op, ExpandedText right)
@@ -139,8 +147,10 @@ internal ref struct Condition
         }
 
         int order;
-        if (double.TryParse(left.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var a) &&
-            double.TryParse(right.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var b))
+        if (
+            double.TryParse(left.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var a)
+            && double.TryParse(right.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var b)
+        )
         {
             order = a.CompareTo(b);
         }
@@ -153,7 +163,13 @@ internal ref struct Condition
             return null;
         }
 
-        return op switch { "<" => order < 0, ">" => order > 0, "<=" => order <= 0, _ => order >= 0 };
+        return op switch
+        {
+            "<" => order < 0,
+            ">" => order > 0,
+            "<=" => order <= 0,
+            _ => order >= 0,
+        };
     }
 
     private readonly bool? Function(string name, ExpandedText argument)
@@ -255,7 +271,12 @@ internal ref struct Condition
         var nested = 0;
         for (var i = open; i < _text.Length; i++)
         {
-            nested += _text[i] switch { '(' => 1, ')' => -1, _ => 0 };
+            nested += _text[i] switch
+            {
+                '(' => 1,
+                ')' => -1,
+                _ => 0,
+            };
             if (nested == 0)
             {
                 return i;
@@ -269,7 +290,11 @@ internal ref struct Condition
     {
         SkipBlanks();
         var end = _at + word.Length;
-        if (end < _text.Length && _text.AsSpan(_at, word.Length).Equals(word, StringComparison.OrdinalIgnoreCase) && !char.IsLetterOrDigit(_text[end]))
+        if (
+            end < _text.Length
+            && _text.AsSpan(_at, word.Length).Equals(word, StringComparison.OrdinalIgnoreCase)
+            && !char.IsLetterOrDigit(_text[end])
+        )
         {
             _at = end;
             return true;

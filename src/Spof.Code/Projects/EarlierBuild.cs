@@ -10,7 +10,14 @@ internal sealed class EarlierBuild
     private static readonly string[] Configurations = ["Release", "Debug"];
 
     /// <summary>Ends of the names of files with what is read elsewhere: attributes of the assembly in project files, and Razor.</summary>
-    private static readonly string[] ReadElsewhere = ["AssemblyInfo.cs", "AssemblyAttributes.cs", "_razor.g.cs", "_cshtml.g.cs", ".cshtml.g.cs"];
+    private static readonly string[] ReadElsewhere =
+    [
+        "AssemblyInfo.cs",
+        "AssemblyAttributes.cs",
+        "_razor.g.cs",
+        "_cshtml.g.cs",
+        ".cshtml.g.cs",
+    ];
 
     private EarlierBuild(string folder, ImmutableArray<string> sources)
     {
@@ -28,20 +35,37 @@ internal sealed class EarlierBuild
     /// <param name="evaluation">The project, evaluated for the framework.</param>
     /// <param name="isExcluded">Decides by full path about files that the user does not want read.</param>
     /// <param name="gaps">Receives folders that cannot be read.</param>
-    public static EarlierBuild ReadOutput(ScanRoot root, ProjectEvaluation evaluation, Func<string, bool> isExcluded, ICollection<Gap> gaps)
+    public static EarlierBuild ReadOutput(
+        ScanRoot root,
+        ProjectEvaluation evaluation,
+        Func<string, bool> isExcluded,
+        ICollection<Gap> gaps
+    )
     {
         var properties = evaluation.Properties;
         var moniker = properties["TargetFramework"].Text.Trim();
         var isTogether = properties.IsTrue("UseArtifactsOutput");
-        var folder = isTogether ? ArtifactsOf(root, evaluation) : ScanRoot.Combine(evaluation.Directory, Path.TrimEndingDirectorySeparator(TextOr(properties, "BaseIntermediateOutputPath", "obj")));
+        var folder = isTogether
+            ? ArtifactsOf(root, evaluation)
+            : ScanRoot.Combine(
+                evaluation.Directory,
+                Path.TrimEndingDirectorySeparator(TextOr(properties, "BaseIntermediateOutputPath", "obj"))
+            );
         var built = isTogether
-            ? Configurations.SelectMany(c => new[] { $"{c}_{moniker}", c }).Select(name => Path.Join(folder, name.ToLowerInvariant()))
+            ? Configurations
+                .SelectMany(c => new[] { $"{c}_{moniker}", c })
+                .Select(name => Path.Join(folder, name.ToLowerInvariant()))
             : Configurations.SelectMany(c => new[] { Path.Join(folder, c, moniker), Path.Join(folder, c) });
         var found = new List<string>();
         if (built.FirstOrDefault(f => Directory.Exists(f) && root.Contains(f)) is { } framework)
         {
             // The folder of a configuration may hold one for each framework: none of those is the one asked for.
-            found.AddRange(new FolderWalk(root, gaps) { Skip = f => isExcluded(f) || TargetFrameworks.Parse(Path.GetFileName(f)) is not null }.Files(framework));
+            found.AddRange(
+                new FolderWalk(root, gaps)
+                {
+                    Skip = f => isExcluded(f) || TargetFrameworks.Parse(Path.GetFileName(f)) is not null,
+                }.Files(framework)
+            );
         }
 
         if (Directory.Exists(folder) && root.Contains(folder))
@@ -49,8 +73,13 @@ internal sealed class EarlierBuild
             found.AddRange(new FolderWalk(root, gaps) { Skip = _ => true }.Files(folder));
         }
 
-        if (TextOr(properties, "CompilerGeneratedFilesOutputPath", "") is { Length: > 0 } kept && ScanRoot.Combine(evaluation.Directory, kept) is var generated
-            && generated.StartsWith(evaluation.Directory + Path.DirectorySeparatorChar, StringComparison.Ordinal) && Directory.Exists(generated) && root.Contains(generated))
+        if (
+            TextOr(properties, "CompilerGeneratedFilesOutputPath", "") is { Length: > 0 } kept
+            && ScanRoot.Combine(evaluation.Directory, kept) is var generated
+            && generated.StartsWith(evaluation.Directory + Path.DirectorySeparatorChar, StringComparison.Ordinal)
+            && Directory.Exists(generated)
+            && root.Contains(generated)
+        )
         {
             found.AddRange(new FolderWalk(root, gaps) { Skip = isExcluded }.Files(generated));
         }
@@ -64,17 +93,24 @@ internal sealed class EarlierBuild
         var name = Letters(file);
         return Sources.Any(s => Letters(s).Equals(name, StringComparison.OrdinalIgnoreCase));
 
-        static string Letters(string path) => string.Concat(Path.GetFileNameWithoutExtension(ScanRoot.Native(path)).Where(char.IsLetterOrDigit));
+        static string Letters(string path) =>
+            string.Concat(Path.GetFileNameWithoutExtension(ScanRoot.Native(path)).Where(char.IsLetterOrDigit));
     }
 
     private static bool IsSource(string file) =>
-        file.EndsWith(".cs", StringComparison.OrdinalIgnoreCase) && !ReadElsewhere.Any(a => file.EndsWith(a, StringComparison.OrdinalIgnoreCase));
+        file.EndsWith(".cs", StringComparison.OrdinalIgnoreCase)
+        && !ReadElsewhere.Any(a => file.EndsWith(a, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>The folder that all projects build into, beside the nearest <c>Directory.Build.props</c>.</summary>
     private static string ArtifactsOf(ScanRoot root, ProjectEvaluation evaluation)
     {
-        var parent = root.FileAbove("Directory.Build.props", evaluation.Directory) is { } props ? Path.GetDirectoryName(props)! : evaluation.Directory;
-        var artifacts = ScanRoot.Combine(evaluation.Directory, TextOr(evaluation.Properties, "ArtifactsPath", Path.Join(parent, "artifacts")));
+        var parent = root.FileAbove("Directory.Build.props", evaluation.Directory) is { } props
+            ? Path.GetDirectoryName(props)!
+            : evaluation.Directory;
+        var artifacts = ScanRoot.Combine(
+            evaluation.Directory,
+            TextOr(evaluation.Properties, "ArtifactsPath", Path.Join(parent, "artifacts"))
+        );
         return Path.Join(artifacts, "obj", evaluation.Properties["MSBuildProjectName"].Text);
     }
 

@@ -64,7 +64,9 @@ internal sealed class Expansion(PropertyTable properties, ScanRoot root)
         var dot = expression.IndexOf('.');
         if (dot < 0)
         {
-            return expression.All(c => char.IsLetterOrDigit(c) || c is '_' or '-') ? properties[expression] : new ExpandedText("", expression);
+            return expression.All(c => char.IsLetterOrDigit(c) || c is '_' or '-')
+                ? properties[expression]
+                : new ExpandedText("", expression);
         }
 
         var value = properties[expression[..dot]];
@@ -95,19 +97,22 @@ internal sealed class Expansion(PropertyTable properties, ScanRoot root)
         return new ExpandedText(value);
     }
 
-    private static string? StringMethod(string value, string method, string[] arguments) => (method.ToUpperInvariant(), arguments) switch
-    {
-        ("CONTAINS", [var a]) => value.Contains(a, StringComparison.Ordinal).ToString(),
-        ("STARTSWITH", [var a]) => value.StartsWith(a, StringComparison.Ordinal).ToString(),
-        ("ENDSWITH", [var a]) => value.EndsWith(a, StringComparison.Ordinal).ToString(),
-        ("REPLACE", [{ Length: > 0 } a, var b]) => value.Length / a.Length * (long)b.Length <= ComposedValue.MaxLength ? value.Replace(a, b, StringComparison.Ordinal) : null,
-        ("TOLOWER" or "TOLOWERINVARIANT", []) => value.ToLowerInvariant(),
-        ("TOUPPER" or "TOUPPERINVARIANT", []) => value.ToUpperInvariant(),
-        ("TRIM", []) => value.Trim(),
-        ("TRIMSTART", [{ Length: 1 } a]) => value.TrimStart(a[0]),
-        ("TRIMEND", [{ Length: 1 } a]) => value.TrimEnd(a[0]),
-        _ => null,
-    };
+    private static string? StringMethod(string value, string method, string[] arguments) =>
+        (method.ToUpperInvariant(), arguments) switch
+        {
+            ("CONTAINS", [var a]) => value.Contains(a, StringComparison.Ordinal).ToString(),
+            ("STARTSWITH", [var a]) => value.StartsWith(a, StringComparison.Ordinal).ToString(),
+            ("ENDSWITH", [var a]) => value.EndsWith(a, StringComparison.Ordinal).ToString(),
+            ("REPLACE", [{ Length: > 0 } a, var b]) => value.Length / a.Length * (long)b.Length <= ComposedValue.MaxLength
+                ? value.Replace(a, b, StringComparison.Ordinal)
+                : null,
+            ("TOLOWER" or "TOLOWERINVARIANT", []) => value.ToLowerInvariant(),
+            ("TOUPPER" or "TOUPPERINVARIANT", []) => value.ToUpperInvariant(),
+            ("TRIM", []) => value.Trim(),
+            ("TRIMSTART", [{ Length: 1 } a]) => value.TrimStart(a[0]),
+            ("TRIMEND", [{ Length: 1 } a]) => value.TrimEnd(a[0]),
+            _ => null,
+        };
 
     private ExpandedText StaticFunction(string expression, int depth)
     {
@@ -123,27 +128,33 @@ internal sealed class Expansion(PropertyTable properties, ScanRoot root)
         return result is null ? new ExpandedText("", expression) : new ExpandedText(result);
     }
 
-    private string? Call(string function, string[] arguments) => (function.ToUpperInvariant(), arguments) switch
-    {
-        ("MSBUILD.GETPATHOFFILEABOVE", [var file]) => FileAbove(properties["MSBuildThisFileDirectory"].Text, file),
-        ("MSBUILD.GETPATHOFFILEABOVE", [var file, var from]) => FileAbove(Absolute(from), file),
-        ("MSBUILD.GETDIRECTORYNAMEOFFILEABOVE", [var from, var file]) => Path.GetDirectoryName(FileAbove(Absolute(from), file)) ?? "",
-        ("MSBUILD.NORMALIZEPATH", { Length: > 0 }) => Absolute(Path.Combine([.. arguments.Select(ScanRoot.Native)])),
-        ("MSBUILD.NORMALIZEDIRECTORY", { Length: > 0 }) =>
-            Absolute(Path.Combine([.. arguments.Select(ScanRoot.Native)])) + Path.DirectorySeparatorChar,
-        ("MSBUILD.ENSURETRAILINGSLASH", [var path]) =>
-            path.Length == 0 || path[^1] is '/' or '\\' ? path : path + Path.DirectorySeparatorChar,
-        ("MSBUILD.VALUEORDEFAULT", [var value, var fallback]) => value.Length > 0 ? value : fallback,
-        ("MSBUILD.ISTARGETFRAMEWORKCOMPATIBLE", [var target, var candidate]) =>
-            TargetFrameworks.Parse(target) is { } t && TargetFrameworks.Parse(candidate) is { } c ? t.CanUse(c).ToString() : null,
-        ("MSBUILD.GETTARGETFRAMEWORKIDENTIFIER", [var target]) => TargetFrameworks.Parse(target)?.Framework,
-        ("SYSTEM.IO.PATH.COMBINE", { Length: > 0 }) => Path.Combine([.. arguments.Select(ScanRoot.Native)]),
-        ("SYSTEM.IO.PATH.GETFULLPATH", [var path]) => Absolute(path),
-        ("SYSTEM.IO.PATH.GETFILENAME", [var path]) => Path.GetFileName(ScanRoot.Native(path)),
-        ("SYSTEM.IO.PATH.GETDIRECTORYNAME", [var path]) => Path.GetDirectoryName(ScanRoot.Native(path)) ?? "",
-        ("SYSTEM.STRING.ISNULLOREMPTY", [var value]) => (value.Length == 0).ToString(),
-        _ => null,
-    };
+    private string? Call(string function, string[] arguments) =>
+        (function.ToUpperInvariant(), arguments) switch
+        {
+            ("MSBUILD.GETPATHOFFILEABOVE", [var file]) => FileAbove(properties["MSBuildThisFileDirectory"].Text, file),
+            ("MSBUILD.GETPATHOFFILEABOVE", [var file, var from]) => FileAbove(Absolute(from), file),
+            ("MSBUILD.GETDIRECTORYNAMEOFFILEABOVE", [var from, var file]) => Path.GetDirectoryName(
+                FileAbove(Absolute(from), file)
+            ) ?? "",
+            ("MSBUILD.NORMALIZEPATH", { Length: > 0 }) => Absolute(Path.Combine([.. arguments.Select(ScanRoot.Native)])),
+            ("MSBUILD.NORMALIZEDIRECTORY", { Length: > 0 }) => Absolute(Path.Combine([.. arguments.Select(ScanRoot.Native)]))
+                + Path.DirectorySeparatorChar,
+            ("MSBUILD.ENSURETRAILINGSLASH", [var path]) => path.Length == 0 || path[^1] is '/' or '\\'
+                ? path
+                : path + Path.DirectorySeparatorChar,
+            ("MSBUILD.VALUEORDEFAULT", [var value, var fallback]) => value.Length > 0 ? value : fallback,
+            ("MSBUILD.ISTARGETFRAMEWORKCOMPATIBLE", [var target, var candidate]) => TargetFrameworks.Parse(target) is { } t
+            && TargetFrameworks.Parse(candidate) is { } c
+                ? t.CanUse(c).ToString()
+                : null,
+            ("MSBUILD.GETTARGETFRAMEWORKIDENTIFIER", [var target]) => TargetFrameworks.Parse(target)?.Framework,
+            ("SYSTEM.IO.PATH.COMBINE", { Length: > 0 }) => Path.Combine([.. arguments.Select(ScanRoot.Native)]),
+            ("SYSTEM.IO.PATH.GETFULLPATH", [var path]) => Absolute(path),
+            ("SYSTEM.IO.PATH.GETFILENAME", [var path]) => Path.GetFileName(ScanRoot.Native(path)),
+            ("SYSTEM.IO.PATH.GETDIRECTORYNAME", [var path]) => Path.GetDirectoryName(ScanRoot.Native(path)) ?? "",
+            ("SYSTEM.STRING.ISNULLOREMPTY", [var value]) => (value.Length == 0).ToString(),
+            _ => null,
+        };
 
     private string Absolute(string path) => ScanRoot.Combine(properties["MSBuildProjectDirectory"].Text, path);
 
@@ -185,7 +196,12 @@ internal sealed class Expansion(PropertyTable properties, ScanRoot root)
             }
             else
             {
-                nested += text[i] switch { '(' => 1, ')' => -1, _ => 0 };
+                nested += text[i] switch
+                {
+                    '(' => 1,
+                    ')' => -1,
+                    _ => 0,
+                };
             }
         }
 

@@ -21,7 +21,10 @@ internal sealed class ItemText(ScanRoot root, ProjectEvaluation evaluation, ICol
         var list = evaluation.Expansion.Expand(written);
         if (!list.IsUnderstood || list.Text.Contains("@(", StringComparison.Ordinal))
         {
-            Report(item, $"{item.Element.Name.LocalName} {attribute} '{ProjectEvaluation.Shortened(written)}' is not understood.");
+            Report(
+                item,
+                $"{item.Element.Name.LocalName} {attribute} '{ProjectEvaluation.Shortened(written)}' is not understood."
+            );
             yield break;
         }
 
@@ -45,10 +48,16 @@ internal sealed class ItemText(ScanRoot root, ProjectEvaluation evaluation, ICol
 
     /// <summary>A metadata value; null where it is absent, empty or not understood.</summary>
     public string? MetadataValue(PendingItem item, string name) =>
-        item.Element.Metadata(name) is { } written && evaluation.Expansion.Expand(written.Trim()) is { IsUnderstood: true, Text.Length: > 0 } value
+        item.Element.Metadata(name) is { } written
+        && evaluation.Expansion.Expand(written.Trim()) is { IsUnderstood: true, Text.Length: > 0 } value
             ? value.Text
             : null;
 
     public void Report(PendingItem item, string reason, GapKind kind = GapKind.Unread) =>
-        gaps.Add(new Gap(root.At(item.File, SafeXml.Line((XObject)item.Element), SafeXml.Column(item.Element)), reason, kind) { Subject = GapSubject.ProjectStatement });
+        gaps.Add(
+            new Gap(root.At(item.File, SafeXml.Line((XObject)item.Element), SafeXml.Column(item.Element)), reason, kind)
+            {
+                Subject = GapSubject.ProjectStatement,
+            }
+        );
 }

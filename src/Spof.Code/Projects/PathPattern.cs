@@ -31,7 +31,8 @@ internal sealed class PathPattern
         }
 
         var prefix = string.Join(Path.DirectorySeparatorChar, segments.Take(wild));
-        var folder = wild == 1 && prefix.Length == 0 ? Path.DirectorySeparatorChar.ToString() : ScanRoot.Combine(directory, prefix);
+        var folder =
+            wild == 1 && prefix.Length == 0 ? Path.DirectorySeparatorChar.ToString() : ScanRoot.Combine(directory, prefix);
         return new(Path.TrimEndingDirectorySeparator(folder), segments[wild..]);
     }
 

@@ -21,8 +21,17 @@ internal static class ProductionCode
         }
 
         return projects.Values.Any(p => p.Kind == ProjectKind.Test && running.Contains(p.Path))
-            ? projects.ToDictionary(p => p.Key, p => p.Value.Kind == ProjectKind.Test
-                && running.Contains(p.Key) ? p.Value with { Kind = ProjectKind.Library } : p.Value, ScanRoot.PathComparer)
+            ? projects.ToDictionary(
+                p => p.Key,
+                p =>
+                    p.Value.Kind == ProjectKind.Test && running.Contains(p.Key)
+                        ? p.Value with
+                        {
+                            Kind = ProjectKind.Library,
+                        }
+                        : p.Value,
+                ScanRoot.PathComparer
+            )
             : projects;
     }
 }

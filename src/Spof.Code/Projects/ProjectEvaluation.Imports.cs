@@ -9,14 +9,23 @@ internal sealed partial class ProjectEvaluation
 
     /// <summary>Where parts of the build system lie: what they define is built into this reader.</summary>
     private static readonly string[] BuildSystem =
-        ["$(MSBuildToolsPath)", "$(MSBuildBinPath)", "$(MSBuildExtensionsPath", "$(VSToolsPath)", "$(NuGetPackageRoot)"];
+    [
+        "$(MSBuildToolsPath)",
+        "$(MSBuildBinPath)",
+        "$(MSBuildExtensionsPath",
+        "$(VSToolsPath)",
+        "$(NuGetPackageRoot)",
+    ];
 
     private readonly HashSet<string> _imported = new(ScanRoot.PathComparer);
 
     private void ImportAbove(string file)
     {
         EnterFile(_project);
-        if (Expansion.Expand($"$([MSBuild]::GetPathOfFileAbove('{file}', '$(MSBuildProjectDirectory)'))") is { Text.Length: > 0 } path)
+        if (
+            Expansion.Expand($"$([MSBuild]::GetPathOfFileAbove('{file}', '$(MSBuildProjectDirectory)'))") is
+            { Text.Length: > 0 } path
+        )
         {
             ImportFile(path.Text, null, _project, [], 0);
         }

@@ -20,8 +20,19 @@ internal sealed partial class ProjectEvaluation
     /// <summary>Properties that decide what is compiled; an expression in one of them that is not understood is a gap.</summary>
     private static readonly HashSet<string> DecidingProperties = new(StringComparer.OrdinalIgnoreCase)
     {
-        "TargetFramework", "TargetFrameworks", "AssemblyName", "RootNamespace", "OutputType", "DefineConstants", "LangVersion",
-        "ImplicitUsings", "EnableDefaultItems", "EnableDefaultCompileItems", "DefaultItemExcludes", "IsTestProject", "ManagePackageVersionsCentrally",
+        "TargetFramework",
+        "TargetFrameworks",
+        "AssemblyName",
+        "RootNamespace",
+        "OutputType",
+        "DefineConstants",
+        "LangVersion",
+        "ImplicitUsings",
+        "EnableDefaultItems",
+        "EnableDefaultCompileItems",
+        "DefaultItemExcludes",
+        "IsTestProject",
+        "ManagePackageVersionsCentrally",
     };
 
     private readonly ScanRoot _root;
@@ -78,7 +89,13 @@ internal sealed partial class ProjectEvaluation
     /// <param name="document">Its text.</param>
     /// <param name="solution">Full path of the solution it was found in, or null.</param>
     /// <param name="targetFramework">The framework to evaluate for, or null to take what the project says.</param>
-    public static ProjectEvaluation Run(ScanRoot root, string project, XDocument document, string? solution, string? targetFramework)
+    public static ProjectEvaluation Run(
+        ScanRoot root,
+        string project,
+        XDocument document,
+        string? solution,
+        string? targetFramework
+    )
     {
         var evaluation = new ProjectEvaluation(root, project, document, solution, targetFramework);
         evaluation.Run();
@@ -144,8 +161,10 @@ internal sealed partial class ProjectEvaluation
         Visit(top, _project, [], 0);
         if (_sdks.Count > 0)
         {
-            Properties.SetDefault("TargetFrameworkIdentifier",
-                Expansion.Expand("$([MSBuild]::GetTargetFrameworkIdentifier('$(TargetFramework)'))").Text);
+            Properties.SetDefault(
+                "TargetFrameworkIdentifier",
+                Expansion.Expand("$([MSBuild]::GetTargetFrameworkIdentifier('$(TargetFramework)'))").Text
+            );
             ImportAbove("Directory.Build.targets");
         }
     }
@@ -161,7 +180,11 @@ internal sealed partial class ProjectEvaluation
                 _sdks.Add(plain);
                 if (!SdkNames.IsKnown(plain))
                 {
-                    Report(element, _project, $"SDK '{Shortened(plain)}' is not one of .NET; what it adds to the project is not read.");
+                    Report(
+                        element,
+                        _project,
+                        $"SDK '{Shortened(plain)}' is not one of .NET; what it adds to the project is not read."
+                    );
                 }
             }
         }
@@ -259,7 +282,9 @@ internal sealed partial class ProjectEvaluation
     {
         foreach (var branch in choose.Elements())
         {
-            var holds = branch.Name.LocalName.Equals("Otherwise", StringComparison.OrdinalIgnoreCase) ? true : IsTrueOrReport(branch, file);
+            var holds = branch.Name.LocalName.Equals("Otherwise", StringComparison.OrdinalIgnoreCase)
+                ? true
+                : IsTrueOrReport(branch, file);
             if (holds != false)
             {
                 if (holds == true)
@@ -275,7 +300,11 @@ internal sealed partial class ProjectEvaluation
     /// <summary>Sources that a target adds do not exist before a build; they are named, not silently missed.</summary>
     private void ReportGeneratedSources(XElement target, string file)
     {
-        foreach (var compile in target.Descendants().Where(e => e.Name.LocalName == "Compile" && e.AttributeText("Include") is not null))
+        foreach (
+            var compile in target
+                .Descendants()
+                .Where(e => e.Name.LocalName == "Compile" && e.AttributeText("Include") is not null)
+        )
         {
             Report(compile, file, $"Target '{target.AttributeText("Name")}' adds sources during the build; targets are not run.");
             return;
@@ -294,7 +323,12 @@ internal sealed partial class ProjectEvaluation
     }
 
     private void Report(XObject? node, string file, string reason) =>
-        _gaps.Add(new Gap(node is null ? _root.At(file) : _root.At(file, SafeXml.Line(node), SafeXml.Column(node)), reason) { Subject = GapSubject.ProjectStatement });
+        _gaps.Add(
+            new Gap(node is null ? _root.At(file) : _root.At(file, SafeXml.Line(node), SafeXml.Column(node)), reason)
+            {
+                Subject = GapSubject.ProjectStatement,
+            }
+        );
 
     /// <summary>Enough of an expression to know it again, without what may be a secret in it.</summary>
     internal static string Shortened(string text) => ShownText.Expression(text.Length <= 80 ? text : text[..77] + "...");

@@ -29,10 +29,18 @@ internal sealed record ProjectFile
     public required string AssemblyName { get; init; }
 
     /// <summary>What its ids are made of: the assembly name, unless several projects share it.</summary>
-    public string LogicalName { get => field ?? AssemblyName; init; }
+    public string LogicalName
+    {
+        get => field ?? AssemblyName;
+        init;
+    }
 
     /// <summary>Id of the package that the project builds, if it builds one.</summary>
-    public string PackageId { get => field ?? AssemblyName; init; }
+    public string PackageId
+    {
+        get => field ?? AssemblyName;
+        init;
+    }
 
     public required string RootNamespace { get; init; }
 

@@ -27,7 +27,13 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
         var properties = evaluation.Properties;
         var gaps = new List<Gap>();
         var earlier = EarlierBuild.ReadOutput(root, evaluation, isExcluded, gaps);
-        var items = ProjectItems.Evaluate(root, evaluation, SdkUsings.ImplicitUsings(evaluation.Sdks, properties, framework), earlier, isExcluded);
+        var items = ProjectItems.Evaluate(
+            root,
+            evaluation,
+            SdkUsings.ImplicitUsings(evaluation.Sdks, properties, framework),
+            earlier,
+            isExcluded
+        );
         var name = Path.GetFileNameWithoutExtension(path);
         var assembly = properties["AssemblyName"].Text is { Length: > 0 } written ? written : name;
         var packages = items.Packages;
@@ -47,7 +53,12 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
             LanguageVersion = LanguageVersionOf(properties["LangVersion"].Text),
             IsNullable = properties["Nullable"].Text.Trim().ToUpperInvariant() is "ENABLE" or "ANNOTATIONS",
             AllowsUnsafe = properties.IsTrue("AllowUnsafeBlocks"),
-            NoWarn = [.. properties["NoWarn"].Text.Split([';', ',', ' ', '\t', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries).Distinct(StringComparer.Ordinal)],
+            NoWarn =
+            [
+                .. properties["NoWarn"]
+                    .Text.Split([';', ',', ' ', '\t', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries)
+                    .Distinct(StringComparer.Ordinal),
+            ],
             PreprocessorSymbols = SymbolsOf(properties["DefineConstants"].Text, framework),
             Sources = items.Sources,
             Pages = items.Pages,
@@ -58,7 +69,8 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
             ProjectReferences = [.. items.ProjectReferences.Where(p => !ScanRoot.PathComparer.Equals(p, path))],
             Packages = packages,
             AssemblyReferences = items.Assemblies,
-            UsesAspNetCore = frameworkReferences.Contains(AspNetCore)
+            UsesAspNetCore =
+                frameworkReferences.Contains(AspNetCore)
                 || evaluation.Sdks.Contains("Microsoft.NET.Sdk.Web", StringComparer.OrdinalIgnoreCase)
                 || packages.Any(p => p.Id.Equals(AspNetCore, StringComparison.OrdinalIgnoreCase)),
             Gaps = [.. evaluation.Gaps, .. gaps, .. items.Gaps],
@@ -70,7 +82,13 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
     {
         var evaluation = ProjectEvaluation.Run(root, path, document, solution, moniker);
         var framework = TargetFrameworks.Parse(moniker)!;
-        var items = ProjectItems.Evaluate(root, evaluation, [], EarlierBuild.ReadOutput(root, evaluation, isExcluded, []), isExcluded);
+        var items = ProjectItems.Evaluate(
+            root,
+            evaluation,
+            [],
+            EarlierBuild.ReadOutput(root, evaluation, isExcluded, []),
+            isExcluded
+        );
         return new OtherFramework(moniker, SymbolsOf(evaluation.Properties["DefineConstants"].Text, framework), items.Sources);
     }
 
@@ -84,8 +102,8 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
             return single;
         }
 
-        var several = properties["TargetFrameworks"].Text
-            .Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+        var several = properties["TargetFrameworks"]
+            .Text.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Select(m => (Moniker: m, Framework: TargetFrameworks.Parse(m)))
             .Where(m => m.Framework is not null)
             .ToArray();
@@ -101,26 +119,33 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
             : new NuGetFramework(FrameworkConstants.FrameworkIdentifiers.NetCoreApp, new Version(Environment.Version.Major, 0));
     }
 
-    private static OutputKind OutputKindOf(IReadOnlyList<string> sdks, string outputType) => outputType.ToUpperInvariant() switch
-    {
-        "EXE" => OutputKind.ConsoleApplication,
-        "WINEXE" => OutputKind.WindowsApplication,
-        "" when sdks.Any(s => s.EndsWith(".Web", StringComparison.OrdinalIgnoreCase) || s.EndsWith(".Worker", StringComparison.OrdinalIgnoreCase)) =>
-            OutputKind.ConsoleApplication,
-        _ => OutputKind.DynamicallyLinkedLibrary,
-    };
+    private static OutputKind OutputKindOf(IReadOnlyList<string> sdks, string outputType) =>
+        outputType.ToUpperInvariant() switch
+        {
+            "EXE" => OutputKind.ConsoleApplication,
+            "WINEXE" => OutputKind.WindowsApplication,
+            ""
+                when sdks.Any(s =>
+                    s.EndsWith(".Web", StringComparison.OrdinalIgnoreCase)
+                    || s.EndsWith(".Worker", StringComparison.OrdinalIgnoreCase)
+                ) => OutputKind.ConsoleApplication,
+            _ => OutputKind.DynamicallyLinkedLibrary,
+        };
 
     /// <summary>An older language version only forbids; reading with the latest one never loses a fact, so unknown ones are read so.</summary>
     private static LanguageVersion LanguageVersionOf(string text) =>
-        LanguageVersionFacts.TryParse(text.Trim(), out var version) && version != LanguageVersion.Default ? version : LanguageVersion.Latest;
+        LanguageVersionFacts.TryParse(text.Trim(), out var version) && version != LanguageVersion.Default
+            ? version
+            : LanguageVersion.Latest;
 
     private static ImmutableArray<string> SymbolsOf(string defined, NuGetFramework framework) =>
-    [
-        .. defined.Split([';', ',', ' '], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Concat(["TRACE", "RELEASE"])
-            .Concat(framework.PreprocessorSymbols())
-            .Where(SyntaxFacts.IsValidIdentifier)
-            .Distinct()
-            .Order(StringComparer.Ordinal),
-    ];
+        [
+            .. defined
+                .Split([';', ',', ' '], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+                .Concat(["TRACE", "RELEASE"])
+                .Concat(framework.PreprocessorSymbols())
+                .Where(SyntaxFacts.IsValidIdentifier)
+                .Distinct()
+                .Order(StringComparer.Ordinal),
+        ];
 }

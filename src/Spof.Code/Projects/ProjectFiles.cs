@@ -14,7 +14,10 @@ internal sealed class ProjectFiles(ScanRoot root, Func<string, bool> isExcluded,
     private readonly Dictionary<string, ProjectFile> _files = new(ScanRoot.PathComparer);
 
     /// <returns>The projects that could be read, by full path.</returns>
-    public IReadOnlyDictionary<string, ProjectFile> Read(IEnumerable<DiscoveredProject> discovered, CancellationToken cancellationToken)
+    public IReadOnlyDictionary<string, ProjectFile> Read(
+        IEnumerable<DiscoveredProject> discovered,
+        CancellationToken cancellationToken
+    )
     {
         var seen = new HashSet<string>(ScanRoot.PathComparer);
         var queue = new Queue<DiscoveredProject>(discovered);
@@ -30,7 +33,13 @@ internal sealed class ProjectFiles(ScanRoot root, Func<string, bool> isExcluded,
             {
                 if (isExcluded(reference))
                 {
-                    gaps.Add(new Gap(root.At(project.Path), $"Referenced project '{root.Relative(reference)}' is excluded; not read.", GapKind.Note));
+                    gaps.Add(
+                        new Gap(
+                            root.At(project.Path),
+                            $"Referenced project '{root.Relative(reference)}' is excluded; not read.",
+                            GapKind.Note
+                        )
+                    );
                 }
                 else
                 {
@@ -49,8 +58,15 @@ internal sealed class ProjectFiles(ScanRoot root, Func<string, bool> isExcluded,
         var left = unlisted.Where(p => !_files.ContainsKey(p) && KindOf(p) != ProjectKind.Test).Select(root.Relative).ToArray();
         if (left.Length > 0)
         {
-            var names = string.Join(", ", left.Take(MaxNamed)) + (left.Length > MaxNamed ? $" and {left.Length - MaxNamed} more" : "");
-            gaps.Add(new Gap(root.At(solution), $"The solution does not list {left.Length} {(left.Length == 1 ? "project" : "projects")} below its folder; not read: {names}.", GapKind.Note));
+            var names =
+                string.Join(", ", left.Take(MaxNamed)) + (left.Length > MaxNamed ? $" and {left.Length - MaxNamed} more" : "");
+            gaps.Add(
+                new Gap(
+                    root.At(solution),
+                    $"The solution does not list {left.Length} {(left.Length == 1 ? "project" : "projects")} below its folder; not read: {names}.",
+                    GapKind.Note
+                )
+            );
         }
     }
 
@@ -62,7 +78,9 @@ internal sealed class ProjectFiles(ScanRoot root, Func<string, bool> isExcluded,
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            var at = e is XmlException { LineNumber: > 0 } x ? root.At(project.Path, x.LineNumber, Math.Max(x.LinePosition, 1)) : root.At(project.Path);
+            var at = e is XmlException { LineNumber: > 0 } x
+                ? root.At(project.Path, x.LineNumber, Math.Max(x.LinePosition, 1))
+                : root.At(project.Path);
             gaps.Add(new Gap(at, $"Project cannot be read: {Reasons.ReasonOfException(e)}.", GapKind.Error));
             return null;
         }
@@ -83,7 +101,13 @@ internal sealed class ProjectFiles(ScanRoot root, Func<string, bool> isExcluded,
     /// <summary>Systems side by side in one repository use the same assembly names; their projects are told apart by path.</summary>
     private void NameApart()
     {
-        foreach (var same in _files.Values.GroupBy(f => f.AssemblyName, StringComparer.OrdinalIgnoreCase).Where(g => g.Count() > 1).SelectMany(g => g).ToArray())
+        foreach (
+            var same in _files
+                .Values.GroupBy(f => f.AssemblyName, StringComparer.OrdinalIgnoreCase)
+                .Where(g => g.Count() > 1)
+                .SelectMany(g => g)
+                .ToArray()
+        )
         {
             _files[same.Path] = same with { LogicalName = Path.ChangeExtension(root.Relative(same.Path), null) };
         }

@@ -46,13 +46,15 @@ internal sealed class ProjectItems
     public IReadOnlyList<Gap> Gaps => _gaps;
 
     public ImmutableArray<PackageReference> Packages =>
-    [
-        .. _packages.Values
-            .Select(p => p.Version is not null ? p
-                : _centralVersions.TryGetValue(p.Id, out var version) ? p with { Version = version }
-                : p with { HasNoVersion = HasCentralVersions && _unversioned.ContainsKey(p.Id) })
-            .OrderBy(p => p.Id, StringComparer.OrdinalIgnoreCase),
-    ];
+        [
+            .. _packages
+                .Values.Select(p =>
+                    p.Version is not null ? p
+                    : _centralVersions.TryGetValue(p.Id, out var version) ? p with { Version = version }
+                    : p with { HasNoVersion = HasCentralVersions && _unversioned.ContainsKey(p.Id) }
+                )
+                .OrderBy(p => p.Id, StringComparer.OrdinalIgnoreCase),
+        ];
 
     private bool HasCentralVersions => _evaluation.Properties.IsTrue("ManagePackageVersionsCentrally");
 
@@ -62,7 +64,12 @@ internal sealed class ProjectItems
     /// <param name="earlier">What an earlier build has left.</param>
     /// <param name="isExcluded">Decides by full path about files that the user does not want read.</param>
     public static ProjectItems Evaluate(
-        ScanRoot root, ProjectEvaluation evaluation, IEnumerable<GlobalUsing> usings, EarlierBuild earlier, Func<string, bool> isExcluded)
+        ScanRoot root,
+        ProjectEvaluation evaluation,
+        IEnumerable<GlobalUsing> usings,
+        EarlierBuild earlier,
+        Func<string, bool> isExcluded
+    )
     {
         var items = new ProjectItems(root, evaluation, earlier, isExcluded);
         items._usings.AddRange(usings);
@@ -82,15 +89,31 @@ internal sealed class ProjectItems
     {
         foreach (var package in Packages.Where(p => p.HasNoVersion))
         {
-            _text.Report(_unversioned[package.Id], $"Package '{package.Id}' has no version: versions are managed centrally, and no PackageVersion names it.");
+            _text.Report(
+                _unversioned[package.Id],
+                $"Package '{package.Id}' has no version: versions are managed centrally, and no PackageVersion names it."
+            );
         }
     }
 
     private void Apply(PendingItem item)
     {
         var kind = item.Element.Name.LocalName.ToUpperInvariant();
-        if (kind is not ("COMPILE" or "USING" or "PROJECTREFERENCE" or "PACKAGEREFERENCE" or "GLOBALPACKAGEREFERENCE" or "PACKAGEVERSION"
-            or "FRAMEWORKREFERENCE" or "REFERENCE" or "INTERNALSVISIBLETO" or "PROTOBUF"))
+        if (
+            kind
+            is not (
+                "COMPILE"
+                or "USING"
+                or "PROJECTREFERENCE"
+                or "PACKAGEREFERENCE"
+                or "GLOBALPACKAGEREFERENCE"
+                or "PACKAGEVERSION"
+                or "FRAMEWORKREFERENCE"
+                or "REFERENCE"
+                or "INTERNALSVISIBLETO"
+                or "PROTOBUF"
+            )
+        )
         {
             return;
         }
@@ -106,7 +129,10 @@ internal sealed class ProjectItems
         {
             // One reference too many does no harm; a source too many does.
             var isSource = kind == "COMPILE";
-            _text.Report(item, $"Condition of '{item.Element.Name.LocalName}' is not understood; the item is {(isSource ? "left out" : "taken")}.");
+            _text.Report(
+                item,
+                $"Condition of '{item.Element.Name.LocalName}' is not understood; the item is {(isSource ? "left out" : "taken")}."
+            );
             if (isSource)
             {
                 return;
@@ -144,7 +170,8 @@ internal sealed class ProjectItems
             case "INTERNALSVISIBLETO":
                 _friends.UnionWith(_text.List(item, "Include"));
                 break;
-            case "PROTOBUF" when item.Element.AttributeText("Include") is not null && !_text.List(item, "Include").All(WasGenerated):
+            case "PROTOBUF"
+                when item.Element.AttributeText("Include") is not null && !_text.List(item, "Include").All(WasGenerated):
                 _text.Report(item, "Code that the build generates from .proto files is not read.");
                 break;
         }
@@ -159,7 +186,12 @@ internal sealed class ProjectItems
             return _earlier.HasSourceOf(include);
         }
 
-        string[] files = [.. new FolderWalk(_root, _gaps) { Skip = _isExcluded }.Files(pattern.Folder).Where(pattern.Matches)];
+        string[] files =
+        [
+            .. new FolderWalk(_root, _gaps) { Skip = _isExcluded }
+                .Files(pattern.Folder)
+                .Where(pattern.Matches),
+        ];
         return files.Length > 0 && files.All(_earlier.HasSourceOf);
     }
 
@@ -185,7 +217,10 @@ internal sealed class ProjectItems
         }
 
         // An analyzer or a project that only has to be built first is no part of the program.
-        if (_text.MetadataValue(item, "ReferenceOutputAssembly") is { } output && output.Equals("false", StringComparison.OrdinalIgnoreCase))
+        if (
+            _text.MetadataValue(item, "ReferenceOutputAssembly") is { } output
+            && output.Equals("false", StringComparison.OrdinalIgnoreCase)
+        )
         {
             return;
         }
@@ -198,8 +233,11 @@ internal sealed class ProjectItems
                 var pattern = PathPattern.Parse(_evaluation.Directory, text);
                 if (_root.Contains(pattern.Folder))
                 {
-                    _projectReferences.UnionWith(new FolderWalk(_root, _gaps) { Skip = _isExcluded }.Files(pattern.Folder)
-                        .Where(f => f.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase) && pattern.Matches(f)));
+                    _projectReferences.UnionWith(
+                        new FolderWalk(_root, _gaps) { Skip = _isExcluded }
+                            .Files(pattern.Folder)
+                            .Where(f => f.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase) && pattern.Matches(f))
+                    );
                 }
             }
             else if (!_root.Contains(path))
@@ -229,7 +267,12 @@ internal sealed class ProjectItems
         }
 
         var version = _text.MetadataValue(item, "VersionOverride") ?? _text.MetadataValue(item, "Version");
-        var isPrivate = isGlobal || (_text.MetadataValue(item, "PrivateAssets") is { } assets && assets.Equals("all", StringComparison.OrdinalIgnoreCase));
+        var isPrivate =
+            isGlobal
+            || (
+                _text.MetadataValue(item, "PrivateAssets") is { } assets
+                && assets.Equals("all", StringComparison.OrdinalIgnoreCase)
+            );
         foreach (var id in _text.List(item, "Include"))
         {
             _packages[id] = new PackageReference(id, version, isPrivate);
@@ -269,7 +312,9 @@ internal sealed class ProjectItems
             return;
         }
 
-        foreach (var package in SafeXml.LoadOrReport(_root, path, _gaps)?.Descendants().Where(e => e.Name.LocalName == "package") ?? [])
+        foreach (
+            var package in SafeXml.LoadOrReport(_root, path, _gaps)?.Descendants().Where(e => e.Name.LocalName == "package") ?? []
+        )
         {
             if (package.AttributeText("id") is { Length: > 0 } id)
             {

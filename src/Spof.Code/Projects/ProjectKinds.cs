@@ -6,19 +6,40 @@ namespace Spof.Code.Projects;
 internal static class ProjectKinds
 {
     private static readonly string[] ClientPlatforms = ["android", "ios", "maccatalyst", "macos", "tvos", "tizen", "browser"];
-    private static readonly string[] ToolPackages = ["Amazon.CDK", "Pulumi", "HashiCorp.Cdktf", "Nuke.Common", "Cake.Frosting", "Bullseye"];
+    private static readonly string[] ToolPackages =
+    [
+        "Amazon.CDK",
+        "Pulumi",
+        "HashiCorp.Cdktf",
+        "Nuke.Common",
+        "Cake.Frosting",
+        "Bullseye",
+    ];
 
     public static ProjectKind KindOfProject(
-        IReadOnlyList<string> sdks, PropertyTable properties, NuGetFramework framework,
-        IReadOnlyList<PackageReference> packages, IReadOnlySet<string> frameworkReferences)
+        IReadOnlyList<string> sdks,
+        PropertyTable properties,
+        NuGetFramework framework,
+        IReadOnlyList<PackageReference> packages,
+        IReadOnlySet<string> frameworkReferences
+    )
     {
         bool HasSdk(string name) => sdks.Contains(name, StringComparer.OrdinalIgnoreCase);
         bool HasPackage(string id) => packages.Any(p => p.Id.Equals(id, StringComparison.OrdinalIgnoreCase));
         bool HasPackagePrefix(string prefix) => packages.Any(p => p.Id.StartsWith(prefix, StringComparison.OrdinalIgnoreCase));
 
-        if (properties.IsTrue("IsTestProject") || HasSdk("MSTest.Sdk") || HasPackage("Microsoft.NET.Test.Sdk") || HasPackage("xunit")
-            || HasPackagePrefix("xunit.") || HasPackage("NUnit") || HasPackagePrefix("NUnit3") || HasPackagePrefix("MSTest")
-            || HasPackage("TUnit") || HasPackage("BenchmarkDotNet"))
+        if (
+            properties.IsTrue("IsTestProject")
+            || HasSdk("MSTest.Sdk")
+            || HasPackage("Microsoft.NET.Test.Sdk")
+            || HasPackage("xunit")
+            || HasPackagePrefix("xunit.")
+            || HasPackage("NUnit")
+            || HasPackagePrefix("NUnit3")
+            || HasPackagePrefix("MSTest")
+            || HasPackage("TUnit")
+            || HasPackage("BenchmarkDotNet")
+        )
         {
             return ProjectKind.Test;
         }
@@ -30,15 +51,25 @@ internal static class ProjectKinds
 
         var outputType = properties["OutputType"].Text.Trim();
         var isExecutable = outputType.Equals("Exe", StringComparison.OrdinalIgnoreCase);
-        if (outputType.Equals("WinExe", StringComparison.OrdinalIgnoreCase) || HasSdk("Microsoft.NET.Sdk.BlazorWebAssembly")
-            || properties.IsTrue("UseMaui") || (ClientPlatforms.Contains(framework.Platform))
-            || (isExecutable && (properties.IsTrue("UseWPF") || properties.IsTrue("UseWindowsForms") || HasPackagePrefix("Avalonia"))))
+        if (
+            outputType.Equals("WinExe", StringComparison.OrdinalIgnoreCase)
+            || HasSdk("Microsoft.NET.Sdk.BlazorWebAssembly")
+            || properties.IsTrue("UseMaui")
+            || (ClientPlatforms.Contains(framework.Platform))
+            || (
+                isExecutable
+                && (properties.IsTrue("UseWPF") || properties.IsTrue("UseWindowsForms") || HasPackagePrefix("Avalonia"))
+            )
+        )
         {
             return ProjectKind.Client;
         }
 
         // A function host runs the assembly, whatever its output type.
-        if (properties.IsSet("AzureFunctionsVersion") || properties["AWSProjectType"].Text.Equals("Lambda", StringComparison.OrdinalIgnoreCase))
+        if (
+            properties.IsSet("AzureFunctionsVersion")
+            || properties["AWSProjectType"].Text.Equals("Lambda", StringComparison.OrdinalIgnoreCase)
+        )
         {
             return ProjectKind.Worker;
         }
@@ -57,7 +88,8 @@ internal static class ProjectKinds
         if (!isExecutable)
         {
             // The old web style builds a library that the web server loads.
-            return properties["ProjectTypeGuids"].Text.Contains("349c5851-65df-11da-9384-00065b846f21", StringComparison.OrdinalIgnoreCase)
+            return properties["ProjectTypeGuids"]
+                .Text.Contains("349c5851-65df-11da-9384-00065b846f21", StringComparison.OrdinalIgnoreCase)
                 ? ProjectKind.Web
                 : ProjectKind.Library;
         }

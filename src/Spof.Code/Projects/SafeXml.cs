@@ -36,7 +36,13 @@ internal static class SafeXml
         }
         catch (Exception e) when (e is XmlException or IOException or UnauthorizedAccessException)
         {
-            gaps.Add(new Gap(root.At(path, e is XmlException { LineNumber: > 0 } x ? x.LineNumber : 1), $"File cannot be read: {Reasons.ReasonOfException(e)}.", GapKind.Error));
+            gaps.Add(
+                new Gap(
+                    root.At(path, e is XmlException { LineNumber: > 0 } x ? x.LineNumber : 1),
+                    $"File cannot be read: {Reasons.ReasonOfException(e)}.",
+                    GapKind.Error
+                )
+            );
             return null;
         }
     }

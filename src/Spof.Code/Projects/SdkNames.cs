@@ -6,7 +6,14 @@ internal static class SdkNames
     private const string OfNet = "Microsoft.NET.Sdk";
 
     private static readonly string[] Others =
-        ["Aspire.AppHost.Sdk", "MSTest.Sdk", "MSBuild.Sdk.Extras", "Microsoft.Build.NoTargets", "Microsoft.Build.Traversal", "Microsoft.Docker.Sdk"];
+    [
+        "Aspire.AppHost.Sdk",
+        "MSTest.Sdk",
+        "MSBuild.Sdk.Extras",
+        "Microsoft.Build.NoTargets",
+        "Microsoft.Build.Traversal",
+        "Microsoft.Docker.Sdk",
+    ];
 
     public static bool IsKnown(string name) =>
         name.Equals(OfNet, StringComparison.OrdinalIgnoreCase)

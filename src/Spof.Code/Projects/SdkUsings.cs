@@ -6,25 +6,49 @@ namespace Spof.Code.Projects;
 internal static class SdkUsings
 {
     private static readonly string[] Base =
-        ["System", "System.Collections.Generic", "System.IO", "System.Linq", "System.Net.Http", "System.Threading", "System.Threading.Tasks"];
+    [
+        "System",
+        "System.Collections.Generic",
+        "System.IO",
+        "System.Linq",
+        "System.Net.Http",
+        "System.Threading",
+        "System.Threading.Tasks",
+    ];
 
     private static readonly string[] Web =
     [
-        "System.Net.Http.Json", "Microsoft.AspNetCore.Builder", "Microsoft.AspNetCore.Hosting", "Microsoft.AspNetCore.Http",
-        "Microsoft.AspNetCore.Routing", "Microsoft.Extensions.Configuration", "Microsoft.Extensions.DependencyInjection",
-        "Microsoft.Extensions.Hosting", "Microsoft.Extensions.Logging",
+        "System.Net.Http.Json",
+        "Microsoft.AspNetCore.Builder",
+        "Microsoft.AspNetCore.Hosting",
+        "Microsoft.AspNetCore.Http",
+        "Microsoft.AspNetCore.Routing",
+        "Microsoft.Extensions.Configuration",
+        "Microsoft.Extensions.DependencyInjection",
+        "Microsoft.Extensions.Hosting",
+        "Microsoft.Extensions.Logging",
     ];
 
     private static readonly string[] Worker =
     [
-        "Microsoft.Extensions.Configuration", "Microsoft.Extensions.DependencyInjection", "Microsoft.Extensions.Hosting",
+        "Microsoft.Extensions.Configuration",
+        "Microsoft.Extensions.DependencyInjection",
+        "Microsoft.Extensions.Hosting",
         "Microsoft.Extensions.Logging",
     ];
 
     private static readonly string[] BlazorWebAssembly =
-        ["Microsoft.Extensions.Configuration", "Microsoft.Extensions.DependencyInjection", "Microsoft.Extensions.Logging"];
+    [
+        "Microsoft.Extensions.Configuration",
+        "Microsoft.Extensions.DependencyInjection",
+        "Microsoft.Extensions.Logging",
+    ];
 
-    public static IEnumerable<GlobalUsing> ImplicitUsings(IReadOnlyList<string> sdks, PropertyTable properties, NuGetFramework framework)
+    public static IEnumerable<GlobalUsing> ImplicitUsings(
+        IReadOnlyList<string> sdks,
+        PropertyTable properties,
+        NuGetFramework framework
+    )
     {
         if (properties["ImplicitUsings"].Text.Trim().ToUpperInvariant() is not ("TRUE" or "ENABLE") || sdks.Count == 0)
         {
@@ -34,13 +58,15 @@ internal static class SdkUsings
         var names = Base.Where(n => n != "System.Net.Http" || framework.Framework != FrameworkConstants.FrameworkIdentifiers.Net);
         foreach (var sdk in sdks)
         {
-            names = names.Concat(sdk.ToUpperInvariant() switch
-            {
-                "MICROSOFT.NET.SDK.WEB" => Web,
-                "MICROSOFT.NET.SDK.WORKER" => Worker,
-                "MICROSOFT.NET.SDK.BLAZORWEBASSEMBLY" => BlazorWebAssembly,
-                _ => [],
-            });
+            names = names.Concat(
+                sdk.ToUpperInvariant() switch
+                {
+                    "MICROSOFT.NET.SDK.WEB" => Web,
+                    "MICROSOFT.NET.SDK.WORKER" => Worker,
+                    "MICROSOFT.NET.SDK.BLAZORWEBASSEMBLY" => BlazorWebAssembly,
+                    _ => [],
+                }
+            );
         }
 
         return names.Distinct().Select(n => new GlobalUsing(n, Alias: null, IsStatic: false));

@@ -1,7 +1,13 @@
 namespace Spof.Code.Projects;
 
 /// <summary>Finds the C# sources of a project: what its SDK takes by itself, and its <c>Compile</c> items.</summary>
-internal sealed class SourceItems(ScanRoot root, ProjectEvaluation evaluation, ItemText text, Func<string, bool> isExcluded, ICollection<Gap> gaps)
+internal sealed class SourceItems(
+    ScanRoot root,
+    ProjectEvaluation evaluation,
+    ItemText text,
+    Func<string, bool> isExcluded,
+    ICollection<Gap> gaps
+)
 {
     private readonly HashSet<string> _paths = new(ScanRoot.PathComparer);
     private readonly List<string> _pages = [];
@@ -16,15 +22,26 @@ internal sealed class SourceItems(ScanRoot root, ProjectEvaluation evaluation, I
     public void AddDefaults()
     {
         var properties = evaluation.Properties;
-        if (evaluation.Sdks.Count == 0 || IsFalse(properties["EnableDefaultItems"]) || IsFalse(properties["EnableDefaultCompileItems"]))
+        if (
+            evaluation.Sdks.Count == 0
+            || IsFalse(properties["EnableDefaultItems"])
+            || IsFalse(properties["EnableDefaultCompileItems"])
+        )
         {
             return;
         }
 
         string[] output = [Path.Join(evaluation.Directory, "bin"), Path.Join(evaluation.Directory, "obj")];
-        var excludes = properties["DefaultItemExcludes"].Text.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Select(p => PathPattern.Parse(evaluation.Directory, p)).ToArray();
-        foreach (var file in new FolderWalk(root, gaps) { Skip = f => output.Contains(f, ScanRoot.PathComparer) || isExcluded(f) }.Files(evaluation.Directory))
+        var excludes = properties["DefaultItemExcludes"]
+            .Text.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Select(p => PathPattern.Parse(evaluation.Directory, p))
+            .ToArray();
+        foreach (
+            var file in new FolderWalk(root, gaps)
+            {
+                Skip = f => output.Contains(f, ScanRoot.PathComparer) || isExcluded(f),
+            }.Files(evaluation.Directory)
+        )
         {
             var extension = Path.GetExtension(file.AsSpan());
             if (extension.Equals(".cs", StringComparison.OrdinalIgnoreCase))
@@ -34,7 +51,12 @@ internal sealed class SourceItems(ScanRoot root, ProjectEvaluation evaluation, I
                     AddSource(file);
                 }
             }
-            else if ((extension.Equals(".razor", StringComparison.OrdinalIgnoreCase) || extension.Equals(".cshtml", StringComparison.OrdinalIgnoreCase)) && !isExcluded(file))
+            else if (
+                (
+                    extension.Equals(".razor", StringComparison.OrdinalIgnoreCase)
+                    || extension.Equals(".cshtml", StringComparison.OrdinalIgnoreCase)
+                ) && !isExcluded(file)
+            )
             {
                 _pages.Add(file);
             }
@@ -56,7 +78,10 @@ internal sealed class SourceItems(ScanRoot root, ProjectEvaluation evaluation, I
             var pattern = PathPattern.Parse(evaluation.Directory, include);
             if (!root.Contains(pattern.Folder))
             {
-                text.Report(item, $"Compile item '{Path.GetFileName(ScanRoot.Native(include))}' leaves the scanned root; not followed.");
+                text.Report(
+                    item,
+                    $"Compile item '{Path.GetFileName(ScanRoot.Native(include))}' leaves the scanned root; not followed."
+                );
             }
             else if (pattern.IsLiteral)
             {
@@ -73,7 +98,11 @@ internal sealed class SourceItems(ScanRoot root, ProjectEvaluation evaluation, I
             {
                 foreach (var file in new FolderWalk(root, gaps) { Skip = isExcluded }.Files(pattern.Folder))
                 {
-                    if (file.EndsWith(".cs", StringComparison.OrdinalIgnoreCase) && pattern.Matches(file) && !excludes.Any(e => e.Matches(file)))
+                    if (
+                        file.EndsWith(".cs", StringComparison.OrdinalIgnoreCase)
+                        && pattern.Matches(file)
+                        && !excludes.Any(e => e.Matches(file))
+                    )
                     {
                         AddSource(file);
                     }

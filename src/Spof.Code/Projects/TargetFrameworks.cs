@@ -15,26 +15,42 @@ internal static class TargetFrameworks
     private static readonly Dictionary<string, (string Prefix, string[] Versions)> Symbols = new(StringComparer.Ordinal)
     {
         [FrameworkIdentifiers.NetStandard] = ("NETSTANDARD", ["1.0", "1.1", "1.2", "1.3", "1.4", "1.5", "1.6", "2.0", "2.1"]),
-        [FrameworkIdentifiers.Net] = ("NET", ["2.0", "3.5", "4.0", "4.5", "4.5.1", "4.5.2", "4.6", "4.6.1", "4.6.2", "4.7", "4.7.1", "4.7.2", "4.8", "4.8.1"]),
+        [FrameworkIdentifiers.Net] = (
+            "NET",
+            ["2.0", "3.5", "4.0", "4.5", "4.5.1", "4.5.2", "4.6", "4.6.1", "4.6.2", "4.7", "4.7.1", "4.7.2", "4.8", "4.8.1"]
+        ),
         [FrameworkIdentifiers.NetCoreApp] = ("NETCOREAPP", ["1.0", "1.1", "2.0", "2.1", "2.2", "3.0", "3.1"]),
     };
 
     /// <summary>Null for anything but .NET, .NET Standard and .NET Framework.</summary>
     public static NuGetFramework? Parse(string? moniker) =>
-        !string.IsNullOrWhiteSpace(moniker) && NuGetFramework.Parse(moniker.Trim()) is var framework && Symbols.ContainsKey(framework.Framework) ? framework : null;
+        !string.IsNullOrWhiteSpace(moniker)
+        && NuGetFramework.Parse(moniker.Trim()) is var framework
+        && Symbols.ContainsKey(framework.Framework)
+            ? framework
+            : null;
 
-    public static bool CanUse(this NuGetFramework framework, NuGetFramework other) => DefaultCompatibilityProvider.Instance.IsCompatible(framework, other);
+    public static bool CanUse(this NuGetFramework framework, NuGetFramework other) =>
+        DefaultCompatibilityProvider.Instance.IsCompatible(framework, other);
 
     /// <summary>The nearest of several frameworks whose assemblies a project can use; null for none.</summary>
     public static NuGetFramework? Nearest(this NuGetFramework framework, IEnumerable<NuGetFramework> candidates) =>
         Reducer.GetNearest(new AssetTargetFallbackFramework(framework, LastResort), candidates);
 
     /// <summary>The framework of a multi-target project that says most: .NET before .NET Standard before .NET Framework, highest version, plain before platform.</summary>
-    public static NuGetFramework? MostCapable(IEnumerable<NuGetFramework> frameworks) => frameworks
-        .OrderByDescending(f => f.Framework switch { FrameworkIdentifiers.NetCoreApp => 2, FrameworkIdentifiers.NetStandard => 1, _ => 0 })
-        .ThenByDescending(f => f.Version)
-        .ThenBy(f => f.Platform, StringComparer.Ordinal)
-        .FirstOrDefault();
+    public static NuGetFramework? MostCapable(IEnumerable<NuGetFramework> frameworks) =>
+        frameworks
+            .OrderByDescending(f =>
+                f.Framework switch
+                {
+                    FrameworkIdentifiers.NetCoreApp => 2,
+                    FrameworkIdentifiers.NetStandard => 1,
+                    _ => 0,
+                }
+            )
+            .ThenByDescending(f => f.Version)
+            .ThenBy(f => f.Platform, StringComparer.Ordinal)
+            .FirstOrDefault();
 
     /// <summary>Preprocessor symbols that the build defines for the framework.</summary>
     public static IEnumerable<string> PreprocessorSymbols(this NuGetFramework framework)
@@ -45,7 +61,9 @@ internal static class TargetFrameworks
         string Symbol(string version) => prefix + version.Replace(".", separator);
 
         yield return prefix == "NET" ? "NETFRAMEWORK" : prefix;
-        yield return isNet && framework.Version.Major >= 5 ? $"NET{framework.Version.Major}_{framework.Version.Minor}" : Symbol(framework.Version.ToString(framework.Version.Build > 0 ? 3 : 2));
+        yield return isNet && framework.Version.Major >= 5
+            ? $"NET{framework.Version.Major}_{framework.Version.Minor}"
+            : Symbol(framework.Version.ToString(framework.Version.Build > 0 ? 3 : 2));
         foreach (var version in versions.Where(v => Normalized(v) <= framework.Version))
         {
             yield return Symbol(version) + "_OR_GREATER";

@@ -24,13 +24,17 @@ internal sealed class FrameworkAssemblies(IReadOnlyList<string> dotnetFolders, I
     /// <param name="framework">The project's framework.</param>
     public ImmutableArray<string> Paths(string name, NuGetFramework framework)
     {
-        var wanted = framework.Framework == FrameworkConstants.FrameworkIdentifiers.NetCoreApp ? framework.Version : new Version(int.MaxValue, 0);
+        var wanted =
+            framework.Framework == FrameworkConstants.FrameworkIdentifiers.NetCoreApp
+                ? framework.Version
+                : new Version(int.MaxValue, 0);
         return _paths.GetOrAdd((name, wanted), key => Find(key.Item1, key.Item2));
     }
 
     private ImmutableArray<string> Find(string name, Version wanted)
     {
-        var packs = dotnetFolders.Select(f => Path.Join(f, "packs", name + ".Ref"))
+        var packs = dotnetFolders
+            .Select(f => Path.Join(f, "packs", name + ".Ref"))
             .Concat(packageFolders.Select(f => Path.Join(f, name.ToLowerInvariant() + ".ref")));
         if (Nearest(packs.SelectMany(Versions), wanted) is { } pack && Directory.Exists(Path.Join(pack, "ref")))
         {
@@ -49,10 +53,13 @@ internal sealed class FrameworkAssemblies(IReadOnlyList<string> dotnetFolders, I
         [.. Directory.EnumerateFiles(folder, "*.dll").Order(StringComparer.Ordinal)];
 
     private static IEnumerable<(NuGetVersion Version, string Folder)> Versions(string folder) =>
-        !Directory.Exists(folder) ? [] : Directory.EnumerateDirectories(folder)
-            .Select(f => (Version: PackageVersions.Parse(Path.GetFileName(f)), Folder: f))
-            .Where(f => f.Version is not null)
-            .Select(f => (f.Version!, f.Folder));
+        !Directory.Exists(folder)
+            ? []
+            : Directory
+                .EnumerateDirectories(folder)
+                .Select(f => (Version: PackageVersions.Parse(Path.GetFileName(f)), Folder: f))
+                .Where(f => f.Version is not null)
+                .Select(f => (f.Version!, f.Folder));
 
     /// <summary>Same major version, else the next higher one, else the highest; always its last patch.</summary>
     private static string? Nearest(IEnumerable<(NuGetVersion Version, string Folder)> installed, Version wanted)
@@ -63,7 +70,10 @@ internal sealed class FrameworkAssemblies(IReadOnlyList<string> dotnetFolders, I
             return null;
         }
 
-        var major = all.Where(i => i.Version.Major >= wanted.Major).Select(i => i.Version.Major).DefaultIfEmpty(all[0].Version.Major).Min();
+        var major = all.Where(i => i.Version.Major >= wanted.Major)
+            .Select(i => i.Version.Major)
+            .DefaultIfEmpty(all[0].Version.Major)
+            .Min();
         return all.First(i => i.Version.Major == major).Folder;
     }
 

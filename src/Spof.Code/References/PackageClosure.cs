@@ -15,7 +15,11 @@ internal sealed record PackageClosure(IReadOnlyList<LocalPackage> Found, IReadOn
     private const int MaxPackages = 5000;
 
     /// <summary>Follows the dependencies of the requested packages; a direct request decides the version, else the highest lower bound.</summary>
-    public static PackageClosure FollowDependencies(IEnumerable<PackageRequest> requests, PackageFolders folders, NuGetFramework framework)
+    public static PackageClosure FollowDependencies(
+        IEnumerable<PackageRequest> requests,
+        PackageFolders folders,
+        NuGetFramework framework
+    )
     {
         var wanted = new SortedDictionary<string, PackageRequest>(StringComparer.OrdinalIgnoreCase);
         var found = new SortedDictionary<string, LocalPackage>(StringComparer.OrdinalIgnoreCase);
@@ -56,5 +60,7 @@ internal sealed record PackageClosure(IReadOnlyList<LocalPackage> Found, IReadOn
     }
 
     private static bool Raises(PackageRequest request, PackageRequest known) =>
-        !known.IsDirect && request.Version.MinVersion is { } min && (known.Version.MinVersion is null || min.CompareTo(known.Version.MinVersion) > 0);
+        !known.IsDirect
+        && request.Version.MinVersion is { } min
+        && (known.Version.MinVersion is null || min.CompareTo(known.Version.MinVersion) > 0);
 }

@@ -58,14 +58,20 @@ internal sealed class PackageFolders
                     continue;
                 }
 
-                var folders = Directory.EnumerateDirectories(parent)
+                var folders = Directory
+                    .EnumerateDirectories(parent)
                     .Select(f => (Path: f, Framework: TargetFrameworks.Parse(Path.GetFileName(f))))
                     .Where(f => f.Framework is not null)
                     .OrderBy(f => f.Path, StringComparer.Ordinal)
                     .ToArray();
                 if (key.Item2.Nearest(folders.Select(f => f.Framework!)) is { } nearest)
                 {
-                    return [.. Directory.EnumerateFiles(folders.First(f => f.Framework == nearest).Path, "*.dll").Order(StringComparer.Ordinal)];
+                    return
+                    [
+                        .. Directory
+                            .EnumerateFiles(folders.First(f => f.Framework == nearest).Path, "*.dll")
+                            .Order(StringComparer.Ordinal),
+                    ];
                 }
 
                 if (folders.Length == 0)
@@ -105,7 +111,8 @@ internal sealed class PackageFolders
 
         return
         [
-            .. Paths.Select(p => Path.Join(p, id.ToLowerInvariant()))
+            .. Paths
+                .Select(p => Path.Join(p, id.ToLowerInvariant()))
                 .Where(Directory.Exists)
                 .SelectMany(Directory.EnumerateDirectories)
                 .Select(f => (Folder: f, Version: PackageVersions.Parse(Path.GetFileName(f))))
@@ -126,19 +133,27 @@ internal sealed class PackageFolders
                 return [];
             }
 
-            var groups = dependencies.Elements().Where(e => e.Name.LocalName == "group")
+            var groups = dependencies
+                .Elements()
+                .Where(e => e.Name.LocalName == "group")
                 .Select(e => (Element: e, Framework: TargetFrameworks.Parse(e.AttributeText("targetFramework"))))
                 .ToArray();
-            var from = groups.Length == 0 ? dependencies
+            var from =
+                groups.Length == 0 ? dependencies
                 : framework.Nearest(groups.Where(g => g.Framework is not null).Select(g => g.Framework!)) is { } nearest
                     ? groups.First(g => g.Framework == nearest).Element
-                    : groups.FirstOrDefault(g => g.Framework is null).Element;
-            return from is null ? [] :
-            [
-                .. from.Elements()
-                    .Where(e => e.Name.LocalName == "dependency" && e.AttributeText("id") is { Length: > 0 })
-                    .Select(e => new PackageDependency(e.AttributeText("id")!, PackageVersions.ParseRange(e.AttributeText("version")))),
-            ];
+                : groups.FirstOrDefault(g => g.Framework is null).Element;
+            return from is null
+                ? []
+                :
+                [
+                    .. from.Elements()
+                        .Where(e => e.Name.LocalName == "dependency" && e.AttributeText("id") is { Length: > 0 })
+                        .Select(e => new PackageDependency(
+                            e.AttributeText("id")!,
+                            PackageVersions.ParseRange(e.AttributeText("version"))
+                        )),
+                ];
         }
         catch (Exception e) when (e is XmlException or IOException or UnauthorizedAccessException)
         {

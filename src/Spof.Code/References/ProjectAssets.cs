@@ -32,7 +32,10 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
 
         using var document = JsonDocument.Parse(stream);
         var file = document.RootElement;
-        if (Property(file, "targets") is not { ValueKind: JsonValueKind.Object } targets || Property(file, "libraries") is not { } libraries)
+        if (
+            Property(file, "targets") is not { ValueKind: JsonValueKind.Object } targets
+            || Property(file, "libraries") is not { } libraries
+        )
         {
             return null;
         }
@@ -40,7 +43,11 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
         foreach (var target in targets.EnumerateObject())
         {
             // Names with a slash repeat a framework for one runtime.
-            if (!target.Name.Contains('/') && framework.Equals(TargetFrameworks.Parse(target.Name)) && target.Value.ValueKind == JsonValueKind.Object)
+            if (
+                !target.Name.Contains('/')
+                && framework.Equals(TargetFrameworks.Parse(target.Name))
+                && target.Value.ValueKind == JsonValueKind.Object
+            )
             {
                 string[] roots = [.. folders.Paths.Concat(FoldersOf(file)).Distinct()];
                 return new ProjectAssets(Read(target.Value, libraries, roots));
@@ -56,7 +63,12 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
         foreach (var library in target.EnumerateObject())
         {
             var slash = library.Name.IndexOf('/');
-            if (slash < 0 || Text(library.Value, "type") != "package" || Property(libraries, library.Name) is not { } entry || Text(entry, "path") is not { } relative)
+            if (
+                slash < 0
+                || Text(library.Value, "type") != "package"
+                || Property(libraries, library.Name) is not { } entry
+                || Text(entry, "path") is not { } relative
+            )
             {
                 continue;
             }
@@ -65,7 +77,12 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
             var isComplete = true;
             if (Property(library.Value, "compile") is { ValueKind: JsonValueKind.Object } compile)
             {
-                foreach (var file in compile.EnumerateObject().Select(f => f.Name).Where(f => f.EndsWith(".dll", StringComparison.OrdinalIgnoreCase)))
+                foreach (
+                    var file in compile
+                        .EnumerateObject()
+                        .Select(f => f.Name)
+                        .Where(f => f.EndsWith(".dll", StringComparison.OrdinalIgnoreCase))
+                )
                 {
                     var path = roots.Select(r => Below(r, relative, file)).FirstOrDefault(File.Exists);
                     isComplete &= path is not null;
@@ -78,7 +95,10 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
 
             if (isComplete)
             {
-                packages[library.Name[..slash]] = new RestoredPackage(roots.Select(r => Below(r, relative, "")).FirstOrDefault(Directory.Exists), assemblies);
+                packages[library.Name[..slash]] = new RestoredPackage(
+                    roots.Select(r => Below(r, relative, "")).FirstOrDefault(Directory.Exists),
+                    assemblies
+                );
             }
         }
 
@@ -94,7 +114,9 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
     private static string? Below(string root, string package, string file)
     {
         var path = Path.TrimEndingDirectorySeparator(Path.GetFullPath(Path.Join(root, package, file)));
-        return path.StartsWith(Path.TrimEndingDirectorySeparator(root) + Path.DirectorySeparatorChar, StringComparison.Ordinal) ? path : null;
+        return path.StartsWith(Path.TrimEndingDirectorySeparator(root) + Path.DirectorySeparatorChar, StringComparison.Ordinal)
+            ? path
+            : null;
     }
 
     private static JsonElement? Property(JsonElement element, string name) =>

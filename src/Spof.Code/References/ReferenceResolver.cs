@@ -59,11 +59,23 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         var aspNetCore = frameworks.Paths(FrameworkAssemblies.AspNetCore, project.Framework);
         if (framework.IsEmpty)
         {
-            gaps.Add(new Gap(root.At(project.Path), "No .NET reference assemblies were found; the project is read without them.", GapKind.Error));
+            gaps.Add(
+                new Gap(
+                    root.At(project.Path),
+                    "No .NET reference assemblies were found; the project is read without them.",
+                    GapKind.Error
+                )
+            );
         }
         else if (project.Framework.Framework == FrameworkConstants.FrameworkIdentifiers.Net)
         {
-            gaps.Add(new Gap(root.At(project.Path), $"Reference assemblies of {project.Framework.GetShortFolderName()} are not used; the project is read against .NET.", GapKind.Note));
+            gaps.Add(
+                new Gap(
+                    root.At(project.Path),
+                    $"Reference assemblies of {project.Framework.GetShortFolderName()} are not used; the project is read against .NET.",
+                    GapKind.Note
+                )
+            );
         }
 
         var assemblies = new AssemblySet(AssemblyVersion);
@@ -87,7 +99,10 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
             }
         }
 
-        var unversioned = project.Packages.Where(p => p.HasNoVersion).Select(p => p.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var unversioned = project
+            .Packages.Where(p => p.HasNoVersion)
+            .Select(p => p.Id)
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
         var open = direct.Where(r => !found.Contains(r.Id)).ToLookup(r => unversioned.Contains(r.Id));
         var closure = PackageClosure.FollowDependencies(open[false], folders, project.Framework);
         foreach (var package in closure.Found.Where(p => !found.Contains(p.Id)))
@@ -98,12 +113,16 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         }
 
         assemblies.AddRange(project.AssemblyReferences);
-        var missing = closure.Missing.Concat(open[true])
-            .Where(r => !found.Contains(r.Id) && !StandIn(r.Id, framework, aspNetCore, assemblies)).ToArray();
+        var missing = closure
+            .Missing.Concat(open[true])
+            .Where(r => !found.Contains(r.Id) && !StandIn(r.Id, framework, aspNetCore, assemblies))
+            .ToArray();
 
         // It is a part of .NET Framework and needs no package there.
-        PackageRequest[] included = project.Framework.Framework == FrameworkConstants.FrameworkIdentifiers.Net
-            ? [new PackageRequest("System.Data.SqlClient", VersionRange.All, IsDirect: false)] : [];
+        PackageRequest[] included =
+            project.Framework.Framework == FrameworkConstants.FrameworkIdentifiers.Net
+                ? [new PackageRequest("System.Data.SqlClient", VersionRange.All, IsDirect: false)]
+                : [];
         var libraries = ShippedLibraries.For(missing.Concat(included), found.Contains);
         if (libraries.Count > 0)
         {
@@ -118,21 +137,44 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         var unknown = stoodIn[false].Where(id => !privateOnly.Contains(id)).ToImmutableArray();
         if (!unknown.IsEmpty)
         {
-            gaps.Add(new Gap(root.At(project.Path), $"Packages not found, calls into them are told by their names at most: {string.Join(", ", unknown)}.") { Subject = GapSubject.Packages });
+            gaps.Add(
+                new Gap(
+                    root.At(project.Path),
+                    $"Packages not found, calls into them are told by their names at most: {string.Join(", ", unknown)}."
+                )
+                {
+                    Subject = GapSubject.Packages,
+                }
+            );
         }
 
-        string[] unstated = [.. project.Packages.Where(p => string.IsNullOrWhiteSpace(p.Version) && !p.HasNoVersion && !p.IsPrivate && !unknown.Contains(p.Id)).Select(p => p.Id)];
+        string[] unstated =
+        [
+            .. project
+                .Packages.Where(p =>
+                    string.IsNullOrWhiteSpace(p.Version) && !p.HasNoVersion && !p.IsPrivate && !unknown.Contains(p.Id)
+                )
+                .Select(p => p.Id),
+        ];
         if (unstated.Length > 0)
         {
-            gaps.Add(new Gap(
-                root.At(project.Path), $"No file that was read gives a version to {string.Join(", ", unstated)}; any version is taken.", GapKind.Note));
+            gaps.Add(
+                new Gap(
+                    root.At(project.Path),
+                    $"No file that was read gives a version to {string.Join(", ", unstated)}; any version is taken.",
+                    GapKind.Note
+                )
+            );
         }
 
         return new ResolvedReferences
         {
             References = [.. assemblies.Paths.Select(Metadata)],
             PackagesReferenced = [.. direct.Select(r => r.Id)],
-            MajorsAskedFor = [.. missing.Where(r => r.Version.MinVersion?.Major > 0).Select(r => (r.Id, r.Version.MinVersion!.Major))],
+            MajorsAskedFor =
+            [
+                .. missing.Where(r => r.Version.MinVersion?.Major > 0).Select(r => (r.Id, r.Version.MinVersion!.Major)),
+            ],
             Packages = [.. packages],
             PackagesResolved = found.Count,
             PackagesStubbed = [.. stoodIn[true]],
@@ -142,7 +184,11 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
     }
 
     /// <summary>What the build hands to the compiler. A referenced project takes part as a compilation, not as an assembly that may not exist yet.</summary>
-    private ResolvedReferences OfCompiler(ImmutableArray<string> paths, ProjectFile project, IReadOnlyList<ProjectFile> referenced)
+    private ResolvedReferences OfCompiler(
+        ImmutableArray<string> paths,
+        ProjectFile project,
+        IReadOnlyList<ProjectFile> referenced
+    )
     {
         var projects = referenced.Select(r => r.AssemblyName).ToHashSet(StringComparer.OrdinalIgnoreCase);
         string[] assemblies = [.. paths.Where(p => !projects.Contains(Path.GetFileNameWithoutExtension(p)) && File.Exists(p))];
@@ -150,7 +196,11 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         {
             References = [.. assemblies.Select(Metadata)],
             PackagesReferenced = [.. Requests(project, referenced).Select(r => r.Id)],
-            PackagesResolved = assemblies.Select(p => folders.PackageOf(p)).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase).Count(),
+            PackagesResolved = assemblies
+                .Select(p => folders.PackageOf(p))
+                .OfType<string>()
+                .Distinct(StringComparer.OrdinalIgnoreCase)
+                .Count(),
         };
     }
 
@@ -170,7 +220,11 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
             {
                 requests.Add(package.Id, new PackageRequest(package.Id, range, IsDirect: false));
             }
-            else if (!known.IsDirect && range.MinVersion is { } min && (known.Version.MinVersion is null || min.CompareTo(known.Version.MinVersion) > 0))
+            else if (
+                !known.IsDirect
+                && range.MinVersion is { } min
+                && (known.Version.MinVersion is null || min.CompareTo(known.Version.MinVersion) > 0)
+            )
             {
                 requests[package.Id] = known with { Version = range };
             }
@@ -201,7 +255,12 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
     }
 
     /// <summary>A package that the framework contains, or that ASP.NET Core contains and a worker or console project restores by itself.</summary>
-    private static bool StandIn(string id, ImmutableArray<string> framework, ImmutableArray<string> aspNetCore, AssemblySet assemblies)
+    private static bool StandIn(
+        string id,
+        ImmutableArray<string> framework,
+        ImmutableArray<string> aspNetCore,
+        AssemblySet assemblies
+    )
     {
         if (assemblies.Contains(id) || framework.Any(p => IsNamed(p, id)))
         {
@@ -226,8 +285,12 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
     }
 
     private static void AddExtensions(ImmutableArray<string> aspNetCore, AssemblySet assemblies) =>
-        assemblies.AddMissing(aspNetCore.Where(p => Path.GetFileName(p).StartsWith("Microsoft.Extensions.", StringComparison.OrdinalIgnoreCase)
-            || IsNamed(p, "System.Threading.RateLimiting")));
+        assemblies.AddMissing(
+            aspNetCore.Where(p =>
+                Path.GetFileName(p).StartsWith("Microsoft.Extensions.", StringComparison.OrdinalIgnoreCase)
+                || IsNamed(p, "System.Threading.RateLimiting")
+            )
+        );
 
     private static bool IsNamed(string path, string assembly) =>
         Path.GetFileNameWithoutExtension(path.AsSpan()).Equals(assembly, StringComparison.OrdinalIgnoreCase);
@@ -235,17 +298,17 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
     private MetadataReference Metadata(string path) => _metadata.GetOrAdd(path, static p => MetadataReference.CreateFromFile(p));
 
     private Version? AssemblyVersion(string path) => _versions.GetOrAdd(path, static p =>
-    {
-        try
         {
-            return AssemblyName.GetAssemblyName(p).Version;
-        }
-        catch (Exception e) when (e is BadImageFormatException or IOException or UnauthorizedAccessException)
-        {
-            // A file that is no assembly loses against any that is one.
-            return null;
-        }
-    });
+            try
+            {
+                return AssemblyName.GetAssemblyName(p).Version;
+            }
+            catch (Exception e) when (e is BadImageFormatException or IOException or UnauthorizedAccessException)
+            {
+                // A file that is no assembly loses against any that is one.
+                return null;
+            }
+        });
 
     /// <summary>Assemblies by simple name; of two with one name the higher version stays, as the build decides.</summary>
     private sealed class AssemblySet(Func<string, Version?> version)

@@ -10,17 +10,27 @@ internal static class RepositoryPackages
 {
     /// <returns>The projects, with such packages as project references, and a note for each.</returns>
     public static IReadOnlyDictionary<string, ProjectFile> Join(
-        IReadOnlyDictionary<string, ProjectFile> projects, PackageFolders folders, ScanRoot root)
+        IReadOnlyDictionary<string, ProjectFile> projects,
+        PackageFolders folders,
+        ScanRoot root
+    )
     {
-        var sources = projects.Values.Where(p => p.Kind is ProjectKind.Library or ProjectKind.Client).ToLookup(p => p.PackageId, StringComparer.OrdinalIgnoreCase);
+        var sources = projects
+            .Values.Where(p => p.Kind is ProjectKind.Library or ProjectKind.Client)
+            .ToLookup(p => p.PackageId, StringComparer.OrdinalIgnoreCase);
         var joined = new Dictionary<string, ProjectFile>(projects, ScanRoot.PathComparer);
-        foreach (var project in projects.Values.Where(p => p.CompilerReferences is null).OrderBy(p => p.Path, StringComparer.Ordinal))
+        foreach (
+            var project in projects.Values.Where(p => p.CompilerReferences is null).OrderBy(p => p.Path, StringComparer.Ordinal)
+        )
         {
             foreach (var package in project.Packages)
             {
                 // Of several that build it, none is known to be meant; one that needs the project itself cannot be.
-                if (sources[package.Id].ToArray() is [var source] && folders.Find(package.Id, PackageVersions.ParseRange(package.Version)) is null
-                    && !Reaches(source.Path, project.Path, joined))
+                if (
+                    sources[package.Id].ToArray() is [var source]
+                    && folders.Find(package.Id, PackageVersions.ParseRange(package.Version)) is null
+                    && !Reaches(source.Path, project.Path, joined)
+                )
                 {
                     joined[project.Path] = Join(joined[project.Path], package, source, root);
                 }
@@ -35,11 +45,15 @@ internal static class RepositoryPackages
         var note = new Gap(
             root.At(project.Path),
             $"Package '{package.Id}' is in no local package folder; the project that builds it, '{root.Relative(source.Path)}', is read in its place, whatever its version.",
-            GapKind.Note);
+            GapKind.Note
+        );
         return project with
         {
             Packages = [.. project.Packages.Where(p => !p.Id.Equals(package.Id, StringComparison.OrdinalIgnoreCase))],
-            ProjectReferences = [.. project.ProjectReferences.Append(source.Path).Distinct(ScanRoot.PathComparer).Order(StringComparer.Ordinal)],
+            ProjectReferences =
+            [
+                .. project.ProjectReferences.Append(source.Path).Distinct(ScanRoot.PathComparer).Order(StringComparer.Ordinal),
+            ],
             Gaps = project.Gaps.Add(note),
         };
     }

@@ -11,7 +11,12 @@ internal static class SdkLocation
 
     /// <summary>Where a runtime is installed that the path does not lead to, by system and distribution.</summary>
     private static readonly string[] UsualFolders =
-        [Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.ProgramFiles), "dotnet"), "/usr/local/share/dotnet", "/usr/share/dotnet", "/usr/lib/dotnet"];
+    [
+        Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.ProgramFiles), "dotnet"),
+        "/usr/local/share/dotnet",
+        "/usr/share/dotnet",
+        "/usr/lib/dotnet",
+    ];
 
     /// <summary>Folders to look in, best first: that of the installed SDK, then that of the runtime.</summary>
     public static IReadOnlyList<string> Folders() => Found.Value;
@@ -41,11 +46,18 @@ internal static class SdkLocation
             // All versions of an SDK share one folder. It is asked for from a place without a global.json: of one that asks for an absent
             // version, the host would tell on the standard output of this process, in the midst of the user's JSON.
             var found = MSBuildLocator
-                .QueryVisualStudioInstances(new VisualStudioInstanceQueryOptions { DiscoveryTypes = DiscoveryType.DotNetSdk, WorkingDirectory = Path.GetPathRoot(AppContext.BaseDirectory)! })
+                .QueryVisualStudioInstances(
+                    new VisualStudioInstanceQueryOptions
+                    {
+                        DiscoveryTypes = DiscoveryType.DotNetSdk,
+                        WorkingDirectory = Path.GetPathRoot(AppContext.BaseDirectory)!,
+                    }
+                )
                 .FirstOrDefault();
             return found is null ? null : Path.GetFullPath(Path.Join(found.MSBuildPath, "..", ".."));
         }
-        catch (Exception e) when (e is InvalidOperationException or IOException or DllNotFoundException or EntryPointNotFoundException)
+        catch (Exception e)
+            when (e is InvalidOperationException or IOException or DllNotFoundException or EntryPointNotFoundException)
         {
             // No SDK is installed, or none that answers: the runtime serves.
             return null;

@@ -7,7 +7,12 @@ namespace Spof.Code.References;
 /// <param name="Version">Its version; null when its own assemblies are not here, only the libraries that come with it.</param>
 /// <param name="Assemblies">Full paths of its reference assemblies.</param>
 /// <param name="Brings">Ids of the packages that come with it.</param>
-internal sealed record ShippedLibrary(string Id, NuGetVersion? Version, ImmutableArray<string> Assemblies, ImmutableArray<string> Brings);
+internal sealed record ShippedLibrary(
+    string Id,
+    NuGetVersion? Version,
+    ImmutableArray<string> Assemblies,
+    ImmutableArray<string> Brings
+);
 
 /// <summary>
 /// The libraries that facts look for, as reference assemblies that lie beside this one. Calls of a project bind against them where its
@@ -21,7 +26,8 @@ internal static class ShippedLibraries
     public static string Index { get; } = Path.Join(Folder, "index.txt");
 
     private static readonly Lazy<ILookup<string, ShippedLibrary>> ById = new(() =>
-        File.ReadLines(Index).Select(Parse).ToLookup(l => l.Id, StringComparer.OrdinalIgnoreCase));
+        File.ReadLines(Index).Select(Parse).ToLookup(l => l.Id, StringComparer.OrdinalIgnoreCase)
+    );
 
     /// <summary>The libraries that stand in for packages, with all that comes with them.</summary>
     /// <param name="missing">Packages that were not found.</param>
@@ -32,7 +38,11 @@ internal static class ShippedLibraries
         var open = new Queue<PackageRequest>(missing);
         while (open.TryDequeue(out var request))
         {
-            if (!chosen.ContainsKey(request.Id) && !isPresent(request.Id) && Nearest(ById.Value[request.Id], request.Version.MinVersion) is { } library)
+            if (
+                !chosen.ContainsKey(request.Id)
+                && !isPresent(request.Id)
+                && Nearest(ById.Value[request.Id], request.Version.MinVersion) is { } library
+            )
             {
                 chosen.Add(request.Id, library);
                 foreach (var id in library.Brings)
@@ -56,7 +66,11 @@ internal static class ShippedLibraries
     {
         var cells = line.Split('\t');
         return new ShippedLibrary(
-            cells[0], PackageVersions.Parse(cells[1]), [.. Names(cells[2]).Select(a => Path.Join(Folder, a))], [.. Names(cells[3])]);
+            cells[0],
+            PackageVersions.Parse(cells[1]),
+            [.. Names(cells[2]).Select(a => Path.Join(Folder, a))],
+            [.. Names(cells[3])]
+        );
     }
 
     private static string[] Names(string cell) => cell.Split(',', StringSplitOptions.RemoveEmptyEntries);

@@ -19,9 +19,17 @@ internal sealed class AddedConfiguration
 
     /// <param name="trees">The sources of the project.</param>
     /// <param name="cancellationToken">Stops the search.</param>
-    public static AddedConfiguration In(IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken) => new(trees
-        .SelectMany(t => NameMentions.MentionsOfName(Method, t, cancellationToken)).Select(TreeNames.InvocationOf).OfType<InvocationExpressionSyntax>()
-        .SelectMany(c => c.ArgumentList.Arguments).Select(a => PatternOf(a.Expression)).OfType<string>().Distinct(StringComparer.Ordinal));
+    public static AddedConfiguration In(IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken) =>
+        new(
+            trees
+                .SelectMany(t => NameMentions.MentionsOfName(Method, t, cancellationToken))
+                .Select(TreeNames.InvocationOf)
+                .OfType<InvocationExpressionSyntax>()
+                .SelectMany(c => c.ArgumentList.Arguments)
+                .Select(a => PatternOf(a.Expression))
+                .OfType<string>()
+                .Distinct(StringComparer.Ordinal)
+        );
 
     /// <summary>The files of an earlier reading.</summary>
     public static AddedConfiguration FromEarlierFiles(IEnumerable<string> paths) => new(paths);
@@ -38,12 +46,15 @@ internal sealed class AddedConfiguration
         var text = argument switch
         {
             LiteralExpressionSyntax { Token.Value: string literal } => literal,
-            InterpolatedStringExpressionSyntax interpolated => string.Concat(interpolated.Contents.Select(
-                c => c is InterpolatedStringTextSyntax part ? part.TextToken.ValueText : "*")),
+            InterpolatedStringExpressionSyntax interpolated => string.Concat(
+                interpolated.Contents.Select(c => c is InterpolatedStringTextSyntax part ? part.TextToken.ValueText : "*")
+            ),
             _ => "",
         };
         text = text.Replace('\\', '/');
         text = text.StartsWith("./", StringComparison.Ordinal) ? text[2..] : text;
-        return text.EndsWith(Extension, StringComparison.OrdinalIgnoreCase) && text[..^Extension.Length].Any(char.IsLetter) ? text : null;
+        return text.EndsWith(Extension, StringComparison.OrdinalIgnoreCase) && text[..^Extension.Length].Any(char.IsLetter)
+            ? text
+            : null;
     }
 }

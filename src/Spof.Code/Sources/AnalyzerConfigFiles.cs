@@ -20,13 +20,21 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
         var folders = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var path in project.Sources.Append(project.Path))
         {
-            for (var at = Path.GetDirectoryName(path); at is not null && root.Contains(at) && folders.Add(at); at = Path.GetDirectoryName(at))
-            {
-            }
+            for (
+                var at = Path.GetDirectoryName(path);
+                at is not null && root.Contains(at) && folders.Add(at);
+                at = Path.GetDirectoryName(at)
+            ) { }
         }
 
-        var read = folders.SelectMany(f => _byFolder.GetOrAdd(f, p => new Lazy<ImmutableArray<ReadConfig>>(() => Read(p))).Value).ToArray();
-        return new ProjectAnalyzerConfig(root, [.. read.Select(r => r.Config).OfType<AnalyzerConfig>()], [.. read.Select(r => r.Gap).OfType<Gap>()]);
+        var read = folders
+            .SelectMany(f => _byFolder.GetOrAdd(f, p => new Lazy<ImmutableArray<ReadConfig>>(() => Read(p))).Value)
+            .ToArray();
+        return new ProjectAnalyzerConfig(
+            root,
+            [.. read.Select(r => r.Config).OfType<AnalyzerConfig>()],
+            [.. read.Select(r => r.Gap).OfType<Gap>()]
+        );
     }
 
     private ImmutableArray<ReadConfig> Read(string folder) =>
@@ -48,7 +56,13 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
                 var content = line.ToString().AsSpan().TrimStart();
                 if (content.StartsWith("[") && content.Count('*') - content.Count("**") > MaxWildcards)
                 {
-                    return new ReadConfig(null, new Gap(root.At(path, line.LineNumber + 1), $"A section name has more than {MaxWildcards} wildcards; the file is not read."));
+                    return new ReadConfig(
+                        null,
+                        new Gap(
+                            root.At(path, line.LineNumber + 1),
+                            $"A section name has more than {MaxWildcards} wildcards; the file is not read."
+                        )
+                    );
                 }
             }
 
@@ -56,7 +70,10 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {
-            return new ReadConfig(null, new Gap(root.At(path), $"File cannot be read: {Reasons.ReasonOfException(e)}.", GapKind.Error));
+            return new ReadConfig(
+                null,
+                new Gap(root.At(path), $"File cannot be read: {Reasons.ReasonOfException(e)}.", GapKind.Error)
+            );
         }
     }
 

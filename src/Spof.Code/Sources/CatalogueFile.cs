@@ -19,11 +19,25 @@ internal sealed record CatalogueFile(string Path, SourceText? Text, ImmutableArr
         {
             var text = SourceFile.Read(path);
             return new CatalogueFile(
-                path, text, [.. Catalogue.FromText(text).Problems.Select(p => new Gap(root.At(path, p.At.Line, p.At.Column), $"Not a valid catalogue{from}: {p.Reason}.", GapKind.Error))]);
+                path,
+                text,
+                [
+                    .. Catalogue
+                        .FromText(text)
+                        .Problems.Select(p => new Gap(
+                            root.At(path, p.At.Line, p.At.Column),
+                            $"Not a valid catalogue{from}: {p.Reason}.",
+                            GapKind.Error
+                        )),
+                ]
+            );
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {
-            return Unread(path, new Gap(root.At(path), $"File{from} cannot be read: {Reasons.ReasonOfException(e)}.", GapKind.Error));
+            return Unread(
+                path,
+                new Gap(root.At(path), $"File{from} cannot be read: {Reasons.ReasonOfException(e)}.", GapKind.Error)
+            );
         }
     }
 

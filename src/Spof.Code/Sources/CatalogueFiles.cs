@@ -26,17 +26,27 @@ internal sealed class CatalogueFiles(ScanRoot root, Func<string, bool> isExclude
     public ProjectCatalogues ReadForProject(ProjectFile project, IEnumerable<PackageFolder> packages)
     {
         string[] above = [.. Above(project.Directory)];
-        var files = above.Select(path => Once(_found, path, Read))
+        var files = above
+            .Select(path => Once(_found, path, Read))
             // What a build names it has read itself, wherever that lies.
-            .Concat(project.GivenCatalogues.Except(above, ScanRoot.PathComparer).Select(path => Once(_given, path, p => CatalogueFile.Read(p, root))))
+            .Concat(
+                project
+                    .GivenCatalogues.Except(above, ScanRoot.PathComparer)
+                    .Select(path => Once(_given, path, p => CatalogueFile.Read(p, root)))
+            )
             .Concat(packages.SelectMany(p => _packages.CataloguesInPackage(p)))
             .ToArray();
         return new ProjectCatalogues(
-            Catalogue.In(files.Where(f => f.Text is not null).Select(f => (f.Path, f.Text!))), [.. files.SelectMany(f => f.Gaps)]);
+            Catalogue.In(files.Where(f => f.Text is not null).Select(f => (f.Path, f.Text!))),
+            [.. files.SelectMany(f => f.Gaps)]
+        );
     }
 
-    private static CatalogueFile Once(ConcurrentDictionary<string, Lazy<CatalogueFile>> files, string path, Func<string, CatalogueFile> read) =>
-        files.GetOrAdd(path, p => new Lazy<CatalogueFile>(() => read(p))).Value;
+    private static CatalogueFile Once(
+        ConcurrentDictionary<string, Lazy<CatalogueFile>> files,
+        string path,
+        Func<string, CatalogueFile> read
+    ) => files.GetOrAdd(path, p => new Lazy<CatalogueFile>(() => read(p))).Value;
 
     private IEnumerable<string> Above(string projectFolder)
     {

@@ -8,7 +8,10 @@ namespace Spof.Code.Sources;
 /// <param name="Texts">Texts of those that .NET reads by itself, by relative path, for facts that join code with a value.</param>
 /// <param name="Gaps">Files that could not be read.</param>
 internal sealed record ProjectConfiguration(
-    ImmutableArray<ConfigurationFile> Files, ImmutableArray<(string Path, SourceText Text)> Texts, ImmutableArray<Gap> Gaps);
+    ImmutableArray<ConfigurationFile> Files,
+    ImmutableArray<(string Path, SourceText Text)> Texts,
+    ImmutableArray<Gap> Gaps
+);
 
 /// <summary>
 /// Reads <c>appsettings*.json</c> and <c>{App}.settings*.json</c> beside a project file, and the files that its code adds. Raw values are parsed
@@ -19,7 +22,13 @@ internal static class ConfigurationFiles
     /// <summary>Environments that have files of their own by custom; any other name is one where a file without it lies beside.</summary>
     private static readonly string[] Environments = ["Development", "Staging", "Production"];
 
-    public static ProjectConfiguration Read(ScanRoot root, string directory, string assemblyName, Func<string, bool> isExcluded, AddedConfiguration added)
+    public static ProjectConfiguration Read(
+        ScanRoot root,
+        string directory,
+        string assemblyName,
+        Func<string, bool> isExcluded,
+        AddedConfiguration added
+    )
     {
         var files = new List<ConfigurationFile>();
         var texts = ImmutableArray.CreateBuilder<(string, SourceText)>();
@@ -45,7 +54,13 @@ internal static class ConfigurationFiles
                 var result = JsonReader.Parse(text.ToString());
                 if (result.Root is not { } json)
                 {
-                    gaps.Add(new Gap(root.At(path, result.Error!.At.Line, result.Error.At.Column), $"Not valid JSON: {result.Error.Reason}.", GapKind.Error));
+                    gaps.Add(
+                        new Gap(
+                            root.At(path, result.Error!.At.Line, result.Error.At.Column),
+                            $"Not valid JSON: {result.Error.Reason}.",
+                            GapKind.Error
+                        )
+                    );
                     continue;
                 }
 
@@ -65,18 +80,28 @@ internal static class ConfigurationFiles
 
         return new ProjectConfiguration(
             [
-                .. files.OrderBy(f => f.IsAppSpecific).ThenBy(f => f.Environment is not null)
-                    .ThenBy(f => f.Environment, StringComparer.OrdinalIgnoreCase).ThenBy(f => f.Path, StringComparer.Ordinal),
+                .. files
+                    .OrderBy(f => f.IsAppSpecific)
+                    .ThenBy(f => f.Environment is not null)
+                    .ThenBy(f => f.Environment, StringComparer.OrdinalIgnoreCase)
+                    .ThenBy(f => f.Path, StringComparer.Ordinal),
             ],
             texts.ToImmutable(),
-            gaps.ToImmutable());
+            gaps.ToImmutable()
+        );
     }
 
     private static IEnumerable<string> Candidates(string directory, AddedConfiguration added)
     {
         var own = Directory.EnumerateFiles(directory, "*.json");
-        return !added.HasFolders ? own : own.Concat(Directory.EnumerateDirectories(directory)
-            .Where(d => Path.GetFileName(d) is not ("bin" or "obj" or "node_modules")).SelectMany(d => Directory.EnumerateFiles(d, "*.json")));
+        return !added.HasFolders
+            ? own
+            : own.Concat(
+                Directory
+                    .EnumerateDirectories(directory)
+                    .Where(d => Path.GetFileName(d) is not ("bin" or "obj" or "node_modules"))
+                    .SelectMany(d => Directory.EnumerateFiles(d, "*.json"))
+            );
     }
 
     /// <summary>What code adds is read after the files that .NET reads by itself, and wins over them.</summary>
@@ -89,8 +114,12 @@ internal static class ConfigurationFiles
 
         var name = Path.GetFileNameWithoutExtension(path);
         var dot = name.LastIndexOf('.');
-        var isOverlay = dot > 0
-            && (Environments.Contains(name[(dot + 1)..], StringComparer.OrdinalIgnoreCase) || File.Exists(Path.Join(Path.GetDirectoryName(path), name[..dot] + ".json")));
+        var isOverlay =
+            dot > 0
+            && (
+                Environments.Contains(name[(dot + 1)..], StringComparer.OrdinalIgnoreCase)
+                || File.Exists(Path.Join(Path.GetDirectoryName(path), name[..dot] + ".json"))
+            );
         return (isOverlay ? name[(dot + 1)..] : null, true);
     }
 
@@ -100,7 +129,11 @@ internal static class ConfigurationFiles
         var settings = new Dictionary<string, Setting>(StringComparer.OrdinalIgnoreCase);
         foreach (var leaf in JsonSettings.Flatten(json).Where(l => l.Key.Length > 0))
         {
-            var evidence = new Evidence(EvidenceLayer.Config, new SourcePosition(path, leaf.ValueAt.Line, leaf.ValueAt.Column), leaf.Key);
+            var evidence = new Evidence(
+                EvidenceLayer.Config,
+                new SourcePosition(path, leaf.ValueAt.Line, leaf.ValueAt.Column),
+                leaf.Key
+            );
             settings[leaf.Key] = SettingFactory.Create(leaf.Key, leaf.Value ?? "", [evidence]);
         }
 
@@ -115,6 +148,7 @@ internal static class ConfigurationFiles
 
     private static (string? Environment, bool IsOverlay)? Overlay(string name, string stem) =>
         name.Equals(stem, StringComparison.OrdinalIgnoreCase) ? (null, false)
-        : name.Length > stem.Length + 1 && name.StartsWith(stem, StringComparison.OrdinalIgnoreCase) && name[stem.Length] == '.' ? (name[(stem.Length + 1)..], true)
+        : name.Length > stem.Length + 1 && name.StartsWith(stem, StringComparison.OrdinalIgnoreCase) && name[stem.Length] == '.'
+            ? (name[(stem.Length + 1)..], true)
         : null;
 }

@@ -23,7 +23,11 @@ internal sealed class DeclaredTypes
     public bool TryAdd(SyntaxTree tree)
     {
         var own = new Dictionary<string, bool>(StringComparer.Ordinal);
-        foreach (var member in tree.GetRoot().DescendantNodes(n => n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax).OfType<MemberDeclarationSyntax>())
+        foreach (
+            var member in tree.GetRoot()
+                .DescendantNodes(n => n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax)
+                .OfType<MemberDeclarationSyntax>()
+        )
         {
             if (NameOf(member) is { } name)
             {
@@ -53,6 +57,13 @@ internal sealed class DeclaredTypes
             DelegateDeclarationSyntax type => (type.Identifier.ValueText, type.TypeParameterList?.Parameters.Count ?? 0),
             _ => (null, 0),
         };
-        return name is null ? null : string.Join('.', member.Ancestors().OfType<BaseNamespaceDeclarationSyntax>().Reverse().Select(n => n.Name.ToString()).Append(name)) + "`" + parameters;
+        return name is null
+            ? null
+            : string.Join(
+                '.',
+                member.Ancestors().OfType<BaseNamespaceDeclarationSyntax>().Reverse().Select(n => n.Name.ToString()).Append(name)
+            )
+                + "`"
+                + parameters;
     }
 }

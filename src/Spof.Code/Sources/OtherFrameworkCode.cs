@@ -39,17 +39,21 @@ internal static class OtherFrameworkCode
             yield return new Gap(
                 root.At(project.Path),
                 $"Read for {project.ChosenFramework}; code for {string.Join(", ", monikers)} alone is not read: {Some(places)}.",
-                GapKind.Note);
+                GapKind.Note
+            );
         }
 
         var files = project.OtherFrameworks.SelectMany(o => o.Sources).Except(project.Sources, ScanRoot.PathComparer).ToArray();
         if (files.Length > 0)
         {
-            var frameworks = project.OtherFrameworks.Where(o => o.Sources.Intersect(files, ScanRoot.PathComparer).Any()).Select(o => o.Moniker);
+            var frameworks = project
+                .OtherFrameworks.Where(o => o.Sources.Intersect(files, ScanRoot.PathComparer).Any())
+                .Select(o => o.Moniker);
             yield return new Gap(
                 root.At(project.Path),
                 $"Read for {project.ChosenFramework}; files for {string.Join(", ", frameworks)} alone are not read: {Some([.. files.Select(root.Relative)])}.",
-                GapKind.Note);
+                GapKind.Note
+            );
         }
     }
 
@@ -57,7 +61,10 @@ internal static class OtherFrameworkCode
         string.Join(", ", names.Take(MaxNamed)) + (names.Count > MaxNamed ? $" and {names.Count - MaxNamed} more" : "");
 
     /// <summary>Where the first such code of a file begins, and for which frameworks it is.</summary>
-    private static (int Position, IReadOnlyList<string> Frameworks)? FirstIn(SyntaxTree tree, ImmutableArray<OtherFramework> others)
+    private static (int Position, IReadOnlyList<string> Frameworks)? FirstIn(
+        SyntaxTree tree,
+        ImmutableArray<OtherFramework> others
+    )
     {
         var here = DisabledIn(tree);
         if (here.Length == 0)
@@ -86,11 +93,15 @@ internal static class OtherFrameworkCode
     private static TextSpan[] DisabledIn(SyntaxTree tree)
     {
         var top = tree.GetRoot();
-        return !top.ContainsDirectives ? [] :
-        [
-            .. top.DescendantTrivia(n => n.ContainsDirectives).Where(t => t.IsKind(SyntaxKind.DisabledTextTrivia))
-                .Select(t => Trimmed(tree.GetText(), t.Span)).Where(s => !s.IsEmpty),
-        ];
+        return !top.ContainsDirectives
+            ? []
+            :
+            [
+                .. top.DescendantTrivia(n => n.ContainsDirectives)
+                    .Where(t => t.IsKind(SyntaxKind.DisabledTextTrivia))
+                    .Select(t => Trimmed(tree.GetText(), t.Span))
+                    .Where(s => !s.IsEmpty),
+            ];
     }
 
     private static TextSpan Trimmed(SourceText text, TextSpan span)

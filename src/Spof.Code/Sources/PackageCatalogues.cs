@@ -34,10 +34,19 @@ internal sealed class PackageCatalogues(ScanRoot root)
             var inside = new ScanRoot(package.Path);
             return
             [
-                .. paths.Take(MaxFiles).Select(path => inside.Contains(path)
-                    ? CatalogueFile.Read(path, root, package.Id)
-                    : Unread(path, package, "is a link that leaves the package; not followed")),
-                .. paths.Skip(MaxFiles).Take(1).Select(path => Unread(path, package, $"and those after it are not read: a package may hold {MaxFiles} catalogues")),
+                .. paths
+                    .Take(MaxFiles)
+                    .Select(path =>
+                        inside.Contains(path)
+                            ? CatalogueFile.Read(path, root, package.Id)
+                            : Unread(path, package, "is a link that leaves the package; not followed")
+                    ),
+                .. paths
+                    .Skip(MaxFiles)
+                    .Take(1)
+                    .Select(path =>
+                        Unread(path, package, $"and those after it are not read: a package may hold {MaxFiles} catalogues")
+                    ),
             ];
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

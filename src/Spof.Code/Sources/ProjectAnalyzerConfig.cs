@@ -37,9 +37,11 @@ internal sealed class ProjectAnalyzerConfig
     {
         public override AnalyzerConfigOptions GlobalOptions { get; } = new Keys(config._set.GlobalConfigOptions.AnalyzerOptions);
 
-        public override AnalyzerConfigOptions GetOptions(SyntaxTree tree) => new Keys(config.OptionsForTree(tree.FilePath).AnalyzerOptions);
+        public override AnalyzerConfigOptions GetOptions(SyntaxTree tree) =>
+            new Keys(config.OptionsForTree(tree.FilePath).AnalyzerOptions);
 
-        public override AnalyzerConfigOptions GetOptions(AdditionalText textFile) => new Keys(config.OptionsForTree(textFile.Path).AnalyzerOptions);
+        public override AnalyzerConfigOptions GetOptions(AdditionalText textFile) =>
+            new Keys(config.OptionsForTree(textFile.Path).AnalyzerOptions);
     }
 
     private sealed class Keys(ImmutableDictionary<string, string> keys) : AnalyzerConfigOptions
@@ -50,24 +52,45 @@ internal sealed class ProjectAnalyzerConfig
     /// <summary>A severity for the rule counts before one for its category, and that before one for all rules.</summary>
     private sealed class SeveritiesOf(ProjectAnalyzerConfig config) : SyntaxTreeOptionsProvider
     {
-        private static readonly string[] Bulk = ["dotnet_analyzer_diagnostic.category-reliability.severity", "dotnet_analyzer_diagnostic.severity"];
+        private static readonly string[] Bulk =
+        [
+            "dotnet_analyzer_diagnostic.category-reliability.severity",
+            "dotnet_analyzer_diagnostic.severity",
+        ];
 
         public override GeneratedKind IsGenerated(SyntaxTree tree, CancellationToken cancellationToken) => GeneratedKind.Unknown;
 
-        public override bool TryGetDiagnosticValue(SyntaxTree tree, string diagnosticId, CancellationToken cancellationToken, out ReportDiagnostic severity)
+        public override bool TryGetDiagnosticValue(
+            SyntaxTree tree,
+            string diagnosticId,
+            CancellationToken cancellationToken,
+            out ReportDiagnostic severity
+        )
         {
             var result = config.OptionsForTree(tree.FilePath);
             return result.TreeOptions.TryGetValue(diagnosticId, out severity)
-                || (!config._set.GlobalConfigOptions.TreeOptions.ContainsKey(diagnosticId) && TryGetBulk(result.AnalyzerOptions, diagnosticId, out severity));
+                || (
+                    !config._set.GlobalConfigOptions.TreeOptions.ContainsKey(diagnosticId)
+                    && TryGetBulk(result.AnalyzerOptions, diagnosticId, out severity)
+                );
         }
 
-        public override bool TryGetGlobalDiagnosticValue(string diagnosticId, CancellationToken cancellationToken, out ReportDiagnostic severity)
+        public override bool TryGetGlobalDiagnosticValue(
+            string diagnosticId,
+            CancellationToken cancellationToken,
+            out ReportDiagnostic severity
+        )
         {
             var global = config._set.GlobalConfigOptions;
-            return global.TreeOptions.TryGetValue(diagnosticId, out severity) || TryGetBulk(global.AnalyzerOptions, diagnosticId, out severity);
+            return global.TreeOptions.TryGetValue(diagnosticId, out severity)
+                || TryGetBulk(global.AnalyzerOptions, diagnosticId, out severity);
         }
 
-        private static bool TryGetBulk(ImmutableDictionary<string, string> keys, string diagnosticId, out ReportDiagnostic severity)
+        private static bool TryGetBulk(
+            ImmutableDictionary<string, string> keys,
+            string diagnosticId,
+            out ReportDiagnostic severity
+        )
         {
             severity = ReportDiagnostic.Default;
             var text = diagnosticId.StartsWith("SPOF", StringComparison.Ordinal)

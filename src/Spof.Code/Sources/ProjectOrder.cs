@@ -67,14 +67,20 @@ internal sealed class ProjectOrder
             }
             else if (!_isDone[reference.Path])
             {
-                _gaps.Add(new Gap(_root.At(project.Path),
-                    $"The reference to '{_root.Relative(reference.Path)}' closes a cycle; it is left out.", GapKind.Error));
+                _gaps.Add(
+                    new Gap(
+                        _root.At(project.Path),
+                        $"The reference to '{_root.Relative(reference.Path)}' closes a cycle; it is left out.",
+                        GapKind.Error
+                    )
+                );
             }
         }
     }
 
     /// <summary>An app host refers to the programs that it starts; their code is no part of it.</summary>
-    private static bool Starts(ProjectFile project, ProjectFile other) => project.Kind == ProjectKind.AppHost && other.Kind != ProjectKind.Library;
+    private static bool Starts(ProjectFile project, ProjectFile other) =>
+        project.Kind == ProjectKind.AppHost && other.Kind != ProjectKind.Library;
 
     private void Finish(ProjectFile project)
     {

@@ -10,7 +10,10 @@ internal static class RazorCalls
     private const string Name = "MarkupCall";
 
     // Without backtracking: the time to read a file grows with its length alone, whatever it holds.
-    private static readonly Regex Start = new(@"[^\w.](?<name>\w+)\.", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking);
+    private static readonly Regex Start = new(
+        @"[^\w.](?<name>\w+)\.",
+        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
+    );
 
     /// <summary>A property for each call, in the line where the markup has it; all other lines are empty.</summary>
     /// <param name="markup">Markup.</param>
@@ -28,7 +31,11 @@ internal static class RazorCalls
                 continue;
             }
 
-            result.Append(Blank(markup, at, name.Index)).Append($"object {Name}{offset + name.Index} => ").Append(markup, name.Index, end - name.Index).Append(';');
+            result
+                .Append(Blank(markup, at, name.Index))
+                .Append($"object {Name}{offset + name.Index} => ")
+                .Append(markup, name.Index, end - name.Index)
+                .Append(';');
             at = end;
         }
 
@@ -43,7 +50,10 @@ internal static class RazorCalls
         for (var at = start; at < markup.Length && markup[at] is not ('\r' or '\n'); at++)
         {
             var sign = markup[at];
-            depth += sign is '(' or '[' ? 1 : sign is ')' or ']' ? -1 : 0;
+            depth +=
+                sign is '(' or '[' ? 1
+                : sign is ')' or ']' ? -1
+                : 0;
             calls |= sign == '(';
             var goesOn = depth > 0 || char.IsLetterOrDigit(sign) || sign is '_' or '.' or ')' or ']' or '!' or '?';
             if (depth < 0 || !goesOn)
@@ -55,7 +65,9 @@ internal static class RazorCalls
         return calls && depth == 0 ? EndOfLine(markup, start) : null;
     }
 
-    private static int EndOfLine(string markup, int start) => markup.AsSpan(start).IndexOfAny('\r', '\n') is >= 0 and var length ? start + length : markup.Length;
+    private static int EndOfLine(string markup, int start) =>
+        markup.AsSpan(start).IndexOfAny('\r', '\n') is >= 0 and var length ? start + length : markup.Length;
 
-    private static string Blank(string text, int from, int to) => string.Concat(text[from..to].Select(c => c is '\r' or '\n' ? c : ' '));
+    private static string Blank(string text, int from, int to) =>
+        string.Concat(text[from..to].Select(c => c is '\r' or '\n' ? c : ' '));
 }

@@ -35,22 +35,30 @@ internal sealed class RazorFiles(ScanRoot root, ProjectFile project, CSharpParse
         if (parts.Count > 0)
         {
             var names = string.Join(", ", parts.Take(Named)) + (parts.Count > Named ? ", …" : "");
-            gaps.Add(new Gap(
-                root.At(project.Path),
-                $"{parts.Count} Razor {(parts.Count == 1 ? "file is" : "files are")} not read wholly ({names}): statements in the markup, and blocks of code mixed with markup."));
+            gaps.Add(
+                new Gap(
+                    root.At(project.Path),
+                    $"{parts.Count} Razor {(parts.Count == 1 ? "file is" : "files are")} not read wholly ({names}): statements in the markup, and blocks of code mixed with markup."
+                )
+            );
         }
     }
 
     private static bool IsImports(string path) => Path.GetFileName(path) is "_Imports.razor" or "_ViewImports.cshtml";
 
     /// <summary>Texts of the imports in the folder of the file and above it, outermost first.</summary>
-    private IEnumerable<string> ImportsFor(string path) => project.Pages
-        .Where(p => IsImports(p) && Path.GetExtension(p).Equals(Path.GetExtension(path), StringComparison.OrdinalIgnoreCase)
-            && path.StartsWith(Path.GetDirectoryName(p)! + Path.DirectorySeparatorChar, StringComparison.Ordinal))
-        .OrderBy(p => p.Length).Select(TextOf).OfType<string>();
+    private IEnumerable<string> ImportsFor(string path) =>
+        project
+            .Pages.Where(p =>
+                IsImports(p)
+                && Path.GetExtension(p).Equals(Path.GetExtension(path), StringComparison.OrdinalIgnoreCase)
+                && path.StartsWith(Path.GetDirectoryName(p)! + Path.DirectorySeparatorChar, StringComparison.Ordinal)
+            )
+            .OrderBy(p => p.Length)
+            .Select(TextOf)
+            .OfType<string>();
 
-    private string? TextOf(string path) =>
-        _texts.GetOrAdd(path, Read);
+    private string? TextOf(string path) => _texts.GetOrAdd(path, Read);
 
     private string? Read(string path)
     {
@@ -68,7 +76,13 @@ internal sealed class RazorFiles(ScanRoot root, ProjectFile project, CSharpParse
                 return text.ToString();
             }
 
-            gaps.Add(new Gap(root.At(path), $"Brackets or operators nest deeper than {Nesting.Limit} levels; the file is not read.", GapKind.Error));
+            gaps.Add(
+                new Gap(
+                    root.At(path),
+                    $"Brackets or operators nest deeper than {Nesting.Limit} levels; the file is not read.",
+                    GapKind.Error
+                )
+            );
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {

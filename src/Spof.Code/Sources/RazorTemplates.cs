@@ -11,7 +11,22 @@ internal static class RazorTemplates
     private const string Value = "null!";
 
     /// <summary>Elements that end without being closed.</summary>
-    private static readonly string[] Void = ["area", "base", "br", "col", "embed", "hr", "img", "input", "link", "meta", "source", "track", "wbr"];
+    private static readonly string[] Void =
+    [
+        "area",
+        "base",
+        "br",
+        "col",
+        "embed",
+        "hr",
+        "img",
+        "input",
+        "link",
+        "meta",
+        "source",
+        "track",
+        "wbr",
+    ];
 
     /// <summary>The code with an empty value in place of each template, every line and column where it was.</summary>
     /// <param name="code">Code that may hold templates.</param>
@@ -70,7 +85,10 @@ internal static class RazorTemplates
                 return null;
             }
 
-            depth += next == '/' ? -1 : code[close - 1] == '/' || Void.Contains(NameAt(code, at + 1), StringComparer.OrdinalIgnoreCase) ? 0 : 1;
+            depth +=
+                next == '/' ? -1
+                : code[close - 1] == '/' || Void.Contains(NameAt(code, at + 1), StringComparer.OrdinalIgnoreCase) ? 0
+                : 1;
             if (depth <= 0)
             {
                 return close + 1;

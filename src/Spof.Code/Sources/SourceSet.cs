@@ -11,7 +11,11 @@ namespace Spof.Code.Sources;
 /// <param name="All">Trees to compile.</param>
 /// <param name="Written">Trees to search for facts.</param>
 /// <param name="Gaps">Files that could not be read.</param>
-internal sealed record ProjectSources(ImmutableArray<SyntaxTree> All, ImmutableArray<SyntaxTree> Written, ImmutableArray<Gap> Gaps);
+internal sealed record ProjectSources(
+    ImmutableArray<SyntaxTree> All,
+    ImmutableArray<SyntaxTree> Written,
+    ImmutableArray<Gap> Gaps
+);
 
 /// <summary>Parses sources; a file that several projects compile with the same options is parsed once.</summary>
 internal sealed class SourceSet(ScanRoot root)
@@ -24,7 +28,10 @@ internal sealed class SourceSet(ScanRoot root)
     public ProjectSources Parse(ProjectFile project, CancellationToken cancellationToken)
     {
         var options = new CSharpParseOptions(
-            project.LanguageVersion, DocumentationMode.None, preprocessorSymbols: project.PreprocessorSymbols).WithFeatures(WithoutNullableAnalysis);
+            project.LanguageVersion,
+            DocumentationMode.None,
+            preprocessorSymbols: project.PreprocessorSymbols
+        ).WithFeatures(WithoutNullableAnalysis);
         var key = project.LanguageVersion + "|" + string.Join('|', project.PreprocessorSymbols);
         var all = ImmutableArray.CreateBuilder<SyntaxTree>(project.Sources.Length + 1);
         var written = ImmutableArray.CreateBuilder<SyntaxTree>(project.Sources.Length);
@@ -65,17 +72,30 @@ internal sealed class SourceSet(ScanRoot root)
 
         if (ItemsOf(project) is { Length: > 0 } items)
         {
-            all.Add(CSharpSyntaxTree.ParseText(items, options, path: project.AssemblyName + ".Items.g.cs", cancellationToken: cancellationToken));
+            all.Add(
+                CSharpSyntaxTree.ParseText(
+                    items,
+                    options,
+                    path: project.AssemblyName + ".Items.g.cs",
+                    cancellationToken: cancellationToken
+                )
+            );
         }
 
         AddEarlier(all, gaps, project.GeneratedBefore.Except(project.Sources, ScanRoot.PathComparer), Parsed);
         return new ProjectSources(all.ToImmutable(), written.ToImmutable(), gaps.ToImmutable());
 
-        ParsedSource Parsed(string path) => _parsed.GetOrAdd((path, key), k => new Lazy<ParsedSource>(() => Parse(k.Path, options))).Value;
+        ParsedSource Parsed(string path) =>
+            _parsed.GetOrAdd((path, key), k => new Lazy<ParsedSource>(() => Parse(k.Path, options))).Value;
     }
 
     /// <summary>An earlier build may be an old one: what it declares a second time is left to the source that is there now.</summary>
-    private static void AddEarlier(ImmutableArray<SyntaxTree>.Builder all, ImmutableArray<Gap>.Builder gaps, IEnumerable<string> paths, Func<string, ParsedSource> parse)
+    private static void AddEarlier(
+        ImmutableArray<SyntaxTree>.Builder all,
+        ImmutableArray<Gap>.Builder gaps,
+        IEnumerable<string> paths,
+        Func<string, ParsedSource> parse
+    )
     {
         DeclaredTypes? declared = null;
         foreach (var source in paths.Select(parse))
@@ -96,7 +116,11 @@ internal sealed class SourceSet(ScanRoot root)
     {
         if (!root.Contains(path))
         {
-            return new ParsedSource(null, false, new Gap(root.At(path), "The file is a link that leaves the scanned root; not followed."));
+            return new ParsedSource(
+                null,
+                false,
+                new Gap(root.At(path), "The file is a link that leaves the scanned root; not followed.")
+            );
         }
 
         try
@@ -111,7 +135,15 @@ internal sealed class SourceSet(ScanRoot root)
 
             if (Nesting.TooDeepAt(text.Length, text.CopyTo) is { } deep)
             {
-                return new ParsedSource(null, false, new Gap(At(relative, text.Lines.GetLinePosition(deep)), $"Brackets or operators nest deeper than {Nesting.Limit} levels; the file is not read.", GapKind.Error));
+                return new ParsedSource(
+                    null,
+                    false,
+                    new Gap(
+                        At(relative, text.Lines.GetLinePosition(deep)),
+                        $"Brackets or operators nest deeper than {Nesting.Limit} levels; the file is not read.",
+                        GapKind.Error
+                    )
+                );
             }
 
             var tree = CSharpSyntaxTree.ParseText(text, options, relative);
@@ -119,14 +151,21 @@ internal sealed class SourceSet(ScanRoot root)
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {
-            return new ParsedSource(null, false, new Gap(root.At(path), $"File cannot be read: {Reasons.ReasonOfException(e)}.", GapKind.Error));
+            return new ParsedSource(
+                null,
+                false,
+                new Gap(root.At(path), $"File cannot be read: {Reasons.ReasonOfException(e)}.", GapKind.Error)
+            );
         }
     }
 
     /// <summary>The first place that is no C#; what the parser made of the rest still serves. An <c>#error</c> is meant, not wrong.</summary>
     private static Gap? SyntaxErrorOf(SyntaxTree tree)
     {
-        if (tree.GetDiagnostics().FirstOrDefault(d => d is { Severity: DiagnosticSeverity.Error, Id: not "CS1029" }) is not { } error)
+        if (
+            tree.GetDiagnostics().FirstOrDefault(d => d is { Severity: DiagnosticSeverity.Error, Id: not "CS1029" })
+            is not { } error
+        )
         {
             return null;
         }
@@ -134,7 +173,8 @@ internal sealed class SourceSet(ScanRoot root)
         return new Gap(
             At(tree.FilePath, error.Location.GetLineSpan().StartLinePosition),
             $"Not valid C# ({error.Id}: {error.GetMessage(CultureInfo.InvariantCulture).TrimEnd('.')}); what stands near it may be missed.",
-            GapKind.Error);
+            GapKind.Error
+        );
     }
 
     private static SourcePosition At(string path, LinePosition position) => new(path, position.Line + 1, position.Character + 1);
@@ -145,7 +185,12 @@ internal sealed class SourceSet(ScanRoot root)
         var text = new StringBuilder();
         foreach (var u in project.Usings.Distinct().Where(u => IsName(u.Name) && (u.Alias is null || IsName(u.Alias))))
         {
-            text.Append("global using ").Append(u.IsStatic ? "static " : "").Append(u.Alias is null ? "" : u.Alias + " = ").Append("global::").Append(u.Name).Append(";\n");
+            text.Append("global using ")
+                .Append(u.IsStatic ? "static " : "")
+                .Append(u.Alias is null ? "" : u.Alias + " = ")
+                .Append("global::")
+                .Append(u.Name)
+                .Append(";\n");
         }
 
         foreach (var friend in project.Friends.Where(IsName))
@@ -156,7 +201,8 @@ internal sealed class SourceSet(ScanRoot root)
         return text.ToString();
     }
 
-    private static bool IsName(string text) => text.All(c => char.IsLetterOrDigit(c) || c is '.' or '_' or '-' or '<' or '>' or ',' or ' ');
+    private static bool IsName(string text) =>
+        text.All(c => char.IsLetterOrDigit(c) || c is '.' or '_' or '-' or '<' or '>' or ',' or ' ');
 
     /// <param name="Tree">Null for what is not read, or could not be.</param>
     /// <param name="IsGenerated">True for what is compiled, so that partial types are whole, but is no place for facts.</param>

@@ -19,12 +19,18 @@ internal static class Capacities
             return default;
         }
 
-        ContainerDeclaration[] measured = [.. Running(workload).Where(c => scaling.Container is null || c.Name == scaling.Container)];
+        ContainerDeclaration[] measured =
+        [
+            .. Running(workload).Where(c => scaling.Container is null || c.Name == scaling.Container),
+        ];
         var without = measured.FirstOrDefault(c => c.Resources?.CpuRequest is null);
         var reason = scaling.UnknownReason
-            ?? (measured.Length == 0 ? $"the autoscaler measures container '{scaling.Container}', which does not exist"
-                : without is not null ? $"container '{without.Name}' declares no CPU request, and without one the autoscaler cannot tell how full it is"
-                : null);
+            ?? (
+                measured.Length == 0 ? $"the autoscaler measures container '{scaling.Container}', which does not exist"
+                : without is not null
+                    ? $"container '{without.Name}' declares no CPU request, and without one the autoscaler cannot tell how full it is"
+                : null
+            );
         if (reason is not null)
         {
             return (null, new Unknown(Unknown.Load, reason, scaling.At.At));
@@ -32,15 +38,18 @@ internal static class Capacities
 
         var resources = Sum(measured)!;
         var request = resources.CpuRequest!.Value;
-        return (new Capacity
-        {
-            Source = LoadSource.Autoscaler,
-            Unit = "cores",
-            Load = scaling.Cores ?? scaling.Utilisation!.Value * request,
-            Assured = request,
-            Most = resources.CpuLimit,
-            Evidence = [.. resources.Evidence.Where(e => e.Text.Contains("cpu", StringComparison.Ordinal)), scaling.At],
-        }, null);
+        return (
+            new Capacity
+            {
+                Source = LoadSource.Autoscaler,
+                Unit = "cores",
+                Load = scaling.Cores ?? scaling.Utilisation!.Value * request,
+                Assured = request,
+                Most = resources.CpuLimit,
+                Evidence = [.. resources.Evidence.Where(e => e.Text.Contains("cpu", StringComparison.Ordinal)), scaling.At],
+            },
+            null
+        );
     }
 
     private static ContainerDeclaration[] Running(WorkloadDeclaration workload) => [.. workload.Containers.Where(c => !c.IsInit)];
@@ -48,15 +57,18 @@ internal static class Capacities
     private static InstanceResources? Sum(ContainerDeclaration[] containers)
     {
         var declared = containers.Select(c => c.Resources ?? new InstanceResources()).ToArray();
-        return !declared.Any(r => r.Evidence.Length > 0) ? null : new InstanceResources
-        {
-            CpuRequest = Of(r => r.CpuRequest),
-            CpuLimit = Of(r => r.CpuLimit),
-            MemoryRequest = Of(r => r.MemoryRequest),
-            MemoryLimit = Of(r => r.MemoryLimit),
-            Evidence = [.. declared.SelectMany(r => r.Evidence)],
-        };
+        return !declared.Any(r => r.Evidence.Length > 0)
+            ? null
+            : new InstanceResources
+            {
+                CpuRequest = Of(r => r.CpuRequest),
+                CpuLimit = Of(r => r.CpuLimit),
+                MemoryRequest = Of(r => r.MemoryRequest),
+                MemoryLimit = Of(r => r.MemoryLimit),
+                Evidence = [.. declared.SelectMany(r => r.Evidence)],
+            };
 
-        decimal? Of(Func<InstanceResources, decimal?> value) => declared.All(r => value(r) is not null) ? declared.Sum(value) : null;
+        decimal? Of(Func<InstanceResources, decimal?> value) =>
+            declared.All(r => value(r) is not null) ? declared.Sum(value) : null;
     }
 }

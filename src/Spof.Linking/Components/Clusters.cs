@@ -14,7 +14,10 @@ internal static class Clusters
                 continue;
             }
 
-            var members = replication.Members.Where(m => graph.Find(m) is not null).Order(StringComparer.Ordinal).ToImmutableArray();
+            var members = replication
+                .Members.Where(m => graph.Find(m) is not null)
+                .Order(StringComparer.Ordinal)
+                .ToImmutableArray();
             if (members.Length < 2)
             {
                 continue;
@@ -23,11 +26,13 @@ internal static class Clusters
             var first = graph.Find(members[0])!;
             var name = replication.ClusterName ?? NameOf([.. members.Select(m => graph.Find(m)!.Name)]);
             var id = FreeId(graph, $"{graph.Declaration.Id}/cluster/{name}");
-            graph.AddComponent(ComponentFactory.Virtual(id, name, first.Kind, first.Technology, [.. replication.Evidence, workload.At]) with
-            {
-                Replication = replication.Style,
-                Failover = replication.Failover,
-            });
+            graph.AddComponent(
+                ComponentFactory.Virtual(id, name, first.Kind, first.Technology, [.. replication.Evidence, workload.At]) with
+                {
+                    Replication = replication.Style,
+                    Failover = replication.Failover,
+                }
+            );
             AddMembers(graph, id, members, replication);
             foreach (var member in members)
             {
@@ -59,21 +64,38 @@ internal static class Clusters
         return free;
     }
 
-    private static void AddMembers(TargetGraph graph, string id, ImmutableArray<string> members, ReplicationDeclaration replication)
+    private static void AddMembers(
+        TargetGraph graph,
+        string id,
+        ImmutableArray<string> members,
+        ReplicationDeclaration replication
+    )
     {
-        var isRedundant = replication.Style is ReplicationStyle.Quorum or ReplicationStyle.MultiPrimary
+        var isRedundant =
+            replication.Style is ReplicationStyle.Quorum or ReplicationStyle.MultiPrimary
             || replication.Failover.Kind is FailoverKind.Automatic or FailoverKind.ActiveActive;
         var needed = ComponentFactory.Needed(members.Length, replication.Style);
-        graph.AddDependency(new Dependency
-        {
-            From = id,
-            Targets = members,
-            Needed = needed,
-            Strength = Strength.Hard,
-            Access = Access.Read | Access.Write,
-            Evidence = replication.Evidence,
-            Unknowns = isRedundant ? [] : [new Unknown("failover", "nothing says how another member takes over", replication.Evidence.FirstOrDefault()?.At)],
-        });
+        graph.AddDependency(
+            new Dependency
+            {
+                From = id,
+                Targets = members,
+                Needed = needed,
+                Strength = Strength.Hard,
+                Access = Access.Read | Access.Write,
+                Evidence = replication.Evidence,
+                Unknowns = isRedundant
+                    ? []
+                    :
+                    [
+                        new Unknown(
+                            "failover",
+                            "nothing says how another member takes over",
+                            replication.Evidence.FirstOrDefault()?.At
+                        ),
+                    ],
+            }
+        );
     }
 
     /// <summary>A cluster whose failover is decided elsewhere (Patroni by its etcd) cannot take writes without it; reads go on.</summary>
@@ -93,15 +115,24 @@ internal static class Clusters
                 continue;
             }
 
-            var targets = replication.CoordinatorHosts
-                .Select(host => graph.Find(host)?.Id ?? hosts.Find(host, workload.Scope))
+            var targets = replication
+                .CoordinatorHosts.Select(host => graph.Find(host)?.Id ?? hosts.Find(host, workload.Scope))
                 .OfType<string>()
                 .Select(id => clusterByMember.GetValueOrDefault(id, id))
                 .Distinct(StringComparer.Ordinal)
                 .ToImmutableArray();
             if (targets.Length > 0)
             {
-                graph.AddDependency(new Dependency { From = from, Targets = targets, Strength = Strength.Hard, Access = Access.Write, Evidence = replication.Evidence });
+                graph.AddDependency(
+                    new Dependency
+                    {
+                        From = from,
+                        Targets = targets,
+                        Strength = Strength.Hard,
+                        Access = Access.Write,
+                        Evidence = replication.Evidence,
+                    }
+                );
             }
         }
     }

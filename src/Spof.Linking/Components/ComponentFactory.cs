@@ -41,49 +41,59 @@ internal static class ComponentFactory
             Capacity = capacity,
             Update = workload.Update,
             UpdateAt = workload.UpdateAt,
-            DrainBlockedBy = workload.DisruptionBudget is { } budget && budget.LetsNoneGo(budget.Covered ?? workload.Instances) ? budget.At : null,
+            DrainBlockedBy =
+                workload.DisruptionBudget is { } budget && budget.LetsNoneGo(budget.Covered ?? workload.Instances)
+                    ? budget.At
+                    : null,
             // A second container of a database is no standby.
             InstanceFix = workload.Kind is null && kind.IsStore() ? null : workload.InstanceFix,
             Cloud = workload.Cloud,
             Checks = workload.Checks,
             Repair = workload.Repair,
             Relocation = workload.Relocation,
-            HasLastingVolume = workload.Containers.IsEmpty || workload.Cloud is not null ? null : workload.Volumes.Any(v => v.MayKeepData),
+            HasLastingVolume =
+                workload.Containers.IsEmpty || workload.Cloud is not null ? null : workload.Volumes.Any(v => v.MayKeepData),
             SharedParts = [.. SharedParts(workload)],
             Projects = [.. projects.Select(p => p.Id)],
-            Evidence = [workload.InstancesAt, .. workload.InstancesAt == workload.At ? ImmutableArray<Evidence>.Empty : [workload.At], .. replication.Evidence],
+            Evidence =
+            [
+                workload.InstancesAt,
+                .. workload.InstancesAt == workload.At ? ImmutableArray<Evidence>.Empty : [workload.At],
+                .. replication.Evidence,
+            ],
             Unknowns = noCapacity is null ? unknowns : unknowns.Add(noCapacity),
         };
     }
 
     /// <summary>What its instances take from one place, each once, images first.</summary>
     private static IEnumerable<SharedPart> SharedParts(WorkloadDeclaration workload) =>
-        workload.Containers
-            .Where(c => c is { IsInit: false, Image: not null, ImageAt: not null })
+        workload
+            .Containers.Where(c => c is { IsInit: false, Image: not null, ImageAt: not null })
             .Select(c => new SharedPart(SharedPartKind.Image, "image:" + c.Image, c.Image!, c.ImageAt!))
             .Concat(workload.Configuration)
             .DistinctBy(p => p.Id);
 
     /// <summary>One instance of a component that callers name by itself.</summary>
-    public static Component PodOf(Component workload, string id, string name) => workload with
-    {
-        Id = id,
-        Aliases = [],
-        Name = name,
-        LivesOn = workload.Id,
-        Instances = Count.Exactly(1),
-        Required = Count.Exactly(1),
-        RequiredToWrite = null,
-        Replication = ReplicationStyle.None,
-        Failover = Failover.None,
-        Placements = [],
-        Capacity = null,
-        DrainBlockedBy = null,
-        UpdateAt = null,
-        SharedParts = [],
-        Checks = [],
-        Unknowns = [],
-    };
+    public static Component PodOf(Component workload, string id, string name) =>
+        workload with
+        {
+            Id = id,
+            Aliases = [],
+            Name = name,
+            LivesOn = workload.Id,
+            Instances = Count.Exactly(1),
+            Required = Count.Exactly(1),
+            RequiredToWrite = null,
+            Replication = ReplicationStyle.None,
+            Failover = Failover.None,
+            Placements = [],
+            Capacity = null,
+            DrainBlockedBy = null,
+            UpdateAt = null,
+            SharedParts = [],
+            Checks = [],
+            Unknowns = [],
+        };
 
     /// <summary>The component once a client library has told what it is.</summary>
     public static Component As(Component component, ComponentKind kind, string technology)
@@ -105,45 +115,60 @@ internal static class ComponentFactory
     /// <param name="technology">Technology or category in words.</param>
     /// <param name="unknownBecause">Why its redundancy is not known; null for a third party, which counts as one.</param>
     /// <param name="at">Where it is named.</param>
-    public static Component External(EndpointAddress address, ComponentKind kind, string? technology, string? unknownBecause, Evidence at) => new()
-    {
-        Id = "host:" + address.Host,
-        Name = address.Host,
-        Kind = kind,
-        Technology = technology,
-        Instances = unknownBecause is null ? Count.Exactly(1) : Count.Unknown(unknownBecause),
-        Required = Count.Exactly(1),
-        Replication = kind.IsStore() ? ReplicationStyle.Unknown : ReplicationStyle.None,
-        Evidence = [at],
-        Unknowns = unknownBecause is null ? [] : [new Unknown("redundancy", unknownBecause, at.At)],
-    };
+    public static Component External(
+        EndpointAddress address,
+        ComponentKind kind,
+        string? technology,
+        string? unknownBecause,
+        Evidence at
+    ) =>
+        new()
+        {
+            Id = "host:" + address.Host,
+            Name = address.Host,
+            Kind = kind,
+            Technology = technology,
+            Instances = unknownBecause is null ? Count.Exactly(1) : Count.Unknown(unknownBecause),
+            Required = Count.Exactly(1),
+            Replication = kind.IsStore() ? ReplicationStyle.Unknown : ReplicationStyle.None,
+            Evidence = [at],
+            Unknowns = unknownBecause is null ? [] : [new Unknown("redundancy", unknownBecause, at.At)],
+        };
 
     /// <summary>A deployable project where no manifest deploys it.</summary>
-    public static Component OfProject(CodeProject project) => new()
-    {
-        Id = project.Id,
-        Name = project.AssemblyName,
-        Kind = ComponentKind.Workload,
-        Technology = ".NET",
-        Instances = Count.Unknown("no manifest deploys the project"),
-        Required = Count.Exactly(1),
-        Projects = [project.Id],
-        Evidence = [new Evidence(EvidenceLayer.Code, new SourcePosition(project.Path, 1), project.AssemblyName)],
-        Unknowns = [new Unknown("instances", "no manifest deploys the project", new SourcePosition(project.Path, 1))],
-    };
+    public static Component OfProject(CodeProject project) =>
+        new()
+        {
+            Id = project.Id,
+            Name = project.AssemblyName,
+            Kind = ComponentKind.Workload,
+            Technology = ".NET",
+            Instances = Count.Unknown("no manifest deploys the project"),
+            Required = Count.Exactly(1),
+            Projects = [project.Id],
+            Evidence = [new Evidence(EvidenceLayer.Code, new SourcePosition(project.Path, 1), project.AssemblyName)],
+            Unknowns = [new Unknown("instances", "no manifest deploys the project", new SourcePosition(project.Path, 1))],
+        };
 
     /// <summary>Joins what must hold together, and cannot be lost by itself: a route, a cluster of separate members, a shared name.</summary>
-    public static Component Virtual(string id, string name, ComponentKind kind, string? technology, ImmutableArray<Evidence> evidence) => new()
-    {
-        Id = id,
-        Name = name,
-        Kind = kind,
-        Technology = technology,
-        Instances = Count.Exactly(1),
-        Required = Count.Exactly(1),
-        CanFail = false,
-        Evidence = evidence,
-    };
+    public static Component Virtual(
+        string id,
+        string name,
+        ComponentKind kind,
+        string? technology,
+        ImmutableArray<Evidence> evidence
+    ) =>
+        new()
+        {
+            Id = id,
+            Name = name,
+            Kind = kind,
+            Technology = technology,
+            Instances = Count.Exactly(1),
+            Required = Count.Exactly(1),
+            CanFail = false,
+            Evidence = evidence,
+        };
 
     private static Unknown NoReplication(Count instances, SourcePosition at) =>
         new("replication", $"instances: {instances}, and nothing in the manifest says that they replicate", at);
@@ -199,27 +224,35 @@ internal static class ComponentFactory
     /// <summary>An image built here is the owner's own program, unless it and the workload both carry a product's name.</summary>
     private static (ComponentKind Kind, string? Technology)? OfBuilt(WorkloadDeclaration workload) =>
         workload.Containers is [{ Build: { EntryAssembly: null, ProjectFiles.IsEmpty: true }, Image: { } image }]
-        && ProductImages.ProductFromName(workload.Name) is { } byName && ProductImages.ProductFromImage(image) == byName
+        && ProductImages.ProductFromName(workload.Name) is { } byName
+        && ProductImages.ProductFromImage(image) == byName
             ? byName
             : null;
 
     private static ReplicationDeclaration ReplicationOf(WorkloadDeclaration workload, ComponentKind kind) =>
         workload.Replication is { Members.Length: <= 1 } declared ? declared
-        : workload.Replication is not null ? new ReplicationDeclaration { Style = ReplicationStyle.None, Failover = Failover.None }
-        : kind.IsStore() && workload.Instances.Max is null or > 1 ? new ReplicationDeclaration { Style = ReplicationStyle.Unknown }
-        : new ReplicationDeclaration { Style = ReplicationStyle.None, Failover = kind.IsStore() ? Failover.None : Failover.ActiveActive };
+        : workload.Replication is not null
+            ? new ReplicationDeclaration { Style = ReplicationStyle.None, Failover = Failover.None }
+        : kind.IsStore() && workload.Instances.Max is null or > 1
+            ? new ReplicationDeclaration { Style = ReplicationStyle.Unknown }
+        : new ReplicationDeclaration
+        {
+            Style = ReplicationStyle.None,
+            Failover = kind.IsStore() ? Failover.None : Failover.ActiveActive,
+        };
 
     /// <summary>The primary and the standbys that a write waits for.</summary>
     private static Count? RequiredToWrite(Count instances, int standbys) =>
         standbys > 0 && instances.Min is > 1 and { } n ? Count.Exactly(Math.Min(n, standbys + 1)) : null;
 
     /// <summary>How many of so many members must be up. Stateless and replicated: 1 (a listed assumption). Quorum: ⌊n/2⌋+1. Sharded: all of them.</summary>
-    public static int Needed(int members, ReplicationStyle style) => style switch
-    {
-        ReplicationStyle.Quorum => (members / 2) + 1,
-        ReplicationStyle.Sharded => members,
-        _ => 1,
-    };
+    public static int Needed(int members, ReplicationStyle style) =>
+        style switch
+        {
+            ReplicationStyle.Quorum => (members / 2) + 1,
+            ReplicationStyle.Sharded => members,
+            _ => 1,
+        };
 
     private static Count RequiredOf(Count instances, ReplicationStyle style) =>
         instances.Min is { } n ? Count.Exactly(Needed(n, style))

@@ -6,18 +6,28 @@ namespace Spof.Linking;
 internal static class ComponentKinds
 {
     /// <summary>True for what logs, traces and metrics are sent to: its loss stops no sender.</summary>
-    public static bool TakesTelemetry(Component component) => component.Kind == ComponentKind.Workload && TakesTelemetry(component.Technology);
+    public static bool TakesTelemetry(Component component) =>
+        component.Kind == ComponentKind.Workload && TakesTelemetry(component.Technology);
 
     /// <summary>True for what a cloud has around its programs and stores: networks, nodes, disks, and gateways as such.</summary>
     public static bool IsInfrastructure(Component component) =>
-        component is { Cloud: not null, Kind: ComponentKind.Node or ComponentKind.Network or ComponentKind.Volume } or { Cloud.IsManaged: true, Kind: not ComponentKind.Workload } && !component.Kind.IsStore();
+        component
+            is { Cloud: not null, Kind: ComponentKind.Node or ComponentKind.Network or ComponentKind.Volume }
+                or { Cloud.IsManaged: true, Kind: not ComponentKind.Workload }
+        && !component.Kind.IsStore();
 
     /// <summary>True for tools of those who run the system; its users do not miss them.</summary>
-    public static bool IsForOperators(Component component) => component.Kind == ComponentKind.Workload && IsForOperators(component.Technology);
+    public static bool IsForOperators(Component component) =>
+        component.Kind == ComponentKind.Workload && IsForOperators(component.Technology);
 
     /// <summary>The same by the technology of a workload.</summary>
     public static bool IsForOperators(string? technology) =>
-        TakesTelemetry(technology) || technology is ProductImages.AdminInterface or ProductImages.Dashboard or ProductImages.MetricsExporter or ProductImages.TestMailServer;
+        TakesTelemetry(technology)
+        || technology
+            is ProductImages.AdminInterface
+                or ProductImages.Dashboard
+                or ProductImages.MetricsExporter
+                or ProductImages.TestMailServer;
 
     /// <summary>
     /// Kind and technology of the server that a command line starts; null for scripts, flags and everything else. An image that holds
@@ -47,36 +57,40 @@ internal static class ComponentKinds
         Server.Named(technology) is { Product: { } product } server ? (KindOf(server.Kind), product) : null;
 
     /// <summary>True for clients that ask the first member they reach for all others, so that one address leads to the cluster.</summary>
-    public static bool FindsOtherMembers(string? technology) => technology is not null && Server.Named(technology)?.FindsOtherMembers == true;
+    public static bool FindsOtherMembers(string? technology) =>
+        technology is not null && Server.Named(technology)?.FindsOtherMembers == true;
 
     /// <summary>What a caller takes the other end for: a store, or a service; null where nothing says what it speaks.</summary>
-    public static ComponentKind? Meant(string? technology) => technology is null ? null : OfClient(technology)?.Kind ?? ComponentKind.Workload;
+    public static ComponentKind? Meant(string? technology) =>
+        technology is null ? null : OfClient(technology)?.Kind ?? ComponentKind.Workload;
 
-    private static ComponentKind KindOf(ServerKind kind) => kind switch
-    {
-        ServerKind.Database => ComponentKind.Database,
-        ServerKind.Cache => ComponentKind.Cache,
-        ServerKind.Broker => ComponentKind.Broker,
-        ServerKind.SearchEngine => ComponentKind.SearchEngine,
-        ServerKind.ObjectStore => ComponentKind.ObjectStore,
-        _ => ComponentKind.Workload,
-    };
+    private static ComponentKind KindOf(ServerKind kind) =>
+        kind switch
+        {
+            ServerKind.Database => ComponentKind.Database,
+            ServerKind.Cache => ComponentKind.Cache,
+            ServerKind.Broker => ComponentKind.Broker,
+            ServerKind.SearchEngine => ComponentKind.SearchEngine,
+            ServerKind.ObjectStore => ComponentKind.ObjectStore,
+            _ => ComponentKind.Workload,
+        };
 
-    public static (ComponentKind Kind, string Technology)? OfPort(int port) => port switch
-    {
-        5432 => (ComponentKind.Database, "PostgreSQL"),
-        3306 => (ComponentKind.Database, "MySQL"),
-        1433 => (ComponentKind.Database, "SQL Server"),
-        1521 => (ComponentKind.Database, "Oracle"),
-        27017 => (ComponentKind.Database, "MongoDB"),
-        9042 => (ComponentKind.Database, "Cassandra"),
-        6379 => (ComponentKind.Cache, "Redis"),
-        11211 => (ComponentKind.Cache, "memcached"),
-        5672 => (ComponentKind.Broker, "RabbitMQ"),
-        9092 => (ComponentKind.Broker, "Kafka"),
-        2379 => (ComponentKind.Coordination, "etcd"),
-        _ => null,
-    };
+    public static (ComponentKind Kind, string Technology)? OfPort(int port) =>
+        port switch
+        {
+            5432 => (ComponentKind.Database, "PostgreSQL"),
+            3306 => (ComponentKind.Database, "MySQL"),
+            1433 => (ComponentKind.Database, "SQL Server"),
+            1521 => (ComponentKind.Database, "Oracle"),
+            27017 => (ComponentKind.Database, "MongoDB"),
+            9042 => (ComponentKind.Database, "Cassandra"),
+            6379 => (ComponentKind.Cache, "Redis"),
+            11211 => (ComponentKind.Cache, "memcached"),
+            5672 => (ComponentKind.Broker, "RabbitMQ"),
+            9092 => (ComponentKind.Broker, "Kafka"),
+            2379 => (ComponentKind.Coordination, "etcd"),
+            _ => null,
+        };
 
     private static readonly (string Program, ComponentKind Kind, string Technology)[] Programs =
     [
@@ -99,5 +113,10 @@ internal static class ComponentKinds
         ("consul", ComponentKind.Coordination, "Consul"),
     ];
 
-    private static bool TakesTelemetry(string? technology) => technology is ProductImages.LogServer or ProductImages.TraceServer or ProductImages.MetricsServer or ProductImages.TelemetryCollector;
+    private static bool TakesTelemetry(string? technology) =>
+        technology
+            is ProductImages.LogServer
+                or ProductImages.TraceServer
+                or ProductImages.MetricsServer
+                or ProductImages.TelemetryCollector;
 }

@@ -7,7 +7,15 @@ internal static class DomainRegister
     {
         foreach (var declared in graph.Declaration.Domains)
         {
-            graph.AddDomain(new Domain(declared.Id, declared.Kind, declared.Id[(declared.Id.IndexOf('/', StringComparison.Ordinal) + 1)..], declared.ParentId, [declared.At]));
+            graph.AddDomain(
+                new Domain(
+                    declared.Id,
+                    declared.Kind,
+                    declared.Id[(declared.Id.IndexOf('/', StringComparison.Ordinal) + 1)..],
+                    declared.ParentId,
+                    [declared.At]
+                )
+            );
         }
 
         var regionOfZone = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -41,6 +49,20 @@ internal static class DomainRegister
         }
     }
 
-    private static void AddDomain(TargetGraph graph, DomainKind kind, string name, string? parent, PlacementDeclaration placement) =>
-        graph.AddDomain(new Domain(Placements.DomainId(kind, name), kind, name, parent, [.. placement.LimitedBy.Where(l => l.Kind == kind).Select(l => l.At)]));
+    private static void AddDomain(
+        TargetGraph graph,
+        DomainKind kind,
+        string name,
+        string? parent,
+        PlacementDeclaration placement
+    ) =>
+        graph.AddDomain(
+            new Domain(
+                Placements.DomainId(kind, name),
+                kind,
+                name,
+                parent,
+                [.. placement.LimitedBy.Where(l => l.Kind == kind).Select(l => l.At)]
+            )
+        );
 }

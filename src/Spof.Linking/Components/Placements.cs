@@ -31,12 +31,22 @@ internal static class Placements
         var evidence = declared.LimitedBy.Where(l => l.Kind == kind).Select(l => l.At).ToImmutableArray();
         if (names.Length == 1)
         {
-            return new Placement { Kind = kind, Shares = [new DomainShare(DomainId(kind, names[0]), n)], Evidence = evidence };
+            return new Placement
+            {
+                Kind = kind,
+                Shares = [new DomainShare(DomainId(kind, names[0]), n)],
+                Evidence = evidence,
+            };
         }
 
         if (names.Length == 0 && (kind == DomainKind.Host ? declared.OneHost : declared.OneZone) is { } one)
         {
-            return new Placement { Kind = kind, Together = Count.Exactly(n), Evidence = [one] };
+            return new Placement
+            {
+                Kind = kind,
+                Together = Count.Exactly(n),
+                Evidence = [one],
+            };
         }
 
         var mostTogether = MostTogether(rule, names.Length, n);
@@ -59,19 +69,32 @@ internal static class Placements
             return new Placement
             {
                 Kind = kind,
-                Shares = [.. names.Order(StringComparer.Ordinal).Select(name => new DomainShare(DomainId(kind, name), mostTogether))],
+                Shares =
+                [
+                    .. names.Order(StringComparer.Ordinal).Select(name => new DomainShare(DomainId(kind, name), mostTogether)),
+                ],
                 Evidence = evidence,
             };
         }
 
         // With d domains to choose from, some domain holds at least ⌈n/d⌉ instances (pigeonhole); with d unknown, at least one.
         var least = names.Length > 1 ? (n + names.Length - 1) / names.Length : 1;
-        var together = least == mostTogether
-            ? Count.Exactly(least)
-            : Count.Between(least, mostTogether, rule is null
-                ? $"nothing keeps the instances from sharing one {kind.ToString().ToLowerInvariant()}"
-                : $"the rule allows up to {mostTogether} instances in one {kind.ToString().ToLowerInvariant()}");
-        return new Placement { Kind = kind, Together = together, Evidence = evidence };
+        var together =
+            least == mostTogether
+                ? Count.Exactly(least)
+                : Count.Between(
+                    least,
+                    mostTogether,
+                    rule is null
+                        ? $"nothing keeps the instances from sharing one {kind.ToString().ToLowerInvariant()}"
+                        : $"the rule allows up to {mostTogether} instances in one {kind.ToString().ToLowerInvariant()}"
+                );
+        return new Placement
+        {
+            Kind = kind,
+            Together = together,
+            Evidence = evidence,
+        };
     }
 
     /// <summary>The strictest rule that the scheduler must obey.</summary>

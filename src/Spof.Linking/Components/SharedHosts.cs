@@ -6,22 +6,52 @@ internal static class SharedHosts
     /// <summary>Gives such a name, route or cluster a placement of its own.</summary>
     public static void PlaceAlternatives(TargetGraph graph)
     {
-        var alternatives = graph.Dependencies.Where(d => d.Strength == Strength.Hard && d.Needed < d.Targets.Length && graph.Find(d.From) is { CanFail: false }).ToList();
-        var workloads = graph.Declaration.Workloads.Where(_ => alternatives.Count > 0).ToLookup(w => graph.Find(w.Id)!.Id, StringComparer.Ordinal);
+        var alternatives = graph
+            .Dependencies.Where(d =>
+                d.Strength == Strength.Hard && d.Needed < d.Targets.Length && graph.Find(d.From) is { CanFail: false }
+            )
+            .ToList();
+        var workloads = graph
+            .Declaration.Workloads.Where(_ => alternatives.Count > 0)
+            .ToLookup(w => graph.Find(w.Id)!.Id, StringComparer.Ordinal);
         foreach (var need in alternatives)
         {
-            var members = need.Targets.Select(graph.Find).OfType<Component>().Where(FitsOneUnnamedHost).SelectMany(c => workloads[c.Id]).ToList();
-            var together = members.Select(first => LargestGroup(first, members)).FirstOrDefault(g => g.Count > need.Targets.Length - need.Needed);
+            var members = need
+                .Targets.Select(graph.Find)
+                .OfType<Component>()
+                .Where(FitsOneUnnamedHost)
+                .SelectMany(c => workloads[c.Id])
+                .ToList();
+            var together = members
+                .Select(first => LargestGroup(first, members))
+                .FirstOrDefault(g => g.Count > need.Targets.Length - need.Needed);
             if (together is not null)
             {
-                var reason = $"nothing keeps {string.Join(" and ", together.Take(3).Select(w => $"'{w.Name}'"))} from sharing one host";
-                graph.Replace(graph.Find(need.From)! with { Placements = [new() { Kind = DomainKind.Host, IsOfMembers = true, Together = Count.Between(1, together.Count, reason) }] });
+                var reason =
+                    $"nothing keeps {string.Join(" and ", together.Take(3).Select(w => $"'{w.Name}'"))} from sharing one host";
+                graph.Replace(
+                    graph.Find(need.From)! with
+                    {
+                        Placements =
+                        [
+                            new()
+                            {
+                                Kind = DomainKind.Host,
+                                IsOfMembers = true,
+                                Together = Count.Between(1, together.Count, reason),
+                            },
+                        ],
+                    }
+                );
             }
         }
     }
 
     private static bool FitsOneUnnamedHost(Component member) =>
-        member.Cloud is null && member.Placements.Any(p => p is { Kind: DomainKind.Host, Shares.IsEmpty: true } && p.Together.Max >= member.Instances.Min);
+        member.Cloud is null
+        && member.Placements.Any(p =>
+            p is { Kind: DomainKind.Host, Shares.IsEmpty: true } && p.Together.Max >= member.Instances.Min
+        );
 
     private static List<WorkloadDeclaration> LargestGroup(WorkloadDeclaration first, List<WorkloadDeclaration> members)
     {
@@ -35,6 +65,11 @@ internal static class SharedHosts
     }
 
     private static bool AreApart(WorkloadDeclaration one, WorkloadDeclaration other) =>
-        one.Placement.ApartFrom.Contains(other.Id) || other.Placement.ApartFrom.Contains(one.Id)
-        || (one.Placement.Zones is [_, ..] zones && !other.Placement.Zones.IsEmpty && !zones.Intersect(other.Placement.Zones).Any());
+        one.Placement.ApartFrom.Contains(other.Id)
+        || other.Placement.ApartFrom.Contains(one.Id)
+        || (
+            one.Placement.Zones is [_, ..] zones
+            && !other.Placement.Zones.IsEmpty
+            && !zones.Intersect(other.Placement.Zones).Any()
+        );
 }

@@ -5,11 +5,22 @@ public static class ConfiguredPrograms
 {
     /// <param name="program">The program, whose entries may need something only where a setting says so.</param>
     /// <param name="configuration">What it is configured with in one place.</param>
-    internal static CodeProject Decide(CodeProject program, EffectiveConfiguration configuration) => program with
-    {
-        Entries = [.. program.Entries.Select(e => e.Needs.All(n => n.When is null) ? e : e with { Needs = [.. e.Needs.Select(n => Decide(n, configuration))] })],
-        Messages = [.. program.Messages.Select(m => m.Key is { } key && configuration.Find(key)?.Plain is { Length: > 0 } name ? m with { Names = [name] } : m)],
-    };
+    internal static CodeProject Decide(CodeProject program, EffectiveConfiguration configuration) =>
+        program with
+        {
+            Entries =
+            [
+                .. program.Entries.Select(e =>
+                    e.Needs.All(n => n.When is null) ? e : e with { Needs = [.. e.Needs.Select(n => Decide(n, configuration))] }
+                ),
+            ],
+            Messages =
+            [
+                .. program.Messages.Select(m =>
+                    m.Key is { } key && configuration.Find(key)?.Plain is { Length: > 0 } name ? m with { Names = [name] } : m
+                ),
+            ],
+        };
 
     /// <summary>The same by the configuration files that the programs bring along; each with the dependencies of all its projects.</summary>
     /// <param name="projects">All projects of a system.</param>
@@ -20,9 +31,15 @@ public static class ConfiguredPrograms
         return
         [
             .. from project in projects
-               let parts = closure.WithReferences(project).ToArray()
-               let configuration = new EffectiveConfiguration(parts.Reverse().SelectMany(r => r.Configuration), null, environment)
-               select Decide(project, configuration) with { Dependencies = [.. parts.SelectMany(p => p.Dependencies).Select(d => d with { Address = configuration.Choose(d.Address) })] },
+            let parts = closure.WithReferences(project).ToArray()
+            let configuration = new EffectiveConfiguration(parts.Reverse().SelectMany(r => r.Configuration), null, environment)
+            select Decide(project, configuration) with
+            {
+                Dependencies =
+                [
+                    .. parts.SelectMany(p => p.Dependencies).Select(d => d with { Address = configuration.Choose(d.Address) }),
+                ],
+            },
         ];
     }
 
@@ -37,11 +54,23 @@ public static class ConfiguredPrograms
         return Holds(when, setting) switch
         {
             true => need with { When = null },
-            false => need with { When = null, Level = Weaker(need.Level, NeedLevel.Soft), Reason = $"the setting '{when.Key}' chooses otherwise" },
+            false => need with
+            {
+                When = null,
+                Level = Weaker(need.Level, NeedLevel.Soft),
+                Reason = $"the setting '{when.Key}' chooses otherwise",
+            },
             _ => need with
             {
-                When = null, Level = Weaker(need.Level, NeedLevel.Unknown),
-                Reason = $"the setting '{when.Key}' decides, and " + (setting is null or { Plain.Length: 0 } ? "no file or variable sets it" : setting.UnknownReason ?? "its value cannot be compared"),
+                When = null,
+                Level = Weaker(need.Level, NeedLevel.Unknown),
+                Reason =
+                    $"the setting '{when.Key}' decides, and "
+                    + (
+                        setting is null or { Plain.Length: 0 }
+                            ? "no file or variable sets it"
+                            : setting.UnknownReason ?? "its value cannot be compared"
+                    ),
             },
         };
     }
@@ -56,7 +85,8 @@ public static class ConfiguredPrograms
 
         // A value that is not kept is one all the same.
         return setting.Plain is { } word ? when.Values.Contains(word.ToLowerInvariant(), StringComparer.Ordinal) == when.IsOneOf
-            : when.Values.All(v => v.Length == 0) ? !when.IsOneOf : null;
+            : when.Values.All(v => v.Length == 0) ? !when.IsOneOf
+            : null;
     }
 
     private static NeedLevel Weaker(NeedLevel a, NeedLevel b) => a < b ? a : b;

@@ -51,8 +51,13 @@ internal sealed class EffectiveConfiguration
 
     /// <summary>The value that an address is read from: that of the key itself, or the only one below it (a section read as an options class of one address).</summary>
     public Setting? SettingOf(CodeAddress address) =>
-        address.Key is not { } key ? null
-        : (address.Origin == AddressOrigin.EnvironmentVariable ? FindVariable(key) : Find(key) ?? Below(key).FirstOrDefault(s => s.Endpoints.Length > 0)) ?? OtherEndpoint(key);
+        address.Key is not { } key
+            ? null
+            : (
+                address.Origin == AddressOrigin.EnvironmentVariable
+                    ? FindVariable(key)
+                    : Find(key) ?? Below(key).FirstOrDefault(s => s.Endpoints.Length > 0)
+            ) ?? OtherEndpoint(key);
 
     /// <summary>Of keys that stand in for each other, the first one that is set; the first of all where none is.</summary>
     public CodeAddress Choose(CodeAddress address)
@@ -70,10 +75,15 @@ internal sealed class EffectiveConfiguration
 
     /// <summary>All values at or below the key, such as the entries of a list.</summary>
     public IEnumerable<Setting> Below(string key) =>
-        _values.Where(v => v.Key.StartsWith(key + ":", StringComparison.OrdinalIgnoreCase)).OrderBy(v => v.Key, StringComparer.OrdinalIgnoreCase).Select(v => v.Value);
+        _values
+            .Where(v => v.Key.StartsWith(key + ":", StringComparison.OrdinalIgnoreCase))
+            .OrderBy(v => v.Key, StringComparer.OrdinalIgnoreCase)
+            .Select(v => v.Value);
 
     /// <summary>An app host sets a key of service discovery for each endpoint of a service, and all lead to that service.</summary>
     private Setting? OtherEndpoint(string key) =>
-        ConfigurationKey.Normalize(key).Split(':') is [var root, var service, _, "0"] && root.Equals("services", StringComparison.OrdinalIgnoreCase)
-            ? Find($"services:{service}:http:0") ?? Find($"services:{service}:default:0") : null;
+        ConfigurationKey.Normalize(key).Split(':') is [var root, var service, _, "0"]
+        && root.Equals("services", StringComparison.OrdinalIgnoreCase)
+            ? Find($"services:{service}:http:0") ?? Find($"services:{service}:default:0")
+            : null;
 }

@@ -26,11 +26,20 @@ internal sealed record Caller(string From, string Scope, string? Technology = nu
 }
 
 /// <summary>Joins hosts to components; counts and lists those that lead nowhere.</summary>
-internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IReadOnlyDictionary<string, string> clusterByMember, NamedProjects projects)
+internal sealed class AddressLinker(
+    TargetGraph graph,
+    HostResolver hosts,
+    IReadOnlyDictionary<string, string> clusterByMember,
+    NamedProjects projects
+)
 {
     private readonly NamedPods _pods = new(graph);
-    private readonly ILookup<string?, RouteDeclaration> _meshRoutes = graph.Declaration.Routes.Where(r => r.Intercepts is not null).ToLookup(r => graph.Find(r.Intercepts!)?.Id);
-    private readonly ILookup<string?, RouteDeclaration> _routesByHost = graph.Declaration.Routes.Where(r => r.IsPublic).ToLookup(r => r.Host, StringComparer.OrdinalIgnoreCase);
+    private readonly ILookup<string?, RouteDeclaration> _meshRoutes = graph
+        .Declaration.Routes.Where(r => r.Intercepts is not null)
+        .ToLookup(r => graph.Find(r.Intercepts!)?.Id);
+    private readonly ILookup<string?, RouteDeclaration> _routesByHost = graph
+        .Declaration.Routes.Where(r => r.IsPublic)
+        .ToLookup(r => r.Host, StringComparer.OrdinalIgnoreCase);
 
     private enum Match
     {
@@ -52,7 +61,12 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
     /// <param name="evidence">Chain so far; the last hop names the host.</param>
     /// <param name="listMissing">False for values that may well be no addresses.</param>
     /// <returns>Null when no host leads to a component.</returns>
-    public LinkedAddress? Link(ImmutableArray<EndpointAddress> endpoints, Caller caller, ImmutableArray<Evidence> evidence, bool listMissing = true)
+    public LinkedAddress? Link(
+        ImmutableArray<EndpointAddress> endpoints,
+        Caller caller,
+        ImmutableArray<Evidence> evidence,
+        bool listMissing = true
+    )
     {
         var targets = ImmutableArray.CreateBuilder<string>(endpoints.Length);
         var reaches = (Access)0;
@@ -63,7 +77,8 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
             if (Find(endpoint, caller with { IsOfList = endpoints.Length > 1 }, evidence, listMissing) is var (id, how))
             {
                 id = _pods.Named(id, endpoint.Host, caller);
-                var isMember = clusterByMember.TryGetValue(id, out var cluster) && clusterByMember.GetValueOrDefault(caller.From) == cluster;
+                var isMember =
+                    clusterByMember.TryGetValue(id, out var cluster) && clusterByMember.GetValueOrDefault(caller.From) == cluster;
                 if (isMember && graph.Find(cluster!)!.Replication != ReplicationStyle.PrimaryReplica)
                 {
                     // Members name each other to form the cluster, which says what it needs of them.
@@ -91,23 +106,44 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
         }
 
         var clustered = Clustered(targets.ToImmutable(), caller.IsDirect ? null : caller.Technology);
-        return targets.Count == 0 ? null : new LinkedAddress(clustered, reaches, isSoft, isByName) { Seed = targets is [var only] && clustered[0] != only ? only : null };
+        return targets.Count == 0
+            ? null
+            : new LinkedAddress(clustered, reaches, isSoft, isByName)
+            {
+                Seed = targets is [var only] && clustered[0] != only ? only : null,
+            };
     }
 
     /// <summary>
     /// What a manifest calls so; else, where only the platform could answer to the name, the project of that name; else an outside host. Without
     /// any manifest each name is a host.
     /// </summary>
-    private (string Id, Match How)? Find(EndpointAddress endpoint, Caller caller, ImmutableArray<Evidence> evidence, bool isAddress)
+    private (string Id, Match How)? Find(
+        EndpointAddress endpoint,
+        Caller caller,
+        ImmutableArray<Evidence> evidence,
+        bool isAddress
+    )
     {
         if ((hosts.Find(endpoint.Host, caller.Scope) ?? DaprAppAt(endpoint, caller)) is { } found)
         {
             var id = graph.Find(found)!.Id;
-            return ((_meshRoutes.Contains(id) && caller.From != id && graph.Find(caller.From)!.CanFail ? RouteFor(endpoint, _meshRoutes[id])?.Id : null) ?? id, Match.Declared);
+            return (
+                (
+                    _meshRoutes.Contains(id) && caller.From != id && graph.Find(caller.From)!.CanFail
+                        ? RouteFor(endpoint, _meshRoutes[id])?.Id
+                        : null
+                ) ?? id,
+                Match.Declared
+            );
         }
 
         // Only where code calls it: a variable with a public address mostly serves for links.
-        if (caller.Technology is not null && endpoint.Host.Contains('.') && RouteFor(endpoint, _routesByHost[endpoint.Host]) is { } route)
+        if (
+            caller.Technology is not null
+            && endpoint.Host.Contains('.')
+            && RouteFor(endpoint, _routesByHost[endpoint.Host]) is { } route
+        )
         {
             return (route.Id, Match.Declared);
         }
@@ -124,22 +160,35 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
         }
 
         return isPlatformName && graph.Declaration.Kind != TargetKind.Code ? null
-            : ExternalHosts.GetOrAdd(graph, endpoint, caller.Technology, evidence[^1]) is { } host ? (host, isPlatformName ? Match.HostAlone : Match.Declared)
+            : ExternalHosts.GetOrAdd(graph, endpoint, caller.Technology, evidence[^1]) is { } host
+                ? (host, isPlatformName ? Match.HostAlone : Match.Declared)
             : null;
     }
 
     /// <summary>The app that a sidecar is asked for by path, or that a client of Dapr takes the host for.</summary>
-    private string? DaprAppAt(EndpointAddress endpoint, Caller caller) => graph.DaprApps.Count == 0 ? null
-        : graph.DaprAppsCalled(endpoint.Path?.Split('/') is ["", "v1.0", "invoke", var app, ..] ? app : endpoint.Host, caller.Scope).FirstOrDefault()?.Id;
+    private string? DaprAppAt(EndpointAddress endpoint, Caller caller) =>
+        graph.DaprApps.Count == 0
+            ? null
+            : graph
+                .DaprAppsCalled(
+                    endpoint.Path?.Split('/') is ["", "v1.0", "invoke", var app, ..] ? app : endpoint.Host,
+                    caller.Scope
+                )
+                .FirstOrDefault()
+                ?.Id;
 
     private static RouteDeclaration? RouteFor(EndpointAddress endpoint, IEnumerable<RouteDeclaration> routes) =>
-        routes.Where(r => RequestPath.FromPattern(r.Path).Covers(RequestPath.FromPattern(endpoint.Path))).MaxBy(r => r.Path?.Length ?? 0);
+        routes
+            .Where(r => RequestPath.FromPattern(r.Path).Covers(RequestPath.FromPattern(endpoint.Path)))
+            .MaxBy(r => r.Path?.Length ?? 0);
 
     /// <summary>Two or more members of one cluster mean the cluster, and one where the client asks it for the others.</summary>
     public ImmutableArray<string> Clustered(ImmutableArray<string> targets, string? technology = null)
     {
         var clusters = targets.Select(t => clusterByMember.GetValueOrDefault(t) ?? _pods.WorkloadOf(t)).Distinct().ToArray();
-        return clusters is [{ } cluster] && (targets.Length > 1 || ComponentKinds.FindsOtherMembers(technology)) ? [cluster] : targets;
+        return clusters is [{ } cluster] && (targets.Length > 1 || ComponentKinds.FindsOtherMembers(technology))
+            ? [cluster]
+            : targets;
     }
 
     private void Miss(EndpointAddress endpoint, Caller caller, ImmutableArray<Evidence> evidence)
@@ -162,12 +211,16 @@ internal sealed class AddressLinker(TargetGraph graph, HostResolver hosts, IRead
         graph.CountEndpoint(resolved: false);
         if (!graph.IsUnlinked(caller.From, endpoint.Host, caller.IsSoft))
         {
-            var candidates = host is HostClass.SingleLabel or HostClass.KubernetesService ? graph.NamesSimilarTo(endpoint.Host.Split('.')[0]) : [];
-            graph.AddUnlinked(new UnlinkedEndpoint(endpoint.Host, reason, caller.From, candidates, evidence)
-            {
-                Kind = ComponentKinds.Meant(caller.Technology),
-                IsSoft = caller.IsSoft,
-            });
+            var candidates = host is HostClass.SingleLabel or HostClass.KubernetesService
+                ? graph.NamesSimilarTo(endpoint.Host.Split('.')[0])
+                : [];
+            graph.AddUnlinked(
+                new UnlinkedEndpoint(endpoint.Host, reason, caller.From, candidates, evidence)
+                {
+                    Kind = ComponentKinds.Meant(caller.Technology),
+                    IsSoft = caller.IsSoft,
+                }
+            );
         }
     }
 }

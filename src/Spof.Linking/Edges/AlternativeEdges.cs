@@ -38,16 +38,23 @@ internal static class AlternativeEdges
             joined.Add(last, JoinOne(last, byId, parts, sets));
         }
 
-        return linked.SelectMany(l => joined.TryGetValue(l, out var edges) ? edges
+        return linked.SelectMany(l =>
+            joined.TryGetValue(l, out var edges) ? edges
             : l.Edge is null || (l.Edge.Strength == Strength.Soft && parts.Contains(l)) ? []
-            : [l.Edge]);
+            : [l.Edge]
+        );
     }
 
     /// <summary>True for an alternative after which nothing else is asked.</summary>
-    private static bool IsLast(LinkedDependency linked) => !linked.Code.AlternativeTo.IsEmpty && linked.Edge is { Strength: Strength.Hard };
+    private static bool IsLast(LinkedDependency linked) =>
+        !linked.Code.AlternativeTo.IsEmpty && linked.Edge is { Strength: Strength.Hard };
 
     private static List<Dependency> JoinOne(
-        LinkedDependency last, Dictionary<string, LinkedDependency> byId, HashSet<LinkedDependency> parts, HashSet<string> sets)
+        LinkedDependency last,
+        Dictionary<string, LinkedDependency> byId,
+        HashSet<LinkedDependency> parts,
+        HashSet<string> sets
+    )
     {
         var edges = new List<Dependency>();
         var unknown = default(Unknown);
@@ -56,7 +63,11 @@ internal static class AlternativeEdges
             if (path.Length == 1 || path.Any(p => p.Edge is null))
             {
                 var missing = path.FirstOrDefault(p => p.Edge is null)?.Code.Name ?? last.Code.AlternativeTo[0];
-                unknown ??= new Unknown(Unknown.Strength, $"'{last.Code.Name}' stands in for '{missing}', and nothing shows where that is", last.Edge!.Evidence.FirstOrDefault()?.At);
+                unknown ??= new Unknown(
+                    Unknown.Strength,
+                    $"'{last.Code.Name}' stands in for '{missing}', and nothing shows where that is",
+                    last.Edge!.Evidence.FirstOrDefault()?.At
+                );
                 continue;
             }
 
@@ -74,18 +85,33 @@ internal static class AlternativeEdges
         }
 
         // An alternative without a pair is asked, but nothing fails for want of it alone.
-        return edges.Count > 0 || parts.Contains(last) ? edges
-            : [last.Edge! with { Strength = unknown is null ? Strength.Soft : Strength.Unknown, Unknowns = unknown is null ? [] : [unknown] }];
+        return edges.Count > 0 || parts.Contains(last)
+            ? edges
+            :
+            [
+                last.Edge! with
+                {
+                    Strength = unknown is null ? Strength.Soft : Strength.Unknown,
+                    Unknowns = unknown is null ? [] : [unknown],
+                },
+            ];
     }
 
     /// <summary>The dependencies from what is asked first to the last alternative, for each way that leads there.</summary>
-    private static IEnumerable<ImmutableArray<LinkedDependency>> PathsOf(LinkedDependency last, Dictionary<string, LinkedDependency> byId)
+    private static IEnumerable<ImmutableArray<LinkedDependency>> PathsOf(
+        LinkedDependency last,
+        Dictionary<string, LinkedDependency> byId
+    )
     {
         var open = new Stack<ImmutableArray<LinkedDependency>>();
         open.Push([last]);
-        for (var found = 0; found < MaxPaths && open.TryPop(out var path);)
+        for (var found = 0; found < MaxPaths && open.TryPop(out var path); )
         {
-            var before = path[0].Code.AlternativeTo.Select(id => byId.GetValueOrDefault(id)).OfType<LinkedDependency>().Where(b => !path.Contains(b)).ToArray();
+            var before = path[0]
+                .Code.AlternativeTo.Select(id => byId.GetValueOrDefault(id))
+                .OfType<LinkedDependency>()
+                .Where(b => !path.Contains(b))
+                .ToArray();
             if (before.Length == 0)
             {
                 found++;
@@ -100,12 +126,13 @@ internal static class AlternativeEdges
         }
     }
 
-    private static Dependency Together(Dependency last, ImmutableArray<Dependency> path) => last with
-    {
-        Targets = [.. path.SelectMany(p => p.Targets).Distinct(StringComparer.Ordinal)],
-        Needed = 1,
-        Code = [.. path.SelectMany(p => p.Code)],
-        Reaches = path.All(p => p.Reaches == last.Reaches) ? last.Reaches : Access.Both,
-        Evidence = [.. path.SelectMany(p => p.Evidence).Distinct().OrderBy(e => e.Layer)],
-    };
+    private static Dependency Together(Dependency last, ImmutableArray<Dependency> path) =>
+        last with
+        {
+            Targets = [.. path.SelectMany(p => p.Targets).Distinct(StringComparer.Ordinal)],
+            Needed = 1,
+            Code = [.. path.SelectMany(p => p.Code)],
+            Reaches = path.All(p => p.Reaches == last.Reaches) ? last.Reaches : Access.Both,
+            Evidence = [.. path.SelectMany(p => p.Evidence).Distinct().OrderBy(e => e.Layer)],
+        };
 }

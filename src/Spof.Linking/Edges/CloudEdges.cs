@@ -6,20 +6,46 @@ internal static class CloudEdges
     /// <summary>The machines that it runs on, and a gateway for each call of a third party.</summary>
     public static void AddInfrastructureEdges(TargetGraph graph)
     {
-        var pools = graph.Declaration.Workloads.SelectMany(w => w.Cloud?.NodePools ?? [], (cluster, pool) => (cluster.Id, pool)).ToLookup(p => p.Id, p => p.pool);
+        var pools = graph
+            .Declaration.Workloads.SelectMany(w => w.Cloud?.NodePools ?? [], (cluster, pool) => (cluster.Id, pool))
+            .ToLookup(p => p.Id, p => p.pool);
         foreach (var workload in graph.Declaration.Workloads)
         {
             var id = graph.Find(workload.Id)!.Id;
             if (!workload.RunsOn.IsEmpty)
             {
-                var need = new Dependency { From = id, Targets = [.. workload.RunsOn.SelectMany(c => NodesOf(workload.Placement, c, pools[c]))], Strength = Strength.Hard, Evidence = [workload.At with { How = Certainty.Inferred }] };
+                var need = new Dependency
+                {
+                    From = id,
+                    Targets = [.. workload.RunsOn.SelectMany(c => NodesOf(workload.Placement, c, pools[c]))],
+                    Strength = Strength.Hard,
+                    Evidence = [workload.At with { How = Certainty.Inferred }],
+                };
                 var doubt = new Unknown(Unknown.Strength, "nothing shows in which of the clusters it runs", workload.At.At);
                 List<Dependency> needs = workload is { Cloud: null, RunsOn.Length: > 1 }
-                    ? [.. workload.RunsOn.Select(c => need with { Targets = NodesOf(workload.Placement, c, pools[c]), Strength = Strength.Unknown, Unknowns = [doubt] })] : [need];
+                    ?
+                    [
+                        .. workload.RunsOn.Select(c =>
+                            need with
+                            {
+                                Targets = NodesOf(workload.Placement, c, pools[c]),
+                                Strength = Strength.Unknown,
+                                Unknowns = [doubt],
+                            }
+                        ),
+                    ]
+                    : [need];
                 needs.ForEach(graph.AddDependency);
             }
 
-            foreach (var call in workload.Egress.IsEmpty ? [] : graph.DependenciesOf(id).Where(d => d.Targets.All(t => graph.Find(t)!.Kind == ComponentKind.ThirdParty)).ToList())
+            foreach (
+                var call in workload.Egress.IsEmpty
+                    ? []
+                    : graph
+                        .DependenciesOf(id)
+                        .Where(d => d.Targets.All(t => graph.Find(t)!.Kind == ComponentKind.ThirdParty))
+                        .ToList()
+            )
             {
                 graph.AddDependency(call with { Targets = workload.Egress, Needed = 1, Client = null, Weakness = null });
             }
@@ -39,14 +65,25 @@ internal static class CloudEdges
             return stores.FirstOrDefault();
         }
 
-        var hosts = target.Workloads.Where(w => graph.Find(w.Id)!.Id == caller.Id).SelectMany(w => w.Containers).SelectMany(c => c.Environment).SelectMany(s => s.Endpoints, (_, e) => e.Host).ToHashSet();
-        var told = target.Names.Where(n => hosts.Contains(n.Name)).SelectMany(n => n.WorkloadIds).Concat(target.Traffic.Where(t => graph.Find(t.FromWorkloadId)?.Id == caller.Id).Select(t => t.ToWorkloadId));
+        var hosts = target
+            .Workloads.Where(w => graph.Find(w.Id)!.Id == caller.Id)
+            .SelectMany(w => w.Containers)
+            .SelectMany(c => c.Environment)
+            .SelectMany(s => s.Endpoints, (_, e) => e.Host)
+            .ToHashSet();
+        var told = target
+            .Names.Where(n => hosts.Contains(n.Name))
+            .SelectMany(n => n.WorkloadIds)
+            .Concat(target.Traffic.Where(t => graph.Find(t.FromWorkloadId)?.Id == caller.Id).Select(t => t.ToWorkloadId));
         var name = NameLikeness.Stem(Spof.Text.ConfigurationKey.Leaf(client.Address.Key ?? client.Name));
         var named = stores.IntersectBy(told, s => s.Id).ToList();
         return named is [var only] ? only
             : target.Kind == TargetKind.Aspire ? null // An app host gives every address.
-            : stores.FindAll(s => name.Length > 2 && NameLikeness.Normalise(s.Name).Contains(name, StringComparison.Ordinal)) is [var alike] ? alike
-            : Spof.Libraries.Server.Named(client.Technology)?.AmazonName is not null ? named.FirstOrDefault() : null;
+            : stores.FindAll(s => name.Length > 2 && NameLikeness.Normalise(s.Name).Contains(name, StringComparison.Ordinal))
+                is [var alike]
+                ? alike
+            : Spof.Libraries.Server.Named(client.Technology)?.AmazonName is not null ? named.FirstOrDefault()
+            : null;
     }
 
     /// <summary>The pools whose taints a pod tolerates and whose labels it asks for, else the cluster. A label that no pool declares, such as that of the system, is taken to be on all.</summary>
@@ -58,9 +95,14 @@ internal static class CloudEdges
         }
 
         var asked = pod.NodeLabels.Where(labels => pools.Any(pool => pool.Labels.Intersect(labels).Any())).ToList();
-        var fitting = pools.Prepend(new(cluster, [], [])).Where(pool => pool.Taints.All(IsTolerated) && asked.TrueForAll(labels => pool.Labels.Intersect(labels).Any()));
+        var fitting = pools
+            .Prepend(new(cluster, [], []))
+            .Where(pool => pool.Taints.All(IsTolerated) && asked.TrueForAll(labels => pool.Labels.Intersect(labels).Any()));
         return [.. fitting.Select(pool => pool.WorkloadId).Distinct().DefaultIfEmpty(cluster)];
 
-        bool IsTolerated(Taint taint) => pod.Tolerations.Any(own => taint == new Taint(own.Key ?? taint.Key, own.Value ?? taint.Value, own.Effect ?? taint.Effect));
+        bool IsTolerated(Taint taint) =>
+            pod.Tolerations.Any(own =>
+                taint == new Taint(own.Key ?? taint.Key, own.Value ?? taint.Value, own.Effect ?? taint.Effect)
+            );
     }
 }

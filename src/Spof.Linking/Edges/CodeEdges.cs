@@ -6,11 +6,20 @@ namespace Spof.Linking;
 internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
 {
     /// <returns>Keys of the settings that the code reads, so that they are not read again as bare variables.</returns>
-    public IReadOnlySet<string> AddCodeEdges(Component component, string scope, DeployedProject deployed, IEnumerable<CodeProject> closure, EffectiveConfiguration configuration)
+    public IReadOnlySet<string> AddCodeEdges(
+        Component component,
+        string scope,
+        DeployedProject deployed,
+        IEnumerable<CodeProject> closure,
+        EffectiveConfiguration configuration
+    )
     {
         var read = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         var integrations = new IntegrationSettings(configuration);
-        var program = integrations.WithoutDisabledChecks(ConfiguredPrograms.Decide(deployed.Project, configuration), closure.SelectMany(p => p.Dependencies));
+        var program = integrations.WithoutDisabledChecks(
+            ConfiguredPrograms.Decide(deployed.Project, configuration),
+            closure.SelectMany(p => p.Dependencies)
+        );
         graph.SetProgram(component.Id, program);
         var needs = new EntryNeeds(program);
         foreach (var project in closure)
@@ -23,14 +32,30 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                 if (DaprEdges.IsCall(dependency))
                 {
                     read.UnionWith(setting is null ? [] : [setting.Key]);
-                    ThroughDapr(component, scope).AddCall(dependency, setting is null ? dependency.Address.Endpoints.FirstOrDefault()?.Host : setting.Plain);
+                    ThroughDapr(component, scope)
+                        .AddCall(
+                            dependency,
+                            setting is null ? dependency.Address.Endpoints.FirstOrDefault()?.Host : setting.Plain
+                        );
                     continue;
                 }
 
-                linked.Add(new LinkedDependency(dependency, Link(component, scope, deployed.Evidence, dependency, setting, configuration, read)) { Setting = setting });
+                linked.Add(
+                    new LinkedDependency(
+                        dependency,
+                        Link(component, scope, deployed.Evidence, dependency, setting, configuration, read)
+                    )
+                    {
+                        Setting = setting,
+                    }
+                );
             }
 
-            foreach (var edge in AlternativeEdges.Join([.. linked.Select(HostLists.InTurnWithoutRetry)]).Concat(linked.SelectMany(HostLists.HostsNotPassedOver)))
+            foreach (
+                var edge in AlternativeEdges
+                    .Join([.. linked.Select(HostLists.InTurnWithoutRetry)])
+                    .Concat(linked.SelectMany(HostLists.HostsNotPassedOver))
+            )
             {
                 graph.AddDependency(edge);
             }
@@ -39,13 +64,21 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         return read;
     }
 
-    public DaprEdges ThroughDapr(Component component, string scope) => new(graph, component.Id, (call, address) =>
-        Link(component, scope, [], call, address, new([], new() { Name = component.Name, Environment = [address] }, null), []));
+    public DaprEdges ThroughDapr(Component component, string scope) =>
+        new(graph, component.Id, (call, address) =>
+            Link(component, scope, [], call, address, new([], new() { Name = component.Name, Environment = [address] }, null), [])
+        );
 
     /// <summary>Null when the address leads to no component.</summary>
     private Dependency? Link(
-        Component component, string scope, ImmutableArray<Evidence> deployment, CodeDependency dependency, Setting? setting, EffectiveConfiguration configuration,
-        HashSet<string> read)
+        Component component,
+        string scope,
+        ImmutableArray<Evidence> deployment,
+        CodeDependency dependency,
+        Setting? setting,
+        EffectiveConfiguration configuration,
+        HashSet<string> read
+    )
     {
         var code = dependency.Evidence.Length > 0 ? dependency.Evidence[..1] : dependency.Address.Evidence;
         var address = dependency.Address;
@@ -64,12 +97,17 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                 }
 
                 endpoints = EndpointsOf(setting, configuration, read);
-                chain = chain.AddRange(setting.Evidence.Select(e => e with { Layer = EvidenceLayer.Config, How = Weaker(e.How, Certainty.Resolved) }));
+                chain = chain.AddRange(
+                    setting.Evidence.Select(e => e with { Layer = EvidenceLayer.Config, How = Weaker(e.How, Certainty.Resolved) })
+                );
             }
         }
         else if (address.Origin == AddressOrigin.ServiceDiscovery && !endpoints.IsEmpty)
         {
-            var entries = configuration.Below("services:" + HostText.WithoutEndpointName(endpoints[0].Host)).Where(s => s.Endpoints.Length > 0).ToArray();
+            var entries = configuration
+                .Below("services:" + HostText.WithoutEndpointName(endpoints[0].Host))
+                .Where(s => s.Endpoints.Length > 0)
+                .ToArray();
             if (entries.Length > 0)
             {
                 read.UnionWith(entries.Select(e => e.Key));
@@ -78,10 +116,22 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             }
         }
 
-        if (IsLeftToDeployment(endpoints, address, setting, configuration) && CloudEdges.StoreOf(graph, component, dependency) is { } store)
+        if (
+            IsLeftToDeployment(endpoints, address, setting, configuration)
+            && CloudEdges.StoreOf(graph, component, dependency) is { } store
+        )
         {
-            (endpoints, scope) = ([new(graph.Declaration.Names.First(n => n.Scope == store.Scope && n.WorkloadIds.Contains(store.Id)).Name)], store.Scope);
-            chain = code.Add(store.At with { Text = $"'{store.Name}' is taken for its {store.Technology}", How = Certainty.Inferred });
+            (endpoints, scope) = (
+                [new(graph.Declaration.Names.First(n => n.Scope == store.Scope && n.WorkloadIds.Contains(store.Id)).Name)],
+                store.Scope
+            );
+            chain = code.Add(
+                store.At with
+                {
+                    Text = $"'{store.Name}' is taken for its {store.Technology}",
+                    How = Certainty.Inferred,
+                }
+            );
         }
 
         if (endpoints.IsEmpty)
@@ -97,7 +147,13 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
 
         var named = chain.Length - 1;
         chain = chain.AddRange(deployment);
-        var caller = new Caller(component.Id, scope, dependency.Technology, IsSoft(dependency), dependency.IsDirect || setting?.Options.Contains(ConnectionOptions.Direct) == true);
+        var caller = new Caller(
+            component.Id,
+            scope,
+            dependency.Technology,
+            IsSoft(dependency),
+            dependency.IsDirect || setting?.Options.Contains(ConnectionOptions.Direct) == true
+        );
         if (linker.Link(endpoints, caller, chain) is not { } linked)
         {
             return null;
@@ -121,7 +177,16 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         var strength = StrengthOf(dependency, linked);
         if (linked.Seed is { } seed && strength == Strength.Hard)
         {
-            graph.AddDependency(new Dependency { From = component.Id, Targets = [seed], Strength = strength, Phase = Phase.Startup, Evidence = chain });
+            graph.AddDependency(
+                new Dependency
+                {
+                    From = component.Id,
+                    Targets = [seed],
+                    Strength = strength,
+                    Phase = Phase.Startup,
+                    Evidence = chain,
+                }
+            );
         }
 
         return new Dependency
@@ -142,9 +207,17 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
     }
 
     /// <summary>True for no address, for that of a developer, and for a service of Amazon as a whole.</summary>
-    private bool IsLeftToDeployment(ImmutableArray<EndpointAddress> endpoints, CodeAddress address, Setting? setting, EffectiveConfiguration configuration) =>
+    private bool IsLeftToDeployment(
+        ImmutableArray<EndpointAddress> endpoints,
+        CodeAddress address,
+        Setting? setting,
+        EffectiveConfiguration configuration
+    ) =>
         (setting is null && address.UnknownReason is not null)
-        || endpoints.All(e => SingleHost.IsLocal(e.Host) || (graph.Declaration.IsCloud && !e.Host.Contains('.') && setting is not null && !configuration.IsDeployed(setting)));
+        || endpoints.All(e =>
+            SingleHost.IsLocal(e.Host)
+            || (graph.Declaration.IsCloud && !e.Host.Contains('.') && setting is not null && !configuration.IsDeployed(setting))
+        );
 
     /// <summary>What code connects to is needed unless the code shows a substitute, or shows nothing that would need it.</summary>
     private static Strength StrengthOf(CodeDependency dependency, LinkedAddress linked) =>
@@ -153,7 +226,11 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         : Strength.Hard;
 
     /// <summary>Hosts of the value; a bare word counts where an address is wanted. A list of values is a list of hosts.</summary>
-    private static ImmutableArray<EndpointAddress> EndpointsOf(Setting setting, EffectiveConfiguration configuration, HashSet<string> read)
+    private static ImmutableArray<EndpointAddress> EndpointsOf(
+        Setting setting,
+        EffectiveConfiguration configuration,
+        HashSet<string> read
+    )
     {
         if (setting is { Endpoints.IsEmpty: true, Plain: { } url } && url.Contains("://", StringComparison.Ordinal))
         {
@@ -163,7 +240,10 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
 
         if (setting.Endpoints.IsEmpty)
         {
-            return setting.Plain is { Length: > 0 } word && HostClassifier.Classify(word, HostContext.Empty).Class != HostClass.None && !word.Contains(' ', StringComparison.Ordinal)
+            return
+                setting.Plain is { Length: > 0 } word
+                && HostClassifier.Classify(word, HostContext.Empty).Class != HostClass.None
+                && !word.Contains(' ', StringComparison.Ordinal)
                 ? [new EndpointAddress(word.ToLowerInvariant())]
                 : [];
         }
@@ -182,7 +262,10 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
     /// <summary>The client's library tells what an otherwise unknown component is.</summary>
     private void Name(string id, string technology)
     {
-        if (graph.Find(id) is { Kind: ComponentKind.Workload, Technology: null } component && ComponentKinds.OfClient(technology) is { } known)
+        if (
+            graph.Find(id) is { Kind: ComponentKind.Workload, Technology: null } component
+            && ComponentKinds.OfClient(technology) is { } known
+        )
         {
             graph.Replace(ComponentFactory.As(component, known.Kind, known.Technology));
         }
@@ -205,11 +288,13 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             ?? address.UnknownReason
             ?? "the code does not show the address";
         graph.CountEndpoint(resolved: false);
-        graph.AddUnlinked(new UnlinkedEndpoint(dependency.Name, reason, component.Id, [], chain)
-        {
-            Kind = ComponentKinds.Meant(dependency.Technology),
-            IsSoft = IsSoft(dependency),
-        });
+        graph.AddUnlinked(
+            new UnlinkedEndpoint(dependency.Name, reason, component.Id, [], chain)
+            {
+                Kind = ComponentKinds.Meant(dependency.Technology),
+                IsSoft = IsSoft(dependency),
+            }
+        );
     }
 
     /// <summary>True where no request fails for want of it: the code shows a substitute, asks it in place of another, or needs it to start alone.</summary>

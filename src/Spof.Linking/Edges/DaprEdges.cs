@@ -10,33 +10,52 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     private static readonly Resilience BuiltIn = new() { HasRetry = true, HasCircuitBreaker = false };
 
     private static readonly Remedy OutOfScope = new(
-        "Keep its component of Dapr out of the start: give it 'scopes' that name only the apps that use it, or 'ignoreErrors'.", "A sidecar that has ignored the error goes on without the component.");
+        "Keep its component of Dapr out of the start: give it 'scopes' that name only the apps that use it, or 'ignoreErrors'.",
+        "A sidecar that has ignored the error goes on without the component."
+    );
 
     private readonly WorkloadDeclaration? _own = graph.DaprApps.FirstOrDefault(app => graph.Find(app.Id)!.Id == from);
 
     private ImmutableArray<DaprComponent> Components => _own?.Dapr!.Components ?? [];
 
-    public static bool IsCall(CodeDependency dependency) => dependency.Technology.StartsWith(Technology.Dapr, StringComparison.Ordinal);
+    public static bool IsCall(CodeDependency dependency) =>
+        dependency.Technology.StartsWith(Technology.Dapr, StringComparison.Ordinal);
 
     /// <summary>The program in which each route that a subscription or an input binding leads to is a consumer.</summary>
     public static CodeProject WithSubscriptions(CodeProject program, DaprSidecar? sidecar)
     {
-        var bindings = (sidecar?.Components ?? []).Where(c => c.Type.Split('.') is ["bindings", not ("http" or "smtp"), ..] && !program.Dependencies.Any(d => IsCall(d) && d.Name == c.Name))
+        var bindings = (sidecar?.Components ?? [])
+            .Where(c =>
+                c.Type.Split('.') is ["bindings", not ("http" or "smtp"), ..]
+                && !program.Dependencies.Any(d => IsCall(d) && d.Name == c.Name)
+            )
             .Select(c => new DaprSubscription(c.Name, null, c.Name, c.At));
         foreach (var subscription in bindings.Concat(sidecar?.Subscriptions ?? []))
         {
             var path = "/" + subscription.Path.Trim('/');
-            if (program.Entries.FirstOrDefault(e => e.Name.Split(' ', 2) is ["POST" or "ANY", var own] && own.Equals(path, StringComparison.OrdinalIgnoreCase)) is { } route)
+            if (
+                program.Entries.FirstOrDefault(e =>
+                    e.Name.Split(' ', 2) is ["POST" or "ANY", var own] && own.Equals(path, StringComparison.OrdinalIgnoreCase)
+                ) is
+                { } route
+            )
             {
                 var source = Call($"{program.Id}/subscription {path}", subscription.Component, subscription.At);
                 program = program with
                 {
                     Dependencies = program.Dependencies.Add(source),
-                    Messages = program.Messages.Add(new(IsSent: false, subscription.Topic is { } topic ? [topic] : [], subscription.At)),
-                    Entries = program.Entries.Replace(route, route with
-                    {
-                        Kind = EntryKind.Consumer, Name = "consume " + path, Needs = route.Needs.Add(new(source.Id, NeedLevel.Hard, Access.Both, null, source.Evidence)),
-                    }),
+                    Messages = program.Messages.Add(
+                        new(IsSent: false, subscription.Topic is { } topic ? [topic] : [], subscription.At)
+                    ),
+                    Entries = program.Entries.Replace(
+                        route,
+                        route with
+                        {
+                            Kind = EntryKind.Consumer,
+                            Name = "consume " + path,
+                            Needs = route.Needs.Add(new(source.Id, NeedLevel.Hard, Access.Both, null, source.Evidence)),
+                        }
+                    ),
                 };
             }
         }
@@ -59,13 +78,21 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
                 break;
             case Technology.DaprActorState or Technology.DaprWorkflow:
                 AddComponent(call, Components.FirstOrDefault(c => c.KeepsActorState), "keeps the state of actors");
-                AddControlPlane(call, call.Technology == Technology.DaprWorkflow ? [DaprSidecar.Placement, DaprSidecar.Scheduler] : [DaprSidecar.Placement]);
+                AddControlPlane(
+                    call,
+                    call.Technology == Technology.DaprWorkflow
+                        ? [DaprSidecar.Placement, DaprSidecar.Scheduler]
+                        : [DaprSidecar.Placement]
+                );
                 break;
             case Technology.DaprScheduler:
                 AddControlPlane(call, DaprSidecar.Scheduler);
                 break;
             case var block when name is null:
-                var only = Components.Where(c => (Technology.Dapr + c.Type).StartsWith(block, StringComparison.Ordinal)).ToList() is [var one] ? one : null;
+                var only = Components.Where(c => (Technology.Dapr + c.Type).StartsWith(block, StringComparison.Ordinal)).ToList()
+                    is [var one]
+                    ? one
+                    : null;
                 AddComponent(call with { Evidence = [call.Evidence[0] with { How = Certainty.Inferred }] }, only, null);
                 break;
             case Technology.Dapr + "secretstores" when name == "kubernetes":
@@ -80,11 +107,32 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     public void AddSidecar(bool isCodeRead)
     {
         var sidecar = _own!.Dapr!;
-        foreach (var component in Components.Where(c => !isCodeRead || c is { IsNeededAtStart: true, Address.Endpoints.IsEmpty: false }))
+        foreach (
+            var component in Components.Where(c =>
+                !isCodeRead || c is { IsNeededAtStart: true, Address.Endpoints.IsEmpty: false }
+            )
+        )
         {
-            var loaded = Call(from, component.Name, sidecar.At with { How = isCodeRead ? Certainty.Resolved : Certainty.Inferred });
-            var doubt = new Unknown(Unknown.Strength, $"no code of '{_own.Name}' was read, so nothing shows whether it uses the component '{component.Name}'", component.At.At);
-            AddComponent(isCodeRead ? loaded with { Phase = Phase.Startup } : component.IsScoped ? loaded : loaded with { Strength = Strength.Unknown, Unknowns = [doubt] }, component, null);
+            var loaded = Call(
+                from,
+                component.Name,
+                sidecar.At with
+                {
+                    How = isCodeRead ? Certainty.Resolved : Certainty.Inferred,
+                }
+            );
+            var doubt = new Unknown(
+                Unknown.Strength,
+                $"no code of '{_own.Name}' was read, so nothing shows whether it uses the component '{component.Name}'",
+                component.At.At
+            );
+            AddComponent(
+                isCodeRead ? loaded with { Phase = Phase.Startup }
+                    : component.IsScoped ? loaded
+                    : loaded with { Strength = Strength.Unknown, Unknowns = [doubt] },
+                component,
+                null
+            );
         }
 
         var start = Call(from, sidecar.AppId, sidecar.At) with { Phase = Phase.Startup };
@@ -94,9 +142,20 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     }
 
     private static CodeDependency Call(string id, string name, Evidence at) =>
-        new() { Id = id, Technology = Technology.Dapr, Name = name, Strength = Strength.Hard, Address = new() { Endpoints = [new(name)] }, Evidence = [at] };
+        new()
+        {
+            Id = id,
+            Technology = Technology.Dapr,
+            Name = name,
+            Strength = Strength.Hard,
+            Address = new() { Endpoints = [new(name)] },
+            Evidence = [at],
+        };
 
-    private Resilience? PolicyOf(string kind, string? name) => _own?.Dapr!.Policies is { } policies ? policies.GetValueOrDefault($"{kind}/{name}") ?? policies.GetValueOrDefault(kind + "/") : null;
+    private Resilience? PolicyOf(string kind, string? name) =>
+        _own?.Dapr!.Policies is { } policies
+            ? policies.GetValueOrDefault($"{kind}/{name}") ?? policies.GetValueOrDefault(kind + "/")
+            : null;
 
     private string? PartOfControlPlane(string technology) => graph.Components.FirstOrDefault(c => c.Technology == technology)?.Id;
 
@@ -109,21 +168,41 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         else
         {
             var host = SettingFactory.Create("Url", name.Contains("://", StringComparison.Ordinal) ? name : "http://" + name, []);
-            AddAddress(call with { Technology = Technology.Http }, graph.DaprApps.Count == 0 || graph.Ends is not null || name.Contains(':') ? host : SettingFactory.Missing(name, $"no program of this target has the app id '{name}'", []));
+            AddAddress(
+                call with
+                {
+                    Technology = Technology.Http,
+                },
+                graph.DaprApps.Count == 0 || graph.Ends is not null || name.Contains(':')
+                    ? host
+                    : SettingFactory.Missing(name, $"no program of this target has the app id '{name}'", [])
+            );
         }
     }
 
     private void AddApps(CodeDependency call, List<WorkloadDeclaration> apps)
     {
         graph.CountEndpoint(resolved: true);
-        graph.AddDependency(Need(call, [.. apps.Select(app => app.Id)]) with { Client = call.Resilience, Evidence = [call.Evidence[0], apps[0].Dapr!.At with { How = Certainty.Resolved }] });
+        graph.AddDependency(
+            Need(call, [.. apps.Select(app => app.Id)]) with
+            {
+                Client = call.Resilience,
+                Evidence = [call.Evidence[0], apps[0].Dapr!.At with { How = Certainty.Resolved }],
+            }
+        );
         AddNeed(call, apps is [var only] ? only.Dapr!.WorkloadId : null);
     }
 
     /// <summary>An actor lives in the app that registers its type. What one of another app needs, the route to it carries.</summary>
     private void AddActor(CodeDependency call, string? type)
     {
-        var hosts = graph.DaprApps.Where(app => graph.ProgramOf(graph.Find(app.Id)!)?.Entries.Any(e => e.Name.EndsWith("/actors/" + type, StringComparison.Ordinal)) == true).ToList();
+        var hosts = graph
+            .DaprApps.Where(app =>
+                graph
+                    .ProgramOf(graph.Find(app.Id)!)
+                    ?.Entries.Any(e => e.Name.EndsWith("/actors/" + type, StringComparison.Ordinal)) == true
+            )
+            .ToList();
         AddControlPlane(call, DaprSidecar.Placement);
         if (hosts.Contains(_own!))
         {
@@ -135,7 +214,10 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         }
         else
         {
-            AddAddress(call, SettingFactory.Missing(call.Name, "no program with a sidecar is seen to register this type of actor", []));
+            AddAddress(
+                call,
+                SettingFactory.Missing(call.Name, "no program with a sidecar is seen to register this type of actor", [])
+            );
         }
     }
 
@@ -147,7 +229,15 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
             if (PartOfControlPlane(technology) is null)
             {
                 var name = technology.ToLowerInvariant().Replace(' ', '-');
-                graph.AddComponent(ComponentFactory.External(new(name), ComponentKind.Coordination, technology, "no scanned file installs the control plane of Dapr", _own!.Dapr!.At));
+                graph.AddComponent(
+                    ComponentFactory.External(
+                        new(name),
+                        ComponentKind.Coordination,
+                        technology,
+                        "no scanned file installs the control plane of Dapr",
+                        _own!.Dapr!.At
+                    )
+                );
             }
 
             AddNeed(call, PartOfControlPlane(technology));
@@ -158,17 +248,48 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     {
         if (component is null)
         {
-            AddAddress(call, SettingFactory.Missing(call.Name, _own is null ? "no scanned file gives the program a sidecar of Dapr"
-                : wanted is null ? "the code does not show which component or app it asks for" : $"no component in the scope of '{_own.Dapr!.AppId}' {wanted}", []));
+            AddAddress(
+                call,
+                SettingFactory.Missing(
+                    call.Name,
+                    _own is null ? "no scanned file gives the program a sidecar of Dapr"
+                        : wanted is null ? "the code does not show which component or app it asks for"
+                        : $"no component in the scope of '{_own.Dapr!.AppId}' {wanted}",
+                    []
+                )
+            );
         }
         else if (component.Address is { } address)
         {
-            AddAddress(call with { Technology = component.Technology, Resilience = PolicyOf("components", component.Name) ?? new() }, address);
+            AddAddress(
+                call with
+                {
+                    Technology = component.Technology,
+                    Resilience = PolicyOf("components", component.Name) ?? new(),
+                },
+                address
+            );
         }
-        else if (component.Type.Split('.') is [_, "in-memory" or "sqlite"] && call.Strength == Strength.Hard && graph.Find(from) is { } program && !program.Checks.Any(c => c.At == component.At))
+        else if (
+            component.Type.Split('.') is [_, "in-memory" or "sqlite"]
+            && call.Strength == Strength.Hard
+            && graph.Find(from) is { } program
+            && !program.Checks.Any(c => c.At == component.At)
+        )
         {
-            var problem = $"uses the component '{component.Name}', which keeps everything with one sidecar: no other instance sees it, and it goes with the instance";
-            graph.Replace(program with { Checks = program.Checks.Add(new("dapr.in-memory " + component.Name, "SPOF6013", problem, component.At) { Fix = "Give the component a type with a server, such as Redis or PostgreSQL." }) });
+            var problem =
+                $"uses the component '{component.Name}', which keeps everything with one sidecar: no other instance sees it, and it goes with the instance";
+            graph.Replace(
+                program with
+                {
+                    Checks = program.Checks.Add(
+                        new("dapr.in-memory " + component.Name, "SPOF6013", problem, component.At)
+                        {
+                            Fix = "Give the component a type with a server, such as Redis or PostgreSQL.",
+                        }
+                    ),
+                }
+            );
         }
     }
 
@@ -189,9 +310,16 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         }
     }
 
-    private Dependency Need(CodeDependency call, string[] targets) => new()
-    {
-        From = from, Code = [call.Id], Targets = [.. targets.Select(id => graph.Find(id)!.Id)], Strength = call.Strength, Phase = call.Phase, Evidence = call.Evidence[..1], Unknowns = call.Unknowns,
-        StartFix = call.Id == from ? graph.Find(targets[0])!.InstanceFix : null,
-    };
+    private Dependency Need(CodeDependency call, string[] targets) =>
+        new()
+        {
+            From = from,
+            Code = [call.Id],
+            Targets = [.. targets.Select(id => graph.Find(id)!.Id)],
+            Strength = call.Strength,
+            Phase = call.Phase,
+            Evidence = call.Evidence[..1],
+            Unknowns = call.Unknowns,
+            StartFix = call.Id == from ? graph.Find(targets[0])!.InstanceFix : null,
+        };
 }

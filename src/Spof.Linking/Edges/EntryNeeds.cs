@@ -10,7 +10,9 @@ internal sealed class EntryNeeds
     {
         // What a health page asks decides about restarts and traffic, not about an answer.
         _entries = [.. program.Entries.Where(e => e.Kind != EntryKind.Health)];
-        _needs = _entries.SelectMany(e => e.Needs, (e, n) => (Entry: e, Need: n)).ToLookup(n => n.Need.Dependency, StringComparer.Ordinal);
+        _needs = _entries
+            .SelectMany(e => e.Needs, (e, n) => (Entry: e, Need: n))
+            .ToLookup(n => n.Need.Dependency, StringComparer.Ordinal);
     }
 
     /// <summary>The dependency as the program needs it, all its entries together; as the code alone shows it where no entry is known.</summary>
@@ -33,8 +35,12 @@ internal sealed class EntryNeeds
             // A store may be asked by a library alone: for sessions, for identities, between the instances.
             return !IsCalled(dependency) || needs.Length > 0 || dependency.Strength == Strength.Unknown ? dependency
                 : _entries.SelectMany(e => e.Unknowns).FirstOrDefault() is { } open
-                    ? dependency with { Strength = Strength.Unknown, Unknowns = [open with { What = Unknown.Strength }] }
-                    : dependency with { Strength = Strength.Soft };
+                    ? dependency with
+                    {
+                        Strength = Strength.Unknown,
+                        Unknowns = [open with { What = Unknown.Strength }],
+                    }
+                : dependency with { Strength = Strength.Soft };
         }
 
         var (_, strongest) = work.MaxBy(n => n.Need.Level);
@@ -42,24 +48,30 @@ internal sealed class EntryNeeds
         {
             Strength = StrengthOf(strongest.Level),
             Phase = work.Aggregate(dependency.Phase & Phase.Startup, (sum, n) => sum | PhaseOf(n.Entry.Kind)),
-            Unknowns = strongest.Level == NeedLevel.Unknown ? [new Unknown(Unknown.Strength, strongest.Reason!, strongest.Chain.FirstOrDefault()?.At)] : [],
+            Unknowns =
+                strongest.Level == NeedLevel.Unknown
+                    ? [new Unknown(Unknown.Strength, strongest.Reason!, strongest.Chain.FirstOrDefault()?.At)]
+                    : [],
         };
     }
 
     /// <summary>How much a level says that the work needs what it asks for.</summary>
-    public static Strength StrengthOf(NeedLevel level) => level switch
-    {
-        NeedLevel.Hard or NeedLevel.Start => Strength.Hard,
-        NeedLevel.Unknown => Strength.Unknown,
-        _ => Strength.Soft,
-    };
+    public static Strength StrengthOf(NeedLevel level) =>
+        level switch
+        {
+            NeedLevel.Hard or NeedLevel.Start => Strength.Hard,
+            NeedLevel.Unknown => Strength.Unknown,
+            _ => Strength.Soft,
+        };
 
     /// <summary>True for what only calls in the code ask, so that nobody asks it where no entry leads to one.</summary>
-    private static bool IsCalled(CodeDependency dependency) => dependency.Technology is Technology.Http or Technology.Grpc || DaprEdges.IsCall(dependency);
+    private static bool IsCalled(CodeDependency dependency) =>
+        dependency.Technology is Technology.Http or Technology.Grpc || DaprEdges.IsCall(dependency);
 
-    private static Phase PhaseOf(EntryKind kind) => kind switch
-    {
-        EntryKind.Consumer or EntryKind.Job or EntryKind.Background => Phase.Background,
-        _ => Phase.Request,
-    };
+    private static Phase PhaseOf(EntryKind kind) =>
+        kind switch
+        {
+            EntryKind.Consumer or EntryKind.Job or EntryKind.Background => Phase.Background,
+            _ => Phase.Request,
+        };
 }

@@ -36,8 +36,14 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
                 continue;
             }
 
-            AddVariableEdge(component, workload, WithItsList(variable, workload, container), code,
-                isObserving: ConfigurationKey.IsTelemetry(key) || HealthProbe.IsKey(key), unread);
+            AddVariableEdge(
+                component,
+                workload,
+                WithItsList(variable, workload, container),
+                code,
+                isObserving: ConfigurationKey.IsTelemetry(key) || HealthProbe.IsKey(key),
+                unread
+            );
         }
 
         var isOnlyOne = unread.SelectMany(d => d.Targets).Distinct(StringComparer.Ordinal).Count() == 1;
@@ -50,21 +56,43 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
     /// <summary>Numbered variables that name members of one cluster are one list of hosts.</summary>
     private Setting WithItsList(Setting variable, WorkloadDeclaration workload, ContainerDeclaration container)
     {
-        if (variable is not { Endpoints.IsEmpty: false, Key: [.. var list, >= '0' and <= '9'] } || !list.EndsWith("__", StringComparison.Ordinal))
+        if (
+            variable is not { Endpoints.IsEmpty: false, Key: [.. var list, >= '0' and <= '9'] }
+            || !list.EndsWith("__", StringComparison.Ordinal)
+        )
         {
             return variable;
         }
 
-        ImmutableArray<EndpointAddress> all = [.. container.Environment.Where(v => v.Key.StartsWith(list, StringComparison.Ordinal)).SelectMany(v => v.Endpoints)];
-        return linker.Clustered([.. all.Select(e => hosts.Find(e.Host, workload.Scope) ?? e.Host).Distinct()]).Length == 1 ? variable with { Endpoints = all } : variable;
+        ImmutableArray<EndpointAddress> all =
+        [
+            .. container.Environment.Where(v => v.Key.StartsWith(list, StringComparison.Ordinal)).SelectMany(v => v.Endpoints),
+        ];
+        return linker.Clustered([.. all.Select(e => hosts.Find(e.Host, workload.Scope) ?? e.Host).Distinct()]).Length == 1
+            ? variable with
+            {
+                Endpoints = all,
+            }
+            : variable;
     }
 
     /// <summary>Adds the edge to the graph, or to the list where only code that was not read could say how strong it is.</summary>
-    private void AddVariableEdge(Component component, WorkloadDeclaration workload, Setting variable, ReadCode code, bool isObserving, List<Dependency> unread)
+    private void AddVariableEdge(
+        Component component,
+        WorkloadDeclaration workload,
+        Setting variable,
+        ReadCode code,
+        bool isObserving,
+        List<Dependency> unread
+    )
     {
         var endpoints = variable.Endpoints;
-        if (endpoints.IsEmpty && IsAddressKey(variable.Key) && variable.Plain is { } word
-            && (hosts.Find(word, workload.Scope) is not null || (ConfigurationKey.SaysHost(variable.Key) && IsHostName(word))))
+        if (
+            endpoints.IsEmpty
+            && IsAddressKey(variable.Key)
+            && variable.Plain is { } word
+            && (hosts.Find(word, workload.Scope) is not null || (ConfigurationKey.SaysHost(variable.Key) && IsHostName(word)))
+        )
         {
             endpoints = [new EndpointAddress(word.ToLowerInvariant())];
         }
@@ -74,7 +102,12 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
             if (!isObserving && variable.UnknownReason is { } reason && IsAddressKey(variable.Key))
             {
                 graph.CountEndpoint(resolved: false);
-                graph.AddUnlinked(new UnlinkedEndpoint(variable.Key, reason, component.Id, [], variable.Evidence) { IsSoft = code.Understood is not null });
+                graph.AddUnlinked(
+                    new UnlinkedEndpoint(variable.Key, reason, component.Id, [], variable.Evidence)
+                    {
+                        IsSoft = code.Understood is not null,
+                    }
+                );
             }
 
             return;
@@ -83,28 +116,57 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         var chain = variable.Evidence.Select(e => e with { Layer = EvidenceLayer.Config }).ToImmutableArray();
         chain = chain.SetItem(chain.Length - 1, chain[^1] with { How = Certainty.Inferred });
         var caller = new Caller(component.Id, workload.Scope, IsSoft: isObserving || code.Understood is not null);
-        if (linker.Link(endpoints, caller, chain, listMissing: IsAddressKey(variable.Key) || variable.Endpoints.Any(IsSurelyAddress)) is not { } linked
-            || linked.Targets.All(code.Called.Contains))
+        if (
+            linker.Link(
+                endpoints,
+                caller,
+                chain,
+                listMissing: IsAddressKey(variable.Key) || variable.Endpoints.Any(IsSurelyAddress)
+            )
+                is not { } linked
+            || linked.Targets.All(code.Called.Contains)
+        )
         {
             return;
         }
 
         // Who only asks whether another is well goes on when it is not.
-        isObserving |= linked.IsSoft || (code.IsThere && linked.Targets.All(id => graph.Find(id)!.Technology == ProductImages.Dashboard)) || endpoints.All(e => HealthProbe.IsPath(e.Path));
+        isObserving |=
+            linked.IsSoft
+            || (code.IsThere && linked.Targets.All(id => graph.Find(id)!.Technology == ProductImages.Dashboard))
+            || endpoints.All(e => HealthProbe.IsPath(e.Path));
 
-        if (workload.Replication is { CoordinatorHosts.Length: > 0 } replication && endpoints.All(e => replication.CoordinatorHosts.Contains(e.Host)))
+        if (
+            workload.Replication is { CoordinatorHosts.Length: > 0 } replication
+            && endpoints.All(e => replication.CoordinatorHosts.Contains(e.Host))
+        )
         {
             // The cluster has this edge already, and as what it is: without its coordinator it reads on but takes no writes.
             return;
         }
 
-        var doubt = code.Understood is { } project ? $"nothing that '{project}' is known to call uses '{variable.Key}'" : Doubt(variable, linked);
-        doubt ??= code.HasAllAddresses && !variable.Key.StartsWith("services__", StringComparison.OrdinalIgnoreCase) && linked.Targets.All(id => !graph.Find(id)!.Projects.IsEmpty)
-            ? $"no client in the code of '{component.Name}' lacks an address, so that '{variable.Key}' may only serve for links" : null;
-        var isUnread = !isObserving && doubt is null
-            && !code.IsThere && component.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer) && !LeadsToStore(endpoints, linked);
-        doubt ??= isUnread ? $"no code of '{component.Name}' was read, so nothing shows whether it goes on without what '{variable.Key}' names" : null;
-        var strength = isObserving ? Strength.Soft : doubt is null ? Strength.Hard : Strength.Unknown;
+        var doubt = code.Understood is { } project
+            ? $"nothing that '{project}' is known to call uses '{variable.Key}'"
+            : Doubt(variable, linked);
+        doubt ??=
+            code.HasAllAddresses
+            && !variable.Key.StartsWith("services__", StringComparison.OrdinalIgnoreCase)
+            && linked.Targets.All(id => !graph.Find(id)!.Projects.IsEmpty)
+                ? $"no client in the code of '{component.Name}' lacks an address, so that '{variable.Key}' may only serve for links"
+                : null;
+        var isUnread =
+            !isObserving
+            && doubt is null
+            && !code.IsThere
+            && component.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer)
+            && !LeadsToStore(endpoints, linked);
+        doubt ??= isUnread
+            ? $"no code of '{component.Name}' was read, so nothing shows whether it goes on without what '{variable.Key}' names"
+            : null;
+        var strength =
+            isObserving ? Strength.Soft
+            : doubt is null ? Strength.Hard
+            : Strength.Unknown;
         var dependency = new Dependency
         {
             From = component.Id,
@@ -126,7 +188,10 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
 
     /// <summary>True for a word that can only be a name: nothing to listen on, no number and no switch.</summary>
     private static bool IsHostName(string word) =>
-        word.Length > 1 && char.IsAsciiLetter(word[0]) && word.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.') && !bool.TryParse(word, out _);
+        word.Length > 1
+        && char.IsAsciiLetter(word[0])
+        && word.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.')
+        && !bool.TryParse(word, out _);
 
     /// <summary>Why the value alone does not show that the workload needs the host; null when it does.</summary>
     private string? Doubt(Setting variable, LinkedAddress linked)
@@ -145,7 +210,10 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
     /// <summary>By what answers, also where several share the name, else by the address: a balancer may stand in front of the store.</summary>
     private bool LeadsToStore(ImmutableArray<EndpointAddress> endpoints, LinkedAddress linked) =>
         endpoints.Any(e => e.Database is not null || (e.Port is { } port && ComponentKinds.OfPort(port) is not null))
-        || linked.Targets.Any(t => IsStore(t) || (graph.Find(t)!.Kind == ComponentKind.Route && graph.DependenciesOf(t).SelectMany(d => d.Targets).Any(IsStore)));
+        || linked.Targets.Any(t =>
+            IsStore(t)
+            || (graph.Find(t)!.Kind == ComponentKind.Route && graph.DependenciesOf(t).SelectMany(d => d.Targets).Any(IsStore))
+        );
 
     private bool IsStore(string id) => graph.Find(id)!.Kind.IsStore();
 
@@ -155,7 +223,10 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         var takers = new Dictionary<SourcePosition, int>();
         foreach (var workload in declaration.Workloads)
         {
-            var places = workload.Containers.SelectMany(c => c.Environment).Where(v => v.IsFromList).Select(v => v.Evidence[^1].At);
+            var places = workload
+                .Containers.SelectMany(c => c.Environment)
+                .Where(v => v.IsFromList)
+                .Select(v => v.Evidence[^1].At);
             foreach (var place in places.Distinct())
             {
                 takers[place] = takers.GetValueOrDefault(place) + 1;
@@ -166,10 +237,12 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
     }
 
     private static bool IsSurelyAddress(EndpointAddress endpoint) =>
-        endpoint.Scheme is not null || HostClassifier.Classify(endpoint.Host, HostContext.Empty).Class == HostClass.KubernetesService;
+        endpoint.Scheme is not null
+        || HostClassifier.Classify(endpoint.Host, HostContext.Empty).Class == HostClass.KubernetesService;
 
     public static bool IsAddressKey(string key) =>
-        ConfigurationKey.SaysHost(key) || ConfigurationKey.Normalize(key).StartsWith(ConfigurationKey.ConnectionStrings, StringComparison.OrdinalIgnoreCase);
+        ConfigurationKey.SaysHost(key)
+        || ConfigurationKey.Normalize(key).StartsWith(ConfigurationKey.ConnectionStrings, StringComparison.OrdinalIgnoreCase);
 
     private static bool IsPlainPublicName(string id) =>
         id.StartsWith("host:", StringComparison.Ordinal)

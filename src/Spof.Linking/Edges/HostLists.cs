@@ -9,25 +9,62 @@ namespace Spof.Linking;
 internal static class HostLists
 {
     private static readonly Weakness InTurn = new(
-        WeaknessKind.NoFailover, "Service discovery takes its endpoints in turn, and nothing repeats a call that went to one that is gone.",
-        new("Add a handler that retries before 'AddServiceDiscovery'.", "Switch its retries off for methods that must not run twice."));
+        WeaknessKind.NoFailover,
+        "Service discovery takes its endpoints in turn, and nothing repeats a call that went to one that is gone.",
+        new(
+            "Add a handler that retries before 'AddServiceDiscovery'.",
+            "Switch its retries off for methods that must not run twice."
+        )
+    );
 
     /// <summary>Run with Microsoft.Extensions.ServiceDiscovery 11.0.1: with one of two endpoints dead every second call fails, and under a retry budget every second one of a busy client.</summary>
     public static LinkedDependency InTurnWithoutRetry(LinkedDependency linked) =>
-        linked is { Code: { Address.Origin: AddressOrigin.ServiceDiscovery, Technology: Technology.Http, Resilience: { HasRetry: false, HasHedging: not true } }, Edge: { Targets.Length: > 1 } edge }
-            ? linked with { Edge = edge with { Needed = edge.Targets.Length, Weakness = InTurn } }
+        linked
+            is {
+                Code:
+                {
+                    Address.Origin: AddressOrigin.ServiceDiscovery,
+                    Technology: Technology.Http,
+                    Resilience: { HasRetry: false, HasHedging: not true }
+                },
+                Edge: { Targets.Length: > 1 } edge
+            }
+            ? linked with
+            {
+                Edge = edge with { Needed = edge.Targets.Length, Weakness = InTurn },
+            }
             : linked;
 
     public static IEnumerable<Dependency> HostsNotPassedOver(LinkedDependency linked)
     {
-        if (linked is { Code: { Address.Origin: AddressOrigin.ServiceDiscovery, Resilience.RetryRatio: < 0.5 }, Edge: { Strength: Strength.Hard, Targets.Length: > 1 } budgeted })
+        if (
+            linked is
+            {
+                Code: { Address.Origin: AddressOrigin.ServiceDiscovery, Resilience.RetryRatio: < 0.5 },
+                Edge: { Strength: Strength.Hard, Targets.Length: > 1 } budgeted
+            }
+        )
         {
-            var busy = new Unknown(Unknown.Strength, "only a retry turns to another endpoint, and the retry budget of a busy client is soon used up", budgeted.Evidence.FirstOrDefault()?.At);
-            return budgeted.Targets.Select(t => budgeted with { Targets = [t], Needed = 1, Strength = Strength.Unknown, Unknowns = [busy] });
+            var busy = new Unknown(
+                Unknown.Strength,
+                "only a retry turns to another endpoint, and the retry budget of a busy client is soon used up",
+                budgeted.Evidence.FirstOrDefault()?.At
+            );
+            return budgeted.Targets.Select(t =>
+                budgeted with
+                {
+                    Targets = [t],
+                    Needed = 1,
+                    Strength = Strength.Unknown,
+                    Unknowns = [busy],
+                }
+            );
         }
 
-        if (linked.Edge is not { Strength: Strength.Hard, Targets: { Length: > 1 } targets } edge
-            || Server.Named(linked.Code.Technology)?.Driver is not { HostList: HostListWorth.OnlyAfterRefusal } driver)
+        if (
+            linked.Edge is not { Strength: Strength.Hard, Targets: { Length: > 1 } targets } edge
+            || Server.Named(linked.Code.Technology)?.Driver is not { HostList: HostListWorth.OnlyAfterRefusal } driver
+        )
         {
             return [];
         }
@@ -37,7 +74,8 @@ internal static class HostLists
         var doubt = new Unknown(
             Unknown.Strength,
             $"the client asks the next host only where this one refuses; where it is off or silent, connecting fails after {driver.Connect?.Seconds} s (seen with {driver.Seen})",
-            edge.Evidence.FirstOrDefault()?.At);
+            edge.Evidence.FirstOrDefault()?.At
+        );
         return first.Select(t => edge with { Targets = [t], Strength = Strength.Unknown, Unknowns = [doubt] });
     }
 }

@@ -4,10 +4,14 @@ namespace Spof.Linking;
 internal static class ProbeEdges
 {
     private static readonly Remedy LivenessFix = new(
-        "Let the liveness probe ask a page without checks of other systems (in 'MapHealthChecks': 'Predicate = _ => false').", "A restart mends nothing but the process itself.");
+        "Let the liveness probe ask a page without checks of other systems (in 'MapHealthChecks': 'Predicate = _ => false').",
+        "A restart mends nothing but the process itself."
+    );
 
     private static readonly Remedy ReadinessFix = new(
-        "Leave that check out of the readiness page, or give it 'failureStatus: HealthStatus.Degraded'.", "Requests that need it then reach the instances and have to fail fast.");
+        "Leave that check out of the readiness page, or give it 'failureStatus: HealthStatus.Degraded'.",
+        "Requests that need it then reach the instances and have to fail fast."
+    );
 
     /// <summary>After the edges of the program's code.</summary>
     public static void AddProbeEdges(TargetGraph graph, Component component, ContainerDeclaration container)
@@ -18,9 +22,14 @@ internal static class ProbeEdges
         }
 
         var routes = program.Entries.Where(RouteGroups.AnswersRequests).ToArray();
-        if (container.Probes.FirstOrDefault(probe => !PagesOf(probe, program).Any()) is { } lost && graph.DependenciesOf(component.Id).Any(d => !d.Code.IsEmpty))
+        if (
+            container.Probes.FirstOrDefault(probe => !PagesOf(probe, program).Any()) is { } lost
+            && graph.DependenciesOf(component.Id).Any(d => !d.Code.IsEmpty)
+        )
         {
-            graph.AddUnknown(new($"what the probe of '{component.Name}' asks", $"no page {lost.Path} was found in its code", lost.At.At));
+            graph.AddUnknown(
+                new($"what the probe of '{component.Name}' asks", $"no page {lost.Path} was found in its code", lost.At.At)
+            );
         }
 
         var probed =
@@ -38,9 +47,17 @@ internal static class ProbeEdges
                 Targets = edge.Targets,
                 Reaches = edge.Reaches,
                 Strength = EntryNeeds.StrengthOf(need.Level),
-                Weakness = WeaknessOf(probe, component.Name, graph.Find(edge.Targets[0])!.Name, isOptional: needing == 0 && edge.Strength == Strength.Soft),
+                Weakness = WeaknessOf(
+                    probe,
+                    component.Name,
+                    graph.Find(edge.Targets[0])!.Name,
+                    isOptional: needing == 0 && edge.Strength == Strength.Soft
+                ),
                 Evidence = [.. need.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code), probe.At],
-                Unknowns = need.Level == NeedLevel.Hard ? [] : [new Unknown(Unknown.Strength, $"a probe asks {probe.Path}, and {need.Reason}", probe.At.At)],
+                Unknowns =
+                    need.Level == NeedLevel.Hard
+                        ? []
+                        : [new Unknown(Unknown.Strength, $"a probe asks {probe.Path}, and {need.Reason}", probe.At.At)],
             };
         probed.DistinctBy(d => d.Targets[0]).ToList().ForEach(graph.AddDependency);
     }
@@ -52,24 +69,62 @@ internal static class ProbeEdges
         IEnumerable<ProgramEntry>[] ways =
         [
             program.Entries.Where(page => probe.Path.Equals(PathOf(page), StringComparison.OrdinalIgnoreCase)),
-            health.Where(page => PathOf(page) is { Length: > 1 } path && probe.Path.EndsWith(path, StringComparison.OrdinalIgnoreCase)).OrderBy(page => page.Name.Length).TakeLast(1)
-                .Select(page => page with { Needs = [.. page.Needs.Select(n => n with { Chain = [.. n.Chain.Select((hop, i) => i == 0 ? hop with { How = Certainty.Inferred } : hop)] })] }),
-            health.Where(page => page.Name.Contains('{'))
-                .Select(page => page with { Needs = [.. page.Needs.Select(n => n.Level == NeedLevel.Hard ? n with { Level = NeedLevel.Unknown, Reason = "the code does not show the path of its health page" } : n)] }),
+            health
+                .Where(page =>
+                    PathOf(page) is { Length: > 1 } path && probe.Path.EndsWith(path, StringComparison.OrdinalIgnoreCase)
+                )
+                .OrderBy(page => page.Name.Length)
+                .TakeLast(1)
+                .Select(page =>
+                    page with
+                    {
+                        Needs =
+                        [
+                            .. page.Needs.Select(n =>
+                                n with
+                                {
+                                    Chain = [.. n.Chain.Select((hop, i) => i == 0 ? hop with { How = Certainty.Inferred } : hop)],
+                                }
+                            ),
+                        ],
+                    }
+                ),
+            health
+                .Where(page => page.Name.Contains('{'))
+                .Select(page =>
+                    page with
+                    {
+                        Needs =
+                        [
+                            .. page.Needs.Select(n =>
+                                n.Level == NeedLevel.Hard
+                                    ? n with
+                                    {
+                                        Level = NeedLevel.Unknown,
+                                        Reason = "the code does not show the path of its health page",
+                                    }
+                                    : n
+                            ),
+                        ],
+                    }
+                ),
         ];
         return Array.Find(ways, pages => pages.Any()) ?? [];
     }
 
     private static string? PathOf(ProgramEntry page) => page.Name.Split(' ', 2) is ["GET" or "ANY", var path] ? path : null;
 
-    private static Weakness WeaknessOf(ProbeDeclaration probe, string program, string asked, bool isOptional) => probe.IsLiveness
-        ? new(
-            WeaknessKind.Liveness,
-            $"The liveness probe of '{program}' asks {probe.Path}, which fails without '{asked}': while that is away, even for a failover, all instances are restarted again and again.",
-            LivenessFix)
-        : new(
-            isOptional ? WeaknessKind.ReadinessOfOptional : WeaknessKind.ReadinessOfSome,
-            $"The readiness probe of '{program}' asks {probe.Path}, which fails without '{asked}': while that is away no instance gets requests, although "
-                + (isOptional ? "the code goes on without it." : "not all routes ask it."),
-            ReadinessFix);
+    private static Weakness WeaknessOf(ProbeDeclaration probe, string program, string asked, bool isOptional) =>
+        probe.IsLiveness
+            ? new(
+                WeaknessKind.Liveness,
+                $"The liveness probe of '{program}' asks {probe.Path}, which fails without '{asked}': while that is away, even for a failover, all instances are restarted again and again.",
+                LivenessFix
+            )
+            : new(
+                isOptional ? WeaknessKind.ReadinessOfOptional : WeaknessKind.ReadinessOfSome,
+                $"The readiness probe of '{program}' asks {probe.Path}, which fails without '{asked}': while that is away no instance gets requests, although "
+                    + (isOptional ? "the code goes on without it." : "not all routes ask it."),
+                ReadinessFix
+            );
 }

@@ -18,7 +18,15 @@ internal static class RouteEdges
         {
             if (route.ViaWorkloadId is { } via && graph.Find(via) is { } proxy)
             {
-                graph.AddDependency(new Dependency { From = route.Id, Targets = [proxy.Id], Strength = Strength.Hard, Evidence = [route.At] });
+                graph.AddDependency(
+                    new Dependency
+                    {
+                        From = route.Id,
+                        Targets = [proxy.Id],
+                        Strength = Strength.Hard,
+                        Evidence = [route.At],
+                    }
+                );
             }
 
             AddBackends(graph, linker, route);
@@ -27,8 +35,17 @@ internal static class RouteEdges
 
     private static void AddBackends(TargetGraph graph, AddressLinker linker, RouteDeclaration route)
     {
-        var linked = route.Backends
-            .Select(b => (Backend: b, Link: linker.Link([b.Address with { Path = b.Address.Path ?? route.SentPath }], new Caller(route.Id, b.Scope, Technology.Http), [b.At])))
+        var linked = route
+            .Backends.Select(b =>
+                (
+                    Backend: b,
+                    Link: linker.Link(
+                        [b.Address with { Path = b.Address.Path ?? route.SentPath }],
+                        new Caller(route.Id, b.Scope, Technology.Http),
+                        [b.At]
+                    )
+                )
+            )
             .Where(b => b.Link is not null)
             .ToArray();
         var targets = linked.SelectMany(b => b.Link!.Targets).Distinct(StringComparer.Ordinal).ToImmutableArray();
@@ -38,34 +55,56 @@ internal static class RouteEdges
 
             // A proxy that never turns away from a member of a cluster needs that member.
             var clustered = route.Weakness?.Kind == WeaknessKind.NoFailover ? targets : linker.Clustered(targets);
-            graph.AddDependency(new Dependency
-            {
-                From = route.Id,
-                Targets = clustered,
-                Needed = route.IsSplit ? clustered.Length : 1,
-                Strength = Strength.Hard,
-                Client = route.Client ?? new Resilience(),
-                Weakness = route is { Backends.Length: 1, Weakness.Kind: WeaknessKind.PartialFailover } && !AreReplicas(graph, targets) ? null : route.Weakness,
-                Evidence = evidence,
-            });
+            graph.AddDependency(
+                new Dependency
+                {
+                    From = route.Id,
+                    Targets = clustered,
+                    Needed = route.IsSplit ? clustered.Length : 1,
+                    Strength = Strength.Hard,
+                    Client = route.Client ?? new Resilience(),
+                    Weakness =
+                        route is { Backends.Length: 1, Weakness.Kind: WeaknessKind.PartialFailover }
+                        && !AreReplicas(graph, targets)
+                            ? null
+                            : route.Weakness,
+                    Evidence = evidence,
+                }
+            );
         }
 
         // The name of a container goes with it; that of a Service of Kubernetes stays.
         if (graph.Declaration.Kind == TargetKind.Compose && route.ViaWorkloadId is { } via && graph.Find(via) is { } proxy)
         {
-            foreach (var (backend, link) in linked.Where(b => b.Backend.IsResolvedAtStart && !b.Link!.Targets[0].StartsWith("host:", StringComparison.Ordinal)))
+            foreach (
+                var (backend, link) in linked.Where(b =>
+                    b.Backend.IsResolvedAtStart && !b.Link!.Targets[0].StartsWith("host:", StringComparison.Ordinal)
+                )
+            )
             {
-                var doubt = new Unknown(Unknown.Strength, $"'{proxy.Name}' does not start while no container has the name '{backend.Address.Host}'", backend.At.At);
-                graph.AddDependency(new Dependency
-                {
-                    From = proxy.Id, Targets = link!.Targets, Strength = Strength.Unknown, Phase = Phase.Startup, Evidence = [backend.At], Unknowns = [doubt],
-                });
+                var doubt = new Unknown(
+                    Unknown.Strength,
+                    $"'{proxy.Name}' does not start while no container has the name '{backend.Address.Host}'",
+                    backend.At.At
+                );
+                graph.AddDependency(
+                    new Dependency
+                    {
+                        From = proxy.Id,
+                        Targets = link!.Targets,
+                        Strength = Strength.Unknown,
+                        Phase = Phase.Startup,
+                        Evidence = [backend.At],
+                        Unknowns = [doubt],
+                    }
+                );
             }
         }
     }
 
     /// <summary>Behind the one name of a service of Compose the proxy chooses among its containers. In a cluster the platform does.</summary>
-    private static bool AreReplicas(TargetGraph graph, ImmutableArray<string> targets) => graph.Declaration.Kind == TargetKind.Compose && graph.Find(targets[0])?.Instances.Min > 1;
+    private static bool AreReplicas(TargetGraph graph, ImmutableArray<string> targets) =>
+        graph.Declaration.Kind == TargetKind.Compose && graph.Find(targets[0])?.Instances.Min > 1;
 
     private static Evidence Resolved(Evidence at) => at.How == Certainty.Inferred ? at : at with { How = Certainty.Resolved };
 

@@ -11,15 +11,24 @@ internal static class StartEdges
             {
                 if (graph.Find(workload.Id) is { } from && graph.Find(order.TargetId) is { } to)
                 {
-                    graph.AddDependency(new Dependency
-                    {
-                        From = from.Id,
-                        Targets = [to.Id],
-                        Strength = Strength.Unknown,
-                        Phase = Phase.Startup,
-                        Evidence = [order.At],
-                        Unknowns = [new Unknown(Unknown.Strength, "a start order alone does not show that the caller fails without it", order.At.At)],
-                    });
+                    graph.AddDependency(
+                        new Dependency
+                        {
+                            From = from.Id,
+                            Targets = [to.Id],
+                            Strength = Strength.Unknown,
+                            Phase = Phase.Startup,
+                            Evidence = [order.At],
+                            Unknowns =
+                            [
+                                new Unknown(
+                                    Unknown.Strength,
+                                    "a start order alone does not show that the caller fails without it",
+                                    order.At.At
+                                ),
+                            ],
+                        }
+                    );
                 }
             }
         }

@@ -13,7 +13,10 @@ internal static class StoreLimits
     public static Resilience LimitsFromSettings(CodeDependency dependency, Setting? setting)
     {
         var client = dependency.Resilience;
-        if (Server.Named(dependency.Technology)?.Driver?.Command is not { } standard || (client.HasTimeout == true && client.TimeoutSeconds is null))
+        if (
+            Server.Named(dependency.Technology)?.Driver?.Command is not { } standard
+            || (client.HasTimeout == true && client.TimeoutSeconds is null)
+        )
         {
             return client;
         }
@@ -36,8 +39,15 @@ internal static class StoreLimits
             Evidence = WithSetting(),
         };
 
-        System.Collections.Immutable.ImmutableArray<Evidence> WithSetting() => client.TimeoutSeconds is null && setting?.CommandSeconds is { } written && !setting.Evidence.IsEmpty
-            ? client.Evidence.Add(setting.Evidence[^1] with { Layer = EvidenceLayer.Config, Text = written == 0 ? "no command timeout" : FormattableString.Invariant($"command timeout {written} s") })
-            : client.Evidence;
+        System.Collections.Immutable.ImmutableArray<Evidence> WithSetting() =>
+            client.TimeoutSeconds is null && setting?.CommandSeconds is { } written && !setting.Evidence.IsEmpty
+                ? client.Evidence.Add(
+                    setting.Evidence[^1] with
+                    {
+                        Layer = EvidenceLayer.Config,
+                        Text = written == 0 ? "no command timeout" : FormattableString.Invariant($"command timeout {written} s"),
+                    }
+                )
+                : client.Evidence;
     }
 }

@@ -13,16 +13,25 @@ internal static class TrafficEdges
         var shown = Shown(graph);
         foreach (var traffic in graph.Declaration.Traffic)
         {
-            if (graph.Find(traffic.FromWorkloadId) is { } from && graph.Find(traffic.ToWorkloadId) is { } to && shown.Add((from.Id, to.Id)))
+            if (
+                graph.Find(traffic.FromWorkloadId) is { } from
+                && graph.Find(traffic.ToWorkloadId) is { } to
+                && shown.Add((from.Id, to.Id))
+            )
             {
-                graph.AddDependency(new Dependency
-                {
-                    From = from.Id,
-                    Targets = [to.Id],
-                    Strength = Strength.Unknown,
-                    Evidence = [traffic.At with { How = Certainty.Inferred }],
-                    Unknowns = [new Unknown(Unknown.Strength, $"{traffic.At.Text}; nothing shows that it must", traffic.At.At)],
-                });
+                graph.AddDependency(
+                    new Dependency
+                    {
+                        From = from.Id,
+                        Targets = [to.Id],
+                        Strength = Strength.Unknown,
+                        Evidence = [traffic.At with { How = Certainty.Inferred }],
+                        Unknowns =
+                        [
+                            new Unknown(Unknown.Strength, $"{traffic.At.Text}; nothing shows that it must", traffic.At.At),
+                        ],
+                    }
+                );
             }
         }
     }

@@ -8,7 +8,10 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
 
     private static readonly string[] HealthPageWords = ["status", "health", "watchdog", "monitor"];
 
-    private readonly ILookup<string, NameDeclaration> _names = graph.Declaration.Names.ToLookup(n => n.Id, StringComparer.Ordinal);
+    private readonly ILookup<string, NameDeclaration> _names = graph.Declaration.Names.ToLookup(
+        n => n.Id,
+        StringComparer.Ordinal
+    );
     private readonly ProxyChains _chains = new(graph, own);
 
     public ImmutableArray<EntryPoint> Find()
@@ -88,7 +91,9 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
     private void LowerInnerPorts(Dictionary<string, EntryPoint> found)
     {
         var inner = found.Values.Where(e => e is { Tier: 1, Kind: EntryPointKind.NodePort }).ToArray();
-        var doors = found.Values.Where(e => e.Kind is EntryPointKind.Ingress or EntryPointKind.GatewayRoute or EntryPointKind.LoadBalancer);
+        var doors = found.Values.Where(e =>
+            e.Kind is EntryPointKind.Ingress or EntryPointKind.GatewayRoute or EntryPointKind.LoadBalancer
+        );
         var called = inner.Length == 0 ? [] : new ReachedComponents(graph).From(doors.Select(e => e.ComponentId));
         foreach (var entry in inner.Where(e => called.Contains(e.ComponentId)))
         {
@@ -101,33 +106,45 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
         target.Kind.IsStore()
         || (target.Kind == ComponentKind.Route && _names.Contains(target.Id) && Behind(target).All(c => c.Kind.IsStore()));
 
-    private EntryPoint Entry(string id, Component component, EntryPointKind kind, Evidence at) => new()
-    {
-        Id = id,
-        Name = component.Name,
-        Kind = kind,
-        ComponentId = component.Id,
-        Tier = IsForOperators(component) ? 3 : kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob ? TierOfWork : 1,
-        Evidence = [at],
-    };
+    private EntryPoint Entry(string id, Component component, EntryPointKind kind, Evidence at) =>
+        new()
+        {
+            Id = id,
+            Name = component.Name,
+            Kind = kind,
+            ComponentId = component.Id,
+            Tier =
+                IsForOperators(component) ? 3
+                : kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob ? TierOfWork
+                : 1,
+            Evidence = [at],
+        };
 
     /// <summary>True for a tool of those who run the system, for the way to one, and for the program that brings a database up to date.</summary>
     private bool IsForOperators(Component component) =>
         component.Kind == ComponentKind.Route
-            ? Behind(component).Where(c => c.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer)).ToArray() is [_, ..] ends && ends.All(IsTool)
+            ? Behind(component).Where(c => c.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer)).ToArray()
+                is [_, ..] ends
+                && ends.All(IsTool)
             : IsTool(component) || (component.Projects is [var only] && Migrates(projects.GetValueOrDefault(only)));
 
     private bool IsTool(Component component) => ComponentKinds.IsForOperators(component) || ShowsHealth(component);
 
     /// <summary>True for a program that is called after the page of health checks which it is set up to show, and whose routes need nothing.</summary>
     private bool ShowsHealth(Component component) =>
-        graph.ProgramOf(component) is { } program && Array.Exists(HealthPageWords, word => program.AssemblyName.Contains(word, StringComparison.OrdinalIgnoreCase))
+        graph.ProgramOf(component) is { } program
+        && Array.Exists(HealthPageWords, word => program.AssemblyName.Contains(word, StringComparison.OrdinalIgnoreCase))
         && program.Entries.All(e => e.Needs.All(n => n.Level <= NeedLevel.Soft))
-        && graph.Declaration.Workloads.Where(w => graph.Find(w.Id)?.Id == component.Id).SelectMany(w => w.Containers).SelectMany(c => c.Environment)
-            .Concat(program.Configuration.SelectMany(f => f.Settings)).Any(s => s.Key.Replace("-", "").StartsWith("HealthChecksUI", StringComparison.OrdinalIgnoreCase));
+        && graph
+            .Declaration.Workloads.Where(w => graph.Find(w.Id)?.Id == component.Id)
+            .SelectMany(w => w.Containers)
+            .SelectMany(c => c.Environment)
+            .Concat(program.Configuration.SelectMany(f => f.Settings))
+            .Any(s => s.Key.Replace("-", "").StartsWith("HealthChecksUI", StringComparison.OrdinalIgnoreCase));
 
     private static bool Migrates(CodeProject? project) =>
-        project is { Kind: not ProjectKind.Web } && NameLikeness.Core(project.AssemblyName).TrimEnd('s') is var name
+        project is { Kind: not ProjectKind.Web }
+        && NameLikeness.Core(project.AssemblyName).TrimEnd('s') is var name
         && (name.EndsWith("migrator", StringComparison.Ordinal) || name.EndsWith("migration", StringComparison.Ordinal));
 
     /// <summary>Consumers and scheduled jobs that nothing public leads to stop silently; they are asked about on a lower tier.</summary>
@@ -140,25 +157,39 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
                 continue;
             }
 
-            var isConsumer = IsConsumer(component) || workload.Cloud?.IsWorker == true || graph.ProgramOf(component)?.Entries.Any(e => e.Kind == EntryKind.Consumer) == true;
+            var isConsumer =
+                IsConsumer(component)
+                || workload.Cloud?.IsWorker == true
+                || graph.ProgramOf(component)?.Entries.Any(e => e.Kind == EntryKind.Consumer) == true;
             if (workload.Role == WorkloadRole.ScheduledJob || isConsumer)
             {
                 // Only its code shows that a function app takes requests.
-                var isCalled = workload.Cloud is not null && graph.ProgramOf(component) is { Kind: ProjectKind.Worker } program && program.Entries.Any(e => e.Kind == EntryKind.Route);
-                var kind = isCalled ? EntryPointKind.LoadBalancer : isConsumer && workload.Role == WorkloadRole.Service ? EntryPointKind.Consumer : EntryPointKind.ScheduledJob;
+                var isCalled =
+                    workload.Cloud is not null
+                    && graph.ProgramOf(component) is { Kind: ProjectKind.Worker } program
+                    && program.Entries.Any(e => e.Kind == EntryKind.Route);
+                var kind =
+                    isCalled ? EntryPointKind.LoadBalancer
+                    : isConsumer && workload.Role == WorkloadRole.Service ? EntryPointKind.Consumer
+                    : EntryPointKind.ScheduledJob;
                 found.TryAdd(component.Id, Entry(component.Id, component, kind, workload.At));
             }
         }
 
         // Where no manifest deploys them, the projects themselves are the consumers.
-        foreach (var component in graph.Components.Where(c => c.Projects.Contains(c.Id) && IsConsumer(c) && !reached.Contains(c.Id)))
+        foreach (
+            var component in graph.Components.Where(c => c.Projects.Contains(c.Id) && IsConsumer(c) && !reached.Contains(c.Id))
+        )
         {
             found.TryAdd(component.Id, Entry(component.Id, component, EntryPointKind.Consumer, component.Evidence[0]));
         }
     }
 
     private bool IsConsumer(Component component) =>
-        component.Projects.Any(p => projects.TryGetValue(p, out var project) && (project.Kind == ProjectKind.Worker || WorksAside(graph.ProgramOf(component) ?? project)));
+        component.Projects.Any(p =>
+            projects.TryGetValue(p, out var project)
+            && (project.Kind == ProjectKind.Worker || WorksAside(graph.ProgramOf(component) ?? project))
+        );
 
     /// <summary>True for a web project that takes messages or does jobs, and answers nobody but a probe.</summary>
     private static bool WorksAside(CodeProject project) =>
@@ -172,16 +203,36 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
     /// </summary>
     private void AddRoots(Dictionary<string, EntryPoint> found)
     {
-        var roots = SourceGroups.GroupsWithoutCallers(graph)
-            .SelectMany(g => OnePerFate([.. WithoutBackends(g).Where(c => !c.Id.StartsWith("host:", StringComparison.Ordinal) && !IsConsumer(c) && !ComponentKinds.IsInfrastructure(c))]))
+        var roots = SourceGroups
+            .GroupsWithoutCallers(graph)
+            .SelectMany(g =>
+                OnePerFate([
+                    .. WithoutBackends(g)
+                        .Where(c =>
+                            !c.Id.StartsWith("host:", StringComparison.Ordinal)
+                            && !IsConsumer(c)
+                            && !ComponentKinds.IsInfrastructure(c)
+                        ),
+                ])
+            )
             .ToArray();
-        var agents = graph.Declaration.Workloads.Where(w => w.SourceKind == "DaemonSet").Select(w => graph.Find(w.Id)?.Id).ToHashSet();
+        var agents = graph
+            .Declaration.Workloads.Where(w => w.SourceKind == "DaemonSet")
+            .Select(w => graph.Find(w.Id)?.Id)
+            .ToHashSet();
         var callers = roots.Where(c => !c.Kind.IsStore() && !LeadsToStores(c)).ToArray();
         var services = callers.Where(c => !agents.Contains(c.Id)).ToArray();
         var stores = projects.Values.Any(p => p.Kind is ProjectKind.Web or ProjectKind.Worker) ? [] : roots;
-        foreach (var component in services.Length > 0 ? services : callers.Length > 0 ? callers : stores)
+        foreach (
+            var component in services.Length > 0 ? services
+            : callers.Length > 0 ? callers
+            : stores
+        )
         {
-            found.TryAdd(component.Id, Entry(component.Id, component, EntryPointKind.Root, component.Evidence[^1] with { How = Certainty.Inferred }));
+            found.TryAdd(
+                component.Id,
+                Entry(component.Id, component, EntryPointKind.Root, component.Evidence[^1] with { How = Certainty.Inferred })
+            );
         }
     }
 
@@ -193,8 +244,11 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
             return group;
         }
 
-        var needs = group.SelectMany(c => graph.DependenciesOf(c.Id))
-            .Where(d => d is { Strength: Strength.Hard, Access: Access.Both, Targets.Length: 1 } && (d.Phase & Phase.Request) != 0)
+        var needs = group
+            .SelectMany(c => graph.DependenciesOf(c.Id))
+            .Where(d =>
+                d is { Strength: Strength.Hard, Access: Access.Both, Targets.Length: 1 } && (d.Phase & Phase.Request) != 0
+            )
             .Select(d => (d.From, To: graph.Find(d.Targets[0])?.Id ?? d.Targets[0]))
             .ToArray();
         var forward = needs.ToLookup(n => n.From, n => n.To, StringComparer.Ordinal);
@@ -218,12 +272,18 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
     /// <summary>In a cycle, a route speaks for what it joins: callers reach the others through it.</summary>
     private IEnumerable<Component> WithoutBackends(IReadOnlyList<Component> group)
     {
-        var behind = group.Where(c => c.Kind == ComponentKind.Route).SelectMany(Behind).Select(c => c.Id).ToHashSet(StringComparer.Ordinal);
+        var behind = group
+            .Where(c => c.Kind == ComponentKind.Route)
+            .SelectMany(Behind)
+            .Select(c => c.Id)
+            .ToHashSet(StringComparer.Ordinal);
         return group.Where(c => !behind.Contains(c.Id));
     }
 
     private bool LeadsToStores(Component route) =>
-        route.Kind == ComponentKind.Route && Behind(route).ToArray() is { Length: > 0 } behind && behind.All(c => c.Kind.IsStore());
+        route.Kind == ComponentKind.Route
+        && Behind(route).ToArray() is { Length: > 0 } behind
+        && behind.All(c => c.Kind.IsStore());
 
     private IEnumerable<Component> Behind(Component component) =>
         graph.DependenciesOf(component.Id).SelectMany(d => d.Targets).Select(graph.Find).OfType<Component>();

@@ -18,9 +18,20 @@ internal sealed class OwnEndpoints
     {
         _graph = graph;
         _ports = graph.Declaration.OwnAnswers.ToLookup(a => graph.Find(a.WorkloadId)?.Id, a => a.Port, StringComparer.Ordinal);
-        _inCode = graph.Components.Where(c => c.Projects.Any(p => projects.TryGetValue(p, out var project) && project.OwnEndpoint is not null))
-            .Select(c => c.Id).ToHashSet(StringComparer.Ordinal);
-        foreach (var proxy in graph.Declaration.Routes.Where(r => r.ViaWorkloadId is not null).Select(r => graph.Find(r.ViaWorkloadId!)).OfType<Component>().DistinctBy(c => c.Id).ToArray())
+        _inCode = graph
+            .Components.Where(c =>
+                c.Projects.Any(p => projects.TryGetValue(p, out var project) && project.OwnEndpoint is not null)
+            )
+            .Select(c => c.Id)
+            .ToHashSet(StringComparer.Ordinal);
+        foreach (
+            var proxy in graph
+                .Declaration.Routes.Where(r => r.ViaWorkloadId is not null)
+                .Select(r => graph.Find(r.ViaWorkloadId!))
+                .OfType<Component>()
+                .DistinctBy(c => c.Id)
+                .ToArray()
+        )
         {
             TakeApart(proxy);
         }
@@ -37,7 +48,9 @@ internal sealed class OwnEndpoints
 
     /// <summary>What the code behind a proxy's route answers beside it; null for nothing.</summary>
     public Component? Beside(string routeId) =>
-        _graph.Declaration.Routes.FirstOrDefault(r => r.Id == routeId)?.ViaWorkloadId is { } via && _graph.Find(via) is { } proxy && _inCode.Contains(proxy.Id)
+        _graph.Declaration.Routes.FirstOrDefault(r => r.Id == routeId)?.ViaWorkloadId is { } via
+        && _graph.Find(via) is { } proxy
+        && _inCode.Contains(proxy.Id)
             ? _graph.Find(IdOfOwnEndpoints(proxy.Id))
             : null;
 
@@ -52,15 +65,43 @@ internal sealed class OwnEndpoints
         }
 
         var id = proxy.Id + Place;
-        var routes = _graph.Declaration.Routes.Where(r => r.ViaWorkloadId is { } via && _graph.Find(via)?.Id == proxy.Id).Select(r => r.Id).ToHashSet(StringComparer.Ordinal);
-        var moved = _graph.DependenciesOf(proxy.Id).Where(IsMoved).Select(d => d with { From = id, Phase = Phase.Request }).ToArray();
-        _graph.AddComponent(ComponentFactory.Virtual(id, proxy.Name + " own endpoints", ComponentKind.Route, null, [proxy.Evidence[^1]]));
+        var routes = _graph
+            .Declaration.Routes.Where(r => r.ViaWorkloadId is { } via && _graph.Find(via)?.Id == proxy.Id)
+            .Select(r => r.Id)
+            .ToHashSet(StringComparer.Ordinal);
+        var moved = _graph
+            .DependenciesOf(proxy.Id)
+            .Where(IsMoved)
+            .Select(d => d with { From = id, Phase = Phase.Request })
+            .ToArray();
+        _graph.AddComponent(
+            ComponentFactory.Virtual(id, proxy.Name + " own endpoints", ComponentKind.Route, null, [proxy.Evidence[^1]])
+        );
         _graph.ReplaceDependencies(d =>
-            d.From == proxy.Id && IsMoved(d) ? d.Phase == Phase.Request ? null : d with { Phase = d.Phase & ~Phase.Request }
-            // Who calls the gateway by its name may mean any of its endpoints.
-            : d.Targets.Contains(proxy.Id) && !routes.Contains(d.From) ? d with { Targets = d.Targets.Replace(proxy.Id, id) }
-            : d);
-        _graph.AddDependency(new Dependency { From = id, Targets = [proxy.Id], Strength = Strength.Hard, Evidence = [proxy.Evidence[^1]] });
+            d.From == proxy.Id && IsMoved(d)
+                ? d.Phase == Phase.Request
+                    ? null
+                    : d with
+                    {
+                        Phase = d.Phase & ~Phase.Request,
+                    }
+                // Who calls the gateway by its name may mean any of its endpoints.
+                : d.Targets.Contains(proxy.Id) && !routes.Contains(d.From)
+                    ? d with
+                    {
+                        Targets = d.Targets.Replace(proxy.Id, id),
+                    }
+                    : d
+        );
+        _graph.AddDependency(
+            new Dependency
+            {
+                From = id,
+                Targets = [proxy.Id],
+                Strength = Strength.Hard,
+                Evidence = [proxy.Evidence[^1]],
+            }
+        );
         foreach (var dependency in moved)
         {
             _graph.AddDependency(dependency);

@@ -29,7 +29,9 @@ internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray
     public bool IsTakenBy(IEnumerable<RouteDeclaration> routes)
     {
         var asked = RequestPath.FromPattern(Path);
-        return routes.Select(r => RequestPath.FromPattern(r.Path)).Any(r => r is { TakesAll: true, Start.Length: > 0 } && r.Covers(asked));
+        return routes
+            .Select(r => RequestPath.FromPattern(r.Path))
+            .Any(r => r is { TakesAll: true, Start.Length: > 0 } && r.Covers(asked));
     }
 
     /// <summary>What is left of the requests behind the route; null for none.</summary>
@@ -42,12 +44,19 @@ internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray
             return null;
         }
 
-        var longer = routes.Where(r => r.Host == route.Host && r.ListenPort == route.ListenPort).Select(r => RequestPath.FromPattern(r.Path))
+        var longer = routes
+            .Where(r => r.Host == route.Host && r.ListenPort == route.ListenPort)
+            .Select(r => RequestPath.FromPattern(r.Path))
             .Where(r => r.TakesAll && r.Start.Length > taken.Start.Length);
         ImmutableArray<RequestPath> elsewhere = [.. Elsewhere, .. longer];
         return elsewhere.Any(e => e.Covers(isNarrower ? taken : asked))
             ? null
-            : this with { Host = Host is null or ['*', ..] ? route.Host ?? Host : Host, Path = isNarrower ? route.Path ?? Path : Path, Elsewhere = elsewhere };
+            : this with
+            {
+                Host = Host is null or ['*', ..] ? route.Host ?? Host : Host,
+                Path = isNarrower ? route.Path ?? Path : Path,
+                Elsewhere = elsewhere,
+            };
     }
 
     /// <summary>The same requests as what answers behind the route sees them.</summary>
@@ -63,7 +72,12 @@ internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray
         return this with
         {
             Path = Moved(RequestPath.FromPattern(Path)),
-            Elsewhere = [.. Elsewhere.Where(e => e.Start.StartsWith(start, StringComparison.OrdinalIgnoreCase)).Select(e => e with { Start = Moved(e).Trim('/') })],
+            Elsewhere =
+            [
+                .. Elsewhere
+                    .Where(e => e.Start.StartsWith(start, StringComparison.OrdinalIgnoreCase))
+                    .Select(e => e with { Start = Moved(e).Trim('/') }),
+            ],
             Changed = (Asked("/" + start)!, sent),
         };
 
@@ -75,7 +89,8 @@ internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray
         // A path of YARP may lack the first slash.
         var slashed = path is null or "" or ['/' or '~', ..] ? path : "/" + path;
         return Changed is not { } changed || slashed is null ? slashed
-            : slashed.StartsWith(changed.Sent, StringComparison.OrdinalIgnoreCase) ? Joined(changed.Asked, slashed[changed.Sent.Length..])
+            : slashed.StartsWith(changed.Sent, StringComparison.OrdinalIgnoreCase)
+                ? Joined(changed.Asked, slashed[changed.Sent.Length..])
             : $"{changed.Asked} {slashed}";
     }
 
@@ -83,7 +98,11 @@ internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray
         rest.Trim('/').Length == 0 ? start : $"{start.TrimEnd('/')}/{rest.TrimStart('/')}";
 
     private bool Fits(string? host) =>
-        host is null || Host is null || host.Equals(Host, StringComparison.OrdinalIgnoreCase) || IsBelow(host, Host) || IsBelow(Host, host);
+        host is null
+        || Host is null
+        || host.Equals(Host, StringComparison.OrdinalIgnoreCase)
+        || IsBelow(host, Host)
+        || IsBelow(Host, host);
 
     private static bool IsBelow(string host, string pattern) =>
         pattern is ['*', .. var domain] && host.EndsWith(domain, StringComparison.OrdinalIgnoreCase);

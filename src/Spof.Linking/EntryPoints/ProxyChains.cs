@@ -9,11 +9,17 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
     /// <summary>Proxies that one request is followed through.</summary>
     private const int MostProxies = 4;
 
-    private readonly ILookup<string?, RouteDeclaration> _routesVia = graph.Declaration.Routes.Where(r => r.ViaWorkloadId is not null)
+    private readonly ILookup<string?, RouteDeclaration> _routesVia = graph
+        .Declaration.Routes.Where(r => r.ViaWorkloadId is not null)
         .ToLookup(r => graph.Find(r.ViaWorkloadId!)?.Id, StringComparer.Ordinal);
 
-    private readonly Dictionary<string, RouteDeclaration> _routes = graph.Declaration.Routes.DistinctBy(r => r.Id).ToDictionary(r => r.Id, StringComparer.Ordinal);
-    private readonly ILookup<string, RouteDeclaration> _routesOf = graph.Declaration.Routes.ToLookup(r => ObjectOf(r.Id), StringComparer.Ordinal);
+    private readonly Dictionary<string, RouteDeclaration> _routes = graph
+        .Declaration.Routes.DistinctBy(r => r.Id)
+        .ToDictionary(r => r.Id, StringComparer.Ordinal);
+    private readonly ILookup<string, RouteDeclaration> _routesOf = graph.Declaration.Routes.ToLookup(
+        r => ObjectOf(r.Id),
+        StringComparer.Ordinal
+    );
     private readonly ServedPorts _ports = new(graph.Declaration);
 
     /// <summary>What answers requests of one kind behind a component: the component itself, or the routes that they take from there.</summary>
@@ -26,7 +32,13 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
     public IEnumerable<Component> From(ExposureDeclaration exposure, Component target)
     {
         var ways = _routes.TryGetValue(target.Id, out var route)
-            ? Behind(target, route, _ports.PortsOfRoute(route), ProxiedRequest.Any.Into(route, _routesOf[ObjectOf(route.Id)])!, [])
+            ? Behind(
+                target,
+                route,
+                _ports.PortsOfRoute(route),
+                ProxiedRequest.Any.Into(route, _routesOf[ObjectOf(route.Id)])!,
+                []
+            )
             : At(target.Id, _ports.PortsOfExposure(exposure), ProxiedRequest.Any, []);
         return ways.Select(w => graph.Find(w.Id)!);
     }
@@ -35,12 +47,21 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
     public bool HasPublicRoutes(Component proxy) => _routesVia[proxy.Id].Any(r => r.IsPublic);
 
     /// <summary>The ways on from a route or a name, in whose place a route of its own stands for each that leads further.</summary>
-    private IReadOnlyList<Way> Behind(Component junction, RouteDeclaration? route, IReadOnlySet<int>? ports, ProxiedRequest request, ImmutableHashSet<string> passed)
+    private IReadOnlyList<Way> Behind(
+        Component junction,
+        RouteDeclaration? route,
+        IReadOnlySet<int>? ports,
+        ProxiedRequest request,
+        ImmutableHashSet<string> passed
+    )
     {
         var proxy = route?.ViaWorkloadId is { } via ? graph.Find(via)?.Id : null;
         var sent = route is null ? request : request.SentBy(route);
         var needs = graph.DependenciesOf(junction.Id).Where(d => d.Targets is not [var only] || only != proxy).ToArray();
-        var ways = needs.SelectMany(d => d.Targets).Distinct().ToDictionary(t => t, t => At(t, ports, sent, passed), StringComparer.Ordinal);
+        var ways = needs
+            .SelectMany(d => d.Targets)
+            .Distinct()
+            .ToDictionary(t => t, t => At(t, ports, sent, passed), StringComparer.Ordinal);
         var further = ways.SelectMany(w => w.Value.Where(v => v.Id != w.Key)).DistinctBy(w => w.Place).ToArray();
         var found = further.Select(w => new Way(w.Request, Add(junction, w))).ToList();
         if (ways.Any(w => w.Value.Any(v => v.Id == w.Key)) || found.Count == 0)
@@ -52,14 +73,29 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
 
         string Add(Component outer, Way way)
         {
-            var chain = ComponentFactory.Virtual(IdOf(outer, way.Request), NameOf(outer, way.Request), ComponentKind.Route, null, outer.Evidence);
+            var chain = ComponentFactory.Virtual(
+                IdOf(outer, way.Request),
+                NameOf(outer, way.Request),
+                ComponentKind.Route,
+                null,
+                outer.Evidence
+            );
             graph.AddComponent(chain);
             foreach (var need in graph.DependenciesOf(outer.Id))
             {
-                ImmutableArray<string> targets = needs.Contains(need) ? [.. need.Targets.Select(t => Next(t, way)).OfType<string>().Distinct()] : need.Targets;
+                ImmutableArray<string> targets = needs.Contains(need)
+                    ? [.. need.Targets.Select(t => Next(t, way)).OfType<string>().Distinct()]
+                    : need.Targets;
                 if (targets.Length > 0)
                 {
-                    graph.AddDependency(need with { From = chain.Id, Targets = targets, Needed = Math.Min(need.Needed, targets.Length) });
+                    graph.AddDependency(
+                        need with
+                        {
+                            From = chain.Id,
+                            Targets = targets,
+                            Needed = Math.Min(need.Needed, targets.Length),
+                        }
+                    );
                 }
             }
 
@@ -67,7 +103,8 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
         }
 
         // Of several that answer, one without the path answers none of its requests.
-        string? Next(string target, Way way) => (ways[target].FirstOrDefault(w => w.Place == way.Place) ?? ways[target].FirstOrDefault(w => w.Id == target))?.Id;
+        string? Next(string target, Way way) =>
+            (ways[target].FirstOrDefault(w => w.Place == way.Place) ?? ways[target].FirstOrDefault(w => w.Id == target))?.Id;
     }
 
     /// <summary>The ways of requests that arrive at a component.</summary>
@@ -85,16 +122,25 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
             return Behind(name, null, ports, request, passed.Add(proxy));
         }
 
-        var routes = _routesVia[proxy].Where(r => graph.Find(r.Id) is not null && (r.ListenPort is not { } port || ports?.Contains(port) != false)).ToArray();
-        var ways = request.Through(routes).SelectMany(r => Behind(graph.Find(r.Route.Id)!, r.Route, _ports.PortsOfRoute(r.Route), r.Request, passed.Add(proxy))).ToList();
+        var routes = _routesVia[proxy]
+            .Where(r => graph.Find(r.Id) is not null && (r.ListenPort is not { } port || ports?.Contains(port) != false))
+            .ToArray();
+        var ways = request
+            .Through(routes)
+            .SelectMany(r => Behind(graph.Find(r.Route.Id)!, r.Route, _ports.PortsOfRoute(r.Route), r.Request, passed.Add(proxy)))
+            .ToList();
         return ways.Count == 0 ? [itself]
-            : own.Answer(proxy, ports) && !request.IsTakenBy(routes) && ways.TrueForAll(w => w.Place != itself.Place) ? [itself, .. ways]
+            : own.Answer(proxy, ports) && !request.IsTakenBy(routes) && ways.TrueForAll(w => w.Place != itself.Place)
+                ? [itself, .. ways]
             : ways;
     }
 
     private string IdOf(Component outer, ProxiedRequest request)
     {
-        var host = _routes.GetValueOrDefault(outer.Id) is { Host: { } own } && !outer.Id.Contains('#' + own, StringComparison.Ordinal) ? null : request.Host;
+        var host =
+            _routes.GetValueOrDefault(outer.Id) is { Host: { } own } && !outer.Id.Contains('#' + own, StringComparison.Ordinal)
+                ? null
+                : request.Host;
         var id = $"{ObjectOf(outer.Id)}#{host}{request.AskedPath}";
         var unique = id;
         for (var number = 2; graph.Find(unique) is not null; number++)
@@ -105,10 +151,12 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
         return unique;
     }
 
-    private string NameOf(Component outer, ProxiedRequest request) => _routes.TryGetValue(outer.Id, out var route)
-        ? RouteEdges.NameOf(graph, route with { Host = request.Host, Path = request.AskedPath })
-        : $"{outer.Name} {request.Host}{request.AskedPath}";
+    private string NameOf(Component outer, ProxiedRequest request) =>
+        _routes.TryGetValue(outer.Id, out var route)
+            ? RouteEdges.NameOf(graph, route with { Host = request.Host, Path = request.AskedPath })
+            : $"{outer.Name} {request.Host}{request.AskedPath}";
 
     /// <summary>The Ingress, the proxy or the other object that a route belongs to.</summary>
-    private static string ObjectOf(string routeId) => routeId.IndexOf('#', StringComparison.Ordinal) is >= 0 and var hash ? routeId[..hash] : routeId;
+    private static string ObjectOf(string routeId) =>
+        routeId.IndexOf('#', StringComparison.Ordinal) is >= 0 and var hash ? routeId[..hash] : routeId;
 }

@@ -32,12 +32,14 @@ internal sealed class ReachedComponents(TargetGraph graph)
         var reached = From(entryPoints.Select(e => e.ComponentId));
         return
         [
-            .. graph.Declaration.Workloads
-                .Where(w => w.Role == WorkloadRole.Service)
+            .. graph
+                .Declaration.Workloads.Where(w => w.Role == WorkloadRole.Service)
                 .Select(w => graph.Find(w.Id))
                 .OfType<Component>()
                 .Where(c => c.Instances.Max != 0 && !reached.Contains(c.Id) && !ComponentKinds.IsForOperators(c))
-                .Where(c => !ComponentKinds.IsInfrastructure(c) && c is not { Cloud.IsManaged: true, Kind: not ComponentKind.Database })
+                .Where(c =>
+                    !ComponentKinds.IsInfrastructure(c) && c is not { Cloud.IsManaged: true, Kind: not ComponentKind.Database }
+                )
                 .Select(c => c.Id)
                 .Distinct()
                 .Order(StringComparer.Ordinal),

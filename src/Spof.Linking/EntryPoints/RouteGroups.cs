@@ -34,29 +34,48 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
     public ImmutableArray<EntryPoint> Divide(ImmutableArray<EntryPoint> entryPoints)
     {
         var answering = entryPoints.Select(e => ProgramOf(graph, e)).ToArray();
-        _stated.AddRange(entryPoints.SelectMany((e, i) => answering[i] is { } program ? stated[e.Id].Select(s => (program.Id, s)) : []));
+        _stated.AddRange(
+            entryPoints.SelectMany((e, i) => answering[i] is { } program ? stated[e.Id].Select(s => (program.Id, s)) : [])
+        );
 
         var working = WorkBesideRequests.Find(graph, entryPoints).ToList();
         working.ForEach(w => _work.Add(w.Program.Id, w.Entries));
-        foreach (var program in answering.OfType<Component>().Concat(working.Select(w => w.Program)).Concat(graph.Ends is null ? [] : graph.Components.ToArray()))
+        foreach (
+            var program in answering
+                .OfType<Component>()
+                .Concat(working.Select(w => w.Program))
+                .Concat(graph.Ends is null ? [] : graph.Components.ToArray())
+        )
         {
             Divide(program);
         }
 
         // Other repositories may call any program.
-        graph.Ends?.Parts.AddRange(_groups.SelectMany(p => p.Value, (p, g) => new ServedPart(p.Key + AnyRoute, IdOf(p.Key, g), g.Routes)));
+        graph.Ends?.Parts.AddRange(
+            _groups.SelectMany(p => p.Value, (p, g) => new ServedPart(p.Key + AnyRoute, IdOf(p.Key, g), g.Routes))
+        );
 
         return
         [
-            .. entryPoints.SelectMany((e, i) => answering[i] is { } program && _groups[program.Id] is { Count: > 0 } own ? Behind(e, own).Select(g => EntryOf(e, program, g))
-                    : [e with { ComponentId = graph.Find(e.ComponentId + AnyRoute)?.Id ?? e.ComponentId }])
-                .Concat(_ofWork.OrderBy(e => e.Id, StringComparer.Ordinal)).OrderBy(e => e.Tier),
+            .. entryPoints
+                .SelectMany(
+                    (e, i) =>
+                        answering[i] is { } program && _groups[program.Id] is { Count: > 0 } own
+                            ? Behind(e, own).Select(g => EntryOf(e, program, g))
+                            : [e with { ComponentId = graph.Find(e.ComponentId + AnyRoute)?.Id ?? e.ComponentId }]
+                )
+                .Concat(_ofWork.OrderBy(e => e.Id, StringComparer.Ordinal))
+                .OrderBy(e => e.Tier),
         ];
     }
 
     /// <summary>True for a route that a statement means by its path, or by method and path.</summary>
     public static bool IsMeant(EntryPointSetting setting, string route) =>
-        setting.Path is { } path && IdPattern.Matches(path, path.Contains(' ', StringComparison.Ordinal) ? route : route[(route.IndexOf(' ', StringComparison.Ordinal) + 1)..]);
+        setting.Path is { } path
+        && IdPattern.Matches(
+            path,
+            path.Contains(' ', StringComparison.Ordinal) ? route : route[(route.IndexOf(' ', StringComparison.Ordinal) + 1)..]
+        );
 
     /// <summary>Programs whose routes it calls come first; a circle of calls is cut where it closes.</summary>
     private void Divide(Component program)
@@ -67,7 +86,13 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         }
 
         var called = DependenciesOf(project.Entries.AsSpan(), n => n.Route is not null);
-        foreach (var target in graph.DependenciesOf(program.Id).Where(d => d.Code.Any(called.Contains)).SelectMany(d => d.Targets).ToArray())
+        foreach (
+            var target in graph
+                .DependenciesOf(program.Id)
+                .Where(d => d.Code.Any(called.Contains))
+                .SelectMany(d => d.Targets)
+                .ToArray()
+        )
         {
             if (graph.Find(target) is { } other)
             {
@@ -78,7 +103,10 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         // What no entry names is asked by libraries for all of them, and stays with the program.
         var routes = project.Entries.Where(AnswersRequests).ToArray();
         var asked = NamedNeeds(program, routes, Phase.Request);
-        var groups = GroupsOf(program, routes, asked) is { Length: <= MaxGroups } few && routes.Any(r => r.Kind != EntryKind.Other) ? few : [];
+        var groups =
+            GroupsOf(program, routes, asked) is { Length: <= MaxGroups } few && routes.Any(r => r.Kind != EntryKind.Other)
+                ? few
+                : [];
         var work = _work.GetValueOrDefault(program.Id, []);
         var workGroups = GroupsOf(program, work, NamedNeeds(program, work, Phase.Request | Phase.Background));
         if (groups.Length > 1 || groups is [{ Stated: not null }])
@@ -89,10 +117,27 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         else if ((work.Length > 0 && asked.Length > 0) || (groups is [var all] && all.Needs.Any(IsOfOneRoute)))
         {
             // Its routes stay one entry point, and its work does not stop with what they alone need, nor they with other routes of what they call.
-            TakeApart(program, asked, [], groups is [var only] ? only.Needs : asked.Select(d => d with { Phase = Phase.Request }));
+            TakeApart(
+                program,
+                asked,
+                [],
+                groups is [var only] ? only.Needs : asked.Select(d => d with { Phase = Phase.Request })
+            );
         }
 
-        foreach (var group in workGroups.Length <= MaxGroups ? workGroups : [new(work[0].Name, [.. work.Select(e => e.Name)], [.. workGroups.SelectMany(g => g.Needs).DistinctBy(KeyOf)], null)])
+        foreach (
+            var group in workGroups.Length <= MaxGroups
+                ? workGroups
+                :
+                [
+                    new(
+                        work[0].Name,
+                        [.. work.Select(e => e.Name)],
+                        [.. workGroups.SelectMany(g => g.Needs).DistinctBy(KeyOf)],
+                        null
+                    ),
+                ]
+        )
         {
             AddWork(program, group, Array.FindAll(work, e => group.Routes.Contains(e.Name)));
         }
@@ -100,47 +145,85 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 
     /// <summary>True for the need of a route in another repository, or of a group of routes in this one.</summary>
     private bool IsOfOneRoute(Dependency need) =>
-        need.Route is not null || (need.Targets is [var only] && graph.Find(only)?.PartOf is not null && !only.EndsWith(AnyRoute, StringComparison.Ordinal));
+        need.Route is not null
+        || (
+            need.Targets is [var only]
+            && graph.Find(only)?.PartOf is not null
+            && !only.EndsWith(AnyRoute, StringComparison.Ordinal)
+        );
 
     private void AddWork(Component program, RouteGroup group, ProgramEntry[] entries)
     {
-        var part = AddPart(program, IdOf(program.Id, group), $"{program.Name} {group.Label}", group.Needs.Select(n => n with { Phase = Phase.Background }));
-        _ofWork.Add(AsStated(group, isAlone: _ofWork.TrueForAll(e => e.Name != group.Stated?.Name), new()
-        {
-            Id = part.Id,
-            Name = part.Name,
-            Kind = Array.TrueForAll(entries, e => e.Kind == EntryKind.Job) ? EntryPointKind.ScheduledJob : EntryPointKind.Consumer,
-            ComponentId = part.Id,
-            Routes = group.Routes,
-            Tier = EntryPointFinder.TierOfWork,
-            Evidence = [entries[0].At ?? program.Evidence[^1]],
-        }));
+        var part = AddPart(
+            program,
+            IdOf(program.Id, group),
+            $"{program.Name} {group.Label}",
+            group.Needs.Select(n => n with { Phase = Phase.Background })
+        );
+        _ofWork.Add(
+            AsStated(
+                group,
+                isAlone: _ofWork.TrueForAll(e => e.Name != group.Stated?.Name),
+                new()
+                {
+                    Id = part.Id,
+                    Name = part.Name,
+                    Kind = Array.TrueForAll(entries, e => e.Kind == EntryKind.Job)
+                        ? EntryPointKind.ScheduledJob
+                        : EntryPointKind.Consumer,
+                    ComponentId = part.Id,
+                    Routes = group.Routes,
+                    Tier = EntryPointFinder.TierOfWork,
+                    Evidence = [entries[0].At ?? program.Evidence[^1]],
+                }
+            )
+        );
     }
 
     /// <summary>The workload that answers, directly or behind a route that leads to nothing else.</summary>
-    public static Component? ProgramOf(TargetGraph graph, EntryPoint entryPoint) => graph.Find(entryPoint.ComponentId) switch
-    {
-        { Kind: ComponentKind.Route } route => graph.DependenciesOf(route.Id).Where(d => d.Targets is [var only] && graph.Find(only) is { Projects.IsEmpty: false }).ToArray() is [var way]
-            ? graph.Find(way.Targets[0]) : null,
-        var component => component,
-    };
+    public static Component? ProgramOf(TargetGraph graph, EntryPoint entryPoint) =>
+        graph.Find(entryPoint.ComponentId) switch
+        {
+            { Kind: ComponentKind.Route } route => graph
+                .DependenciesOf(route.Id)
+                .Where(d => d.Targets is [var only] && graph.Find(only) is { Projects.IsEmpty: false })
+                .ToArray()
+                is [var way]
+                ? graph.Find(way.Targets[0])
+                : null,
+            var component => component,
+        };
 
     /// <summary>Routes that call different routes of another repository are kept apart, as long as that makes few groups.</summary>
     private RouteGroup[] GroupsOf(Component program, ProgramEntry[] routes, Dependency[] edges) =>
-        GroupsOf(program, routes, edges, KeyOf) is var fine && (fine.Length <= MaxGroups || graph.Ends is null) ? fine : GroupsOf(program, routes, edges, need => KeyOf(need with { Route = null }));
+        GroupsOf(program, routes, edges, KeyOf) is var fine && (fine.Length <= MaxGroups || graph.Ends is null)
+            ? fine
+            : GroupsOf(program, routes, edges, need => KeyOf(need with { Route = null }));
 
     private RouteGroup[] GroupsOf(Component program, ProgramEntry[] routes, Dependency[] edges, Func<Dependency, string> keyOf)
     {
         // Most routes ask what another one asks, and a group shows the chains of its first.
         var alike = new Dictionary<(EntryPointSetting?, string), (Dependency[] Needs, string Key)>();
-        var groups = (from route in routes
-                      let said = _stated.Find(s => s.Program == program.Id && IsMeant(s.Setting, route.Name)).Setting
-                      let asked = alike.GetOrAdd((said, AskedBy(route)), _ => NeedsOf(route))
-                      group (route.Name, asked.Needs) by (Stated: said, asked.Key) into g
-                      select new RouteGroup(g.First().Name, [.. g.Select(r => r.Name)], [.. g.Select(r => r.Needs).Distinct().SelectMany(n => n).DistinctBy(Text)], g.Key.Stated)).ToArray();
+        var groups = (
+            from route in routes
+            let said = _stated.Find(s => s.Program == program.Id && IsMeant(s.Setting, route.Name)).Setting
+            let asked = alike.GetOrAdd((said, AskedBy(route)), _ => NeedsOf(route))
+            group (route.Name, asked.Needs) by (Stated: said, asked.Key) into g
+            select new RouteGroup(
+                g.First().Name,
+                [.. g.Select(r => r.Name)],
+                [.. g.Select(r => r.Needs).Distinct().SelectMany(n => n).DistinctBy(Text)],
+                g.Key.Stated
+            )
+        ).ToArray();
 
         // Two routes may be shown alike, where a part of their path is hidden.
-        return [.. groups.Select((g, i) => groups.Take(i).Any(before => before.Key == g.Key) ? g with { Key = $"{g.Key} ({i + 1})" } : g)];
+        return
+        [
+            .. groups.Select(
+                (g, i) => groups.Take(i).Any(before => before.Key == g.Key) ? g with { Key = $"{g.Key} ({i + 1})" } : g
+            ),
+        ];
 
         (Dependency[] Needs, string Key) NeedsOf(ProgramEntry route)
         {
@@ -150,21 +233,36 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
     }
 
     /// <summary>All that decides about the group of a route.</summary>
-    private static string AskedBy(ProgramEntry route) => string.Concat(route.Needs.Select(n => $"{n.Dependency}\0{(int)n.Level}\0{n.Route}\0")) + (route.Unknowns.IsEmpty ? "" : "?");
+    private static string AskedBy(ProgramEntry route) =>
+        string.Concat(route.Needs.Select(n => $"{n.Dependency}\0{(int)n.Level}\0{n.Route}\0"))
+        + (route.Unknowns.IsEmpty ? "" : "?");
 
-    public static bool AnswersRequests(ProgramEntry entry) => entry.Kind is EntryKind.Route or EntryKind.GrpcMethod or EntryKind.HubMethod or EntryKind.Other;
+    public static bool AnswersRequests(ProgramEntry entry) =>
+        entry.Kind is EntryKind.Route or EntryKind.GrpcMethod or EntryKind.HubMethod or EntryKind.Other;
 
     /// <summary>The routes that requests of the entry point can mean: those below its path, where a proxy hands it on as it is.</summary>
     private IEnumerable<RouteGroup> Behind(EntryPoint entryPoint, IReadOnlyList<RouteGroup> groups)
     {
-        if (graph.Declaration.Routes.FirstOrDefault(r => graph.Find(r.Id)?.Id == entryPoint.ComponentId) is not { Path: { } path, SentPath: null })
+        if (
+            graph.Declaration.Routes.FirstOrDefault(r => graph.Find(r.Id)?.Id == entryPoint.ComponentId)
+            is not { Path: { } path, SentPath: null }
+        )
         {
             return groups;
         }
 
         var taken = RequestPath.FromPattern(path);
-        var below = groups.Select(g => g with { Routes = g.Routes.RemoveAll(r => !taken.Covers(RequestPath.FromPattern(r[(r.IndexOf(' ', StringComparison.Ordinal) + 1)..]))) })
-            .Where(g => !g.Routes.IsEmpty).ToArray();
+        var below = groups
+            .Select(g =>
+                g with
+                {
+                    Routes = g.Routes.RemoveAll(r =>
+                        !taken.Covers(RequestPath.FromPattern(r[(r.IndexOf(' ', StringComparison.Ordinal) + 1)..]))
+                    ),
+                }
+            )
+            .Where(g => !g.Routes.IsEmpty)
+            .ToArray();
         return below.Length > 0 ? below : groups;
     }
 
@@ -193,7 +291,8 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 
     private static string KeyOf(Dependency need) => (int)need.Strength + Text(need);
 
-    private static string Text(Dependency need) => string.Join('|', need.Code) + ">" + string.Join('|', need.Targets) + need.Route;
+    private static string Text(Dependency need) =>
+        string.Join('|', need.Code) + ">" + string.Join('|', need.Targets) + need.Route;
 
     /// <summary>The edge as one route has it: none where the route does not ask, several where it calls several routes of another program.</summary>
     private IEnumerable<Dependency> NeedsAlong(Dependency edge, ProgramEntry route)
@@ -201,15 +300,34 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         var needs = route.Needs.Where(n => n.Level > NeedLevel.Start && edge.Code.Contains(n.Dependency)).ToArray();
         if (needs.Length == 0)
         {
-            return route.Unknowns is [var open, ..] ? [edge with { Strength = Weaker(edge.Strength, Strength.Unknown), Unknowns = [open with { What = Unknown.Strength }] }] : [];
+            return route.Unknowns is [var open, ..]
+                ?
+                [
+                    edge with
+                    {
+                        Strength = Weaker(edge.Strength, Strength.Unknown),
+                        Unknowns = [open with { What = Unknown.Strength }],
+                    },
+                ]
+                : [];
         }
 
-        if (edge.Targets is [var only] && only.EndsWith(AnyRoute, StringComparison.Ordinal) && only[..^AnyRoute.Length] is var program)
+        if (
+            edge.Targets is [var only]
+            && only.EndsWith(AnyRoute, StringComparison.Ordinal)
+            && only[..^AnyRoute.Length] is var program
+        )
         {
-            var called = needs.Select(n => (Need: n, Groups: _called.GetOrAdd(program, id => new(_groups[id], g => g.Routes)).GroupsFor(n.Route))).ToArray();
+            var called = needs
+                .Select(n =>
+                    (Need: n, Groups: _called.GetOrAdd(program, id => new(_groups[id], g => g.Routes)).GroupsFor(n.Route))
+                )
+                .ToArray();
             if (Array.TrueForAll(called, c => !c.Groups.IsEmpty))
             {
-                return called.SelectMany(c => c.Groups, (c, g) => (c.Need, Id: IdOf(program, g))).GroupBy(c => c.Id, StringComparer.Ordinal)
+                return called
+                    .SelectMany(c => c.Groups, (c, g) => (c.Need, Id: IdOf(program, g)))
+                    .GroupBy(c => c.Id, StringComparer.Ordinal)
                     .Select(g => NeedOf(g.MaxBy(c => c.Need.Level).Need, edge) with { Targets = [g.Key] });
             }
         }
@@ -222,15 +340,26 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
     private static Dependency NeedOf(EntryNeed need, Dependency edge)
     {
         // Of several that stand in for each other, each is asked in vain first.
-        var strength = edge.Code.Length > 1 || (edge.IsStated && need.Level == NeedLevel.Unknown) ? edge.Strength : Weaker(edge.Strength, EntryNeeds.StrengthOf(need.Level));
+        var strength =
+            edge.Code.Length > 1 || (edge.IsStated && need.Level == NeedLevel.Unknown)
+                ? edge.Strength
+                : Weaker(edge.Strength, EntryNeeds.StrengthOf(need.Level));
         return edge with
         {
             Strength = strength,
             Phase = Phase.Request,
             Evidence = [.. need.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code)],
-            Unknowns = strength != Strength.Unknown ? []
+            Unknowns =
+                strength != Strength.Unknown ? []
                 : need.Reason is null && !edge.Unknowns.IsEmpty ? edge.Unknowns
-                : [new Unknown(Unknown.Strength, need.Reason ?? "nothing shows what follows when it fails", need.Chain.FirstOrDefault()?.At)],
+                :
+                [
+                    new Unknown(
+                        Unknown.Strength,
+                        need.Reason ?? "nothing shows what follows when it fails",
+                        need.Chain.FirstOrDefault()?.At
+                    ),
+                ],
         };
     }
 
@@ -240,22 +369,52 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         var any = program.Id + AnyRoute;
         var moved = asked.ToHashSet(ReferenceEqualityComparer.Instance);
         graph.ReplaceDependencies(d =>
-            moved.Contains(d) ? d.Phase == Phase.Request ? null : d with { Phase = d.Phase & ~Phase.Request }
-            : d.Targets.Contains(program.Id) ? d with { Targets = d.Targets.Replace(program.Id, any) }
-            : d);
+            moved.Contains(d)
+                ? d.Phase == Phase.Request
+                    ? null
+                    : d with
+                    {
+                        Phase = d.Phase & ~Phase.Request,
+                    }
+                : d.Targets.Contains(program.Id)
+                    ? d with
+                    {
+                        Targets = d.Targets.Replace(program.Id, any),
+                    }
+                    : d
+        );
         AddPart(program, any, $"{program.Name}, any route", ofAll);
         foreach (var group in groups)
         {
             var part = AddPart(program, IdOf(program.Id, group), $"{program.Name} {group.Label}", group.Needs);
-            graph.AddDependency(new Dependency { From = any, Targets = [part.Id], Strength = Strength.Hard, Evidence = [program.Evidence[^1]] });
+            graph.AddDependency(
+                new Dependency
+                {
+                    From = any,
+                    Targets = [part.Id],
+                    Strength = Strength.Hard,
+                    Evidence = [program.Evidence[^1]],
+                }
+            );
         }
     }
 
     private Component AddPart(Component program, string id, string name, IEnumerable<Dependency> needs)
     {
-        var part = ComponentFactory.Virtual(id, name, ComponentKind.Route, null, [program.Evidence[^1]]) with { PartOf = program.Id };
+        var part = ComponentFactory.Virtual(id, name, ComponentKind.Route, null, [program.Evidence[^1]]) with
+        {
+            PartOf = program.Id,
+        };
         graph.AddComponent(part);
-        graph.AddDependency(new Dependency { From = id, Targets = [program.Id], Strength = Strength.Hard, Evidence = [program.Evidence[^1]] });
+        graph.AddDependency(
+            new Dependency
+            {
+                From = id,
+                Targets = [program.Id],
+                Strength = Strength.Hard,
+                Evidence = [program.Evidence[^1]],
+            }
+        );
         foreach (var need in needs)
         {
             graph.AddDependency(need with { From = id });
@@ -272,19 +431,28 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             id = BehindRoute(graph.Find(whole.ComponentId)!, program, group, id);
         }
 
-        var part = whole with { Id = $"{whole.Id}#{group.Key}", Name = $"{whole.Name} {group.Label}", ComponentId = id, Routes = group.Routes };
+        var part = whole with
+        {
+            Id = $"{whole.Id}#{group.Key}",
+            Name = $"{whole.Name} {group.Label}",
+            ComponentId = id,
+            Routes = group.Routes,
+        };
         return AsStated(group, isAlone: _groups[program.Id].Count(g => g.Stated == group.Stated) == 1, part);
     }
 
-    private static EntryPoint AsStated(RouteGroup group, bool isAlone, EntryPoint found) => group.Stated is not { } said ? found : found with
-    {
-        Name = isAlone ? said.Name : $"{said.Name} {group.Label}",
-        Tier = said.Tier ?? found.Tier,
-        Owner = said.Owner ?? found.Owner,
-        Target = said.Target ?? found.Target,
-        ReadTarget = said.ReadTarget ?? found.ReadTarget,
-        WriteTarget = said.WriteTarget ?? found.WriteTarget,
-    };
+    private static EntryPoint AsStated(RouteGroup group, bool isAlone, EntryPoint found) =>
+        group.Stated is not { } said
+            ? found
+            : found with
+            {
+                Name = isAlone ? said.Name : $"{said.Name} {group.Label}",
+                Tier = said.Tier ?? found.Tier,
+                Owner = said.Owner ?? found.Owner,
+                Target = said.Target ?? found.Target,
+                ReadTarget = said.ReadTarget ?? found.ReadTarget,
+                WriteTarget = said.WriteTarget ?? found.WriteTarget,
+            };
 
     /// <summary>The way through a proxy or an ingress, to this group alone.</summary>
     private string BehindRoute(Component route, Component program, RouteGroup group, string target)
@@ -307,7 +475,13 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 
     private static Strength Weaker(Strength a, Strength b) => Rank(a) < Rank(b) ? a : b;
 
-    private static int Rank(Strength strength) => strength switch { Strength.Soft => 0, Strength.Unknown => 1, _ => 2 };
+    private static int Rank(Strength strength) =>
+        strength switch
+        {
+            Strength.Soft => 0,
+            Strength.Unknown => 1,
+            _ => 2,
+        };
 }
 
 /// <summary>Routes of a program that need the same.</summary>
@@ -315,9 +489,15 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 /// <param name="Routes">Method and path of each.</param>
 /// <param name="Needs">What they need beside the program.</param>
 /// <param name="Stated">What the user says of them; null for the rest.</param>
-internal sealed record RouteGroup(string Key, ImmutableArray<string> Routes, ImmutableArray<Dependency> Needs, EntryPointSetting? Stated)
+internal sealed record RouteGroup(
+    string Key,
+    ImmutableArray<string> Routes,
+    ImmutableArray<Dependency> Needs,
+    EntryPointSetting? Stated
+)
 {
     private const int Named = 3;
 
-    public string Label => string.Join(", ", Routes.Take(Named)) + (Routes.Length > Named ? $" and {Routes.Length - Named} more" : "");
+    public string Label =>
+        string.Join(", ", Routes.Take(Named)) + (Routes.Length > Named ? $" and {Routes.Length - Named} more" : "");
 }

@@ -42,18 +42,26 @@ internal sealed class RouteIndex<T>
         List<(Ending Ending, int Words)> fitting = [(_all, 0)];
         foreach (var segment in Enumerable.Reverse(path))
         {
-            fitting = [.. fitting.SelectMany(f => Longer(f.Ending, Hole, f.Words).Concat(segment == Hole ? [] : Longer(f.Ending, segment, f.Words + 1)))];
+            fitting =
+            [
+                .. fitting.SelectMany(f =>
+                    Longer(f.Ending, Hole, f.Words).Concat(segment == Hole ? [] : Longer(f.Ending, segment, f.Words + 1))
+                ),
+            ];
         }
 
-        var best = (from one in fitting
-                    where one.Words > 0
-                    from route in one.Ending.Routes
-                    where route.Method == AnyMethod || route.Method == method
-                    group route.Group by one.Words).MaxBy(same => same.Key);
+        var best = (
+            from one in fitting
+            where one.Words > 0
+            from route in one.Ending.Routes
+            where route.Method == AnyMethod || route.Method == method
+            group route.Group by one.Words
+        ).MaxBy(same => same.Key);
         return best is null ? [] : [.. best.Distinct().Order().Select(i => _groups[i])];
     }
 
-    private static IEnumerable<(Ending, int)> Longer(Ending ending, string segment, int words) => ending.Longer.TryGetValue(segment, out var longer) ? [(longer, words)] : [];
+    private static IEnumerable<(Ending, int)> Longer(Ending ending, string segment, int words) =>
+        ending.Longer.TryGetValue(segment, out var longer) ? [(longer, words)] : [];
 
     private static (string Method, string[] Path) Split(string route)
     {

@@ -3,27 +3,57 @@ namespace Spof.Linking;
 /// <summary>Consumers and jobs of programs that are called, too: requests go on while they stop, so that no other entry point tells of it.</summary>
 internal static class WorkBesideRequests
 {
-    public static IEnumerable<(Component Program, ProgramEntry[] Entries)> Find(TargetGraph graph, ImmutableArray<EntryPoint> entryPoints)
+    public static IEnumerable<(Component Program, ProgramEntry[] Entries)> Find(
+        TargetGraph graph,
+        ImmutableArray<EntryPoint> entryPoints
+    )
     {
         var reached = new ReachedComponents(graph).From(entryPoints.Select(e => e.ComponentId));
-        reached.ExceptWith(graph.Declaration.Workloads.Where(w => w.Role != WorkloadRole.Service).Select(w => graph.Find(w.Id)?.Id).OfType<string>());
-        var wholes = entryPoints.Where(e => e.Kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob or EntryPointKind.Root).Select(e => e.ComponentId).ToHashSet(StringComparer.Ordinal);
+        reached.ExceptWith(
+            graph
+                .Declaration.Workloads.Where(w => w.Role != WorkloadRole.Service)
+                .Select(w => graph.Find(w.Id)?.Id)
+                .OfType<string>()
+        );
+        var wholes = entryPoints
+            .Where(e => e.Kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob or EntryPointKind.Root)
+            .Select(e => e.ComponentId)
+            .ToHashSet(StringComparer.Ordinal);
         return from component in graph.Components
-               let program = graph.ProgramOf(component)
-               where program is not null && reached.Contains(component.Id) && (!wholes.Contains(component.Id) || program.Entries.Any(e => RouteGroups.AnswersRequests(e) && e.Kind != EntryKind.Other))
-               let work = program.Entries.Where(e => e.Needs.Any(n => n.Level > NeedLevel.Soft && IsWork(e, n, component))).ToArray()
-               where work.Length > 0
-               select (component, work);
+            let program = graph.ProgramOf(component)
+            where
+                program is not null
+                && reached.Contains(component.Id)
+                && (
+                    !wholes.Contains(component.Id)
+                    || program.Entries.Any(e => RouteGroups.AnswersRequests(e) && e.Kind != EntryKind.Other)
+                )
+            let work = program.Entries.Where(e => e.Needs.Any(n => n.Level > NeedLevel.Soft && IsWork(e, n, component))).ToArray()
+            where work.Length > 0
+            select (component, work);
 
         // A hosted service is a consumer where its way to a broker goes through a file that takes messages.
-        bool IsWork(ProgramEntry entry, EntryNeed need, Component component) => entry.Kind is EntryKind.Consumer or EntryKind.Job
-            || (entry.Kind == EntryKind.Background && PassesConsumer(need, graph.ProgramOf(component)!)
-                && graph.DependenciesOf(component.Id).Where(d => d.Code.Contains(need.Dependency)).SelectMany(d => d.Targets).Any(IsBroker));
+        bool IsWork(ProgramEntry entry, EntryNeed need, Component component) =>
+            entry.Kind is EntryKind.Consumer or EntryKind.Job
+            || (
+                entry.Kind == EntryKind.Background
+                && PassesConsumer(need, graph.ProgramOf(component)!)
+                && graph
+                    .DependenciesOf(component.Id)
+                    .Where(d => d.Code.Contains(need.Dependency))
+                    .SelectMany(d => d.Targets)
+                    .Any(IsBroker)
+            );
 
-        bool IsBroker(string id) => graph.Find(id)?.Kind == ComponentKind.Broker
-            || (graph.Find(id)?.Kind == ComponentKind.Route && graph.DependenciesOf(id).SelectMany(d => d.Targets).Any(t => graph.Find(t)?.Kind == ComponentKind.Broker));
+        bool IsBroker(string id) =>
+            graph.Find(id)?.Kind == ComponentKind.Broker
+            || (
+                graph.Find(id)?.Kind == ComponentKind.Route
+                && graph.DependenciesOf(id).SelectMany(d => d.Targets).Any(t => graph.Find(t)?.Kind == ComponentKind.Broker)
+            );
     }
 
     /// <summary>True where the way goes through a file that takes messages.</summary>
-    public static bool PassesConsumer(EntryNeed need, CodeProject program) => program.Messages.Any(m => !m.IsSent && need.Chain.Any(step => step.At.Path == m.At.At.Path));
+    public static bool PassesConsumer(EntryNeed need, CodeProject program) =>
+        program.Messages.Any(m => !m.IsSent && need.Chain.Any(step => step.At.Path == m.At.At.Path));
 }

@@ -9,41 +9,66 @@ internal sealed class CatalogNodes
 
     public CatalogNodes(IReadOnlyList<CatalogEntity> entities, DeploymentTarget[] targets, ImmutableArray<CodeProject> projects)
     {
-        var all = targets.SelectMany(t => t.Components.Where(c => c.CanFail && c.LivesOn is null && !OpenEnds.IsHost(c.Id)), (t, c) => (Target: t, Node: c)).ToArray();
+        var all = targets
+            .SelectMany(
+                t => t.Components.Where(c => c.CanFail && c.LivesOn is null && !OpenEnds.IsHost(c.Id)),
+                (t, c) => (Target: t, Node: c)
+            )
+            .ToArray();
         var services = Array.FindAll(all, n => n.Node.Kind is ComponentKind.Workload);
         _entities = entities;
         _nodes =
         [
             .. from entity in entities
-               where entity.Kind is "component" or "resource"
-               let name = NameLikeness.Normalise(entity.Name)
-               let named = Array.FindAll(all, n => n.Node.Projects.Select(id => id["code:".Length..]).Append(n.Node.Name).Any(own => NameLikeness.Normalise(own) == name))
-               let meant = named.Length == 0 && entity.Kind == "component" && entities.Count(e => e.Kind == "component") == 1 ? services : named
-               where meant.Length == 1
-               select (entity, meant[0].Target, meant[0].Node),
+            where entity.Kind is "component" or "resource"
+            let name = NameLikeness.Normalise(entity.Name)
+            let named = Array.FindAll(all, n =>
+                n.Node.Projects.Select(id => id["code:".Length..])
+                    .Append(n.Node.Name)
+                    .Any(own => NameLikeness.Normalise(own) == name)
+            )
+            let meant = named.Length == 0 && entity.Kind == "component" && entities.Count(e => e.Kind == "component") == 1
+                ? services
+                : named
+            where meant.Length == 1
+            select (entity, meant[0].Target, meant[0].Node),
         ];
 
         // What declares a node and the folder of its code; else the folder of a catalog that names only one owner.
         _owned =
         [
             .. from node in _nodes
-               where node.Entity.Owner is not null
-               from start in projects.Where(p => node.Node.Projects.Contains(p.Id)).Select(p => FolderOf(p.Path)).Concat(node.Node.Evidence.Take(1).Select(e => e.At.Path))
-               select (start, node.Entity.Owner!),
+            where node.Entity.Owner is not null
+            from start in projects
+                .Where(p => node.Node.Projects.Contains(p.Id))
+                .Select(p => FolderOf(p.Path))
+                .Concat(node.Node.Evidence.Take(1).Select(e => e.At.Path))
+            select (start, node.Entity.Owner!),
             .. from entity in entities
-               where entity.Owner is not null
-               group entity.Owner by entity.At.Path into owners
-               where owners.Distinct().Count() == 1
-               select (FolderOf(owners.Key), owners.First()),
+            where entity.Owner is not null
+            group entity.Owner by entity.At.Path into owners
+            where owners.Distinct().Count() == 1
+            select (FolderOf(owners.Key), owners.First()),
         ];
     }
 
     /// <summary>For each entity that needs something and is no known component.</summary>
-    public IEnumerable<Gap> Gaps => _entities.Where(e => e.Kind == "component" && !e.Needs.IsEmpty).Except(_nodes.Select(n => n.Entity))
-        .Select(e => new Gap(e.At, $"Backstage: nothing that runs is called '{e.Name}', so that what it consumes is not joined."));
+    public IEnumerable<Gap> Gaps =>
+        _entities
+            .Where(e => e.Kind == "component" && !e.Needs.IsEmpty)
+            .Except(_nodes.Select(n => n.Entity))
+            .Select(e => new Gap(
+                e.At,
+                $"Backstage: nothing that runs is called '{e.Name}', so that what it consumes is not joined."
+            ));
 
     /// <summary>Null where the catalog does not tell.</summary>
-    public string? OwnerOf(string path) => _owned.Where(o => path.StartsWith(o.Start, StringComparison.Ordinal)).OrderByDescending(o => o.Start.Length).Select(o => o.Owner).FirstOrDefault();
+    public string? OwnerOf(string path) =>
+        _owned
+            .Where(o => path.StartsWith(o.Start, StringComparison.Ordinal))
+            .OrderByDescending(o => o.Start.Length)
+            .Select(o => o.Owner)
+            .FirstOrDefault();
 
     public IEnumerable<SharedName> Names(DeploymentTarget target, Func<CatalogEntity, ImmutableArray<string>> references) =>
         from node in _nodes

@@ -17,34 +17,57 @@ internal sealed class CodeJoins
     public CodeJoins(ProviderIndex providers, IReadOnlyList<Fragment> fragments)
     {
         _providers = providers;
-        _code = fragments.SelectMany(f => f.Body.Code).DistinctBy(c => c.ProjectId).ToDictionary(c => c.ProjectId, StringComparer.Ordinal);
-        _hosts = fragments.SelectMany(f => f.Body.Hosts).DistinctBy(h => h.NodeId).ToDictionary(h => h.NodeId, StringComparer.Ordinal);
+        _code = fragments
+            .SelectMany(f => f.Body.Code)
+            .DistinctBy(c => c.ProjectId)
+            .ToDictionary(c => c.ProjectId, StringComparer.Ordinal);
+        _hosts = fragments
+            .SelectMany(f => f.Body.Hosts)
+            .DistinctBy(h => h.NodeId)
+            .ToDictionary(h => h.NodeId, StringComparer.Ordinal);
         _joins =
         [
             .. from fragment in fragments
-               from need in fragment.Body.Needs
-               where need.Kind is NameKind.Image or NameKind.Package && _hosts.ContainsKey(need.NodeId)
-               let found = Find(fragment.Head.Repository, need.Kind, need.Name)
-               where found.Length > 0
-               select (fragment.Head.Repository, need, found),
+            from need in fragment.Body.Needs
+            where need.Kind is NameKind.Image or NameKind.Package && _hosts.ContainsKey(need.NodeId)
+            let found = Find(fragment.Head.Repository, need.Kind, need.Name)
+            where found.Length > 0
+            select (fragment.Head.Repository, need, found),
         ];
-        var images = _joins.Where(j => j is { Need.Kind: NameKind.Image, Found.Length: 1 }).Select(j => (Host: j.Need.NodeId, Program: j.Found[0].Name.NodeId)).ToList();
+        var images = _joins
+            .Where(j => j is { Need.Kind: NameKind.Image, Found.Length: 1 })
+            .Select(j => (Host: j.Need.NodeId, Program: j.Found[0].Name.NodeId))
+            .ToList();
         images.ForEach(image => _runBy.TryAdd(image.Program, image.Host));
         _programsOf = images.ToLookup(image => image.Host, image => image.Program, StringComparer.Ordinal);
-        _read = [.. images.SelectMany(image => _code[image.Program].Calls.SelectMany(call => AddressesOf(call, _hosts[image.Host])), (image, address) => (image.Host, address.At.At))];
+        _read =
+        [
+            .. images.SelectMany(
+                image => _code[image.Program].Calls.SelectMany(call => AddressesOf(call, _hosts[image.Host])),
+                (image, address) => (image.Host, address.At.At)
+            ),
+        ];
     }
 
     /// <summary>The workload of another repository that runs what a component stood for; null for all others.</summary>
-    public string? RunnerOf(Component component) => component.Projects is [var project] && !_programsOf.Contains(component.Id) ? RunnerOf(project) : null;
+    public string? RunnerOf(Component component) =>
+        component.Projects is [var project] && !_programsOf.Contains(component.Id) ? RunnerOf(project) : null;
 
     public string? RunnerOf(string project) => _runBy.GetValueOrDefault(project);
 
     /// <summary>The component with the programs of other repositories that run in it.</summary>
     public Component WithPrograms(Component component) =>
-        !_programsOf.Contains(component.Id) ? component : component with { Projects = [.. component.Projects, .. _programsOf[component.Id]], Technology = component.Technology ?? ".NET" };
+        !_programsOf.Contains(component.Id)
+            ? component
+            : component with
+            {
+                Projects = [.. component.Projects, .. _programsOf[component.Id]],
+                Technology = component.Technology ?? ".NET",
+            };
 
     /// <summary>True for an edge that was made of a variable alone, of which the code now shows how it is used.</summary>
-    public bool IsReplaced(Dependency edge) => _read.Count > 0 && edge.Evidence is [var first, ..] && _read.Contains((edge.From, first.At));
+    public bool IsReplaced(Dependency edge) =>
+        _read.Count > 0 && edge.Evidence is [var first, ..] && _read.Contains((edge.From, first.At));
 
     public void AddEdges(TargetGraph graph, HostJoins hosts)
     {
@@ -84,7 +107,14 @@ internal sealed class CodeJoins
         }
     }
 
-    private static void AddCall(TargetGraph graph, HostJoins hosts, string repository, CodeHost host, SharedName need, CodeCall call)
+    private static void AddCall(
+        TargetGraph graph,
+        HostJoins hosts,
+        string repository,
+        CodeHost host,
+        SharedName need,
+        CodeCall call
+    )
     {
         var (set, isPackage) = (AddressesOf(call, host), need.Kind == NameKind.Package);
         ImmutableArray<EndpointAddress> endpoints = set.Length > 0 ? [.. set.SelectMany(a => a.Endpoints)] : call.Endpoints;
@@ -95,25 +125,44 @@ internal sealed class CodeJoins
             if (!isPackage)
             {
                 graph.CountEndpoint(resolved: false);
-                graph.AddUnlinked(new(call.Name, call.Key is null ? "the code does not show the address" : $"no file or variable of this workload sets '{call.Key}'", caller, [], call.Evidence)
-                {
-                    Kind = ComponentKinds.Meant(call.Technology),
-                    IsSoft = call.Strength == Strength.Soft,
-                });
+                graph.AddUnlinked(
+                    new(
+                        call.Name,
+                        call.Key is null
+                            ? "the code does not show the address"
+                            : $"no file or variable of this workload sets '{call.Key}'",
+                        caller,
+                        [],
+                        call.Evidence
+                    )
+                    {
+                        Kind = ComponentKinds.Meant(call.Technology),
+                        IsSoft = call.Strength == Strength.Soft,
+                    }
+                );
             }
 
             return;
         }
 
         var strength = isPackage && call.Strength == Strength.Hard ? Strength.Unknown : call.Strength;
-        var doubt = isPackage ? $"it references the package '{need.Name}', and whether its own code leads to this call is not followed" : "its code does not show what follows when the call fails";
+        var doubt = isPackage
+            ? $"it references the package '{need.Name}', and whether its own code leads to this call is not followed"
+            : "its code does not show what follows when the call fails";
         var edge = new Dependency
         {
             From = caller,
             Targets = [],
             Strength = strength,
             Phase = call.Phase,
-            Evidence = [.. set.Length > 0 ? [call.Evidence[0], set[0].At with { Layer = EvidenceLayer.Config }] : call.Evidence, need.At with { How = Certainty.Resolved }],
+            Evidence =
+            [
+                .. set.Length > 0 ? [call.Evidence[0], set[0].At with { Layer = EvidenceLayer.Config }] : call.Evidence,
+                need.At with
+                {
+                    How = Certainty.Resolved,
+                },
+            ],
             Unknowns = strength == Strength.Unknown ? [new(Unknown.Strength, doubt, call.Evidence[0].At)] : [],
         };
         hosts.Add(repository, edge, endpoints, host.Namespace, call.Technology);
@@ -121,8 +170,18 @@ internal sealed class CodeJoins
 
     /// <summary>The setting of that key, or those below it.</summary>
     private static SetAddress[] AddressesOf(CodeCall call, CodeHost host) =>
-        call.Key is not { } key ? [] : [.. host.Addresses.Where(a => a.Key.Equals(key, StringComparison.OrdinalIgnoreCase) || a.Key.StartsWith(key + ":", StringComparison.OrdinalIgnoreCase))];
+        call.Key is not { } key
+            ? []
+            :
+            [
+                .. host.Addresses.Where(a =>
+                    a.Key.Equals(key, StringComparison.OrdinalIgnoreCase)
+                    || a.Key.StartsWith(key + ":", StringComparison.OrdinalIgnoreCase)
+                ),
+            ];
 
     private Provider[] Find(string repository, NameKind kind, string name) =>
-        _providers.Find(repository, kind, name, all => Array.FindAll(all, p => p.Repository != repository && _code.ContainsKey(p.Name.NodeId)));
+        _providers.Find(repository, kind, name, all =>
+            Array.FindAll(all, p => p.Repository != repository && _code.ContainsKey(p.Name.NodeId))
+        );
 }

@@ -14,30 +14,65 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
     private const int MostNamed = 5;
 
     private readonly Dictionary<(string Repository, string Id), SharedName> _needs = fragments
-        .SelectMany(f => f.Body.Needs.Where(n => OpenEnds.IsHost(n.NodeId)), (f, n) => (Key: (f.Head.Repository, n.NodeId), Need: n)).DistinctBy(n => n.Key).ToDictionary(n => n.Key, n => n.Need);
+        .SelectMany(
+            f => f.Body.Needs.Where(n => OpenEnds.IsHost(n.NodeId)),
+            (f, n) => (Key: (f.Head.Repository, n.NodeId), Need: n)
+        )
+        .DistinctBy(n => n.Key)
+        .ToDictionary(n => n.Key, n => n.Need);
 
     /// <summary>Of the repositories that name one host, the one that says most about it.</summary>
-    private readonly Dictionary<string, Component> _outside = fragments.SelectMany(f => f.Body.System.Targets).SelectMany(t => t.Components).Where(c => OpenEnds.IsHost(c.Id))
-        .GroupBy(c => c.Id, StringComparer.Ordinal).ToDictionary(same => same.Key, same => same.MaxBy(c => c.Evidence.Length)!, StringComparer.Ordinal);
+    private readonly Dictionary<string, Component> _outside = fragments
+        .SelectMany(f => f.Body.System.Targets)
+        .SelectMany(t => t.Components)
+        .Where(c => OpenEnds.IsHost(c.Id))
+        .GroupBy(c => c.Id, StringComparer.Ordinal)
+        .ToDictionary(same => same.Key, same => same.MaxBy(c => c.Evidence.Length)!, StringComparer.Ordinal);
 
-    private readonly ILookup<string, ServedPart> _parts = fragments.SelectMany(f => f.Body.Parts).ToLookup(p => p.NodeId, StringComparer.Ordinal);
+    private readonly ILookup<string, ServedPart> _parts = fragments
+        .SelectMany(f => f.Body.Parts)
+        .ToLookup(p => p.NodeId, StringComparer.Ordinal);
     private readonly Dictionary<string, RouteIndex<ServedPart>> _routes = new(StringComparer.Ordinal);
     private readonly HashSet<(string Caller, string Host)> _counted = [];
 
     /// <summary>Adds an edge of a repository's own graph.</summary>
-    public void Add(string repository, Dependency edge) => Add(repository, edge, id => _needs.GetValueOrDefault((repository, id)), isLookedUp: true);
+    public void Add(string repository, Dependency edge) =>
+        Add(repository, edge, id => _needs.GetValueOrDefault((repository, id)), isLookedUp: true);
 
     /// <summary>Adds an edge of code that runs in a workload of that repository, and came there from another.</summary>
-    public void Add(string repository, Dependency edge, ImmutableArray<EndpointAddress> endpoints, string? space, string technology)
+    public void Add(
+        string repository,
+        Dependency edge,
+        ImmutableArray<EndpointAddress> endpoints,
+        string? space,
+        string technology
+    )
     {
         var needs = new Dictionary<string, SharedName>(StringComparer.Ordinal);
-        var scratch = new TargetGraph(new() { Id = "", Name = "", Kind = TargetKind.Kubernetes });
+        var scratch = new TargetGraph(
+            new()
+            {
+                Id = "",
+                Name = "",
+                Kind = TargetKind.Kubernetes,
+            }
+        );
         foreach (var endpoint in endpoints)
         {
             var name = OpenEnds.PlatformName(endpoint.Host, space);
             var outside = name is null ? ExternalHosts.GetOrAdd(scratch, endpoint, technology, edge.Evidence[^1]) : null;
             var id = outside ?? "host:" + (name ?? endpoint.Host);
-            _outside.TryAdd(id, scratch.Find(id) ?? ComponentFactory.External(endpoint, ExternalHosts.KindOf(endpoint, technology), null, "", edge.Evidence[^1]));
+            _outside.TryAdd(
+                id,
+                scratch.Find(id)
+                    ?? ComponentFactory.External(
+                        endpoint,
+                        ExternalHosts.KindOf(endpoint, technology),
+                        null,
+                        "",
+                        edge.Evidence[^1]
+                    )
+            );
             needs[id] = new(NameKind.Host, name ?? endpoint.Host, id, edge.Evidence[^1])
             {
                 MayBeOutside = outside is not null,
@@ -46,22 +81,51 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
             };
         }
 
-        Add(repository, edge with { Targets = [.. needs.Keys], BasePath = endpoints[0].Path }, needs.GetValueOrDefault, isLookedUp: false);
+        Add(
+            repository,
+            edge with
+            {
+                Targets = [.. needs.Keys],
+                BasePath = endpoints[0].Path,
+            },
+            needs.GetValueOrDefault,
+            isLookedUp: false
+        );
     }
 
     /// <summary>Lists a name that leads to none or to several.</summary>
-    public void Leave(string caller, SharedName need, string name, Provider[] possible, ImmutableArray<Evidence> evidence, bool isSoft)
+    public void Leave(
+        string caller,
+        SharedName need,
+        string name,
+        Provider[] possible,
+        ImmutableArray<Evidence> evidence,
+        bool isSoft
+    )
     {
         string[] repositories = [.. possible.Select(p => p.Repository).Distinct()];
-        var candidates = possible.Length > 0 || ProviderIndex.FamilyOf(need.Kind) != NameKind.Host ? possible : providers.Namesakes(name);
-        var reason = possible.Length == 0 ? "no repository provides it"
+        var candidates =
+            possible.Length > 0 || ProviderIndex.FamilyOf(need.Kind) != NameKind.Host ? possible : providers.Namesakes(name);
+        var reason =
+            possible.Length == 0 ? "no repository provides it"
             : repositories is [var only] ? $"it is ambiguous: {possible.Length} things of '{only}' answer to it"
             : $"it is ambiguous: {string.Join(", ", repositories.Take(MostNamed))}{(repositories.Length > MostNamed ? $" and {repositories.Length - MostNamed} more" : "")} provide it";
-        graph.AddUnlinked(new(name, reason + "; 'joins' in org.yml can say what is meant" + (possible.Length == 0 && candidates.Any() ? ", or a 'namespace' under 'repositories'" : ""), caller, [.. candidates.Select(p => p.Name.NodeId).Distinct().Take(MostNamed)], evidence)
-        {
-            Kind = _outside.GetValueOrDefault(need.NodeId)?.Kind is { } kind && kind != ComponentKind.ThirdParty ? kind : null,
-            IsSoft = isSoft,
-        });
+        graph.AddUnlinked(
+            new(
+                name,
+                reason
+                    + "; 'joins' in org.yml can say what is meant"
+                    + (possible.Length == 0 && candidates.Any() ? ", or a 'namespace' under 'repositories'" : ""),
+                caller,
+                [.. candidates.Select(p => p.Name.NodeId).Distinct().Take(MostNamed)],
+                evidence
+            )
+            {
+                Kind =
+                    _outside.GetValueOrDefault(need.NodeId)?.Kind is { } kind && kind != ComponentKind.ThirdParty ? kind : null,
+                IsSoft = isSoft,
+            }
+        );
     }
 
     /// <param name="repository">Where the caller runs.</param>
@@ -89,7 +153,10 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
             return;
         }
 
-        var cluster = findsMembers && joined.Count == targets.Count && joined.Select(p => p.Name.Cluster).Distinct().ToArray() is [{ } one] ? one : null;
+        var cluster =
+            findsMembers && joined.Count == targets.Count && joined.Select(p => p.Name.Cluster).Distinct().ToArray() is [{ } one]
+                ? one
+                : null;
         ImmutableArray<string> ids = cluster is null ? [.. targets.Distinct()] : [cluster];
         var call = edge with
         {
@@ -101,7 +168,10 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
             Route = null,
         };
         var behind = joined.Count > 0 && ids is [var only] ? _parts[only] : [];
-        var groups = behind.Any() && edge.Route is { } route ? _routes.GetOrAdd(ids[0], _ => new([.. behind], part => part.Routes)).GroupsFor(route) : [];
+        var groups =
+            behind.Any() && edge.Route is { } route
+                ? _routes.GetOrAdd(ids[0], _ => new([.. behind], part => part.Routes)).GroupsFor(route)
+                : [];
         foreach (var need in groups.IsEmpty ? [call] : groups.Select(group => call with { Targets = [group.PartId] }))
         {
             graph.AddDependency(need);
@@ -114,7 +184,14 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
     }
 
     /// <summary>Id of what answers; null where that is left open.</summary>
-    private string? Resolve(string repository, SharedName need, Dependency edge, bool isLookedUp, List<Provider> joined, int aliases)
+    private string? Resolve(
+        string repository,
+        SharedName need,
+        Dependency edge,
+        bool isLookedUp,
+        List<Provider> joined,
+        int aliases
+    )
     {
         var name = need.NamesNamespace ? need.Name : providers.Spelled(repository, need.Kind, need.Name);
         var path = edge.BasePath?.TrimEnd('/') + edge.Route?.Split(' ', 2)[^1];
@@ -164,7 +241,9 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
 
     /// <summary>A repository's own name comes before that of any other; its own public address, which its scan has passed over, is none.</summary>
     private static Provider[] OfOthers(Provider[] all, string repository, bool skipsOwn) =>
-        Array.FindAll(all, p => p.Repository == repository) is not [_, ..] own ? all : skipsOwn ? Array.FindAll(all, p => p.Repository != repository) : own;
+        Array.FindAll(all, p => p.Repository == repository) is not [_, ..] own ? all
+        : skipsOwn ? Array.FindAll(all, p => p.Repository != repository)
+        : own;
 
     /// <summary>Of the routes of a host, those with the longest path that the call falls under; all of them where its path is not known, and those below it where only its start is.</summary>
     private static Provider[] ForPath(Provider[] all, string path, bool isWhole)
@@ -177,6 +256,7 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
         var fitting = Array.FindAll(all, p => RequestPath.FromPattern(p.Name.Path).Covers(RequestPath.FromPattern(path)));
         var longest = fitting.Select(p => RequestPath.FromPattern(p.Name.Path).Start.Length).DefaultIfEmpty().Max();
         return fitting.Length > 0 ? Array.FindAll(fitting, p => RequestPath.FromPattern(p.Name.Path).Start.Length == longest)
-            : isWhole ? [] : Array.FindAll(all, p => RequestPath.FromPattern(path).Covers(RequestPath.FromPattern(p.Name.Path)));
+            : isWhole ? []
+            : Array.FindAll(all, p => RequestPath.FromPattern(path).Covers(RequestPath.FromPattern(p.Name.Path)));
     }
 }

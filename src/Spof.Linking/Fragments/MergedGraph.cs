@@ -21,13 +21,21 @@ internal sealed class MergedGraph
     {
         (_fragments, _providers, _scales) = (fragments, providers, scales);
         _targets = [.. fragments.SelectMany(f => f.Body.System.Targets, (f, t) => (f.Head.Repository, t))];
-        _graph = new(new()
-        {
-            Id = FragmentMerge.Target,
-            Name = FragmentMerge.Target,
-            Kind = _targets.CountBy(t => t.Target.RunsAs).OrderBy(k => k.Key == TargetKind.Code).ThenByDescending(k => k.Value).ThenBy(k => k.Key).First().Key,
-            Unknowns = [.. _targets.SelectMany(t => t.Target.Unknowns)],
-        });
+        _graph = new(
+            new()
+            {
+                Id = FragmentMerge.Target,
+                Name = FragmentMerge.Target,
+                Kind = _targets
+                    .CountBy(t => t.Target.RunsAs)
+                    .OrderBy(k => k.Key == TargetKind.Code)
+                    .ThenByDescending(k => k.Value)
+                    .ThenBy(k => k.Key)
+                    .First()
+                    .Key,
+                Unknowns = [.. _targets.SelectMany(t => t.Target.Unknowns)],
+            }
+        );
         _code = new(providers, fragments);
         _hosts = new(_graph, providers, fragments);
     }
@@ -46,32 +54,69 @@ internal sealed class MergedGraph
         AddControllerEdges();
         var entryPoints = EntryPoints(asked);
         var reached = new ReachedComponents(_graph).From(entryPoints.Select(e => e.ComponentId));
-        var messages = _fragments.SelectMany(f => f.Body.Hosts).DistinctBy(h => h.NodeId).ToDictionary(h => h.NodeId, h => h.Messages, StringComparer.Ordinal);
-        var brokers = _graph.Dependencies.SelectMany(d => d.Targets.Select(_graph.Find).Where(c => c is { Kind: ComponentKind.Broker } or { StoreBehind: ComponentKind.Broker }),
-            (d, broker) => (Client: ProgramOf(d.From), Broker: broker!.LivesOn ?? broker.Id)).ToLookup(b => b.Client, b => b.Broker, StringComparer.Ordinal);
-        EventEdges.AddEventEdges(_graph, entryPoints, c => messages.GetValueOrDefault(c.Id, []), (one, other) =>
-            _graph.Find(one)!.Repository == _graph.Find(other)!.Repository || !brokers.Contains(one) || !brokers.Contains(other) || brokers[one].Intersect(brokers[other]).Any());
-        return _graph.ToTarget(TargetRole.Judged, entryPoints,
-            [.. _targets.Where(t => asked?.Contains(t.Repository) != false).SelectMany(t => t.Target.Unreached).Where(id => !reached.Contains(id) && !_moved.ContainsKey(id))]);
+        var messages = _fragments
+            .SelectMany(f => f.Body.Hosts)
+            .DistinctBy(h => h.NodeId)
+            .ToDictionary(h => h.NodeId, h => h.Messages, StringComparer.Ordinal);
+        var brokers = _graph
+            .Dependencies.SelectMany(
+                d =>
+                    d.Targets.Select(_graph.Find)
+                        .Where(c => c is { Kind: ComponentKind.Broker } or { StoreBehind: ComponentKind.Broker }),
+                (d, broker) => (Client: ProgramOf(d.From), Broker: broker!.LivesOn ?? broker.Id)
+            )
+            .ToLookup(b => b.Client, b => b.Broker, StringComparer.Ordinal);
+        EventEdges.AddEventEdges(
+            _graph,
+            entryPoints,
+            c => messages.GetValueOrDefault(c.Id, []),
+            (one, other) =>
+                _graph.Find(one)!.Repository == _graph.Find(other)!.Repository
+                || !brokers.Contains(one)
+                || !brokers.Contains(other)
+                || brokers[one].Intersect(brokers[other]).Any()
+        );
+        return _graph.ToTarget(
+            TargetRole.Judged,
+            entryPoints,
+            [
+                .. _targets
+                    .Where(t => asked?.Contains(t.Repository) != false)
+                    .SelectMany(t => t.Target.Unreached)
+                    .Where(id => !reached.Contains(id) && !_moved.ContainsKey(id)),
+            ]
+        );
     }
 
     private string ProgramOf(string id) => _graph.Find(id)?.PartOf ?? id;
 
     private void AddComponents()
     {
-        var checks = _fragments.SelectMany(f => f.Body.Checks).DistinctBy(c => c.NodeId).ToDictionary(c => c.NodeId, c => c.Checks, StringComparer.Ordinal);
+        var checks = _fragments
+            .SelectMany(f => f.Body.Checks)
+            .DistinctBy(c => c.NodeId)
+            .ToDictionary(c => c.NodeId, c => c.Checks, StringComparer.Ordinal);
         foreach (var (_, target) in _targets)
         {
             // A program comes before its parts.
             foreach (var component in target.Components.Where(c => !OpenEnds.IsHost(c.Id)).OrderBy(c => c.PartOf is not null))
             {
-                if ((component.PartOf is { } program ? _moved.GetValueOrDefault(program) : _code.RunnerOf(component)) is { } runner)
+                if (
+                    (component.PartOf is { } program ? _moved.GetValueOrDefault(program) : _code.RunnerOf(component)) is
+                    { } runner
+                )
                 {
                     _moved[component.Id] = runner;
                 }
                 else if (_graph.Find(component.Id) is null)
                 {
-                    _graph.AddComponent(_code.WithPrograms(_scales.Apply(checks.TryGetValue(component.Id, out var failed) ? component with { Checks = failed } : component)));
+                    _graph.AddComponent(
+                        _code.WithPrograms(
+                            _scales.Apply(
+                                checks.TryGetValue(component.Id, out var failed) ? component with { Checks = failed } : component
+                            )
+                        )
+                    );
                 }
             }
 
@@ -86,12 +131,30 @@ internal sealed class MergedGraph
     {
         foreach (var edge in target.Dependencies.Where(d => !_moved.ContainsKey(d.From) && !_code.IsReplaced(d)))
         {
-            _hosts.Add(repository, edge.Targets.Any(_moved.ContainsKey) ? edge with { Targets = [.. edge.Targets.Select(t => _moved.GetValueOrDefault(t, t))] } : edge);
+            _hosts.Add(
+                repository,
+                edge.Targets.Any(_moved.ContainsKey)
+                    ? edge with
+                    {
+                        Targets = [.. edge.Targets.Select(t => _moved.GetValueOrDefault(t, t))],
+                    }
+                    : edge
+            );
         }
 
         // What a program lacked where nothing deployed it is asked anew where it runs.
-        var open = target.Unlinked.ToLookup(u => u.IsProject ? _code.RunnerOf($"{repository}/{u.From}") is null : !_moved.ContainsKey(u.From));
-        _graph.CountEndpoints(target.Coverage with { Endpoints = Math.Max(target.Coverage.EndpointsResolved, target.Coverage.Endpoints - open[false].Count(u => !u.IsProject)) });
+        var open = target.Unlinked.ToLookup(u =>
+            u.IsProject ? _code.RunnerOf($"{repository}/{u.From}") is null : !_moved.ContainsKey(u.From)
+        );
+        _graph.CountEndpoints(
+            target.Coverage with
+            {
+                Endpoints = Math.Max(
+                    target.Coverage.EndpointsResolved,
+                    target.Coverage.Endpoints - open[false].Count(u => !u.IsProject)
+                ),
+            }
+        );
         foreach (var call in open[true])
         {
             _graph.AddUnlinked(call);
@@ -106,22 +169,40 @@ internal sealed class MergedGraph
             var found = _providers.Find(repository, need.Kind, need.Name, all => all);
             if (found is [var controller])
             {
-                _graph.AddDependency(new() { From = need.NodeId, Targets = [controller.Name.NodeId], Strength = Strength.Hard, Evidence = [need.At, .. controller.Evidence] });
+                _graph.AddDependency(
+                    new()
+                    {
+                        From = need.NodeId,
+                        Targets = [controller.Name.NodeId],
+                        Strength = Strength.Hard,
+                        Evidence = [need.At, .. controller.Evidence],
+                    }
+                );
             }
             else if (found.Length > 1)
             {
                 _graph.CountEndpoint(resolved: false);
-                _hosts.Leave(need.NodeId, need, need.Name.Length > 0 ? need.Name : "the default IngressClass", found, [need.At], isSoft: false);
+                _hosts.Leave(
+                    need.NodeId,
+                    need,
+                    need.Name.Length > 0 ? need.Name : "the default IngressClass",
+                    found,
+                    [need.At],
+                    isSoft: false
+                );
             }
         }
     }
 
-    private IEnumerable<(string Repository, SharedName Need)> NeedsOf(NameKind kind) => _fragments.SelectMany(f => f.Body.Needs.Where(n => n.Kind == kind), (f, n) => (f.Head.Repository, n));
+    private IEnumerable<(string Repository, SharedName Need)> NeedsOf(NameKind kind) =>
+        _fragments.SelectMany(f => f.Body.Needs.Where(n => n.Kind == kind), (f, n) => (f.Head.Repository, n));
 
     /// <summary>A catalog says that one uses another, and not whether it goes on without it; where an address shows the same, that stands.</summary>
     private void AddCatalogEdges()
     {
-        var called = new Lazy<HashSet<(string, string)>>(() => [.. _graph.Dependencies.SelectMany(d => d.Targets, (d, to) => (ProgramOf(d.From), ProgramOf(to)))]);
+        var called = new Lazy<HashSet<(string, string)>>(() =>
+            [.. _graph.Dependencies.SelectMany(d => d.Targets, (d, to) => (ProgramOf(d.From), ProgramOf(to)))]
+        );
         foreach (var (repository, need) in NeedsOf(NameKind.Api))
         {
             var from = _moved.GetValueOrDefault(need.NodeId, need.NodeId);
@@ -131,16 +212,28 @@ internal sealed class MergedGraph
             {
                 _hosts.Leave(from, need, need.Name, found, [need.At], isSoft: found.Length == 0);
             }
-            else if (_moved.GetValueOrDefault(provider.Name.NodeId, provider.Name.NodeId) is var to && called.Value.Add((ProgramOf(from), ProgramOf(to))))
+            else if (
+                _moved.GetValueOrDefault(provider.Name.NodeId, provider.Name.NodeId) is var to
+                && called.Value.Add((ProgramOf(from), ProgramOf(to)))
+            )
             {
-                _graph.AddDependency(new()
-                {
-                    From = from,
-                    Targets = [to],
-                    Strength = Strength.Unknown,
-                    Evidence = [need.At, .. provider.Evidence],
-                    Unknowns = [new(Unknown.Strength, $"the catalog says that it uses '{need.Name}', and no address shows how", need.At.At)],
-                });
+                _graph.AddDependency(
+                    new()
+                    {
+                        From = from,
+                        Targets = [to],
+                        Strength = Strength.Unknown,
+                        Evidence = [need.At, .. provider.Evidence],
+                        Unknowns =
+                        [
+                            new(
+                                Unknown.Strength,
+                                $"the catalog says that it uses '{need.Name}', and no address shows how",
+                                need.At.At
+                            ),
+                        ],
+                    }
+                );
             }
         }
     }
@@ -148,12 +241,24 @@ internal sealed class MergedGraph
     /// <summary>What was taken for an entry point only because nothing in its repository calls it is none where another entry point leads to it.</summary>
     private ImmutableArray<EntryPoint> EntryPoints(IReadOnlySet<string>? asked)
     {
-        var called = _graph.Dependencies.SelectMany(d => d.Targets.Where(to => _graph.Find(to)?.Repository != _graph.Find(d.From)?.Repository)).Select(ProgramOf).ToHashSet(StringComparer.Ordinal);
-        var all = _targets.Where(t => asked?.Contains(t.Repository) != false).SelectMany(t => t.Target.EntryPoints)
+        var called = _graph
+            .Dependencies.SelectMany(d => d.Targets.Where(to => _graph.Find(to)?.Repository != _graph.Find(d.From)?.Repository))
+            .Select(ProgramOf)
+            .ToHashSet(StringComparer.Ordinal);
+        var all = _targets
+            .Where(t => asked?.Contains(t.Repository) != false)
+            .SelectMany(t => t.Target.EntryPoints)
             .Where(e => !OpenEnds.IsHost(e.ComponentId) && !(e.Kind == EntryPointKind.Root && _moved.ContainsKey(e.ComponentId)))
             .Select(e => e with { ComponentId = _moved.GetValueOrDefault(e.ComponentId, e.ComponentId) })
             .ToLookup(e => e.Kind == EntryPointKind.Root && called.Contains(ProgramOf(e.ComponentId)));
         var reached = new ReachedComponents(_graph).From(all[false].Select(e => e.ComponentId));
-        return [.. all[false].Concat(all[true].Where(e => !reached.Contains(ProgramOf(e.ComponentId)))).DistinctBy(e => e.Id).OrderBy(e => e.Tier).ThenBy(e => e.Id, StringComparer.Ordinal)];
+        return
+        [
+            .. all[false]
+                .Concat(all[true].Where(e => !reached.Contains(ProgramOf(e.ComponentId))))
+                .DistinctBy(e => e.Id)
+                .OrderBy(e => e.Tier)
+                .ThenBy(e => e.Id, StringComparer.Ordinal),
+        ];
     }
 }

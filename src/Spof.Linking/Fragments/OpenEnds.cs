@@ -27,45 +27,75 @@ internal sealed class OpenEnds(TargetGraph graph)
     /// <summary>The groups of routes of its programs.</summary>
     public List<ServedPart> Parts { get; } = [];
 
-    public IEnumerable<ServedPart> AllParts => Parts.Concat(ProxiedCalls.RoutesByProxy(graph).SelectMany(ways => ways, (_, way) => way with { NodeId = Called(way.NodeId) }));
+    public IEnumerable<ServedPart> AllParts =>
+        Parts.Concat(
+            ProxiedCalls.RoutesByProxy(graph).SelectMany(ways => ways, (_, way) => way with { NodeId = Called(way.NodeId) })
+        );
 
     /// <summary>Its workloads that run code, each once.</summary>
-    public IEnumerable<CodeHost> Hosts => _hosts.Where(h => graph.Find(h.NodeId) is not null).GroupBy(h => h.NodeId, (id, containers) =>
-        containers.First() with { Addresses = [.. containers.SelectMany(c => c.Addresses)], Messages = graph.ProgramOf(graph.Find(id)!)?.Messages ?? [] });
+    public IEnumerable<CodeHost> Hosts =>
+        _hosts
+            .Where(h => graph.Find(h.NodeId) is not null)
+            .GroupBy(
+                h => h.NodeId,
+                (id, containers) =>
+                    containers.First() with
+                    {
+                        Addresses = [.. containers.SelectMany(c => c.Addresses)],
+                        Messages = graph.ProgramOf(graph.Find(id)!)?.Messages ?? [],
+                    }
+            );
 
     public IEnumerable<SharedName> Needs =>
-        graph.Components.Where(c => IsHost(c.Id))
-            .Select(c => new SharedName(c.Kind.IsStore() ? NameKind.Database : NameKind.Host, c.Id[Host.Length..], c.Id, c.Evidence[0])
+        graph
+            .Components.Where(c => IsHost(c.Id))
+            .Select(c => new SharedName(
+                c.Kind.IsStore() ? NameKind.Database : NameKind.Host,
+                c.Id[Host.Length..],
+                c.Id,
+                c.Evidence[0]
+            )
             {
                 MayBeOutside = !_ofPlatform.Contains(c.Id),
                 FindsMembers = _ofPlatform.Contains(c.Id) && !_direct.Contains(c.Id),
                 NamesNamespace = !_short.Contains(c.Id),
             })
             .Concat(_needs.Where(n => graph.Find(n.NodeId) is not null))
-            .Concat(graph.Declaration.Routes.Where(r => r is { IngressClass: not null, ViaWorkloadId: null } && graph.Find(r.Id) is not null).Select(r => new SharedName(NameKind.IngressClass, r.IngressClass!, r.Id, r.At)))
-            .Concat(Scalable()).Concat(Messages(isSent: false));
+            .Concat(
+                graph
+                    .Declaration.Routes.Where(r =>
+                        r is { IngressClass: not null, ViaWorkloadId: null } && graph.Find(r.Id) is not null
+                    )
+                    .Select(r => new SharedName(NameKind.IngressClass, r.IngressClass!, r.Id, r.At))
+            )
+            .Concat(Scalable())
+            .Concat(Messages(isSent: false));
 
-    public IEnumerable<SharedName> Provides => Names().Concat(Routes()).Concat(DaprApps()).Concat(Controllers()).Concat(Messages(isSent: true));
+    public IEnumerable<SharedName> Provides =>
+        Names().Concat(Routes()).Concat(DaprApps()).Concat(Controllers()).Concat(Messages(isSent: true));
 
     private bool IsKubernetes => (graph.Declaration.Platform ?? graph.Declaration.Kind) == TargetKind.Kubernetes;
 
     public static bool IsHost(string id) => id.StartsWith(Host, StringComparison.Ordinal);
 
     /// <summary>True for a host that is not known to be somebody else's.</summary>
-    public static bool MayBeOurs(string id) => IsHost(id) && HostClassifier.Classify(id[Host.Length..], HostContext.Empty).Class != HostClass.Saas;
+    public static bool MayBeOurs(string id) =>
+        IsHost(id) && HostClassifier.Classify(id[Host.Length..], HostContext.Empty).Class != HostClass.Saas;
 
     /// <summary>The one spelling of a name that only a platform can answer to; null for any other host.</summary>
     /// <param name="host">As it is written.</param>
     /// <param name="space">The namespace of Kubernetes in which it is looked up; null elsewhere.</param>
-    public static string? PlatformName(string host, string? space) => HostClassifier.Classify(HostText.WithoutEndpointName(host), HostContext.Empty).Class switch
-    {
-        HostClass.SingleLabel => HostText.WithoutEndpointName(host) + (space is null ? "" : "." + space.ToLowerInvariant()),
-        HostClass.KubernetesService => HostResolver.WithoutClusterDomain(host),
-        _ => null,
-    };
+    public static string? PlatformName(string host, string? space) =>
+        HostClassifier.Classify(HostText.WithoutEndpointName(host), HostContext.Empty).Class switch
+        {
+            HostClass.SingleLabel => HostText.WithoutEndpointName(host) + (space is null ? "" : "." + space.ToLowerInvariant()),
+            HostClass.KubernetesService => HostResolver.WithoutClusterDomain(host),
+            _ => null,
+        };
 
     /// <summary>Takes up how the target finds its own names.</summary>
-    public void Offer(HostResolver names, IReadOnlyDictionary<string, string> clusterByMember) => (_names, _clusters) = (names, clusterByMember);
+    public void Offer(HostResolver names, IReadOnlyDictionary<string, string> clusterByMember) =>
+        (_names, _clusters) = (names, clusterByMember);
 
     /// <summary>Id of the component that stands for a name of the platform; null for any other host.</summary>
     public string? Need(EndpointAddress address, Caller caller, Evidence at)
@@ -81,7 +111,15 @@ internal sealed class OpenEnds(TargetGraph graph)
         name = findsMembers && name.Split('.') is [_, var service, var space] ? $"{service}.{space}" : name;
         if (graph.Find(Host + name) is null)
         {
-            graph.AddComponent(ComponentFactory.External(new(name), ExternalHosts.KindOf(address, caller.Technology), null, "it is left to another repository", at));
+            graph.AddComponent(
+                ComponentFactory.External(
+                    new(name),
+                    ExternalHosts.KindOf(address, caller.Technology),
+                    null,
+                    "it is left to another repository",
+                    at
+                )
+            );
         }
 
         _ofPlatform.Add(Host + name);
@@ -94,13 +132,27 @@ internal sealed class OpenEnds(TargetGraph graph)
     public void AddProgram(string id, string scope, IEnumerable<CodeProject> closure, EffectiveConfiguration configuration)
     {
         _hosts.Add(new(id, SpaceOf(scope), AddressesIn(configuration), []));
-        _needs.AddRange(closure.SelectMany(p => p.Packages, (p, package) => new SharedName(NameKind.Package, package.ToLowerInvariant(), id, new(EvidenceLayer.Code, new(p.Path, 1), package))));
+        _needs.AddRange(
+            closure.SelectMany(
+                p => p.Packages,
+                (p, package) =>
+                    new SharedName(
+                        NameKind.Package,
+                        package.ToLowerInvariant(),
+                        id,
+                        new(EvidenceLayer.Code, new(p.Path, 1), package)
+                    )
+            )
+        );
     }
 
     /// <summary>A container whose code is not here.</summary>
     public void AddImage(string id, string scope, ContainerDeclaration container)
     {
-        if (container is { IsInit: false, Build: null, Image: { } image, ImageAt: { } at } && ProductImages.ProductFromImage(image) is null)
+        if (
+            container is { IsInit: false, Build: null, Image: { } image, ImageAt: { } at }
+            && ProductImages.ProductFromImage(image) is null
+        )
         {
             _hosts.Add(new(id, SpaceOf(scope), AddressesIn(new([], container, null)), []));
             _needs.Add(new(NameKind.Image, NameLikeness.Normalise(ImageName.Last(image)), id, at));
@@ -108,7 +160,11 @@ internal sealed class OpenEnds(TargetGraph graph)
     }
 
     private static ImmutableArray<SetAddress> AddressesIn(EffectiveConfiguration configuration) =>
-        [.. configuration.Values.Where(s => s is { Endpoints.IsEmpty: false, Evidence.IsEmpty: false }).Select(s => new SetAddress(ConfigurationKey.Normalize(s.Key), s.Endpoints, s.Evidence[0]))];
+        [
+            .. configuration
+                .Values.Where(s => s is { Endpoints.IsEmpty: false, Evidence.IsEmpty: false })
+                .Select(s => new SetAddress(ConfigurationKey.Normalize(s.Key), s.Endpoints, s.Evidence[0])),
+        ];
 
     private string? SpaceOf(string scope) => IsKubernetes ? scope : null;
 
@@ -120,7 +176,12 @@ internal sealed class OpenEnds(TargetGraph graph)
         let found = _names!.Find(name.Name, name.Scope) is { } id ? graph.Find(id) : null
         where found is not null
         from spelling in name.OtherNames.Prepend(name.Name).Where(n => n.Contains('.') || !graph.Declaration.IsCloud)
-        select new SharedName(found.Kind.IsStore() ? NameKind.Database : NameKind.Host, (PlatformName(spelling, SpaceOf(name.Scope)) ?? spelling).ToLowerInvariant(), Called(found.Id), name.At)
+        select new SharedName(
+            found.Kind.IsStore() ? NameKind.Database : NameKind.Host,
+            (PlatformName(spelling, SpaceOf(name.Scope)) ?? spelling).ToLowerInvariant(),
+            Called(found.Id),
+            name.At
+        )
         {
             Serves = name.Serves == Access.Both ? null : name.Serves,
             Cluster = _clusters.GetValueOrDefault(found.Id),
@@ -129,7 +190,10 @@ internal sealed class OpenEnds(TargetGraph graph)
     private IEnumerable<SharedName> Routes() =>
         from route in graph.Declaration.Routes
         where route is { IsPublic: true, Host: not null } && graph.Find(route.Id) is not null
-        select new SharedName(NameKind.Route, route.Host!.ToLowerInvariant(), graph.Find(route.Id)!.Id, route.At) { Path = route.Path };
+        select new SharedName(NameKind.Route, route.Host!.ToLowerInvariant(), graph.Find(route.Id)!.Id, route.At)
+        {
+            Path = route.Path,
+        };
 
     private IEnumerable<SharedName> Controllers() =>
         from served in graph.Declaration.IngressClasses

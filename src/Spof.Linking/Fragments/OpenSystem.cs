@@ -8,7 +8,8 @@ public sealed class OpenSystem
     private readonly (DeploymentTarget Target, OpenEnds Ends)[] _judged;
     private readonly string? _environment;
 
-    internal OpenSystem(SystemModel system, OpenEnds[] ends, string? environment) => (System, _judged, _environment) = (system, [.. system.JudgedTargets.Zip(ends)], environment);
+    internal OpenSystem(SystemModel system, OpenEnds[] ends, string? environment) =>
+        (System, _judged, _environment) = (system, [.. system.JudgedTargets.Zip(ends)], environment);
 
     /// <summary>With the ids that a scan gives, and a component for each host that is left to others.</summary>
     public SystemModel System { get; }
@@ -20,19 +21,49 @@ public sealed class OpenSystem
     /// <param name="settings">What <c>spof.yml</c> says.</param>
     /// <param name="catalog">The entities of Backstage that the repository declares.</param>
     /// <param name="codeOwner">Who CODEOWNERS names for a path; null for nobody.</param>
-    public Fragment ToFragment(FragmentHead head, IEnumerable<Finding> found, IEnumerable<Finding> judged, SpofSettings settings, IReadOnlyList<CatalogEntity> catalog, Func<string, string?> codeOwner)
+    public Fragment ToFragment(
+        FragmentHead head,
+        IEnumerable<Finding> found,
+        IEnumerable<Finding> judged,
+        SpofSettings settings,
+        IReadOnlyList<CatalogEntity> catalog,
+        Func<string, string?> codeOwner
+    )
     {
         var name = head.Repository;
         var ofCode = new FragmentIds(name, name, hasOwnHosts: false);
-        var ids = _judged.ToDictionary(t => t.Target.Id, t => new FragmentIds(name, _judged.Length == 1 ? name : $"{name}/{t.Target.Id}", t.Target.RunsAs != TargetKind.Kubernetes));
+        var ids = _judged.ToDictionary(
+            t => t.Target.Id,
+            t => new FragmentIds(
+                name,
+                _judged.Length == 1 ? name : $"{name}/{t.Target.Id}",
+                t.Target.RunsAs != TargetKind.Kubernetes
+            )
+        );
         var entities = new CatalogNodes(catalog, [.. _judged.Select(t => t.Target)], System.Projects);
-        var shared = SharedProjects().Select(p => (Project: p, Code: CodeOf(p, ofCode))).Where(s => s.Project.Kind != ProjectKind.Library || !s.Code.Calls.IsEmpty || !s.Code.Packages.IsEmpty).ToArray();
-        var provides = Sorted(OfEach((t, ends, id) => ends.Provides.Concat(entities.Names(t, e => e.Provides)).Select(id.Apply))
-            .Concat(shared.SelectMany(s => NamesOf(s.Project, name, shared.Count(o => o.Project.Kind != ProjectKind.Library) == 1, s.Code.ProjectId)))
-            .Concat(System.Gaps.Where(IsForOthers).Select(g => ofCode.Apply(g.Scale!))));
-        var needs = Sorted(OfEach((t, ends, id) => ends.Needs.Concat(entities.Names(t, e => e.Needs)).Select(id.Apply)).Concat(shared.SelectMany(s => NeedsOf(s.Project, s.Code))));
+        var shared = SharedProjects()
+            .Select(p => (Project: p, Code: CodeOf(p, ofCode)))
+            .Where(s => s.Project.Kind != ProjectKind.Library || !s.Code.Calls.IsEmpty || !s.Code.Packages.IsEmpty)
+            .ToArray();
+        var provides = Sorted(
+            OfEach((t, ends, id) => ends.Provides.Concat(entities.Names(t, e => e.Provides)).Select(id.Apply))
+                .Concat(
+                    shared.SelectMany(s =>
+                        NamesOf(s.Project, name, shared.Count(o => o.Project.Kind != ProjectKind.Library) == 1, s.Code.ProjectId)
+                    )
+                )
+                .Concat(System.Gaps.Where(IsForOthers).Select(g => ofCode.Apply(g.Scale!)))
+        );
+        var needs = Sorted(
+            OfEach((t, ends, id) => ends.Needs.Concat(entities.Names(t, e => e.Needs)).Select(id.Apply))
+                .Concat(shared.SelectMany(s => NeedsOf(s.Project, s.Code)))
+        );
         return new(
-            head with { Provides = Bare(provides), Needs = Bare(needs) },
+            head with
+            {
+                Provides = Bare(provides),
+                Needs = Bare(needs),
+            },
             new()
             {
                 Provides = provides,
@@ -40,64 +71,144 @@ public sealed class OpenSystem
                 System = System with
                 {
                     Targets = OfEach<DeploymentTarget>((t, _, id) => [id.Apply(t)]),
-                    Repositories = [FileOwners.Describe(new(name) { Commit = head.Commit }, System, path => settings.Owner ?? entities.OwnerOf(path) ?? codeOwner(path))],
+                    Repositories =
+                    [
+                        FileOwners.Describe(new(name) { Commit = head.Commit }, System, path =>
+                            settings.Owner ?? entities.OwnerOf(path) ?? codeOwner(path)
+                        ),
+                    ],
                     Variants = [],
                     Suppressions = [],
                     Gaps = [.. System.Gaps.Select(NotJoined), .. entities.Gaps],
                     Inputs = [.. System.Inputs.Select(i => i with { Path = ofCode.Path(i.Path) })],
                     Projects = [.. System.Projects.Select(ofCode.Apply)],
-                    CodeFindings = [.. System.CodeFindings.Select(f => f with { NodeId = ofCode.CodeId(f.NodeId), ProjectId = ofCode.CodeId(f.ProjectId) })],
+                    CodeFindings =
+                    [
+                        .. System.CodeFindings.Select(f =>
+                            f with
+                            {
+                                NodeId = ofCode.CodeId(f.NodeId),
+                                ProjectId = ofCode.CodeId(f.ProjectId),
+                            }
+                        ),
+                    ],
                 },
-                Findings = [.. found.Where(f => f is { TargetRole: TargetRole.Judged, Level: >= FindingLevel.Warning }).Select(Unique)],
+                Findings =
+                [
+                    .. found.Where(f => f is { TargetRole: TargetRole.Judged, Level: >= FindingLevel.Warning }).Select(Unique),
+                ],
                 Risks =
                 [
                     .. from finding in judged
-                       where finding is { TargetRole: TargetRole.Judged, Acceptance: not null } and not { TargetId: null, Stated: not null }
-                       let taken = finding.Acceptance!
-                       select new TakenRisk(finding.RuleId, Unique(finding).NodeId, taken.Owner, taken.Reason, taken.Until, taken.Ticket, taken.At),
+                    where
+                        finding
+                            is { TargetRole: TargetRole.Judged, Acceptance: not null }
+                                and not { TargetId: null, Stated: not null }
+                    let taken = finding.Acceptance!
+                    select new TakenRisk(
+                        finding.RuleId,
+                        Unique(finding).NodeId,
+                        taken.Owner,
+                        taken.Reason,
+                        taken.Until,
+                        taken.Ticket,
+                        taken.At
+                    ),
                 ],
                 Rules = settings.Rules,
-                Checks = OfEach((t, _, id) => t.Components.Where(c => !c.Checks.IsEmpty).Select(c => new FailedChecks(id.Id(c.Id), c.Checks))),
-                Parts = OfEach((_, ends, id) => ends.AllParts.Select(p => p with { NodeId = id.Id(p.NodeId), PartId = id.Id(p.PartId) })),
+                Checks = OfEach(
+                    (t, _, id) => t.Components.Where(c => !c.Checks.IsEmpty).Select(c => new FailedChecks(id.Id(c.Id), c.Checks))
+                ),
+                Parts = OfEach(
+                    (_, ends, id) => ends.AllParts.Select(p => p with { NodeId = id.Id(p.NodeId), PartId = id.Id(p.PartId) })
+                ),
                 Hosts = OfEach((_, ends, id) => ends.Hosts.Select(h => h with { NodeId = id.Id(h.NodeId) })),
                 Code = [.. shared.Select(s => s.Code)],
-            });
+            }
+        );
 
-        ImmutableArray<T> OfEach<T>(Func<DeploymentTarget, OpenEnds, FragmentIds, IEnumerable<T>> of) => [.. _judged.SelectMany(t => of(t.Target, t.Ends, ids[t.Target.Id]))];
+        ImmutableArray<T> OfEach<T>(Func<DeploymentTarget, OpenEnds, FragmentIds, IEnumerable<T>> of) =>
+            [.. _judged.SelectMany(t => of(t.Target, t.Ends, ids[t.Target.Id]))];
 
         Finding Unique(Finding finding) => (finding.TargetId is { } target ? ids[target] : ofCode).Apply(finding);
     }
 
     private static bool IsForOthers(Gap gap) => gap.Scale is not null && SideFolders.PurposeOf(gap.At.Path) == Purpose.Product;
 
-    private static Gap NotJoined(Gap gap) => IsForOthers(gap)
-        ? gap with { Kind = GapKind.Unread, Reason = gap.Reason + " If another repository does, it is judged by its own replicas." } : gap;
+    private static Gap NotJoined(Gap gap) =>
+        IsForOthers(gap)
+            ? gap with
+            {
+                Kind = GapKind.Unread,
+                Reason = gap.Reason + " If another repository does, it is judged by its own replicas.",
+            }
+            : gap;
 
-    private static ImmutableArray<BareName> Bare(IEnumerable<SharedName> names) => [.. names.Select(n => new BareName(n.Kind, n.Name)).Distinct()];
+    private static ImmutableArray<BareName> Bare(IEnumerable<SharedName> names) =>
+        [.. names.Select(n => new BareName(n.Kind, n.Name)).Distinct()];
 
     private static ImmutableArray<SharedName> Sorted(IEnumerable<SharedName> names) =>
-        [.. names.DistinctBy(n => (n.Kind, n.Name, n.NodeId)).OrderBy(n => n.Kind).ThenBy(n => n.Name, StringComparer.Ordinal).ThenBy(n => n.NodeId, StringComparer.Ordinal)];
+        [
+            .. names
+                .DistinctBy(n => (n.Kind, n.Name, n.NodeId))
+                .OrderBy(n => n.Kind)
+                .ThenBy(n => n.Name, StringComparer.Ordinal)
+                .ThenBy(n => n.NodeId, StringComparer.Ordinal),
+        ];
 
     /// <summary>As inside of one repository, an image is called after its project or the folder of that; the only program of a repository also after the repository.</summary>
     private static IEnumerable<SharedName> NamesOf(CodeProject project, string repository, bool isOnlyProgram, string id)
     {
         var at = new Evidence(EvidenceLayer.Code, new(project.Path, 1), project.AssemblyName);
-        string[] names = [project.AssemblyName, Path.GetFileNameWithoutExtension(project.Path), isOnlyProgram ? repository.Split('/')[^1] : project.AssemblyName];
-        return project.Kind == ProjectKind.Library ? [new(NameKind.Package, project.AssemblyName.ToLowerInvariant(), id, at)]
+        string[] names =
+        [
+            project.AssemblyName,
+            Path.GetFileNameWithoutExtension(project.Path),
+            isOnlyProgram ? repository.Split('/')[^1] : project.AssemblyName,
+        ];
+        return project.Kind == ProjectKind.Library
+            ? [new(NameKind.Package, project.AssemblyName.ToLowerInvariant(), id, at)]
             : names.Select(name => new SharedName(NameKind.Image, NameLikeness.Normalise(name), id, at));
     }
 
     /// <summary>What shared code may lead to, wherever it runs.</summary>
     private static IEnumerable<SharedName> NeedsOf(CodeProject project, SharedCode code) =>
-        code.Calls.SelectMany(call => call.Endpoints.Where(e => !SingleHost.IsLocal(e.Host)), (call, e) => new SharedName(NameKind.Host, OpenEnds.PlatformName(e.Host, null) ?? e.Host, code.ProjectId, call.Evidence[^1]))
-            .Concat(code.Packages.Select(package => new SharedName(NameKind.Package, package, code.ProjectId, new(EvidenceLayer.Code, new(project.Path, 1), package))));
+        code
+            .Calls.SelectMany(
+                call => call.Endpoints.Where(e => !SingleHost.IsLocal(e.Host)),
+                (call, e) =>
+                    new SharedName(
+                        NameKind.Host,
+                        OpenEnds.PlatformName(e.Host, null) ?? e.Host,
+                        code.ProjectId,
+                        call.Evidence[^1]
+                    )
+            )
+            .Concat(
+                code.Packages.Select(package => new SharedName(
+                    NameKind.Package,
+                    package,
+                    code.ProjectId,
+                    new(EvidenceLayer.Code, new(project.Path, 1), package)
+                ))
+            );
 
     /// <summary>The libraries of the product, and its programs that no manifest here deploys.</summary>
     private IEnumerable<CodeProject> SharedProjects()
     {
-        var deployed = _judged.Where(t => t.Target is { StandsInFor: null, IsUnpublished: false }).SelectMany(t => t.Target.Components).Where(c => c.Evidence.Any(e => e.Layer == EvidenceLayer.Manifest)).SelectMany(c => c.Projects).ToHashSet();
-        return System.Projects.Where(p => p.Kind is ProjectKind.Library or ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console
-            && SideFolders.PurposeOf(p.Path) == Purpose.Product && !deployed.Contains(p.Id)).DistinctBy(p => p.Id);
+        var deployed = _judged
+            .Where(t => t.Target is { StandsInFor: null, IsUnpublished: false })
+            .SelectMany(t => t.Target.Components)
+            .Where(c => c.Evidence.Any(e => e.Layer == EvidenceLayer.Manifest))
+            .SelectMany(c => c.Projects)
+            .ToHashSet();
+        return System
+            .Projects.Where(p =>
+                p.Kind is ProjectKind.Library or ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console
+                && SideFolders.PurposeOf(p.Path) == Purpose.Product
+                && !deployed.Contains(p.Id)
+            )
+            .DistinctBy(p => p.Id);
     }
 
     private SharedCode CodeOf(CodeProject project, FragmentIds ids)
@@ -109,19 +220,26 @@ public sealed class OpenSystem
             ids.CodeId(project.Id),
             [
                 .. from dependency in closure.SelectMany(p => p.Dependencies).Select(needs.Apply)
-                   let address = DaprEdges.IsCall(dependency) ? new() : configuration.Choose(dependency.Address)
-                   let setting = configuration.SettingOf(address)
-                   let isOpen = !dependency.AlternativeTo.IsEmpty || dependency.Unknowns.Any(u => u.What == Unknown.Strength)
-                   where dependency is { Phase: not 0, Evidence.IsEmpty: false }
-                   select new CodeCall(
-                       dependency.Name,
-                       address is { Origin: AddressOrigin.ServiceDiscovery, Endpoints: [var named, ..] } ? "services:" + HostText.WithoutEndpointName(named.Host) : address.Key is { } key ? ConfigurationKey.Normalize(key) : null,
-                       setting?.Endpoints ?? address.Endpoints,
-                       dependency.Technology,
-                       dependency.Strength == Strength.Soft ? Strength.Soft : isOpen ? Strength.Unknown : Strength.Hard,
-                       dependency.Phase,
-                       [dependency.Evidence[0], .. setting?.Evidence ?? []]),
+                let address = DaprEdges.IsCall(dependency) ? new() : configuration.Choose(dependency.Address)
+                let setting = configuration.SettingOf(address)
+                let isOpen = !dependency.AlternativeTo.IsEmpty || dependency.Unknowns.Any(u => u.What == Unknown.Strength)
+                where dependency is { Phase: not 0, Evidence.IsEmpty: false }
+                select new CodeCall(
+                    dependency.Name,
+                    address is { Origin: AddressOrigin.ServiceDiscovery, Endpoints: [var named, ..] }
+                            ? "services:" + HostText.WithoutEndpointName(named.Host)
+                        : address.Key is { } key ? ConfigurationKey.Normalize(key)
+                        : null,
+                    setting?.Endpoints ?? address.Endpoints,
+                    dependency.Technology,
+                    dependency.Strength == Strength.Soft ? Strength.Soft
+                        : isOpen ? Strength.Unknown
+                        : Strength.Hard,
+                    dependency.Phase,
+                    [dependency.Evidence[0], .. setting?.Evidence ?? []]
+                ),
             ],
-            [.. closure.SelectMany(p => p.Packages).Select(id => id.ToLowerInvariant()).Distinct().Order(StringComparer.Ordinal)]);
+            [.. closure.SelectMany(p => p.Packages).Select(id => id.ToLowerInvariant()).Distinct().Order(StringComparer.Ordinal)]
+        );
     }
 }

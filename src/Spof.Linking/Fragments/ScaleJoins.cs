@@ -11,15 +11,19 @@ internal sealed class ScaleJoins(ProviderIndex providers, IEnumerable<Fragment> 
         from need in fragment.Body.Needs
         where need.Kind == NameKind.Scale
         from provider in providers.Exactly(fragment.Head.Repository, need)
-        select (need.NodeId, provider.Name)).ToLookup(s => s.NodeId, s => s.Name, StringComparer.Ordinal);
+        select (need.NodeId, provider.Name)
+    ).ToLookup(s => s.NodeId, s => s.Name, StringComparer.Ordinal);
 
     /// <summary>Places of the autoscalers that have been applied.</summary>
     public HashSet<SourcePosition> Applied { get; } = [];
 
     public Component Apply(Component component)
     {
-        if (_scales[component.Id].MinBy(s => s.Instances!.Min ?? 0) is not { Instances: { } instances } scale
-            || component.Replication != ReplicationStyle.None || instances.Min > component.Instances.Min)
+        if (
+            _scales[component.Id].MinBy(s => s.Instances!.Min ?? 0) is not { Instances: { } instances } scale
+            || component.Replication != ReplicationStyle.None
+            || instances.Min > component.Instances.Min
+        )
         {
             return component;
         }
@@ -28,23 +32,31 @@ internal sealed class ScaleJoins(ProviderIndex providers, IEnumerable<Fragment> 
         return component with
         {
             Instances = instances,
-            Placements = instances.Min is { } n ? [.. component.Placements.Select(p => OfFewer(p, component.Instances.Min, n))] : [],
+            Placements = instances.Min is { } n
+                ? [.. component.Placements.Select(p => OfFewer(p, component.Instances.Min, n))]
+                : [],
             Evidence = [scale.At, .. component.Evidence],
-            Unknowns = instances is { IsExact: false, Reason: { } reason } ? component.Unknowns.Add(new("instances", reason, scale.At.At)) : component.Unknowns,
+            Unknowns = instances is { IsExact: false, Reason: { } reason }
+                ? component.Unknowns.Add(new("instances", reason, scale.At.At))
+                : component.Unknowns,
         };
     }
 
     /// <summary>What held all instances together still does, and no domain holds more than before.</summary>
-    private static Placement OfFewer(Placement placement, int? before, int n) => placement switch
-    {
-        _ when n == before => placement,
-        { Shares: [var only] } => placement with { Shares = [only with { Instances = n }] },
-        { Shares: [], Together.Min: var least } when least == before => placement with { Together = Count.Exactly(n) },
-        _ => placement with
+    private static Placement OfFewer(Placement placement, int? before, int n) =>
+        placement switch
         {
-            Shares = [],
-            Together = Math.Min(n, placement.Shares.Max(s => (int?)s.Instances) ?? placement.Together.Max ?? n) is > 1 and var most
-                ? Count.Between(1, most, placement.Together.Reason ?? "it is not known where fewer instances run") : Count.Exactly(1),
-        },
-    };
+            _ when n == before => placement,
+            { Shares: [var only] } => placement with { Shares = [only with { Instances = n }] },
+            { Shares: [], Together.Min: var least } when least == before => placement with { Together = Count.Exactly(n) },
+            _ => placement with
+            {
+                Shares = [],
+                Together = Math.Min(n, placement.Shares.Max(s => (int?)s.Instances) ?? placement.Together.Max ?? n)
+                    is > 1
+                        and var most
+                    ? Count.Between(1, most, placement.Together.Reason ?? "it is not known where fewer instances run")
+                    : Count.Exactly(1),
+            },
+        };
 }

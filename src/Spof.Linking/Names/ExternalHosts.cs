@@ -19,7 +19,10 @@ internal static class ExternalHosts
 
         var verdict = HostClassifier.Classify(address.Host, HostContext.Empty);
         var isName = verdict.Class is HostClass.SingleLabel or HostClass.KubernetesService;
-        var known = isName && graph.Declaration.Kind == TargetKind.Code ? KindOf(address, technology) : KindOf(address, technology, verdict.Class);
+        var known =
+            isName && graph.Declaration.Kind == TargetKind.Code
+                ? KindOf(address, technology)
+                : KindOf(address, technology, verdict.Class);
         if (known is not { } kind)
         {
             return null;
@@ -45,26 +48,43 @@ internal static class ExternalHosts
 
     public static bool IsTelemetry(string host) => HostClassifier.Classify(host, HostContext.Empty).Category == "telemetry";
 
-    private static void AddHost(TargetGraph graph, EndpointAddress address, string? technology, Evidence at, ComponentKind kind, HostVerdict verdict)
+    private static void AddHost(
+        TargetGraph graph,
+        EndpointAddress address,
+        string? technology,
+        Evidence at,
+        ComponentKind kind,
+        HostVerdict verdict
+    )
     {
         var words = technology is { } t ? ComponentKinds.OfClient(t)?.Technology : null;
-        var why = kind == ComponentKind.ThirdParty ? null
-            : verdict.Class == HostClass.CloudManaged ? $"'{address.Host}' is a managed service; its redundancy stands in the infrastructure code"
+        var why =
+            kind == ComponentKind.ThirdParty ? null
+            : verdict.Class == HostClass.CloudManaged
+                ? $"'{address.Host}' is a managed service; its redundancy stands in the infrastructure code"
             : $"nothing that was read says what stands behind '{address.Host}'";
         var spoken = KindOf(address, technology);
-        graph.AddComponent(ComponentFactory.External(address, kind, words ?? verdict.Category, why, at) with
-        {
-            StoreBehind = kind == ComponentKind.ThirdParty && spoken.IsStore() ? spoken : null,
-        });
+        graph.AddComponent(
+            ComponentFactory.External(address, kind, words ?? verdict.Category, why, at) with
+            {
+                StoreBehind = kind == ComponentKind.ThirdParty && spoken.IsStore() ? spoken : null,
+            }
+        );
     }
 
     /// <summary>Null for a host that is nobody's dependency.</summary>
-    private static ComponentKind? KindOf(EndpointAddress address, string? technology, HostClass host) => host switch
-    {
-        HostClass.Saas or HostClass.PublicName or HostClass.PublicIp => ComponentKind.ThirdParty,
-        HostClass.CloudManaged or HostClass.PrivateIp or HostClass.Internal or HostClass.PrivateName or HostClass.Own or HostClass.Consul => KindOf(address, technology),
-        _ => null,
-    };
+    private static ComponentKind? KindOf(EndpointAddress address, string? technology, HostClass host) =>
+        host switch
+        {
+            HostClass.Saas or HostClass.PublicName or HostClass.PublicIp => ComponentKind.ThirdParty,
+            HostClass.CloudManaged
+            or HostClass.PrivateIp
+            or HostClass.Internal
+            or HostClass.PrivateName
+            or HostClass.Own
+            or HostClass.Consul => KindOf(address, technology),
+            _ => null,
+        };
 
     public static ComponentKind KindOf(EndpointAddress address, string? technology) =>
         technology is { } t && ComponentKinds.OfClient(t) is { } byClient ? byClient.Kind

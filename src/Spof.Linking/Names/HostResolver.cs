@@ -20,7 +20,10 @@ internal sealed class HostResolver
     public HostResolver(TargetGraph graph)
     {
         _graph = graph;
-        _patterns = graph.Declaration.Names.SelectMany(n => n.OtherNames).Where(n => n.Contains('*')).ToLookup(n => n.Split('.')[0], StringComparer.OrdinalIgnoreCase);
+        _patterns = graph
+            .Declaration.Names.SelectMany(n => n.OtherNames)
+            .Where(n => n.Contains('*'))
+            .ToLookup(n => n.Split('.')[0], StringComparer.OrdinalIgnoreCase);
         foreach (var name in graph.Declaration.Names)
         {
             _scopes.Add(name.Scope);
@@ -43,12 +46,20 @@ internal sealed class HostResolver
     /// <summary>Id of the component behind the host as seen from the scope; null when none of the target's answers to it.</summary>
     public string? Find(string host, string scope)
     {
-        if (_byName.TryGetValue(Key(scope, Spof.Text.HostText.WithoutEndpointName(host)), out var id) || _absolute.TryGetValue(host, out id))
+        if (
+            _byName.TryGetValue(Key(scope, Spof.Text.HostText.WithoutEndpointName(host)), out var id)
+            || _absolute.TryGetValue(host, out id)
+        )
         {
             return id;
         }
 
-        if (_patterns[host.Split('.')[0]].Concat(_patterns["*"]).FirstOrDefault(p => FileSystemName.MatchesSimpleExpression(p, host)) is { } pattern)
+        if (
+            _patterns[host.Split('.')[0]]
+                .Concat(_patterns["*"])
+                .FirstOrDefault(p => FileSystemName.MatchesSimpleExpression(p, host)) is
+            { } pattern
+        )
         {
             return _absolute.GetValueOrDefault(pattern);
         }
@@ -69,19 +80,24 @@ internal sealed class HostResolver
     }
 
     /// <summary><c>orders.shop</c> of <c>orders.shop.svc.cluster.local</c>.</summary>
-    public static string WithoutClusterDomain(string host) => Strip(Strip(Strip(host, ".svc.cluster.local"), ".svc.cluster"), ".svc");
+    public static string WithoutClusterDomain(string host) =>
+        Strip(Strip(Strip(host, ".svc.cluster.local"), ".svc.cluster"), ".svc");
 
     /// <summary>True when the text could be a name in this target: a name without dots, or of the platform's DNS.</summary>
     public bool IsPlatformName(string host) =>
-        !host.Contains('.', StringComparison.Ordinal) || host.EndsWith(".svc", StringComparison.OrdinalIgnoreCase)
+        !host.Contains('.', StringComparison.Ordinal)
+        || host.EndsWith(".svc", StringComparison.OrdinalIgnoreCase)
         || host.EndsWith(".cluster.local", StringComparison.OrdinalIgnoreCase)
         || (host.Split('.') is [_, var scope] && _scopes.Contains(scope));
 
     /// <summary>What the address reaches of a store with roles: -ro names serve reads only.</summary>
     public Access Serves(string host, string scope) =>
-        _serves.TryGetValue(scope.ToLowerInvariant() + "/" + host.Split('.')[0].ToLowerInvariant(), out var access) ? access : Access.Both;
+        _serves.TryGetValue(scope.ToLowerInvariant() + "/" + host.Split('.')[0].ToLowerInvariant(), out var access)
+            ? access
+            : Access.Both;
 
-    private static (string Scope, string Name) Key(string scope, string name) => (scope.ToLowerInvariant(), name.ToLowerInvariant());
+    private static (string Scope, string Name) Key(string scope, string name) =>
+        (scope.ToLowerInvariant(), name.ToLowerInvariant());
 
     private void Register(NameDeclaration name, string id)
     {
@@ -119,14 +135,18 @@ internal sealed class HostResolver
         {
             if (_graph.Find(name.Id) is null)
             {
-                _graph.AddComponent(ComponentFactory.Virtual(name.Id, name.Name, ComponentKind.Route, behind[0].Technology, [name.At]));
-                _graph.AddDependency(new Dependency
-                {
-                    From = name.Id,
-                    Targets = [.. behind.Select(c => c.Id)],
-                    Strength = Strength.Hard,
-                    Evidence = [name.At with { How = Certainty.Resolved }],
-                });
+                _graph.AddComponent(
+                    ComponentFactory.Virtual(name.Id, name.Name, ComponentKind.Route, behind[0].Technology, [name.At])
+                );
+                _graph.AddDependency(
+                    new Dependency
+                    {
+                        From = name.Id,
+                        Targets = [.. behind.Select(c => c.Id)],
+                        Strength = Strength.Hard,
+                        Evidence = [name.At with { How = Certainty.Resolved }],
+                    }
+                );
             }
 
             return name.Id;
@@ -144,9 +164,15 @@ internal sealed class HostResolver
         }
 
         // An alias is taken out before it is followed, so one that leads back to itself leads nowhere.
-        if (!_aliases.Remove(key, out var alias)
-            || (Find(alias.External!.Host, alias.Scope) ?? _graph.Ends?.Need(alias.External, new(alias.Id, alias.Scope), alias.At)
-                ?? ExternalHosts.GetOrAdd(_graph, alias.External, null, alias.At)) is not { } target)
+        if (
+            !_aliases.Remove(key, out var alias)
+            || (
+                Find(alias.External!.Host, alias.Scope)
+                ?? _graph.Ends?.Need(alias.External, new(alias.Id, alias.Scope), alias.At)
+                ?? ExternalHosts.GetOrAdd(_graph, alias.External, null, alias.At)
+            )
+                is not { } target
+        )
         {
             return null;
         }

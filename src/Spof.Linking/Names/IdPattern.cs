@@ -8,5 +8,9 @@ internal static class IdPattern
     public static bool IsPattern(string text) => text.Contains('*', StringComparison.Ordinal);
 
     public static bool Matches(string pattern, string id) =>
-        FileSystemName.MatchesSimpleExpression(pattern.Replace(@"\", @"\\", StringComparison.Ordinal).Replace("?", @"\?", StringComparison.Ordinal), id, ignoreCase: false);
+        FileSystemName.MatchesSimpleExpression(
+            pattern.Replace(@"\", @"\\", StringComparison.Ordinal).Replace("?", @"\?", StringComparison.Ordinal),
+            id,
+            ignoreCase: false
+        );
 }

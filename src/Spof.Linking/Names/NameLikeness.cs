@@ -17,7 +17,7 @@ internal static class NameLikeness
     private static string Without(string[] fillers, string name)
     {
         var core = Normalise(name);
-        for (var changed = true; changed;)
+        for (var changed = true; changed; )
         {
             changed = false;
             foreach (var filler in fillers)

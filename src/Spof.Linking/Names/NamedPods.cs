@@ -7,7 +7,9 @@ namespace Spof.Linking;
 internal sealed class NamedPods(TargetGraph graph)
 {
     private readonly Dictionary<string, string> _workloads = new(StringComparer.Ordinal);
-    private readonly ILookup<string, NameDeclaration> _selecting = graph.Declaration.Names.Where(n => n.Pod is not null).ToLookup(n => n.Name, StringComparer.Ordinal);
+    private readonly ILookup<string, NameDeclaration> _selecting = graph
+        .Declaration.Names.Where(n => n.Pod is not null)
+        .ToLookup(n => n.Name, StringComparer.Ordinal);
 
     /// <summary>Id of the pod where the host names one of several; else that of the workload.</summary>
     /// <param name="workload">Id of the component that the host leads to.</param>
@@ -15,7 +17,11 @@ internal sealed class NamedPods(TargetGraph graph)
     /// <param name="caller">Who names it; a pod names its neighbours to join them.</param>
     public string Named(string workload, string host, Caller caller)
     {
-        if (caller.From == workload || graph.Find(workload) is not { CanFail: true, Instances: not { IsExact: true, Max: <= 1 } } component || PodAt(host, component) is not { } name)
+        if (
+            caller.From == workload
+            || graph.Find(workload) is not { CanFail: true, Instances: not { IsExact: true, Max: <= 1 } } component
+            || PodAt(host, component) is not { } name
+        )
         {
             return workload;
         }
@@ -24,7 +30,15 @@ internal sealed class NamedPods(TargetGraph graph)
         if (_workloads.TryAdd(id, workload))
         {
             graph.AddComponent(ComponentFactory.PodOf(component, id, name));
-            graph.AddDependency(new Dependency { From = id, Targets = [workload], Strength = Strength.Hard, Evidence = component.Evidence[..1] });
+            graph.AddDependency(
+                new Dependency
+                {
+                    From = id,
+                    Targets = [workload],
+                    Strength = Strength.Hard,
+                    Evidence = component.Evidence[..1],
+                }
+            );
         }
 
         return id;
@@ -35,6 +49,12 @@ internal sealed class NamedPods(TargetGraph graph)
 
     private string? PodAt(string host, Component component) =>
         _selecting[host.Split('.')[0]].FirstOrDefault(n => n.WorkloadIds.Any(id => graph.Find(id)?.Id == component.Id))?.Pod
-        ?? (graph.Declaration.Kind == TargetKind.Kubernetes && host.Split('.') is [var name, _, ..]
-            && name.StartsWith(component.Name + "-", StringComparison.OrdinalIgnoreCase) && int.TryParse(name.AsSpan(component.Name.Length + 1), out _) ? name : null);
+        ?? (
+            graph.Declaration.Kind == TargetKind.Kubernetes
+            && host.Split('.') is [var name, _, ..]
+            && name.StartsWith(component.Name + "-", StringComparison.OrdinalIgnoreCase)
+            && int.TryParse(name.AsSpan(component.Name.Length + 1), out _)
+                ? name
+                : null
+        );
 }

@@ -21,15 +21,20 @@ internal sealed class NamedProjects(TargetGraph graph, ProjectMatcher matcher)
     public string? Find(string host, Caller caller, string file)
     {
         // What speaks to a store means no project, and the backend of a route is a declared one or missing.
-        if ((caller.Technology is { } technology && ComponentKinds.OfClient(technology) is not null)
+        if (
+            (caller.Technology is { } technology && ComponentKinds.OfClient(technology) is not null)
             || graph.Find(caller.From)?.Kind == ComponentKind.Route
-            || HostClassifier.Classify(host, HostContext.Empty).Class is not (HostClass.SingleLabel or HostClass.KubernetesService)
-            || matcher.Named(host.Split('.')[0], file) is not { } project)
+            || HostClassifier.Classify(host, HostContext.Empty).Class
+                is not (HostClass.SingleLabel or HostClass.KubernetesService)
+            || matcher.Named(host.Split('.')[0], file) is not { } project
+        )
         {
             return null;
         }
 
-        _runBy ??= graph.Components.SelectMany(c => c.Projects, (c, p) => (Project: p, c.Id)).ToLookup(c => c.Project, c => c.Id, StringComparer.Ordinal);
+        _runBy ??= graph
+            .Components.SelectMany(c => c.Projects, (c, p) => (Project: p, c.Id))
+            .ToLookup(c => c.Project, c => c.Id, StringComparer.Ordinal);
         var runs = _runBy[project.Id].Take(2).ToArray();
         if (runs.Length > 1)
         {

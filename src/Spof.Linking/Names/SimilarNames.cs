@@ -25,14 +25,21 @@ internal sealed class SimilarNames
         var wanted = NameLikeness.Normalise(name);
         var letters = LettersOf(wanted);
         var limit = Math.Max(1, wanted.Length / 3);
-        return [.. Enumerable.Range(wanted.Length - limit, (2 * limit) + 1)
-            .SelectMany(length => _byLength.GetValueOrDefault(length) ?? [])
-            .Where(c => BitOperations.PopCount(c.Letters & ~letters) <= limit && BitOperations.PopCount(letters & ~c.Letters) <= limit)
-            .Select(c => (c.Id, Distance: EditDistance.Between(wanted, c.Name)))
-            .Where(c => c.Distance <= limit)
-            .OrderBy(c => c.Distance).ThenBy(c => c.Id, StringComparer.Ordinal)
-            .Take(Most)
-            .Select(c => c.Id)];
+        return
+        [
+            .. Enumerable
+                .Range(wanted.Length - limit, (2 * limit) + 1)
+                .SelectMany(length => _byLength.GetValueOrDefault(length) ?? [])
+                .Where(c =>
+                    BitOperations.PopCount(c.Letters & ~letters) <= limit && BitOperations.PopCount(letters & ~c.Letters) <= limit
+                )
+                .Select(c => (c.Id, Distance: EditDistance.Between(wanted, c.Name)))
+                .Where(c => c.Distance <= limit)
+                .OrderBy(c => c.Distance)
+                .ThenBy(c => c.Id, StringComparer.Ordinal)
+                .Take(Most)
+                .Select(c => c.Id),
+        ];
     }
 
     /// <summary>A bit for each letter that occurs; letters that share a bit only make two names look nearer.</summary>

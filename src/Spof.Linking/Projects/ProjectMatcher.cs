@@ -31,20 +31,41 @@ internal sealed class ProjectMatcher
             _byPath.TryAdd(project.Path, project);
         }
 
-        _onlyPrograms = [.. targets.Where(t => t.IsCloud).Select(t => t.Workloads.Where(w => !w.Containers.IsEmpty).ToList()).Where(all => all.Count == 1).Select(all => all[0].At)];
+        _onlyPrograms =
+        [
+            .. targets
+                .Where(t => t.IsCloud)
+                .Select(t => t.Workloads.Where(w => !w.Containers.IsEmpty).ToList())
+                .Where(all => all.Count == 1)
+                .Select(all => all[0].At),
+        ];
         _byFolder = _deployables.ToLookup(p => Folder(p.Path), StringComparer.Ordinal);
         // The handler of a function may name a library.
-        _byAssembly = _deployables.Concat(projects.Where(p => p.Kind == ProjectKind.Library && targets.Any(t => t.IsCloud))).ToLookup(p => p.AssemblyName, StringComparer.OrdinalIgnoreCase);
-        _byName = _deployables.SelectMany(p => NamesOf(p), (p, name) => (Name: name, Project: p)).ToLookup(n => n.Name, n => n.Project, StringComparer.Ordinal);
+        _byAssembly = _deployables
+            .Concat(projects.Where(p => p.Kind == ProjectKind.Library && targets.Any(t => t.IsCloud)))
+            .ToLookup(p => p.AssemblyName, StringComparer.OrdinalIgnoreCase);
+        _byName = _deployables
+            .SelectMany(p => NamesOf(p), (p, name) => (Name: name, Project: p))
+            .ToLookup(n => n.Name, n => n.Project, StringComparer.Ordinal);
         var prefix = CommonPrefix(projects);
-        _byShortName = _deployables.ToLookup(p => NameLikeness.Normalise(p.AssemblyName[prefix.Length..]), StringComparer.Ordinal);
+        _byShortName = _deployables.ToLookup(
+            p => NameLikeness.Normalise(p.AssemblyName[prefix.Length..]),
+            StringComparer.Ordinal
+        );
         _byCore = _deployables.ToLookup(p => NameLikeness.Core(p.AssemblyName[prefix.Length..]), StringComparer.Ordinal);
-        _buildByRepository = targets.SelectMany(t => t.Workloads).SelectMany(w => w.Containers)
+        _buildByRepository = targets
+            .SelectMany(t => t.Workloads)
+            .SelectMany(w => w.Containers)
             .Where(c => c is { Build: not null, Image: not null })
             .ToLookup(c => ImageName.Repository(c.Image!), c => c.Build!, StringComparer.OrdinalIgnoreCase);
-        _byBuiltService = targets.SelectMany(t => t.Workloads)
-            .SelectMany(w => w.Containers, (w, c) => (Name: NameLikeness.Core(w.Name), Project: c.Build is null ? null : ByBuild(c.Build)?.Project))
-            .Where(s => s.Project is not null).DistinctBy(s => (s.Name, s.Project!.Path))
+        _byBuiltService = targets
+            .SelectMany(t => t.Workloads)
+            .SelectMany(
+                w => w.Containers,
+                (w, c) => (Name: NameLikeness.Core(w.Name), Project: c.Build is null ? null : ByBuild(c.Build)?.Project)
+            )
+            .Where(s => s.Project is not null)
+            .DistinctBy(s => (s.Name, s.Project!.Path))
             .ToLookup(s => s.Name, s => s.Project!, StringComparer.Ordinal);
     }
 
@@ -52,7 +73,12 @@ internal sealed class ProjectMatcher
 
     /// <summary>The project in the container: by Dockerfile first, then by image name, last by likeness of names (inferred).</summary>
     public DeployedProject? Match(WorkloadDeclaration workload, ContainerDeclaration container) =>
-        ByImage(workload, container) ?? (workload.Cloud is not null && container.Build is null && workload.Containers[0] == container ? ByResource(workload, container) : null);
+        ByImage(workload, container)
+        ?? (
+            workload.Cloud is not null && container.Build is null && workload.Containers[0] == container
+                ? ByResource(workload, container)
+                : null
+        );
 
     /// <summary>
     /// A pipeline puts the code into a resource of a cloud, whose name holds that of the project among prefixes and environments. The only web project runs in the
@@ -66,10 +92,40 @@ internal sealed class ProjectMatcher
         }
 
         var (words, file) = (workload.Name.Split('-', '_', '.', '/').Take(MostWords).ToArray(), workload.At.At.Path);
-        var parts = Enumerable.Range(1, words.Length).Reverse().SelectMany(length => Enumerable.Range(0, words.Length - length + 1).Reverse().Select(start => string.Concat(words[start..(start + length)])));
-        var project = parts.Prepend(workload.Id.Split('.', '/')[^1]).Select(part => Named(part, file) ?? ByCore(part, file)).FirstOrDefault(p => p is not null)
-            ?? (_onlyPrograms.Contains(workload.At) && _deployables.Where(p => p.Kind == ProjectKind.Web).ToList() is [var only] ? only : null);
-        return project is null ? null : new(project, container, [workload.At with { How = parts.Any(part => Named(part, file) == project) || (container.Image is null && _onlyPrograms.Contains(workload.At)) ? Certainty.Resolved : Certainty.Inferred }]);
+        var parts = Enumerable
+            .Range(1, words.Length)
+            .Reverse()
+            .SelectMany(length =>
+                Enumerable
+                    .Range(0, words.Length - length + 1)
+                    .Reverse()
+                    .Select(start => string.Concat(words[start..(start + length)]))
+            );
+        var project = parts
+            .Prepend(workload.Id.Split('.', '/')[^1])
+            .Select(part => Named(part, file) ?? ByCore(part, file))
+            .FirstOrDefault(p => p is not null)
+            ?? (
+                _onlyPrograms.Contains(workload.At) && _deployables.Where(p => p.Kind == ProjectKind.Web).ToList() is [var only]
+                    ? only
+                    : null
+            );
+        return project is null
+            ? null
+            : new(
+                project,
+                container,
+                [
+                    workload.At with
+                    {
+                        How =
+                            parts.Any(part => Named(part, file) == project)
+                            || (container.Image is null && _onlyPrograms.Contains(workload.At))
+                                ? Certainty.Resolved
+                                : Certainty.Inferred,
+                    },
+                ]
+            );
     }
 
     private DeployedProject? ByImage(WorkloadDeclaration workload, ContainerDeclaration container)
@@ -84,7 +140,9 @@ internal sealed class ProjectMatcher
         if (build is not null)
         {
             return ByBuild(build) is var (project, evidence) ? new DeployedProject(project, container, evidence)
-                : BuiltElsewhere(workload, container, build.Dockerfile) is { } same && Folder(build.Dockerfile) is { Length: > 0 } folder && same.Path.StartsWith(folder + "/", StringComparison.Ordinal)
+                : BuiltElsewhere(workload, container, build.Dockerfile) is { } same
+                && Folder(build.Dockerfile) is { Length: > 0 } folder
+                && same.Path.StartsWith(folder + "/", StringComparison.Ordinal)
                     ? new DeployedProject(same, container, [build.At with { How = Certainty.Inferred }])
                 : null;
         }
@@ -107,7 +165,10 @@ internal sealed class ProjectMatcher
         }
 
         // What Compose builds under a bare name is pushed under that of a registry.
-        var byLikeness = (BuildOf(last, manifest) is { } local ? ByBuild(local)?.Project : null) ?? ByCore(last, manifest) ?? ByCore(workload.Name, manifest) ?? BuiltElsewhere(workload, container, manifest);
+        var byLikeness = (BuildOf(last, manifest) is { } local ? ByBuild(local)?.Project : null)
+            ?? ByCore(last, manifest)
+            ?? ByCore(workload.Name, manifest)
+            ?? BuiltElsewhere(workload, container, manifest);
         return byLikeness is null ? null : new DeployedProject(byLikeness, container, [at with { How = Certainty.Inferred }]);
     }
 
@@ -115,8 +176,9 @@ internal sealed class ProjectMatcher
     /// <param name="host">Name of the host.</param>
     /// <param name="file">The file that names it.</param>
     public CodeProject? Named(string host, string file) =>
-        _deployables.IsEmpty || NameLikeness.Normalise(host) is not { Length: > 0 } name ? null
-        : Nearest(_byName[name], file) ?? Nearest(_byShortName[name], file);
+        _deployables.IsEmpty || NameLikeness.Normalise(host) is not { Length: > 0 } name
+            ? null
+            : Nearest(_byName[name], file) ?? Nearest(_byShortName[name], file);
 
     private (CodeProject Project, ImmutableArray<Evidence> Evidence)? ByBuild(BuildDeclaration build)
     {
@@ -135,7 +197,9 @@ internal sealed class ProjectMatcher
         }
 
         var folder = Folder(build.Dockerfile);
-        return folder.Length > 0 && _byFolder[folder].Take(2).ToArray() is [var beside] ? (beside, [build.At with { How = Certainty.Resolved }]) : null;
+        return folder.Length > 0 && _byFolder[folder].Take(2).ToArray() is [var beside]
+            ? (beside, [build.At with { How = Certainty.Resolved }])
+            : null;
     }
 
     /// <summary>The build that a manifest declares for the image; of several that of the nearest system, then the first.</summary>
@@ -144,7 +208,8 @@ internal sealed class ProjectMatcher
 
     /// <summary>The forms of a system call a service alike: what one of them builds for it runs in the others, if their image bears its name.</summary>
     private CodeProject? BuiltElsewhere(WorkloadDeclaration workload, ContainerDeclaration container, string file) =>
-        NameLikeness.Core(workload.Name) is var name && NameLikeness.Normalise(ImageName.Last(container.Image ?? name)).Contains(name, StringComparison.Ordinal)
+        NameLikeness.Core(workload.Name) is var name
+        && NameLikeness.Normalise(ImageName.Last(container.Image ?? name)).Contains(name, StringComparison.Ordinal)
             ? Nearest(_byBuiltService[name], file)
             : null;
 
@@ -170,7 +235,10 @@ internal sealed class ProjectMatcher
     }
 
     private static IEnumerable<string> NamesOf(CodeProject project) =>
-        new[] { project.AssemblyName, FolderName(project.Path), FileName(project.Path) }.Select(NameLikeness.Normalise).Where(n => n.Length > 0).Distinct();
+        new[] { project.AssemblyName, FolderName(project.Path), FileName(project.Path) }
+            .Select(NameLikeness.Normalise)
+            .Where(n => n.Length > 0)
+            .Distinct();
 
     /// <summary>What stands before the name proper: "Shop." where every project starts with it, as <c>Shop.Orders.Api</c> does.</summary>
     private static string CommonPrefix(ImmutableArray<CodeProject> projects)

@@ -29,9 +29,10 @@ internal sealed class SettingMatches
     }
 
     /// <summary>Ids of the nodes that a pattern with '*' fits, or that the text may mean as <see cref="NodeNames.Find"/> has it.</summary>
-    public static ImmutableArray<string> Named(IReadOnlyCollection<NamedNode> nodes, string text) => IdPattern.IsPattern(text)
-        ? [.. nodes.Where(n => n.Aliases.Prepend(n.Id).Any(id => IdPattern.Matches(text, id))).Select(n => n.Id)]
-        : NodeNames.Find(nodes, text);
+    public static ImmutableArray<string> Named(IReadOnlyCollection<NamedNode> nodes, string text) =>
+        IdPattern.IsPattern(text)
+            ? [.. nodes.Where(n => n.Aliases.Prepend(n.Id).Any(id => IdPattern.Matches(text, id))).Select(n => n.Id)]
+            : NodeNames.Find(nodes, text);
 
     public static SettingsException Ambiguous(string target, SourcePosition at, string text, IEnumerable<string> ids) =>
         new(at, $"'{text}' fits several nodes of {target}: {string.Join(", ", ids)}; write the id that is meant");
@@ -39,13 +40,18 @@ internal sealed class SettingMatches
     public void Hit(SourcePosition at, string text) => _hits.Add((at, text));
 
     /// <summary>Remembers what the user takes out, because statements about it apply to nothing for that reason.</summary>
-    public void Ignore(SourcePosition by, IEnumerable<Component> components) => _ignored.AddRange(components.Select(c => (by, NamedNode.FromComponent(c))));
+    public void Ignore(SourcePosition by, IEnumerable<Component> components) =>
+        _ignored.AddRange(components.Select(c => (by, NamedNode.FromComponent(c))));
 
     /// <summary>What applies to nothing in any target, with what may have been meant.</summary>
     public IEnumerable<Remark> Unmatched(SpofSettings settings, IEnumerable<DeploymentTarget> targets)
     {
         var all = targets.ToArray();
-        NamedNode[] nodes = [.. all.SelectMany(t => t.Components).Select(NamedNode.FromComponent), .. all.SelectMany(t => t.EntryPoints).Select(ExposingNode)];
+        NamedNode[] nodes =
+        [
+            .. all.SelectMany(t => t.Components).Select(NamedNode.FromComponent),
+            .. all.SelectMany(t => t.EntryPoints).Select(ExposingNode),
+        ];
         NamedNode[] domains = [.. all.SelectMany(t => t.Domains).Select(NamedNode.FromDomain)];
         foreach (var entry in settings.EntryPoints.Where(e => !IsHit(e.At, e.Name)))
         {
@@ -71,9 +77,16 @@ internal sealed class SettingMatches
         Remark Nothing(SourcePosition at, string statement, string text)
         {
             var ignored = _ignored.FirstOrDefault(i => !Named([i.Node], text).IsEmpty);
-            return new Remark(at, statement + (ignored.Node is not null ? $" matches only what 'ignore' takes out ({ignored.By})"
-                : !Named(domains, text).IsEmpty ? " is a failure domain; only components can be named here, and 'domains' places them"
-                : " matches nothing" + NodeNames.DidYouMean(nodes, text)));
+            return new Remark(
+                at,
+                statement
+                    + (
+                        ignored.Node is not null ? $" matches only what 'ignore' takes out ({ignored.By})"
+                        : !Named(domains, text).IsEmpty
+                            ? " is a failure domain; only components can be named here, and 'domains' places them"
+                        : " matches nothing" + NodeNames.DidYouMean(nodes, text)
+                    )
+            );
         }
     }
 

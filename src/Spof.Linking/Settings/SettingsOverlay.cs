@@ -55,11 +55,27 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             {
                 var meant = from.Contains(d.From) ? d.Targets.Where(to.Contains).ToArray() : [];
                 found.UnionWith(meant.Select(t => (d.From, t)));
-                return meant.Length > 0 ? d with { Strength = strength, IsStated = true, Evidence = d.Evidence.Add(evidence), Unknowns = [] } : d;
+                return meant.Length > 0
+                    ? d with
+                    {
+                        Strength = strength,
+                        IsStated = true,
+                        Evidence = d.Evidence.Add(evidence),
+                        Unknowns = [],
+                    }
+                    : d;
             });
             foreach (var missing in from.SelectMany(_ => to, (f, t) => (From: f, To: t)).Where(pair => !found.Contains(pair)))
             {
-                graph.AddDependency(new Dependency { From = missing.From, Targets = [missing.To], Strength = strength, Evidence = [evidence] });
+                graph.AddDependency(
+                    new Dependency
+                    {
+                        From = missing.From,
+                        Targets = [missing.To],
+                        Strength = strength,
+                        Evidence = [evidence],
+                    }
+                );
                 graph.Answer(missing.From, graph.Find(missing.To)!);
             }
         }
@@ -70,13 +86,18 @@ internal sealed class SettingsOverlay(SpofSettings settings)
     {
         var routes = new List<(string EntryPoint, EntryPointSetting Setting)>();
         var entryPoints = StatedEntryPoints.Apply(graph, found, settings, _matches, routes);
-        return new RouteGroups(graph, routes.ToLookup(r => r.EntryPoint, r => r.Setting, StringComparer.Ordinal)).Divide(entryPoints);
+        return new RouteGroups(graph, routes.ToLookup(r => r.EntryPoint, r => r.Setting, StringComparer.Ordinal)).Divide(
+            entryPoints
+        );
     }
 
     /// <summary>True where the rule says that a client has no fallback and the user states one for its host.</summary>
     public bool Contradicts(CodeFinding finding) =>
         finding.RuleId == NoFallbackRule
-        && (_withFallback.Contains(finding.NodeId) || (finding.Properties.TryGetValue("host", out var host) && _withFallback.Contains("host:" + host)));
+        && (
+            _withFallback.Contains(finding.NodeId)
+            || (finding.Properties.TryGetValue("host", out var host) && _withFallback.Contains("host:" + host))
+        );
 
     /// <summary>Statements that apply to nothing; asked when every target is linked.</summary>
     public IEnumerable<Remark> Unmatched(IEnumerable<DeploymentTarget> targets) => _matches.Unmatched(settings, targets);
@@ -100,7 +121,17 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             return d with
             {
                 Strength = stated.All(s => s!.Fallback != FallbackKind.None) ? Strength.Soft : Strength.Hard,
-                Evidence = [.. d.Evidence, .. stated.Select(s => new Evidence(EvidenceLayer.Config, s!.At, $"nodes: {s.Match}, fallback: {s.Fallback.ToString()!.ToLowerInvariant()}")).Distinct()],
+                Evidence =
+                [
+                    .. d.Evidence,
+                    .. stated
+                        .Select(s => new Evidence(
+                            EvidenceLayer.Config,
+                            s!.At,
+                            $"nodes: {s.Match}, fallback: {s.Fallback.ToString()!.ToLowerInvariant()}"
+                        ))
+                        .Distinct(),
+                ],
                 Unknowns = [],
             };
         });
@@ -112,8 +143,15 @@ internal sealed class SettingsOverlay(SpofSettings settings)
     private void AddOutside(TargetGraph graph)
     {
         const string Host = "host:";
-        foreach (var link in settings.Links.Where(l => l.Strength is not null && l.To.StartsWith(Host, StringComparison.Ordinal) && l.To.Length > Host.Length && !IdPattern.IsPattern(l.To)
-            && Find(graph, l.At, l.From).Any()))
+        foreach (
+            var link in settings.Links.Where(l =>
+                l.Strength is not null
+                && l.To.StartsWith(Host, StringComparison.Ordinal)
+                && l.To.Length > Host.Length
+                && !IdPattern.IsPattern(l.To)
+                && Find(graph, l.At, l.From).Any()
+            )
+        )
         {
             ExternalHosts.GetOrAddStated(graph, link.To[Host.Length..], EvidenceOf(link));
         }
@@ -141,9 +179,10 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             changed = changed with
             {
                 Failover = new Failover(failover),
-                Replication = component.Kind.IsStore() && component.Replication is ReplicationStyle.None or ReplicationStyle.Unknown
-                    ? ReplicationStyle.PrimaryReplica
-                    : component.Replication,
+                Replication =
+                    component.Kind.IsStore() && component.Replication is ReplicationStyle.None or ReplicationStyle.Unknown
+                        ? ReplicationStyle.PrimaryReplica
+                        : component.Replication,
                 Unknowns = [.. changed.Unknowns.Where(u => u.What is not ("replication" or "failover"))],
             };
         }
@@ -158,7 +197,13 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             var isOfOne = component.Kind == ComponentKind.ThirdParty || changed.Instances is { IsExact: true, Min: 1 };
             changed = changed with
             {
-                Availability = new StatedAvailability(percent, node.Availability is null, isOfOne, node.RepairTime?.TotalMinutes, node.At),
+                Availability = new StatedAvailability(
+                    percent,
+                    node.Availability is null,
+                    isOfOne,
+                    node.RepairTime?.TotalMinutes,
+                    node.At
+                ),
             };
         }
 
@@ -170,8 +215,15 @@ internal sealed class SettingsOverlay(SpofSettings settings)
         foreach (var (kind, names) in node.Domains)
         {
             var n = changed.Instances.Min ?? names.Length;
-            var shares = names.Select((name, i) => new DomainShare(Placements.DomainId(kind, name), (n / names.Length) + (i < n % names.Length ? 1 : 0)));
-            var placement = new Placement { Kind = kind, Shares = [.. shares.Where(s => s.Instances > 0)], Evidence = [evidence] };
+            var shares = names.Select(
+                (name, i) => new DomainShare(Placements.DomainId(kind, name), (n / names.Length) + (i < n % names.Length ? 1 : 0))
+            );
+            var placement = new Placement
+            {
+                Kind = kind,
+                Shares = [.. shares.Where(s => s.Instances > 0)],
+                Evidence = [evidence],
+            };
             changed = changed with { Placements = [.. changed.Placements.Where(p => p.Kind != kind), placement] };
             foreach (var name in names)
             {

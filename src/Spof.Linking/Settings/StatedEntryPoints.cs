@@ -9,10 +9,19 @@ internal static class StatedEntryPoints
     /// <param name="matches">Keeps which statements apply to something.</param>
     /// <param name="routes">Takes what is stated of single routes of a program, by the id of its entry point.</param>
     public static ImmutableArray<EntryPoint> Apply(
-        TargetGraph graph, ImmutableArray<EntryPoint> found, SpofSettings settings, SettingMatches matches, ICollection<(string EntryPoint, EntryPointSetting Setting)> routes)
+        TargetGraph graph,
+        ImmutableArray<EntryPoint> found,
+        SpofSettings settings,
+        SettingMatches matches,
+        ICollection<(string EntryPoint, EntryPointSetting Setting)> routes
+    )
     {
         var result = found.ToList();
-        var exposing = found.Select(SettingMatches.ExposingNode).Where(n => graph.Find(n.Id) is null).DistinctBy(n => n.Id).ToArray();
+        var exposing = found
+            .Select(SettingMatches.ExposingNode)
+            .Where(n => graph.Find(n.Id) is null)
+            .DistinctBy(n => n.Id)
+            .ToArray();
         foreach (var setting in settings.EntryPoints)
         {
             var evidence = new Evidence(EvidenceLayer.Config, setting.At, "entryPoints: " + setting.Name);
@@ -20,7 +29,10 @@ internal static class StatedEntryPoints
             var matched = false;
             for (var i = 0; i < result.Count; i++)
             {
-                if (meant.Entries.Contains(result[i].Id) && (setting.Path is null || IdPattern.Matches(setting.Path, PathOf(result[i]))))
+                if (
+                    meant.Entries.Contains(result[i].Id)
+                    && (setting.Path is null || IdPattern.Matches(setting.Path, PathOf(result[i])))
+                )
                 {
                     matched = true;
                     result[i] = result[i] with
@@ -39,24 +51,31 @@ internal static class StatedEntryPoints
             if (!matched && setting.Path is null && meant.Component is { } named)
             {
                 matched = true;
-                result.Add(new EntryPoint
-                {
-                    Id = named.Id,
-                    Name = setting.Name,
-                    Kind = EntryPointKind.Declared,
-                    ComponentId = named.Id,
-                    Tier = setting.Tier ?? 1,
-                    Owner = setting.Owner,
-                    Target = setting.Target,
-                    ReadTarget = setting.ReadTarget,
-                    WriteTarget = setting.WriteTarget,
-                    Evidence = [evidence],
-                });
+                result.Add(
+                    new EntryPoint
+                    {
+                        Id = named.Id,
+                        Name = setting.Name,
+                        Kind = EntryPointKind.Declared,
+                        ComponentId = named.Id,
+                        Tier = setting.Tier ?? 1,
+                        Owner = setting.Owner,
+                        Target = setting.Target,
+                        ReadTarget = setting.ReadTarget,
+                        WriteTarget = setting.WriteTarget,
+                        Evidence = [evidence],
+                    }
+                );
             }
 
-            foreach (var entry in result.Where(e => !matched && setting.Path is not null && meant.Entries.Contains(e.Id)).ToArray())
+            foreach (
+                var entry in result.Where(e => !matched && setting.Path is not null && meant.Entries.Contains(e.Id)).ToArray()
+            )
             {
-                if (RouteGroups.ProgramOf(graph, entry) is { } program && graph.ProgramOf(program)?.Entries.Any(e => RouteGroups.IsMeant(setting, e.Name)) == true)
+                if (
+                    RouteGroups.ProgramOf(graph, entry) is { } program
+                    && graph.ProgramOf(program)?.Entries.Any(e => RouteGroups.IsMeant(setting, e.Name)) == true
+                )
                 {
                     routes.Add((entry.Id, setting));
                 }
@@ -73,7 +92,12 @@ internal static class StatedEntryPoints
 
     /// <summary>Entry points of what the setting names, by the object that exposes them or the component that answers.</summary>
     private static (HashSet<string> Entries, Component? Component) Meant(
-        TargetGraph graph, List<EntryPoint> entries, NamedNode[] exposing, EntryPointSetting setting, SettingMatches matches)
+        TargetGraph graph,
+        List<EntryPoint> entries,
+        NamedNode[] exposing,
+        EntryPointSetting setting,
+        SettingMatches matches
+    )
     {
         if (entries.Any(e => e.Id == setting.Node))
         {
@@ -89,7 +113,9 @@ internal static class StatedEntryPoints
         }
 
         matches.Hit(setting.At, setting.Node);
-        var entriesOf = entries.SelectMany(e => NodesOf(graph, e), (e, node) => (Node: node, e.Id)).ToLookup(e => e.Node, e => e.Id, StringComparer.Ordinal);
+        var entriesOf = entries
+            .SelectMany(e => NodesOf(graph, e), (e, node) => (Node: node, e.Id))
+            .ToLookup(e => e.Node, e => e.Id, StringComparer.Ordinal);
         var byNode = ids.Select(id => (Id: id, Entries: entriesOf[id].ToHashSet(StringComparer.Ordinal))).ToArray();
         var leading = byNode.Where(n => n.Entries.Count > 0).ToArray();
         if (!IdPattern.IsPattern(setting.Node))
@@ -120,20 +146,24 @@ internal static class StatedEntryPoints
 
     /// <summary>Two ports of one workload stop together: they are one entry point, unless the user told them apart.</summary>
     private static EntryPoint[] OnePerAnswer(IEnumerable<EntryPoint> entries) =>
-    [
-        .. entries
-            .GroupBy(e => (e.ComponentId, e.Kind, e.Name, e.Tier, e.Owner, e.Target, e.ReadTarget, e.WriteTarget))
-            .Select(same => same.First() with { Evidence = [.. same.SelectMany(e => e.Evidence).Distinct()] }),
-    ];
+        [
+            .. entries
+                .GroupBy(e => (e.ComponentId, e.Kind, e.Name, e.Tier, e.Owner, e.Target, e.ReadTarget, e.WriteTarget))
+                .Select(same => same.First() with { Evidence = [.. same.SelectMany(e => e.Evidence).Distinct()] }),
+        ];
 
     /// <summary>A name that several entry points share says nothing: each gets what tells it apart, at worst its id.</summary>
-    private static IEnumerable<EntryPoint> Distinguished(EntryPoint[] entries) => entries
-        .GroupBy(e => e.Name, StringComparer.Ordinal)
-        .SelectMany(same => same.Count() == 1 ? same : Qualified([.. same]));
+    private static IEnumerable<EntryPoint> Distinguished(EntryPoint[] entries) =>
+        entries.GroupBy(e => e.Name, StringComparer.Ordinal).SelectMany(same => same.Count() == 1 ? same : Qualified([.. same]));
 
     private static IEnumerable<EntryPoint> Qualified(EntryPoint[] same)
     {
-        Func<EntryPoint, string>[] ways = [e => $"{ScopeOf(e.Id)}/{e.Name}", e => $"{e.Name}{PathOf(e)}", e => $"{e.Name} ({e.Id})"];
+        Func<EntryPoint, string>[] ways =
+        [
+            e => $"{ScopeOf(e.Id)}/{e.Name}",
+            e => $"{e.Name}{PathOf(e)}",
+            e => $"{e.Name} ({e.Id})",
+        ];
         var way = ways.First(w => w == ways[^1] || same.Select(w).Distinct(StringComparer.Ordinal).Count() == same.Length);
         return same.Select(e => e with { Name = way(e) });
     }

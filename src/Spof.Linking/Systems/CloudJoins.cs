@@ -9,8 +9,14 @@ internal static class CloudJoins
         foreach (var cloud in all.Where(t => t is { IsCloud: true, IsVariant: false }).OrderBy(RunsPrograms))
         {
             var own = targets.Find(t => t.Id == cloud.Id)!;
-            var others = targets.FindAll(t => t.Id != own.Id && t is { IsVariant: false, OtherEnvironment: null, Workloads.IsEmpty: false } && SideOf(t) == SideOf(own));
-            var users = others.FindAll(t => Uses(t, own) && !t.Workloads.IntersectBy(own.Workloads.Select(w => w.Id), w => w.Id).Any());
+            var others = targets.FindAll(t =>
+                t.Id != own.Id
+                && t is { IsVariant: false, OtherEnvironment: null, Workloads.IsEmpty: false }
+                && SideOf(t) == SideOf(own)
+            );
+            var users = others.FindAll(t =>
+                Uses(t, own) && !t.Workloads.IntersectBy(own.Workloads.Select(w => w.Id), w => w.Id).Any()
+            );
             users.ForEach(user => targets[targets.IndexOf(user)] = Merge(user, own));
             targets.RemoveAll(t => users.Count > 0 && t.Id == own.Id);
         }
@@ -20,26 +26,48 @@ internal static class CloudJoins
 
     private static bool RunsPrograms(TargetDeclaration target) => target.Workloads.Any(w => !w.Containers.IsEmpty);
 
-    private static bool IsCluster(WorkloadDeclaration workload) => workload is { Kind: ComponentKind.Node, Technology: "Kubernetes" };
+    private static bool IsCluster(WorkloadDeclaration workload) =>
+        workload is { Kind: ComponentKind.Node, Technology: "Kubernetes" };
 
-    private static Purpose SideOf(TargetDeclaration target) => SideFolders.PurposeOf(target.RenderedFrom.FirstOrDefault(target.Workloads[0].At.At.Path)) is var purpose && purpose == Purpose.Tool ? Purpose.Product : purpose;
+    private static Purpose SideOf(TargetDeclaration target) =>
+        SideFolders.PurposeOf(target.RenderedFrom.FirstOrDefault(target.Workloads[0].At.At.Path)) is var purpose
+        && purpose == Purpose.Tool
+            ? Purpose.Product
+            : purpose;
 
     /// <summary>Stores without any program are for the programs of the cluster, or of another root in the same format.</summary>
     private static bool Uses(TargetDeclaration user, TargetDeclaration cloud)
     {
-        if (user.IsCloud ? user.Kind == cloud.Kind && SideOf(user) == Purpose.Product && RunsPrograms(user) && !RunsPrograms(cloud) && LacksAddresses(user)
-            : user.Kind == TargetKind.Kubernetes && (cloud.Workloads.Any(IsCluster) || !RunsPrograms(cloud)))
+        if (
+            user.IsCloud
+                ? user.Kind == cloud.Kind
+                    && SideOf(user) == Purpose.Product
+                    && RunsPrograms(user)
+                    && !RunsPrograms(cloud)
+                    && LacksAddresses(user)
+                : user.Kind == TargetKind.Kubernetes && (cloud.Workloads.Any(IsCluster) || !RunsPrograms(cloud))
+        )
         {
             return true;
         }
 
-        var names = cloud.Names.SelectMany(n => n.OtherNames).Where(name => name.Contains('.')).ToLookup(name => name.Split('.')[0], StringComparer.OrdinalIgnoreCase);
-        return Settings(user).SelectMany(s => s.Endpoints).Any(e => names[e.Host.Split('.')[0]].Any(name => System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(name, e.Host)));
+        var names = cloud
+            .Names.SelectMany(n => n.OtherNames)
+            .Where(name => name.Contains('.'))
+            .ToLookup(name => name.Split('.')[0], StringComparer.OrdinalIgnoreCase);
+        return Settings(user)
+            .SelectMany(s => s.Endpoints)
+            .Any(e =>
+                names[e.Host.Split('.')[0]]
+                    .Any(name => System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(name, e.Host))
+            );
     }
 
-    private static bool LacksAddresses(TargetDeclaration target) => Settings(target).Any(s => s.UnknownReason is not null && EnvironmentEdges.IsAddressKey(s.Key));
+    private static bool LacksAddresses(TargetDeclaration target) =>
+        Settings(target).Any(s => s.UnknownReason is not null && EnvironmentEdges.IsAddressKey(s.Key));
 
-    private static IEnumerable<Setting> Settings(TargetDeclaration target) => target.Workloads.SelectMany(w => w.Containers).SelectMany(c => c.Environment);
+    private static IEnumerable<Setting> Settings(TargetDeclaration target) =>
+        target.Workloads.SelectMany(w => w.Containers).SelectMany(c => c.Environment);
 
     private static TargetDeclaration Merge(TargetDeclaration user, TargetDeclaration cloud)
     {
@@ -48,8 +76,15 @@ internal static class CloudJoins
         {
             Workloads =
             [
-                .. user.Workloads.Select(w => w.Cloud is null && user.Kind == TargetKind.Kubernetes && clusters.Count > 0
-                    ? w with { RunsOn = w.RunsOn.AddRange(clusters.Select(c => c.Id)), Egress = w.Egress.AddRange(clusters.SelectMany(c => c.Egress)) } : w),
+                .. user.Workloads.Select(w =>
+                    w.Cloud is null && user.Kind == TargetKind.Kubernetes && clusters.Count > 0
+                        ? w with
+                        {
+                            RunsOn = w.RunsOn.AddRange(clusters.Select(c => c.Id)),
+                            Egress = w.Egress.AddRange(clusters.SelectMany(c => c.Egress)),
+                        }
+                        : w
+                ),
                 .. cloud.Workloads,
             ],
             Names = [.. user.Names, .. cloud.Names],

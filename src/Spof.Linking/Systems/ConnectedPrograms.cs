@@ -9,13 +9,22 @@ internal static class ConnectedPrograms
     /// <param name="programs">What is divided.</param>
     /// <param name="projects">All projects of the repository.</param>
     /// <param name="together">The programs, linked as if they were one system.</param>
-    public static List<(string Name, CodeProject[] Programs)> Divide(ImmutableArray<CodeProject> programs, ImmutableArray<CodeProject> projects, DeploymentTarget together)
+    public static List<(string Name, CodeProject[] Programs)> Divide(
+        ImmutableArray<CodeProject> programs,
+        ImmutableArray<CodeProject> projects,
+        DeploymentTarget together
+    )
     {
         var closure = new ProjectClosure(projects);
         var ids = programs.Select(p => p.Id).ToHashSet(StringComparer.Ordinal);
         var hasSolutions = programs.Any(p => !p.Solutions.IsEmpty);
-        var called = together.Dependencies.SelectMany(d => d.Targets, (d, to) => (From: Owner(d.From), To: Owner(to))).ToLookup(d => d.From, d => d.To, StringComparer.Ordinal);
-        var ties = programs.SelectMany(TiesOf, (p, tie) => (p.Id, Tie: tie)).SelectMany(t => new[] { t, (Id: t.Tie, Tie: t.Id) }).ToLookup(t => t.Id, t => t.Tie, StringComparer.Ordinal);
+        var called = together
+            .Dependencies.SelectMany(d => d.Targets, (d, to) => (From: Owner(d.From), To: Owner(to)))
+            .ToLookup(d => d.From, d => d.To, StringComparer.Ordinal);
+        var ties = programs
+            .SelectMany(TiesOf, (p, tie) => (p.Id, Tie: tie))
+            .SelectMany(t => new[] { t, (Id: t.Tie, Tie: t.Id) })
+            .ToLookup(t => t.Id, t => t.Tie, StringComparer.Ordinal);
 
         var systems = new List<CodeProject[]>();
         var met = new HashSet<string>(StringComparer.Ordinal);
@@ -26,19 +35,40 @@ internal static class ConnectedPrograms
             systems.Add([.. programs.Where(p => joined.Contains(p.Id))]);
         }
 
-        return [.. systems.GroupBy(NameOf, StringComparer.Ordinal).SelectMany(same => same.Select(s => (same.Count() == 1 ? same.Key : s[0].Path, s)))];
+        return
+        [
+            .. systems
+                .GroupBy(NameOf, StringComparer.Ordinal)
+                .SelectMany(same => same.Select(s => (same.Count() == 1 ? same.Key : s[0].Path, s))),
+        ];
 
         IEnumerable<string> TiesOf(CodeProject program) =>
-            projects.Where(p => p.Kind == ProjectKind.AppHost && p.References.Contains(program.Path)).Select(p => p.Path).Concat(called[program.Id].Where(ids.Contains)).Concat(
-                SideFolders.FolderOf(program.Path) is { Length: > 0 } side
-                    ? [.. program.Solutions.Where(s => s.StartsWith(side + "/", StringComparison.Ordinal) && s.LastIndexOf('/') > side.Length)]
-                    : [.. program.Solutions.DefaultIfEmpty(hasSolutions ? "in " + program.Path.Split('/')[0] : ""), .. closure.WithReferences(program).Select(p => p.Id)]);
+            projects
+                .Where(p => p.Kind == ProjectKind.AppHost && p.References.Contains(program.Path))
+                .Select(p => p.Path)
+                .Concat(called[program.Id].Where(ids.Contains))
+                .Concat(
+                    SideFolders.FolderOf(program.Path) is { Length: > 0 } side
+                        ?
+                        [
+                            .. program.Solutions.Where(s =>
+                                s.StartsWith(side + "/", StringComparison.Ordinal) && s.LastIndexOf('/') > side.Length
+                            ),
+                        ]
+                        :
+                        [
+                            .. program.Solutions.DefaultIfEmpty(hasSolutions ? "in " + program.Path.Split('/')[0] : ""),
+                            .. closure.WithReferences(program).Select(p => p.Id),
+                        ]
+                );
 
         static string Owner(string id) => id.Split('#')[0];
     }
 
     private static string NameOf(CodeProject[] programs) =>
-        programs.Length > 1 && programs.SelectMany(p => p.Solutions).CountBy(s => s).OrderByDescending(s => s.Value).FirstOrDefault().Key is { } solution
+        programs.Length > 1
+        && programs.SelectMany(p => p.Solutions).CountBy(s => s).OrderByDescending(s => s.Value).FirstOrDefault().Key
+            is { } solution
             ? Path.GetFileNameWithoutExtension(solution)
             : programs[0].AssemblyName;
 }

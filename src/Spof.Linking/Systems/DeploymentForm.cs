@@ -16,28 +16,57 @@ internal sealed class DeploymentForm
     /// <param name="environment">Environment that the scan asks about.</param>
     public DeploymentForm(TargetDeclaration target, ProjectMatcher matcher, string environment)
     {
-        var containers = target.Workloads.SelectMany(w => w.Containers.Where(c => !c.IsInit), (w, c) => (w.Name, w.Instances, Container: c, matcher.Match(w, c)?.Project)).ToArray();
+        var containers = target
+            .Workloads.SelectMany(
+                w => w.Containers.Where(c => !c.IsInit),
+                (w, c) => (w.Name, w.Instances, Container: c, matcher.Match(w, c)?.Project)
+            )
+            .ToArray();
         Target = target;
         Projects = [.. containers.Select(c => c.Project).OfType<CodeProject>().DistinctBy(p => p.Path)];
         _instances = [.. containers.Where(c => c.Project is not null).Select(c => (c.Project!.Path, c.Instances.Min))];
-        _services = [.. containers.Where(c => c.Project is not null || c.Container.Build is not null || !IsOffTheShelf(c.Container.Image)).Select(c => c.Name)];
-        IsMostlyOffTheShelf = Projects.IsEmpty && containers.All(c => c.Container.Build is null) && _services.Count * 2 < target.Workloads.Length;
+        _services =
+        [
+            .. containers
+                .Where(c => c.Project is not null || c.Container.Build is not null || !IsOffTheShelf(c.Container.Image))
+                .Select(c => c.Name),
+        ];
+        IsMostlyOffTheShelf =
+            Projects.IsEmpty && containers.All(c => c.Container.Build is null) && _services.Count * 2 < target.Workloads.Length;
 
         _stem = target.Id.Split('@')[0];
         var variant = target.Id[_stem.Length..].TrimStart('@');
         var folders = target.Workloads[0].At.At.Path.Split('/')[..^1];
-        var distance = folders.Append(variant).Any(IsAsked) ? -1 : folders.Concat(variant.Split('.', '-')).Max(n => Math.Max(0, EnvironmentNames.RankOf(n)));
-        var place = distance < 0 && environment.Equals("test", StringComparison.OrdinalIgnoreCase) ? Purpose.Product
+        var distance = folders.Append(variant).Any(IsAsked)
+            ? -1
+            : folders.Concat(variant.Split('.', '-')).Max(n => Math.Max(0, EnvironmentNames.RankOf(n)));
+        var place =
+            distance < 0 && environment.Equals("test", StringComparison.OrdinalIgnoreCase) ? Purpose.Product
             : variant.Split('.', '-').Any(TestWords.Contains) ? Purpose.Test
-            : (target.RenderedFrom.IsEmpty ? target.Workloads.Select(w => w.At.At.Path) : target.RenderedFrom).Min(SideFolders.PurposeOf);
+            : (target.RenderedFrom.IsEmpty ? target.Workloads.Select(w => w.At.At.Path) : target.RenderedFrom).Min(
+                SideFolders.PurposeOf
+            );
 
         // What deploys the product often lies among the scripts that build it.
         Purpose = place == Purpose.Tool && (RunsProduct || (!IsLocal && RunsServices)) ? Purpose.Product : place;
 
         // An app host that names a publisher stands before a Compose project, any other behind it.
-        _rank = (Purpose, !RunsServices, IsLocal, target.Kind != TargetKind.Aspire ? 0 : target.Platform is null ? 1 : -1, distance, variant.Length > 0);
+        _rank = (
+            Purpose,
+            !RunsServices,
+            IsLocal,
+            target.Kind != TargetKind.Aspire ? 0
+            : target.Platform is null ? 1
+            : -1,
+            distance,
+            variant.Length > 0
+        );
 
-        _isTaggedForAnother = distance >= 0 && target.TaggedEnvironment is { } tagged && EnvironmentNames.RankOf(tagged) > distance && !IsAsked(tagged);
+        _isTaggedForAnother =
+            distance >= 0
+            && target.TaggedEnvironment is { } tagged
+            && EnvironmentNames.RankOf(tagged) > distance
+            && !IsAsked(tagged);
 
         bool IsAsked(string name) => EnvironmentNames.AreSame(name, environment);
     }
@@ -53,12 +82,22 @@ internal sealed class DeploymentForm
     /// <summary>False where all of it is known to be made by others: stores, proxies, dashboards.</summary>
     public bool RunsServices => _services.Count > 0;
 
-    public bool HasWebServer => !Target.Routes.IsEmpty
-        || Target.Workloads.SelectMany(w => w.Containers).Any(c => c.Image is { } image && ProductImages.ProductFromImage(image)?.Kind == ComponentKind.Gateway);
+    public bool HasWebServer =>
+        !Target.Routes.IsEmpty
+        || Target
+            .Workloads.SelectMany(w => w.Containers)
+            .Any(c => c.Image is { } image && ProductImages.ProductFromImage(image)?.Kind == ComponentKind.Gateway);
 
     /// <summary>True where it runs nothing but tools of those who run the system.</summary>
-    public bool OnlyObserves => Target.Workloads.All(w => !w.Containers.IsEmpty && w.Containers.All(c =>
-        c.Image is { } image && ProductImages.ProductFromImage(image) is (ComponentKind.Workload, var technology) && ComponentKinds.IsForOperators(technology)));
+    public bool OnlyObserves =>
+        Target.Workloads.All(w =>
+            !w.Containers.IsEmpty
+            && w.Containers.All(c =>
+                c.Image is { } image
+                && ProductImages.ProductFromImage(image) is (ComponentKind.Workload, var technology)
+                && ComponentKinds.IsForOperators(technology)
+            )
+        );
 
     public bool RunsProduct => Projects.Any(p => SideFolders.PurposeOf(p.Path) == Purpose.Product);
 
@@ -71,17 +110,26 @@ internal sealed class DeploymentForm
     /// <summary>True when the other is a form of the same system, and further from production.</summary>
     /// <remarks>A cloud that has nothing but machines and stores may be the ground for a Compose project that does not say it is in development.</remarks>
     public bool StandsFor(DeploymentForm other) =>
-        other._isTaggedForAnother && Target.Kind == TargetKind.Kubernetes && Purpose == other.Purpose ? RunsProduct && _rank.Distance <= 0 && (other.Projects.IsEmpty || Ties.Intersect(other.Ties).Any())
-        : Target.Kind == TargetKind.Kubernetes && other.Target.IsCloud && Purpose == other.Purpose ? _rank.Distance <= other._rank.Distance && Repeats(other)
-        : Target.IsCloud && other.IsLocal && Purpose == other.Purpose ? other.IsInDevelopment || (RunsOnPlatform && (Projects.IsEmpty || other.Projects.IsEmpty || Ties.Intersect(other.Ties).Any()))
-        : (!other.Target.IsCloud || Purpose < other.Purpose) && _rank.CompareTo(other._rank) < 0 && (IsLocal, other.IsLocal) switch
-    {
-        (_, _) when Purpose < other.Purpose => true,
-        (false, true) => Projects.IsEmpty || other.Projects.IsEmpty || _services.Overlaps(other._services) || Ties.Intersect(other.Ties).Any(),
-        (true, true) => Target.Id == other._stem || RunsMostOf(other),
-        (true, false) => true,
-        _ => false,
-    };
+        other._isTaggedForAnother && Target.Kind == TargetKind.Kubernetes && Purpose == other.Purpose
+            ? RunsProduct && _rank.Distance <= 0 && (other.Projects.IsEmpty || Ties.Intersect(other.Ties).Any())
+        : Target.Kind == TargetKind.Kubernetes && other.Target.IsCloud && Purpose == other.Purpose
+            ? _rank.Distance <= other._rank.Distance && Repeats(other)
+        : Target.IsCloud && other.IsLocal && Purpose == other.Purpose
+            ? other.IsInDevelopment
+                || (RunsOnPlatform && (Projects.IsEmpty || other.Projects.IsEmpty || Ties.Intersect(other.Ties).Any()))
+        : (!other.Target.IsCloud || Purpose < other.Purpose)
+            && _rank.CompareTo(other._rank) < 0
+            && (IsLocal, other.IsLocal) switch
+            {
+                (_, _) when Purpose < other.Purpose => true,
+                (false, true) => Projects.IsEmpty
+                    || other.Projects.IsEmpty
+                    || _services.Overlaps(other._services)
+                    || Ties.Intersect(other.Ties).Any(),
+                (true, true) => Target.Id == other._stem || RunsMostOf(other),
+                (true, false) => true,
+                _ => false,
+            };
 
     /// <summary>
     /// The format that deploys to production what this runs on a developer's machine. Terraform and its like may only make the machine that
@@ -93,8 +141,12 @@ internal sealed class DeploymentForm
         return Array.Find(formats, f => f == "Helm") ?? (formats.Length > 0 && IsInDevelopment ? formats[0] : null);
     }
 
-    private bool IsInDevelopment => _rank.Standing > 0
-        || Target.Workloads.SelectMany(w => w.Containers).Count(c => new EffectiveConfiguration([], c, null).Environment == "Development") * 2 > Projects.Length;
+    private bool IsInDevelopment =>
+        _rank.Standing > 0
+        || Target
+            .Workloads.SelectMany(w => w.Containers)
+            .Count(c => new EffectiveConfiguration([], c, null).Environment == "Development") * 2
+            > Projects.Length;
 
     private bool RunsOnPlatform => Target.Workloads.Any(w => w is { Containers.IsEmpty: false, Cloud.IsMachine: false });
 
@@ -102,11 +154,14 @@ internal sealed class DeploymentForm
 
     /// <summary>True where this runs each program of a cloud, and as often, so that judging both would say all twice. What <c>azure.yaml</c> deploys is in use.</summary>
     private bool Repeats(DeploymentForm cloud) =>
-        cloud._instances.Count > 0 && cloud._instances.IsSubsetOf(_instances) && cloud.Target.Workloads.All(w => w.Cloud?.AzdService is null);
+        cloud._instances.Count > 0
+        && cloud._instances.IsSubsetOf(_instances)
+        && cloud.Target.Workloads.All(w => w.Cloud?.AzdService is null);
 
     private bool RunsMostOf(DeploymentForm other) =>
         _stem == other._stem
-            ? other._services.Count(_services.Contains) * 2 >= other._services.Count && Target.Workloads.IntersectBy(other.Target.Workloads.Select(w => w.Name), w => w.Name).Any()
+            ? other._services.Count(_services.Contains) * 2 >= other._services.Count
+                && Target.Workloads.IntersectBy(other.Target.Workloads.Select(w => w.Name), w => w.Name).Any()
             : other.Projects.IntersectBy(Projects.Select(p => p.Path), p => p.Path).Count() * 2 > other.Projects.Length;
 
     private static bool IsOffTheShelf(string? image) => image is not null && ProductImages.ProductFromImage(image) is not null;

@@ -9,25 +9,49 @@ internal sealed class SystemChoice
 
     public SystemChoice(CodeModel code, ManifestModel manifests, ProjectMatcher matcher, string environment, string? asked)
     {
-        DeploymentForm[] forms = [.. manifests.Targets.Where(t => !t.Workloads.IsEmpty && (!t.IsVariant || t.Id == asked || t.Name == asked)).Select(t => new DeploymentForm(t, matcher, environment))];
-        var projects = code.Projects.Where(p => p.Kind is not (ProjectKind.Test or ProjectKind.Tool or ProjectKind.AppHost)).ToArray();
+        DeploymentForm[] forms =
+        [
+            .. manifests
+                .Targets.Where(t => !t.Workloads.IsEmpty && (!t.IsVariant || t.Id == asked || t.Name == asked))
+                .Select(t => new DeploymentForm(t, matcher, environment)),
+        ];
+        var projects = code
+            .Projects.Where(p => p.Kind is not (ProjectKind.Test or ProjectKind.Tool or ProjectKind.AppHost))
+            .ToArray();
         var candidates = forms.Where(f => f.Target.OtherEnvironment is null && !OnlyServes(f, projects)).ToArray();
-        _purpose = projects.Select(p => SideFolders.PurposeOf(p.Path)).Concat(candidates.Select(f => f.Purpose))
-            .Concat(manifests.Gaps.Where(g => g.Deploys is not null).Select(_ => Purpose.Tool)).DefaultIfEmpty().Min();
+        _purpose = projects
+            .Select(p => SideFolders.PurposeOf(p.Path))
+            .Concat(candidates.Select(f => f.Purpose))
+            .Concat(manifests.Gaps.Where(g => g.Deploys is not null).Select(_ => Purpose.Tool))
+            .DefaultIfEmpty()
+            .Min();
 
-        var judged = asked is not null ? [.. forms.Where(f => f.Target.Id == asked || f.Target.Name == asked)]
+        var judged = asked is not null
+            ? [.. forms.Where(f => f.Target.Id == asked || f.Target.Name == asked)]
             : Nearest([.. candidates.Where(f => f.Purpose <= _purpose || f is { Purpose: Purpose.Example, RunsProduct: true })]);
         Judged = [.. judged];
         Others = [.. forms.Except(judged).Select(f => f.Target)];
 
         var deployed = judged.SelectMany(f => f.Projects).Select(p => p.Path).ToHashSet(StringComparer.Ordinal);
-        var programs = matcher.Deployables.Where(p => !deployed.Contains(p.Path)).ToLookup(p => SideFolders.PurposeOf(p.Path) <= _purpose);
+        var programs = matcher
+            .Deployables.Where(p => !deployed.Contains(p.Path))
+            .ToLookup(p => SideFolders.PurposeOf(p.Path) <= _purpose);
         NotDeployed = [.. programs[true]];
         Aside = programs[false].ToLookup(p => "code:" + SideFolders.FolderOf(p.Path), StringComparer.Ordinal);
 
-        CodeProject[] running = [.. judged.SelectMany(f => f.Projects).Concat(NotDeployed).Concat(Aside[asked ?? ""]).SelectMany(new ProjectClosure(code.Projects).WithReferences)];
+        CodeProject[] running =
+        [
+            .. judged
+                .SelectMany(f => f.Projects)
+                .Concat(NotDeployed)
+                .Concat(Aside[asked ?? ""])
+                .SelectMany(new ProjectClosure(code.Projects).WithReferences),
+        ];
         _running = [.. running.Select(p => p.Path)];
-        _judgedFolders = [.. Judged.SelectMany(f => f.Target.Workloads, (_, w) => w.At.At.Path).Concat(_running).Select(SideFolders.FolderOf)];
+        _judgedFolders =
+        [
+            .. Judged.SelectMany(f => f.Target.Workloads, (_, w) => w.At.At.Path).Concat(_running).Select(SideFolders.FolderOf),
+        ];
     }
 
     public ImmutableArray<DeploymentForm> Judged { get; }
@@ -41,20 +65,31 @@ internal sealed class SystemChoice
     public ILookup<string, CodeProject> Aside { get; }
 
     /// <summary>False for a project of whose code no finding is told.</summary>
-    public bool Counts(CodeProject project) => project.Kind != ProjectKind.Tool && (SideFolders.PurposeOf(project.Path) <= _purpose || _running.Contains(project.Path));
+    public bool Counts(CodeProject project) =>
+        project.Kind != ProjectKind.Tool && (SideFolders.PurposeOf(project.Path) <= _purpose || _running.Contains(project.Path));
 
     /// <summary>What is not read of a test or an example is not missing in the answer about the product.</summary>
     public Gap Weigh(Gap gap)
     {
         var path = gap.At.Path + "/";
-        return gap.Kind != GapKind.Note && SideFolders.PurposeOf(path) is not Purpose.Tool and var purpose && purpose > _purpose && !_judgedFolders.Contains(SideFolders.FolderOf(path))
-            ? gap with { Kind = GapKind.Note, Deploys = null }
+        return
+            gap.Kind != GapKind.Note
+            && SideFolders.PurposeOf(path) is not Purpose.Tool and var purpose
+            && purpose > _purpose
+            && !_judgedFolders.Contains(SideFolders.FolderOf(path))
+            ? gap with
+            {
+                Kind = GapKind.Note,
+                Deploys = null,
+            }
             : gap;
     }
 
     /// <summary>Where a cluster runs services, what else is declared for clusters stays with it.</summary>
     private static DeploymentForm[] Nearest(DeploymentForm[] forms) =>
-        Array.FindAll(forms, form => !forms.Any(f => f.StandsFor(form) && (form.IsLocal || !forms.Any(better => better.StandsFor(f)))));
+        Array.FindAll(forms, form =>
+            !forms.Any(f => f.StandsFor(form) && (form.IsLocal || !forms.Any(better => better.StandsFor(f))))
+        );
 
     /// <summary>True for the containers that a developer or a test starts beside code that runs elsewhere, or nowhere, and for tools of operators alone.</summary>
     private static bool OnlyServes(DeploymentForm form, CodeProject[] projects)

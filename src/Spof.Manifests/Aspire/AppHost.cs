@@ -26,28 +26,44 @@ internal sealed partial class AppHost
         }
 
         var others = libraries.SelectMany(SourcesOf).ToLookup(source => Hosting().IsMatch(source.Text));
-        var symbols = Elements(file, "DefineConstants").Where(e => e.AncestorsAndSelf().All(a => a.Attribute("Condition") is null)).SelectMany(e => e.Value.Split(';'));
-        Source = new([.. SourcesOf(file.Path), .. others[true]], others[false], ["DEBUG", .. symbols.Where(symbol => symbol != "" && !NoIdentifier().IsMatch(symbol))]);
+        var symbols = Elements(file, "DefineConstants")
+            .Where(e => e.AncestorsAndSelf().All(a => a.Attribute("Condition") is null))
+            .SelectMany(e => e.Value.Split(';'));
+        Source = new(
+            [.. SourcesOf(file.Path), .. others[true]],
+            others[false],
+            ["DEBUG", .. symbols.Where(symbol => symbol != "" && !NoIdentifier().IsMatch(symbol))]
+        );
     }
 
     public ManifestFile File { get; }
 
     public string Folder => File.Folder;
 
-    public string Name => IsProject(File.Path) || Folder == "" ? Path.GetFileNameWithoutExtension(File.Name) : RootedPath.FileName(Folder);
+    public string Name =>
+        IsProject(File.Path) || Folder == "" ? Path.GetFileNameWithoutExtension(File.Name) : RootedPath.FileName(Folder);
 
     public ProgramSource Source { get; }
 
     /// <summary>The project file behind <c>Projects.Shop_Api</c>; null where it is not known. It may lie beside the scanned folder, where the reader of code finds it.</summary>
-    public string? ProjectNamed(string type) => (_references.Find(r => r.TypeName == type).Path is var referenced && referenced is ['.', '.', ..] ? referenced : ProjectAt(referenced))
-        ?? Clouds.CloudRoot.Nearest(_files.Paths.Where(path => IsProject(path) && TypeNameOf(path) == type), path => path, File.Path).FirstOrDefault();
+    public string? ProjectNamed(string type) =>
+        (
+            _references.Find(r => r.TypeName == type).Path is var referenced && referenced is ['.', '.', ..]
+                ? referenced
+                : ProjectAt(referenced)
+        )
+        ?? Clouds
+            .CloudRoot.Nearest(_files.Paths.Where(path => IsProject(path) && TypeNameOf(path) == type), path => path, File.Path)
+            .FirstOrDefault();
 
     /// <summary>The file at a path, or the project in that folder; null where there is none.</summary>
     public string? ProjectAt(string? path) => ProjectAt(path, _files);
 
     /// <inheritdoc cref="ProjectAt(string)"/>
     public static string? ProjectAt(string? path, FileSet files) =>
-        path is null || files.Contains(path) ? path : files.In(path).FirstOrDefault(file => IsProject(file) && RootedPath.Folder(file) == path);
+        path is null || files.Contains(path)
+            ? path
+            : files.In(path).FirstOrDefault(file => IsProject(file) && RootedPath.Folder(file) == path);
 
     private static bool IsProject(string path) => path.EndsWith(ProjectEnding, StringComparison.OrdinalIgnoreCase);
 
@@ -59,7 +75,9 @@ internal sealed partial class AppHost
         try
         {
             using var reader = XmlReader.Create(new StringReader(project?.Text ?? ""), ProjectPrograms.Safe);
-            return project is not null && IsProject(project.Path) && project.Text.Contains(name, StringComparison.Ordinal) ? XElement.Load(reader).Descendants().Where(e => e.Name.LocalName == name) : [];
+            return project is not null && IsProject(project.Path) && project.Text.Contains(name, StringComparison.Ordinal)
+                ? XElement.Load(reader).Descendants().Where(e => e.Name.LocalName == name)
+                : [];
         }
         catch (XmlException)
         {
@@ -67,13 +85,19 @@ internal sealed partial class AppHost
         }
     }
 
-    private static string? Metadata(XElement item, string name) => item.Attribute(name)?.Value ?? item.Element(item.Name.Namespace + name)?.Value;
+    private static string? Metadata(XElement item, string name) =>
+        item.Attribute(name)?.Value ?? item.Element(item.Name.Namespace + name)?.Value;
 
     private static IEnumerable<(string Path, string TypeName, bool IsLibrary)> ReferencesOf(ManifestFile? project) =>
         from item in Elements(project, "ProjectReference")
         let written = (Metadata(item, "Include") ?? "").Replace('\\', '/')
-        let path = RootedPath.Resolve(project!.Folder, written) ?? string.Join('/', written.Split('/').Skip(RootedPath.FoldersAround(project.Path).Count() - 1))
-        select (path, Metadata(item, "AspireProjectMetadataTypeName") ?? TypeNameOf(path), "false".Equals(Metadata(item, "IsAspireProjectResource"), StringComparison.OrdinalIgnoreCase));
+        let path = RootedPath.Resolve(project!.Folder, written)
+            ?? string.Join('/', written.Split('/').Skip(RootedPath.FoldersAround(project.Path).Count() - 1))
+        select (
+            path,
+            Metadata(item, "AspireProjectMetadataTypeName") ?? TypeNameOf(path),
+            "false".Equals(Metadata(item, "IsAspireProjectResource"), StringComparison.OrdinalIgnoreCase)
+        );
 
     [GeneratedRegex(@"\W")]
     private static partial Regex NoIdentifier();
@@ -86,8 +110,21 @@ internal sealed partial class AppHost
     {
         var folder = RootedPath.Folder(project);
         List<string> below = IsProject(project) ? [.. _files.In(folder)] : [project];
-        var foreign = below.Where(IsProject).Select(RootedPath.Folder).Except([folder]).Concat([RootedPath.Join(folder, "obj"), RootedPath.Join(folder, "bin")]).ToHashSet();
-        var linked = Elements(_files.Open(project), "Compile").Select(item => RootedPath.Resolve(folder, Metadata(item, "Include") ?? "/")).OfType<string>().SelectMany(path => _files.Below(path.Split('*')[0]));
-        return below.Where(path => !RootedPath.FoldersAround(path).Any(foreign.Contains)).Union(linked).Where(path => path.EndsWith(".cs", StringComparison.Ordinal)).Select(_files.Open).OfType<ManifestFile>();
+        var foreign = below
+            .Where(IsProject)
+            .Select(RootedPath.Folder)
+            .Except([folder])
+            .Concat([RootedPath.Join(folder, "obj"), RootedPath.Join(folder, "bin")])
+            .ToHashSet();
+        var linked = Elements(_files.Open(project), "Compile")
+            .Select(item => RootedPath.Resolve(folder, Metadata(item, "Include") ?? "/"))
+            .OfType<string>()
+            .SelectMany(path => _files.Below(path.Split('*')[0]));
+        return below
+            .Where(path => !RootedPath.FoldersAround(path).Any(foreign.Contains))
+            .Union(linked)
+            .Where(path => path.EndsWith(".cs", StringComparison.Ordinal))
+            .Select(_files.Open)
+            .OfType<ManifestFile>();
     }
 }

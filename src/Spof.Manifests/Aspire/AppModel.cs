@@ -41,7 +41,12 @@ internal sealed partial class AppModel : Instance, ILibrary
     /// <summary>In the order in which they are added.</summary>
     public List<AppResource> Resources { get; } = [];
 
-    public Value ExecutionContext => With(("IsPublishMode", IsPublished), ("IsRunMode", !IsPublished), ("Operation", new(new StaticName(IsPublished ? "Publish" : "Run"))));
+    public Value ExecutionContext =>
+        With(
+            ("IsPublishMode", IsPublished),
+            ("IsRunMode", !IsPublished),
+            ("Operation", new(new StaticName(IsPublished ? "Publish" : "Run")))
+        );
 
     /// <summary>Evaluates the program, and then the callbacks that Aspire calls when the model is complete.</summary>
     public void Build()
@@ -52,15 +57,25 @@ internal sealed partial class AppModel : Instance, ILibrary
             _deferred.ToList().ForEach(step => Program.Branches.Choose(step.Condition, step.Run, () => Value.Null));
         });
         Evaluation.Budget.Resume();
-        if (Host.Source.Types.FirstOrDefault(type => type.BaseNames.Contains("InfrastructureResolver") && Redundancy().IsMatch(string.Concat(type.Parts))) is { } resolver)
+        if (
+            Host.Source.Types.FirstOrDefault(type =>
+                type.BaseNames.Contains("InfrastructureResolver") && Redundancy().IsMatch(string.Concat(type.Parts))
+            ) is
+            { } resolver
+        )
         {
-            Resources.FindAll(r => r.Kind == ResourceKind.Cloud).ForEach(r => r.UnknownReason = $"what the resolver '{resolver.Name}' does to it is not followed");
+            Resources
+                .FindAll(r => r.Kind == ResourceKind.Cloud)
+                .ForEach(r => r.UnknownReason = $"what the resolver '{resolver.Name}' does to it is not followed");
         }
 
-        Host.Source.Errors.ForEach(at => Evaluation.AddGap(at, "this is no valid C#, so that the app model may lack a part", GapKind.Error));
+        Host.Source.Errors.ForEach(at =>
+            Evaluation.AddGap(at, "this is no valid C#, so that the app model may lack a part", GapKind.Error)
+        );
     }
 
-    public void Defer(AppResource about, Func<Value> step) => _deferred.Add((Program.Branches.Condition is { } open && open != about.Condition ? open : true, step));
+    public void Defer(AppResource about, Func<Value> step) =>
+        _deferred.Add((Program.Branches.Condition is { } open && open != about.Condition ? open : true, step));
 
     /// <summary>Runs a callback that changes how a resource is deployed. Where it hands that on to code which is not in the tree, the outcome is not known.</summary>
     public Value Configure(AppResource resource, MethodCall call, params Value[] handed)
@@ -73,53 +88,74 @@ internal sealed partial class AppModel : Instance, ILibrary
 
     public Value Settle(Value value) => Configuration.Settle(value);
 
-    public Value? InvokeStatic(string type, MethodCall call) => (type, call.Name) switch
-    {
-        ("DistributedApplication", "CreateBuilder") => new(this),
-        ("ReferenceExpression", "Create") or ("BicepFunction", "Interpolate") => call[0],
-        ("Environment", "GetEnvironmentVariable") => Configuration.Variable(call[0]),
-        ("ParameterResourceBuilderExtensions", _) => Program.Unknown("it is generated"),
-        _ when type.EndsWith("Extensions", StringComparison.Ordinal) && call[0].Data is AppModel or AppResource => ((Instance)call[0].Data!).Invoke(call with { Arguments = [.. call.Arguments.Skip(1)] }),
-        _ => null,
-    };
+    public Value? InvokeStatic(string type, MethodCall call) =>
+        (type, call.Name) switch
+        {
+            ("DistributedApplication", "CreateBuilder") => new(this),
+            ("ReferenceExpression", "Create") or ("BicepFunction", "Interpolate") => call[0],
+            ("Environment", "GetEnvironmentVariable") => Configuration.Variable(call[0]),
+            ("ParameterResourceBuilderExtensions", _) => Program.Unknown("it is generated"),
+            _ when type.EndsWith("Extensions", StringComparison.Ordinal) && call[0].Data is AppModel or AppResource => (
+                (Instance)call[0].Data!
+            ).Invoke(call with { Arguments = [.. call.Arguments.Skip(1)] }),
+            _ => null,
+        };
 
     /// <summary>What is not followed is a gap where it may change the model.</summary>
     public void Miss(Value receiver, MethodCall call)
     {
-        if (receiver.Data is StaticName helper && helper.Last != "BicepFunction" && call.Values.Any(value => value.Data is Instance and not AppResource))
+        if (
+            receiver.Data is StaticName helper
+            && helper.Last != "BicepFunction"
+            && call.Values.Any(value => value.Data is Instance and not AppResource)
+        )
         {
             _configured?.UnknownReason = $"what '{helper.Last}' does to it is not known";
         }
 
-        if (Changes().IsMatch(call.Name) || call.Values.Any(value => value.Data is AppModel || (value.Data is Function function && Changes().IsMatch(function.Syntax.ToString())))
-            || (receiver.Data is AppModel && call.Name.StartsWith("Add", StringComparison.Ordinal)))
+        if (
+            Changes().IsMatch(call.Name)
+            || call.Values.Any(value =>
+                value.Data is AppModel || (value.Data is Function function && Changes().IsMatch(function.Syntax.ToString()))
+            )
+            || (receiver.Data is AppModel && call.Name.StartsWith("Add", StringComparison.Ordinal))
+        )
         {
             Evaluation.AddGap(call.At, $"what '{call.Name}' does to the app model is not known", deploys: true);
         }
     }
 
-    public override Value? Invoke(MethodCall call) => call.Name switch
-    {
-        nameof(ExecutionContext) => AskForMode(),
-        nameof(Configuration) => Configuration.Section("", Program),
-        "Environment" => Answering(asked => asked.Name switch
+    public override Value? Invoke(MethodCall call) =>
+        call.Name switch
         {
-            "EnvironmentName" => Configuration.Environment,
-            "ApplicationName" => Host.Name,
-            "ContentRootPath" => ".",
-            ['I', 's', .. var name] => Configuration.Environment.Equals(asked[0].Text ?? name, StringComparison.OrdinalIgnoreCase),
-            _ => (Value?)null,
-        }),
-        "AppHostDirectory" => ".",
-        nameof(Resources) => new Collections(Program).ListOf(Resources.Select(resource => new Value(resource))),
-        "CreateResourceBuilder" => Program.OnEach(call[0], one => Find(one) is { } known ? new(known) : Program.UnknownOf(one)),
-        "AddResource" when call[0].Data is Instance own => new(AddOwn(own, call)),
-        ['A', 'd', 'd', ..] => Add(call) is { } added ? new(added, call.At) : null,
-        _ => null,
-    };
+            nameof(ExecutionContext) => AskForMode(),
+            nameof(Configuration) => Configuration.Section("", Program),
+            "Environment" => Answering(asked =>
+                asked.Name switch
+                {
+                    "EnvironmentName" => Configuration.Environment,
+                    "ApplicationName" => Host.Name,
+                    "ContentRootPath" => ".",
+                    ['I', 's', .. var name] => Configuration.Environment.Equals(
+                        asked[0].Text ?? name,
+                        StringComparison.OrdinalIgnoreCase
+                    ),
+                    _ => (Value?)null,
+                }
+            ),
+            "AppHostDirectory" => ".",
+            nameof(Resources) => new Collections(Program).ListOf(Resources.Select(resource => new Value(resource))),
+            "CreateResourceBuilder" => Program.OnEach(call[0], one =>
+                Find(one) is { } known ? new(known) : Program.UnknownOf(one)
+            ),
+            "AddResource" when call[0].Data is Instance own => new(AddOwn(own, call)),
+            ['A', 'd', 'd', ..] => Add(call) is { } added ? new(added, call.At) : null,
+            _ => null,
+        };
 
     /// <summary>The resource that a value is, or names; null for none.</summary>
-    public AppResource? Find(Value value) => value.Data as AppResource ?? (value.IsNull ? null : Resources.Find(r => r.Own == value.Data || r.Name == value.Text));
+    public AppResource? Find(Value value) =>
+        value.Data as AppResource ?? (value.IsNull ? null : Resources.Find(r => r.Own == value.Data || r.Name == value.Text));
 
     /// <summary>A path as the app host writes it, relative to the scanned root; null where it is not known or leads outside.</summary>
     public string? PathOf(Value path) => path is { Unknown: null, Text: { } text } ? RootedPath.Resolve(Host.Folder, text) : null;
@@ -134,7 +170,11 @@ internal sealed partial class AppModel : Instance, ILibrary
         }
 
         var isEnvironment = call.Name.EndsWith("Environment", StringComparison.Ordinal);
-        var resource = Add(call[0, "name"].Or(call.Name[3..]), known ?? new(isEnvironment ? ResourceKind.Environment : ResourceKind.External) { Publisher = Publisher.Unknown }, call.At!);
+        var resource = Add(
+            call[0, "name"].Or(call.Name[3..]),
+            known ?? new(isEnvironment ? ResourceKind.Environment : ResourceKind.External) { Publisher = Publisher.Unknown },
+            call.At!
+        );
         if (known is null)
         {
             resource.UnknownReason = $"the integration '{call.Name}' is not known";
@@ -151,10 +191,22 @@ internal sealed partial class AppModel : Instance, ILibrary
         Evaluation.Budget.Spend(StepsOfResource);
         var text = Program.TextOf(name);
         var shown = NoName().Replace(Redaction.Text(Evaluation.Symbols.Shown(text.Text)), "-").Trim('-');
-        var resource = new AppResource(this, shown.Length is 0 or > 64 ? $"resource-{Resources.Count + 1}" : shown, integration, at) { Parent = parent };
+        var resource = new AppResource(
+            this,
+            shown.Length is 0 or > 64 ? $"resource-{Resources.Count + 1}" : shown,
+            integration,
+            at
+        )
+        {
+            Parent = parent,
+        };
         if (text.Unknown is { } doubt && integration.Kind != ResourceKind.Value)
         {
-            Evaluation.AddGap(at, $"the name of a resource is not known: {doubt.Reason}", deploys: resource.Condition is not null);
+            Evaluation.AddGap(
+                at,
+                $"the name of a resource is not known: {doubt.Reason}",
+                deploys: resource.Condition is not null
+            );
         }
 
         Resources.Add(resource);
@@ -183,17 +235,31 @@ internal sealed partial class AppModel : Instance, ILibrary
         {
             case "AddParameter" or "AddParameterFromConfiguration":
                 var written = call[1, "value"].Data is Function ? Program.Call(call[1]) : call[1, "value"];
-                var isSecret = call.Arguments.Index().Any(a => a.Item.Value.Data is true && (a.Item.Name == "secret" || (a.Item.Name is null && (a.Index != 2 || call.Name != "AddParameter"))));
-                resource.Given = isSecret ? Program.Unknown($"the parameter '{resource.Name}' is secret")
-                    : call.Name == "AddParameter" && written.Data is string ? written : Configuration.Find(written.Data as string ?? "Parameters:" + resource.Name);
+                var isSecret = call
+                    .Arguments.Index()
+                    .Any(a =>
+                        a.Item.Value.Data is true
+                        && (a.Item.Name == "secret" || (a.Item.Name is null && (a.Index != 2 || call.Name != "AddParameter")))
+                    );
+                resource.Given =
+                    isSecret ? Program.Unknown($"the parameter '{resource.Name}' is secret")
+                    : call.Name == "AddParameter" && written.Data is string ? written
+                    : Configuration.Find(written.Data as string ?? "Parameters:" + resource.Name);
                 break;
             case "AddConnectionString" when !call.Callback.IsNull:
                 Program.Call(call.Callback, resource.Given = new BaseLibrary(Program, this).TextBuilder());
                 break;
             case "AddConnectionString":
                 // What a developer has set for the own machine says nothing of what is given when it is deployed.
-                var text = call[1].Text?.AsSpan().ContainsAny("=:") == true ? call[1] : Configuration.Find(ConfigurationKey.ConnectionStrings + resource.Name);
-                resource.Given = SettingFactory.Create("Url", Evaluation.Symbols.Shown(text.Text), []).Endpoints.Any(e => !SingleHost.IsLocal(e.Host)) ? text : Value.Null;
+                var text =
+                    call[1].Text?.AsSpan().ContainsAny("=:") == true
+                        ? call[1]
+                        : Configuration.Find(ConfigurationKey.ConnectionStrings + resource.Name);
+                resource.Given = SettingFactory
+                    .Create("Url", Evaluation.Symbols.Shown(text.Text), [])
+                    .Endpoints.Any(e => !SingleHost.IsLocal(e.Host))
+                    ? text
+                    : Value.Null;
                 break;
             case "AddExternalService":
                 resource.Given = Program.TextOf(call[1]) is { Unknown: null } url ? url : Value.Null;
@@ -212,7 +278,9 @@ internal sealed partial class AppModel : Instance, ILibrary
                 resource.Path = PathOf((call.Values.LastOrDefault()?.Data as Instance)?["LocalPath"] ?? Value.Null);
                 break;
             case var _ when resource.Kind == ResourceKind.Project:
-                resource.Path = call.TypeArguments is [var project] ? Host.ProjectNamed(project.Last) : Host.ProjectAt(PathOf(call[1, "projectPath"]));
+                resource.Path = call.TypeArguments is [var project]
+                    ? Host.ProjectNamed(project.Last)
+                    : Host.ProjectAt(PathOf(call[1, "projectPath"]));
                 if (resource.Path is null)
                 {
                     Evaluation.AddGap(call.At, $"the project of '{resource.Name}' is not in the scanned files");
@@ -228,14 +296,28 @@ internal sealed partial class AppModel : Instance, ILibrary
     }
 
     /// <summary>Functions that are given no storage for their host share one account.</summary>
-    private Value WithHostStorage(AppResource functions) => !functions.Environment[ResourceCalls.HostStorage].IsNull ? Value.Null
-        : functions.Invoke(new(nameof(WithHostStorage), functions.At, (null, new(Find("funcstorage") ?? Add(new("AddAzureStorage", functions.At, (null, "funcstorage")))))))!;
+    private Value WithHostStorage(AppResource functions) =>
+        !functions.Environment[ResourceCalls.HostStorage].IsNull
+            ? Value.Null
+            : functions.Invoke(
+                new(
+                    nameof(WithHostStorage),
+                    functions.At,
+                    (null, new(Find("funcstorage") ?? Add(new("AddAzureStorage", functions.At, (null, "funcstorage")))))
+                )
+            )!;
 
     /// <summary>An object of a class of the program, or of Aspire. It becomes a container by <c>WithImage</c>.</summary>
     private AppResource AddOwn(Instance own, MethodCall call)
     {
-        var parent = own.IsA("IResourceWithParent") == true && own.IsA("ContainerResource") != true ? own.Arguments.Select(a => a.Data is Instance ? Find(a) : null).FirstOrDefault(r => r is not null) : null;
-        var kind = own.IsA("ExecutableResource") == true ? ResourceKind.Executable : own.IsA("ParameterResource") == true ? ResourceKind.Value : ResourceKind.External;
+        var parent =
+            own.IsA("IResourceWithParent") == true && own.IsA("ContainerResource") != true
+                ? own.Arguments.Select(a => a.Data is Instance ? Find(a) : null).FirstOrDefault(r => r is not null)
+                : null;
+        var kind =
+            own.IsA("ExecutableResource") == true ? ResourceKind.Executable
+            : own.IsA("ParameterResource") == true ? ResourceKind.Value
+            : ResourceKind.External;
         var resource = Add(own.Arguments.FirstOrDefault(a => a.Data is string, own.Type), new(kind), call.At!, parent);
         (resource.Own, own.Members["Name"]) = (own, resource.Name);
         resource.Given = kind == ResourceKind.Value ? Program.Unknown("it is computed when the app host runs") : Value.Null;

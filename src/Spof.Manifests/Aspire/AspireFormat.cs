@@ -16,8 +16,13 @@ internal sealed class AspireFormat : IManifestFormat
 
     public void Read(IReadOnlyList<ManifestFile> claimed, ManifestReading reading)
     {
-        var hosts = reading.Files.Paths.Where(path => ProjectPrograms.IsAppHost(path, reading.Files)).Select(path => reading.Files.Open(path)!).ToList();
-        var manifests = claimed.ToLookup(manifest => Clouds.CloudRoot.Nearest(hosts, host => host.Path, manifest.Path).FirstOrDefault());
+        var hosts = reading
+            .Files.Paths.Where(path => ProjectPrograms.IsAppHost(path, reading.Files))
+            .Select(path => reading.Files.Open(path)!)
+            .ToList();
+        var manifests = claimed.ToLookup(manifest =>
+            Clouds.CloudRoot.Nearest(hosts, host => host.Path, manifest.Path).FirstOrDefault()
+        );
         hosts.ForEach(host => ReadHost(host, manifests[host], reading));
         foreach (var manifest in manifests[null])
         {
@@ -35,7 +40,10 @@ internal sealed class AspireFormat : IManifestFormat
         {
             model.Build();
             model.MindsPublishing |= manifests.Any();
-            manifests.Where(_ => model.IsPublished).ToList().ForEach(manifest => model.Evaluation.Try(manifest.Start, () => AspireManifest.Compare(manifest, model)));
+            manifests
+                .Where(_ => model.IsPublished)
+                .ToList()
+                .ForEach(manifest => model.Evaluation.Try(manifest.Start, () => AspireManifest.Compare(manifest, model)));
             reading.TakenNames.UnionWith(model.Configuration.Asked);
             Declare(model, isVariant: model.IsPublished != isPublished, reading);
         }
@@ -46,7 +54,12 @@ internal sealed class AspireFormat : IManifestFormat
     {
         var evaluation = new Evaluation(reading, new(), "Aspire", host.File.Start);
         evaluation.Open(host.File.Path);
-        return new(host, evaluation, new(host.Folder, isPublished ? reading.Environment : Development, reading.Stated.Parameters, evaluation), isPublished);
+        return new(
+            host,
+            evaluation,
+            new(host.Folder, isPublished ? reading.Environment : Development, reading.Stated.Parameters, evaluation),
+            isPublished
+        );
     }
 
     private static void Declare(AppModel model, bool isVariant, ManifestReading reading)
@@ -54,18 +67,35 @@ internal sealed class AspireFormat : IManifestFormat
         var (evaluation, host) = (model.Evaluation, model.Host);
         var target = new TargetDeclaration
         {
-            Id = $"aspire:{host.Name}{(isVariant ? "@run" : "")}", Kind = TargetKind.Aspire, Name = isVariant ? "run mode" : host.Name, IsVariant = isVariant,
-            Variant = model.IsPublished ? null : "run mode", RenderedFrom = [host.File.Path],
+            Id = $"aspire:{host.Name}{(isVariant ? "@run" : "")}",
+            Kind = TargetKind.Aspire,
+            Name = isVariant ? "run mode" : host.Name,
+            IsVariant = isVariant,
+            Variant = model.IsPublished ? null : "run mode",
+            RenderedFrom = [host.File.Path],
         };
         evaluation.Try(null, () => target = new AspireTarget(model, reading).Declare(target));
         if (model.Configuration.TakenAsUnset.Count > 0)
         {
-            evaluation.AddGap(null, $"no file sets {string.Join(", ", model.Configuration.TakenAsUnset.Select(key => $"'{key}'"))}, and the app host is read as it runs without; '--parameters KEY=VALUE' sets one", GapKind.Note);
+            evaluation.AddGap(
+                null,
+                $"no file sets {string.Join(", ", model.Configuration.TakenAsUnset.Select(key => $"'{key}'"))}, and the app host is read as it runs without; '--parameters KEY=VALUE' sets one",
+                GapKind.Note
+            );
         }
 
         // Beside a cluster or a cloud that runs programs, what it lacks counts only where it is judged.
-        var isAside = isVariant || reading.Targets.Exists(t => (t.IsCloud || t.Kind == TargetKind.Kubernetes) && t.Workloads.Any(w => !w.Containers.IsEmpty));
-        reading.AddGaps(!isAside ? evaluation.Gaps : target.Workloads.IsEmpty && !isVariant ? evaluation.Gaps.Select(gap => gap with { Kind = GapKind.Note, Deploys = null }) : []);
+        var isAside =
+            isVariant
+            || reading.Targets.Exists(t =>
+                (t.IsCloud || t.Kind == TargetKind.Kubernetes) && t.Workloads.Any(w => !w.Containers.IsEmpty)
+            );
+        reading.AddGaps(
+            !isAside ? evaluation.Gaps
+            : target.Workloads.IsEmpty && !isVariant
+                ? evaluation.Gaps.Select(gap => gap with { Kind = GapKind.Note, Deploys = null })
+            : []
+        );
         reading.AddTarget(target with { Gaps = isAside ? [.. evaluation.Gaps] : [] });
     }
 }

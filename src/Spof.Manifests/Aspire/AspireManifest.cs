@@ -8,15 +8,23 @@ namespace Spof.Manifests.Aspire;
 /// <summary>The manifest that an app host publishes. It has no number of instances and no order of starts.</summary>
 internal static partial class AspireManifest
 {
-    public static bool IsOne(ManifestFile file) => file.Name == "aspire-manifest.json" || file.Text.Contains("json.schemastore.org/aspire", StringComparison.Ordinal)
+    public static bool IsOne(ManifestFile file) =>
+        file.Name == "aspire-manifest.json"
+        || file.Text.Contains("json.schemastore.org/aspire", StringComparison.Ordinal)
         || (file.Name.Contains("manifest", StringComparison.Ordinal) && ProgramType().IsMatch(file.Text));
 
     /// <summary>A program that the manifest has and the app host, as it is read, has not, is a gap.</summary>
     public static void Compare(ManifestFile manifest, AppModel model)
     {
-        foreach (var (name, resource) in ResourcesIn(manifest, model).Where(r => KindOf(r.Value) is ResourceKind.Project or ResourceKind.Container && model.Find(r.Key) is null))
+        foreach (
+            var (name, resource) in ResourcesIn(manifest, model)
+                .Where(r => KindOf(r.Value) is ResourceKind.Project or ResourceKind.Container && model.Find(r.Key) is null)
+        )
         {
-            model.Evaluation.AddGap(resource.At, $"the manifest has '{Spof.Text.Redaction.Text(name)}' and the app host, as it is read, has not: one of them is old, or a setting decides");
+            model.Evaluation.AddGap(
+                resource.At,
+                $"the manifest has '{Spof.Text.Redaction.Text(name)}' and the app host, as it is read, has not: one of them is old, or a setting decides"
+            );
         }
     }
 
@@ -30,31 +38,55 @@ internal static partial class AspireManifest
             var resource = model.Add(name, new(KindOf(written)), written.KeyAt ?? start);
             resource.Path = model.PathOf(written["path"].Or(written.Find("build.dockerfile")));
             resource.Image = written["image"];
-            resource.IsPublic = written["bindings"].Entries.Values.Select(binding => binding["external"]).FirstOrDefault(external => external.Data is true, Value.Null);
-            resource.Mounts.AddRange(written["volumes"].Items.Select(volume => (Value.Null, volume["target"], false, volume.At ?? start)));
+            resource.IsPublic = written["bindings"]
+                .Entries.Values.Select(binding => binding["external"])
+                .FirstOrDefault(external => external.Data is true, Value.Null);
+            resource.Mounts.AddRange(
+                written["volumes"].Items.Select(volume => (Value.Null, volume["target"], false, volume.At ?? start))
+            );
             resource.Environment.Fill(written["env"].Entries.Select(variable => (variable.Key, Expand(variable.Value))));
         }
 
-        Value Expand(Value text) => model.Evaluation.Nested(() => model.Program.Join("", Placeholder().Replace(text.Text ?? "", found =>
-        {
-            var (name, part) = (found.Groups[1].Value, found.Groups[2].Value);
-            var other = all.GetValueOrDefault(name, Value.Null);
-            return other["type"].Text?.StartsWith("parameter", StringComparison.Ordinal) == true || part == "value" ? model.Evaluation.Missing("the parameter", name, null).Text!
-                : part == "connectionString" && KindOf(other) != ResourceKind.External ? Expand(other[part]).Text!
-                : part switch { "url" or "connectionString" => "http://" + name, "port" or "targetPort" => ResourceCalls.AnyPort, "scheme" => "http", _ => name };
-        })) with { At = text.At });
+        Value Expand(Value text) =>
+            model.Evaluation.Nested(() =>
+                model.Program.Join(
+                    "",
+                    Placeholder()
+                        .Replace(text.Text ?? "", found =>
+                        {
+                            var (name, part) = (found.Groups[1].Value, found.Groups[2].Value);
+                            var other = all.GetValueOrDefault(name, Value.Null);
+                            return other["type"].Text?.StartsWith("parameter", StringComparison.Ordinal) == true
+                                || part == "value"
+                                    ? model.Evaluation.Missing("the parameter", name, null).Text!
+                                : part == "connectionString" && KindOf(other) != ResourceKind.External ? Expand(other[part]).Text!
+                                : part switch
+                                {
+                                    "url" or "connectionString" => "http://" + name,
+                                    "port" or "targetPort" => ResourceCalls.AnyPort,
+                                    "scheme" => "http",
+                                    _ => name,
+                                };
+                        })
+                ) with
+                {
+                    At = text.At,
+                }
+            );
     }
 
-    private static ValueMap ResourcesIn(ManifestFile manifest, AppModel model) => model.Evaluation.Budget.Walk(YamlConversion.Plain.ToValue(CloudDeployment.DocumentOf(manifest)))["resources"].Entries;
+    private static ValueMap ResourcesIn(ManifestFile manifest, AppModel model) =>
+        model.Evaluation.Budget.Walk(YamlConversion.Plain.ToValue(CloudDeployment.DocumentOf(manifest)))["resources"].Entries;
 
-    private static ResourceKind KindOf(Value resource) => resource["type"].Text?.Split('.')[0] switch
-    {
-        "project" => ResourceKind.Project,
-        "container" or "dockerfile" => ResourceKind.Container,
-        "executable" => ResourceKind.Executable,
-        "azure" or "aws" => ResourceKind.External,
-        _ => ResourceKind.Value,
-    };
+    private static ResourceKind KindOf(Value resource) =>
+        resource["type"].Text?.Split('.')[0] switch
+        {
+            "project" => ResourceKind.Project,
+            "container" or "dockerfile" => ResourceKind.Container,
+            "executable" => ResourceKind.Executable,
+            "azure" or "aws" => ResourceKind.External,
+            _ => ResourceKind.Value,
+        };
 
     [GeneratedRegex(@"""(project|container)\.v[01]""")]
     private static partial Regex ProgramType();

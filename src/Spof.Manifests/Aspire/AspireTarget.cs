@@ -11,19 +11,47 @@ namespace Spof.Manifests.Aspire;
 /// <summary>Turns an app model into the declarations of what is deployed for it.</summary>
 internal sealed class AspireTarget(AppModel model, ManifestReading reading)
 {
-    private static readonly string[] PublishingCommands = ["aspire publish", "aspire deploy", "aspire do ", "aspirate", "--publisher", "azd up", "azd deploy"];
+    private static readonly string[] PublishingCommands =
+    [
+        "aspire publish",
+        "aspire deploy",
+        "aspire do ",
+        "aspirate",
+        "--publisher",
+        "azd up",
+        "azd deploy",
+    ];
 
-    private readonly List<AppResource> _environments = model.Resources.FindAll(r => model.IsPublished && r is { Kind: ResourceKind.Environment, Parent: null });
-    private readonly AzureDeveloperProject? _azd = model.IsPublished ? AzureDeveloperProject.All(reading).FirstOrDefault(project => project.Deploys(model.Host.File.Path)) : null;
+    private readonly List<AppResource> _environments = model.Resources.FindAll(r =>
+        model.IsPublished && r is { Kind: ResourceKind.Environment, Parent: null }
+    );
+    private readonly AzureDeveloperProject? _azd = model.IsPublished
+        ? AzureDeveloperProject.All(reading).FirstOrDefault(project => project.Deploys(model.Host.File.Path))
+        : null;
 
     public TargetDeclaration Declare(TargetDeclaration head)
     {
-        var all = model.Resources.Where(r => r.Server == r && r.Kind is not (ResourceKind.Value or ResourceKind.DaprComponent) && r.Given.IsNull).GroupBy(r => r.Host).Select(Publish).ToList();
+        var all = model
+            .Resources.Where(r =>
+                r.Server == r && r.Kind is not (ResourceKind.Value or ResourceKind.DaprComponent) && r.Given.IsNull
+            )
+            .GroupBy(r => r.Host)
+            .Select(Publish)
+            .ToList();
         var deployed = all.FindAll(p => p.Resource.Kind != ResourceKind.Environment);
-        var cloud = all.Select(p => p.ToCloud()).OfType<CloudResource>().ToList() is [_, ..] resources ? new CloudTarget(resources, model.Evaluation).Declare(head).Workloads.ToDictionary(w => w.Id) : [];
-        var files = new PublishedFiles(model.IsPublished ? deployed.ConvertAll(p => p.Resource) : [], _azd?.Infrastructure, reading);
+        var cloud = all.Select(p => p.ToCloud()).OfType<CloudResource>().ToList() is [_, ..] resources
+            ? new CloudTarget(resources, model.Evaluation).Declare(head).Workloads.ToDictionary(w => w.Id)
+            : [];
+        var files = new PublishedFiles(
+            model.IsPublished ? deployed.ConvertAll(p => p.Resource) : [],
+            _azd?.Infrastructure,
+            reading
+        );
         var scope = files.Targets.Find(t => !t.IsCloud)?.Workloads[0].Scope ?? model.Host.File.Path;
-        var parts = deployed.Select(p => (Published: p, Workload: p.Declare(scope, cloud.GetValueOrDefault(p.Id), files.TwinOf(p.Resource)))).Where(part => Runs(part.Workload)).ToList();
+        var parts = deployed
+            .Select(p => (Published: p, Workload: p.Declare(scope, cloud.GetValueOrDefault(p.Id), files.TwinOf(p.Resource))))
+            .Where(part => Runs(part.Workload))
+            .ToList();
         var named = NamedBy(parts.SelectMany(part => part.Workload.Containers).SelectMany(container => container.Environment));
         parts.RemoveAll(part => !Counts(part.Published, named) && files.TwinOf(part.Published.Resource) is null);
         var ids = parts.ToDictionary(part => part.Published.Resource.Host, part => part.Workload.Id);
@@ -31,39 +59,74 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
         ImmutableArray<NameDeclaration> names =
         [
             .. from seenFrom in parts.Select(part => part.Workload.Scope).Distinct()
-               from part in parts
-               from resource in withChildren[part.Published.Resource]
-               select new NameDeclaration { Id = $"aspire:{resource.Name}", Name = resource.Host, Scope = seenFrom, WorkloadIds = [part.Workload.Id], At = part.Workload.At },
+            from part in parts
+            from resource in withChildren[part.Published.Resource]
+            select new NameDeclaration
+            {
+                Id = $"aspire:{resource.Name}",
+                Name = resource.Host,
+                Scope = seenFrom,
+                WorkloadIds = [part.Workload.Id],
+                At = part.Workload.At,
+            },
         ];
         var views = parts.ConvertAll(part => part.Published.Container.ViewIn(part.Workload));
         var clusters = ClusterDetection.Find(views, new HostNames(names));
-        var proxies = parts.Zip(views).SelectMany(pair => pair.First.Published.Container.RoutesOf(pair.Second, views, reading)).ToList();
+        var proxies = parts
+            .Zip(views)
+            .SelectMany(pair => pair.First.Published.Container.RoutesOf(pair.Second, views, reading))
+            .ToList();
         var routeIds = new HashSet<string>();
-        var routes = proxies.SelectMany(proxy => proxy.Routes).Concat(files.Targets.SelectMany(t => t.Routes))
-            .DistinctBy(route => (route.Id, route.Backends.FirstOrDefault()?.Address.Host)).Select(route => route with { Id = Kubernetes.IngressReader.UniqueId(routeIds, route.Id) }).ToImmutableArray();
+        var routes = proxies
+            .SelectMany(proxy => proxy.Routes)
+            .Concat(files.Targets.SelectMany(t => t.Routes))
+            .DistinctBy(route => (route.Id, route.Backends.FirstOrDefault()?.Address.Host))
+            .Select(route => route with { Id = Kubernetes.IngressReader.UniqueId(routeIds, route.Id) })
+            .ToImmutableArray();
         var exposures = files.Targets.SelectMany(t => t.Exposures).ToList();
         model.Evaluation.Gaps.UnionWith(proxies.SelectMany(proxy => proxy.Gaps));
-        var platform = deployed.Select(p => p.Publisher.Platform).FirstOrDefault(known => known is not null) ?? files.Targets.Find(t => !t.IsCloud)?.Kind;
+        var platform = deployed.Select(p => p.Publisher.Platform).FirstOrDefault(known => known is not null)
+            ?? files.Targets.Find(t => !t.IsCloud)?.Kind;
         if (platform is null && model.IsPublished && _environments.Count == 0 && parts.Count > 0)
         {
-            model.Evaluation.AddGap(null, "the app host names no compute environment, so that it is judged as its model asks; its manifest and the Docker Compose publisher would keep no replicas", GapKind.Note);
+            model.Evaluation.AddGap(
+                null,
+                "the app host names no compute environment, so that it is judged as its model asks; its manifest and the Docker Compose publisher would keep no replicas",
+                GapKind.Note
+            );
         }
 
         return head with
         {
             Platform = platform,
             IsUnpublished = model.IsPublished && files.Targets.Count == 0 && !MayBePublished(),
-            Workloads = [.. parts.Select(part => Complete(part.Published, part.Workload, ids)).Select(w => clusters.GetValueOrDefault(w.Id)?.Complete(w) ?? w).Concat(files.Others).DistinctBy(w => w.Id)],
+            Workloads =
+            [
+                .. parts
+                    .Select(part => Complete(part.Published, part.Workload, ids))
+                    .Select(w => clusters.GetValueOrDefault(w.Id)?.Complete(w) ?? w)
+                    .Concat(files.Others)
+                    .DistinctBy(w => w.Id),
+            ],
             Names = [.. names, .. files.Targets.SelectMany(t => t.Names)],
             Routes = routes,
             Exposures =
             [
                 .. exposures,
                 .. from part in parts
-                   let isPublic = part.Published.Resource.IsPublic
-                   where !isPublic.IsNull && !exposures.Exists(e => e.TargetId == part.Workload.Id || part.Workload.Cloud is null)
-                   from id in routes.Where(route => route.ViaWorkloadId == part.Workload.Id).Select(route => route.Id).DefaultIfEmpty(part.Workload.Id)
-                   select new ExposureDeclaration(id, ExposureKind.PublishedPort, id, null, part.Published.Resource.ToEvidence(isPublic.At, "external endpoint")),
+                let isPublic = part.Published.Resource.IsPublic
+                where !isPublic.IsNull && !exposures.Exists(e => e.TargetId == part.Workload.Id || part.Workload.Cloud is null)
+                from id in routes
+                    .Where(route => route.ViaWorkloadId == part.Workload.Id)
+                    .Select(route => route.Id)
+                    .DefaultIfEmpty(part.Workload.Id)
+                select new ExposureDeclaration(
+                    id,
+                    ExposureKind.PublishedPort,
+                    id,
+                    null,
+                    part.Published.Resource.ToEvidence(isPublic.At, "external endpoint")
+                ),
             ],
             Unknowns = [.. proxies.SelectMany(proxy => proxy.Unknowns), .. files.Targets.SelectMany(t => t.Unknowns)],
         };
@@ -71,26 +134,46 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
 
     /// <summary>External endpoints and replicas are written for a deployment. What was not understood may hide any of it.</summary>
     private bool MayBePublished() =>
-        model.MindsPublishing || _environments.Count > 0 || _azd is not null || model.Resources.Exists(r => !r.IsPublic.IsNull || !r.Replicas.IsNull)
+        model.MindsPublishing
+        || _environments.Count > 0
+        || _azd is not null
+        || model.Resources.Exists(r => !r.IsPublic.IsNull || !r.Replicas.IsNull)
         || model.Evaluation.Gaps.Any(gap => gap.Kind != GapKind.Note)
-        || reading.Files.In(model.Host.Folder).Any(path => RootedPath.FileName(path).StartsWith("aspirate", StringComparison.Ordinal))
+        || reading
+            .Files.In(model.Host.Folder)
+            .Any(path => RootedPath.FileName(path).StartsWith("aspirate", StringComparison.Ordinal))
         || Kubernetes.Deployments.Script.With(reading.Files, PublishingCommands).Any();
 
     /// <summary>The hosts in some settings and in those of the components of Dapr.</summary>
     private HashSet<string?> NamedBy(IEnumerable<Setting> settings) =>
-    [
-        .. settings.Concat(model.Resources.Where(r => r.Kind == ResourceKind.DaprComponent).SelectMany(r => new ResourceContainer(model, r).Settings)).SelectMany(s => s.Endpoints.Select(e => e.Host).Append(s.Plain)),
-    ];
+        [
+            .. settings
+                .Concat(
+                    model
+                        .Resources.Where(r => r.Kind == ResourceKind.DaprComponent)
+                        .SelectMany(r => new ResourceContainer(model, r).Settings)
+                )
+                .SelectMany(s => s.Endpoints.Select(e => e.Host).Append(s.Plain)),
+        ];
 
     /// <summary>What runs elsewhere counts where something is told its name. So does a server of Azure SQL beside its databases.</summary>
-    private bool Counts(PublishedResource published, HashSet<string?> named) => named.Contains(published.Resource.Host) || published.IsDropped
-        || ((published.WhyElsewhere is null || published.WhyElsewhere == published.Resource.UnknownReason) && !model.Resources.Exists(other => other.Parent == published.Resource && other.Server == other));
+    private bool Counts(PublishedResource published, HashSet<string?> named) =>
+        named.Contains(published.Resource.Host)
+        || published.IsDropped
+        || (
+            (published.WhyElsewhere is null || published.WhyElsewhere == published.Resource.UnknownReason)
+            && !model.Resources.Exists(other => other.Parent == published.Resource && other.Server == other)
+        );
 
     private bool Runs(WorkloadDeclaration workload)
     {
         if (workload.Instances.Max == 0)
         {
-            model.Evaluation.AddGap(workload.InstancesAt.At, $"'{workload.Name}' has 0 replicas, does not run, and is left out", GapKind.Note);
+            model.Evaluation.AddGap(
+                workload.InstancesAt.At,
+                $"'{workload.Name}' has 0 replicas, does not run, and is left out",
+                GapKind.Note
+            );
         }
 
         return workload.Instances.Max != 0;
@@ -99,30 +182,47 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
     private PublishedResource Publish(IEnumerable<AppResource> ofOneName)
     {
         var resource = ofOneName.First();
-        var environment = resource.ComputeEnvironment is { } chosen && _environments.Contains(chosen) ? chosen : _environments is [{ Condition: null } only] ? only : null;
+        var environment =
+            resource.ComputeEnvironment is { } chosen && _environments.Contains(chosen) ? chosen
+            : _environments is [{ Condition: null } only] ? only
+            : null;
 
         // Before there were environments, one call of PublishAsAzureContainerApp brought that publisher in for all.
-        var publisher = environment?.Integration.Publisher ?? (_environments.Count > 0 ? Publisher.Unknown
-            : model.Resources.Exists(r => r.Members.ContainsKey(Publisher.ContainerApps.Callback)) ? Publisher.ContainerApps
-            : _azd is not null ? Publisher.AzureDeveloper : Publisher.None);
+        var publisher = environment?.Integration.Publisher
+            ?? (
+                _environments.Count > 0 ? Publisher.Unknown
+                : model.Resources.Exists(r => r.Members.ContainsKey(Publisher.ContainerApps.Callback)) ? Publisher.ContainerApps
+                : _azd is not null ? Publisher.AzureDeveloper
+                : Publisher.None
+            );
         return new(model, resource, environment, publisher)
         {
             HasAlternative = ofOneName.Count() > 1,
-            InTemplate = _azd is null ? Value.Null : AzureDeveloperProject.ReplicasInTemplate(model.Host.Folder, resource.Name, model.Evaluation),
+            InTemplate = _azd is null
+                ? Value.Null
+                : AzureDeveloperProject.ReplicasInTemplate(model.Host.Folder, resource.Name, model.Evaluation),
         };
     }
 
-    private WorkloadDeclaration Complete(PublishedResource published, WorkloadDeclaration workload, Dictionary<string, string> ids) => workload with
-    {
-        Dapr = workload.Dapr ?? SidecarOf(published),
-        DependsOn =
-        [
-            .. from wait in published.Resource.Waits
-               where published.Publisher.Waits is not null && ids.ContainsKey(wait.Other.Host)
-               select new DependsOnDeclaration(
-                   ids[wait.Other.Host], wait.Until == StartCondition.Healthy ? published.Publisher.Waits!.Value : wait.Until, published.Resource.ToEvidence(wait.At, $"waits for '{wait.Other.Name}'")),
-        ],
-    };
+    private WorkloadDeclaration Complete(
+        PublishedResource published,
+        WorkloadDeclaration workload,
+        Dictionary<string, string> ids
+    ) =>
+        workload with
+        {
+            Dapr = workload.Dapr ?? SidecarOf(published),
+            DependsOn =
+            [
+                .. from wait in published.Resource.Waits
+                where published.Publisher.Waits is not null && ids.ContainsKey(wait.Other.Host)
+                select new DependsOnDeclaration(
+                    ids[wait.Other.Host],
+                    wait.Until == StartCondition.Healthy ? published.Publisher.Waits!.Value : wait.Until,
+                    published.Resource.ToEvidence(wait.At, $"waits for '{wait.Other.Name}'")
+                ),
+            ],
+        };
 
     private DaprSidecar? SidecarOf(PublishedResource published)
     {
@@ -134,10 +234,32 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
 
         var components = resource.References.Where(r => r.Kind == ResourceKind.DaprComponent).ToList();
         var folders = options["ResourcesPaths"].Items.Append(options["ResourcesDirectory"]).Select(model.PathOf).OfType<string>();
-        var known = DaprResources.InFiles(folders.SelectMany(reading.Files.In).Concat(components.Select(c => c.Path).OfType<string>()), _ => null, reading);
-        var sidecar = known.SidecarOf(model.Evaluation.Symbols.Shown(options["AppId"].Text) is { Length: > 0 } id ? id : resource.Name, resource.ToEvidence(resource.Sidecar.At, "Dapr sidecar"));
-        var ofModel = components.Select(c => DaprComponents.Declare(c.Name, c.Integration.Type ?? "", new ResourceContainer(model, c).Settings, c.ToEvidence()) with { IsScoped = true })
+        var known = DaprResources.InFiles(
+            folders.SelectMany(reading.Files.In).Concat(components.Select(c => c.Path).OfType<string>()),
+            _ => null,
+            reading
+        );
+        var sidecar = known.SidecarOf(
+            model.Evaluation.Symbols.Shown(options["AppId"].Text) is { Length: > 0 } id ? id : resource.Name,
+            resource.ToEvidence(resource.Sidecar.At, "Dapr sidecar")
+        );
+        var ofModel = components
+            .Select(c =>
+                DaprComponents.Declare(
+                    c.Name,
+                    c.Integration.Type ?? "",
+                    new ResourceContainer(model, c).Settings,
+                    c.ToEvidence()
+                ) with
+                {
+                    IsScoped = true,
+                }
+            )
             .ToLookup(c => c.Address?.Endpoints.IsEmpty == false);
-        return sidecar with { IsManaged = published.Publisher.CloudType is not null, Components = [.. ofModel[true].Concat(sidecar.Components).Concat(ofModel[false]).DistinctBy(c => c.Name)] };
+        return sidecar with
+        {
+            IsManaged = published.Publisher.CloudType is not null,
+            Components = [.. ofModel[true].Concat(sidecar.Components).Concat(ofModel[false]).DistinctBy(c => c.Name)],
+        };
     }
 }

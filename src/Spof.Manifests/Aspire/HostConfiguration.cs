@@ -77,24 +77,34 @@ internal sealed class HostConfiguration
     }
 
     /// <summary>An <c>IConfiguration</c>.</summary>
-    public Value Section(string path, Interpreter program) => Instance.Answering(call => (call.Name, Below(path, program.TextOf(call[0]).String)) switch
-    {
-        (MethodCall.Indexer, var key) => Find(key),
-        ("GetConnectionString", var key) => Find(ConfigurationKey.ConnectionStrings + key),
-        ("GetValue", var key) => (call.Arguments.Count > 1 ? Settle(Find(key)).Or(call[1]) : Find(key)) is var text && call.TypeArguments is [{ Last: "string" }] ? text
-            : BaseLibrary.Parse(text, call.TypeArguments is [var wanted] ? wanted.Declared : null),
-        ("GetSection" or "GetRequiredSection", var key) => Section(key, program),
-        ("GetChildren", _) => ChildrenOf(path) is [_, ..] children ? Value.ListOf(children.Select(child => Section(Below(path, child), program))) : Find(path),
-        ("Exists", _) => ChildrenOf(path).Count > 0 || !Settle(Find(path)).IsNull,
-        ("Value", _) => Find(path),
-        ("Key", _) => path.Split(':')[^1],
-        ("Get", _) => Bind(path, call.TypeArguments is [var type] ? type.Declared : null, program),
-        ("Bind", var key) when call.Values.LastOrDefault()?.Data is Instance options =>
-            options.Fill((Settle(Bind(call.Arguments.Count > 1 ? key : path, options.Class, program)).Data as Instance)?.Members.Select(m => (m.Key, m.Value)) ?? []),
-        (MethodCall.IndexerSetter, var key) => _values[key] = call[1],
-        (['A', 'd', 'd', ..], _) => AddSource(call, program),
-        _ => null,
-    });
+    public Value Section(string path, Interpreter program) =>
+        Instance.Answering(call =>
+            (call.Name, Below(path, program.TextOf(call[0]).String)) switch
+            {
+                (MethodCall.Indexer, var key) => Find(key),
+                ("GetConnectionString", var key) => Find(ConfigurationKey.ConnectionStrings + key),
+                ("GetValue", var key) => (call.Arguments.Count > 1 ? Settle(Find(key)).Or(call[1]) : Find(key)) is var text
+                && call.TypeArguments is [{ Last: "string" }]
+                    ? text
+                    : BaseLibrary.Parse(text, call.TypeArguments is [var wanted] ? wanted.Declared : null),
+                ("GetSection" or "GetRequiredSection", var key) => Section(key, program),
+                ("GetChildren", _) => ChildrenOf(path) is [_, ..] children
+                    ? Value.ListOf(children.Select(child => Section(Below(path, child), program)))
+                    : Find(path),
+                ("Exists", _) => ChildrenOf(path).Count > 0 || !Settle(Find(path)).IsNull,
+                ("Value", _) => Find(path),
+                ("Key", _) => path.Split(':')[^1],
+                ("Get", _) => Bind(path, call.TypeArguments is [var type] ? type.Declared : null, program),
+                ("Bind", var key) when call.Values.LastOrDefault()?.Data is Instance options => options.Fill(
+                    (
+                        Settle(Bind(call.Arguments.Count > 1 ? key : path, options.Class, program)).Data as Instance
+                    )?.Members.Select(m => (m.Key, m.Value)) ?? []
+                ),
+                (MethodCall.IndexerSetter, var key) => _values[key] = call[1],
+                (['A', 'd', 'd', ..], _) => AddSource(call, program),
+                _ => null,
+            }
+        );
 
     private Value AddSource(MethodCall call, Interpreter program)
     {
@@ -116,10 +126,19 @@ internal sealed class HostConfiguration
 
     private void AddFile(string name)
     {
-        if (RootedPath.Resolve(_folder, name) is { } wanted
-            && _evaluation.Open(_evaluation.Files.In(RootedPath.Folder(wanted)).FirstOrDefault(path => path.Equals(wanted, StringComparison.OrdinalIgnoreCase))) is { } file)
+        if (
+            RootedPath.Resolve(_folder, name) is { } wanted
+            && _evaluation.Open(
+                _evaluation
+                    .Files.In(RootedPath.Folder(wanted))
+                    .FirstOrDefault(path => path.Equals(wanted, StringComparison.OrdinalIgnoreCase))
+            )
+                is { } file
+        )
         {
-            _evaluation.Try(file.Start, () => Add("", _evaluation.Budget.Walk(YamlConversion.Plain.ToValue(CloudDeployment.DocumentOf(file)))));
+            _evaluation.Try(file.Start, () =>
+                Add("", _evaluation.Budget.Walk(YamlConversion.Plain.ToValue(CloudDeployment.DocumentOf(file))))
+            );
         }
     }
 
@@ -129,18 +148,35 @@ internal sealed class HostConfiguration
     {
         var start = Below(path, "");
         _evaluation.Budget.Spend(_values.Count);
-        return [.. _values.Keys.Where(key => key.StartsWith(start, StringComparison.OrdinalIgnoreCase)).Select(key => key[start.Length..].Split(':')[0]).Distinct()];
+        return
+        [
+            .. _values
+                .Keys.Where(key => key.StartsWith(start, StringComparison.OrdinalIgnoreCase))
+                .Select(key => key[start.Length..].Split(':')[0])
+                .Distinct(),
+        ];
     }
 
     /// <summary>A section as a list, as an object of a class whose properties it has, or else as a dictionary of such.</summary>
-    private Value Bind(string path, SourceType? type, Interpreter program) => _evaluation.Nested(() => ChildrenOf(path) switch
-    {
-        [] => BaseLibrary.Parse(Find(path), type),
-        ["0", ..] items => Value.ListOf(items.Select(item => Bind(Below(path, item), type, program))),
-        var keys when type is not null && keys.Exists(key => type.Named(Capital(key)).Any() || _values.ContainsKey(Below(path, key))) =>
-            new Instance(type.Name) { Class = type }.Fill(keys.Select(key => (Capital(key), Bind(Below(path, key), program.TypeOfProperty(type, Capital(key)), program)))),
-        var keys => new Instance(Collections.Dictionary).Fill(keys.Select(key => (key, Bind(Below(path, key), type, program)))),
-    });
+    private Value Bind(string path, SourceType? type, Interpreter program) =>
+        _evaluation.Nested(() =>
+            ChildrenOf(path) switch
+            {
+                [] => BaseLibrary.Parse(Find(path), type),
+                ["0", ..] items => Value.ListOf(items.Select(item => Bind(Below(path, item), type, program))),
+                var keys
+                    when type is not null
+                        && keys.Exists(key => type.Named(Capital(key)).Any() || _values.ContainsKey(Below(path, key))) =>
+                    new Instance(type.Name) { Class = type }.Fill(
+                        keys.Select(key =>
+                            (Capital(key), Bind(Below(path, key), program.TypeOfProperty(type, Capital(key)), program))
+                        )
+                    ),
+                var keys => new Instance(Collections.Dictionary).Fill(
+                    keys.Select(key => (key, Bind(Below(path, key), type, program)))
+                ),
+            }
+        );
 
     private static string Capital(string key) => key is [var first, .. var rest] ? char.ToUpperInvariant(first) + rest : key;
 
@@ -151,7 +187,11 @@ internal sealed class HostConfiguration
             _values[path] = value with { Data = value.Data is bool flag ? $"{flag}" : text };
         }
 
-        foreach (var (key, part) in value.Entries.Select(e => (e.Key, e.Value)).Concat(value.Items.Select((item, index) => ($"{index}", item))))
+        foreach (
+            var (key, part) in value
+                .Entries.Select(e => (e.Key, e.Value))
+                .Concat(value.Items.Select((item, index) => ($"{index}", item)))
+        )
         {
             Add(Below(path, key), part);
         }

@@ -58,10 +58,15 @@ internal static class Integrations
     [
         ("Project CSharpApp DotnetProject AzureFunctionsProject AWSLambdaFunction BlazorGateway", new(ResourceKind.Project)),
         ("Container Dockerfile DockerfileFactory DockerfileBuilder JavaContainer JavaContainerApp", new(ResourceKind.Container)),
-        ("NodeApp BunApp NextJsApp PythonApp PythonModule PythonExecutable UvicornApp GoApp GolangApp JavaApp SpringApp SpringBootApp QuarkusApp RustApp StreamlitApp PerlApi", new(ResourceKind.Container)),
-        ("Executable DotnetTool NpmApp YarnApp PnpmApp DenoApp DenoTask UvApp PythonProject PythonScript", new(ResourceKind.Executable)),
+        (
+            "NodeApp BunApp NextJsApp PythonApp PythonModule PythonExecutable UvicornApp GoApp GolangApp JavaApp SpringApp SpringBootApp QuarkusApp RustApp StreamlitApp PerlApi",
+            new(ResourceKind.Container)
+        ),
+        (
+            "Executable DotnetTool NpmApp YarnApp PnpmApp DenoApp DenoTask UvApp PythonProject PythonScript",
+            new(ResourceKind.Executable)
+        ),
         ("JavaScriptApp ViteApp App", new(ResourceKind.StaticFiles)),
-
         ("Postgres", Image("postgres", Postgres) with { Managed = "AddAzurePostgresFlexibleServer" }),
         ("SqlServer", Image("mssql", SqlServer) with { Managed = "AddAzureSqlServer" }),
         ("Redis", Image("redis", Redis) with { Managed = "AddAzureManagedRedis" }),
@@ -82,15 +87,37 @@ internal static class Integrations
         ("SurrealServer", Image("surrealdb")),
         ("PapercutSmtp", Image("papercut")),
         ("OpenTelemetryCollector", Image("opentelemetry-collector")),
-        .. ("Keycloak Milvus Qdrant Seq Yarp Elasticsearch DataAPIBuilder Flagd GoFeatureFlag Listmonk Logto MailPit Meilisearch Ollama RavenDB RustFs SeaweedFS Sftp Solr Umami Zitadel K6 Ngrok")
-            .Split(' ').Select(product => (product, Image(product.ToLowerInvariant()))),
-        ("Adminer DbGate Dbx Stripe McpInspector OllamaLocal DevTunnel AWSDynamoDBLocal AWSAPIGatewayEmulator AWSLambdaServiceEmulator LocalStack DurableTaskScheduler ScalarApiReference",
-            new(ResourceKind.Container) { IsForDevelopment = true }),
-
-        ("AzurePostgresFlexibleServer", Azure("DBforPostgreSQL/flexibleServers", "PostgreSqlFlexibleServer", "Sku.Tier=Burstable", "AvailabilityZone=1", "HighAvailability.Mode=Disabled") with { Connection = Postgres }),
+        .. (
+            "Keycloak Milvus Qdrant Seq Yarp Elasticsearch DataAPIBuilder Flagd GoFeatureFlag Listmonk Logto MailPit Meilisearch Ollama RavenDB RustFs SeaweedFS Sftp Solr Umami Zitadel K6 Ngrok"
+        )
+            .Split(' ')
+            .Select(product => (product, Image(product.ToLowerInvariant()))),
+        (
+            "Adminer DbGate Dbx Stripe McpInspector OllamaLocal DevTunnel AWSDynamoDBLocal AWSAPIGatewayEmulator AWSLambdaServiceEmulator LocalStack DurableTaskScheduler ScalarApiReference",
+            new(ResourceKind.Container) { IsForDevelopment = true }
+        ),
+        (
+            "AzurePostgresFlexibleServer",
+            Azure(
+                "DBforPostgreSQL/flexibleServers",
+                "PostgreSqlFlexibleServer",
+                "Sku.Tier=Burstable",
+                "AvailabilityZone=1",
+                "HighAvailability.Mode=Disabled"
+            ) with
+            {
+                Connection = Postgres,
+            }
+        ),
         ("AzureSqlServer AzureSqlDatabase", Azure("Sql/servers/databases", "SqlDatabase") with { Connection = SqlServer }),
         ("AzureRedis", Azure("Cache/redis", "RedisResource", "Sku.Name=Basic") with { Connection = "*:6380" }),
-        ("AzureManagedRedis AzureRedisEnterprise", Azure("Cache/redisEnterprise", "RedisEnterpriseCluster") with { Connection = "*:10000" }),
+        (
+            "AzureManagedRedis AzureRedisEnterprise",
+            Azure("Cache/redisEnterprise", "RedisEnterpriseCluster") with
+            {
+                Connection = "*:10000",
+            }
+        ),
         ("AzureCosmosDB", Azure("DocumentDB/databaseAccounts", "CosmosDBAccount", "Locations.0.FailoverPriority=0")),
         ("AzureStorage", Azure("Storage/storageAccounts", "StorageAccount", "Sku.Name=StandardGrs")),
         ("AzureServiceBus", Azure("ServiceBus/namespaces", "ServiceBusNamespace", "Sku.Name=Standard")),
@@ -105,35 +132,58 @@ internal static class Integrations
         ("SQSQueue", new(ResourceKind.Cloud, "AWS::SQS::Queue")),
         ("SNSTopic", new(ResourceKind.Cloud, "AWS::SNS::Topic")),
         ("DynamoDBTable", new(ResourceKind.Cloud, "AWS::DynamoDB::Table")),
-
         ("ExternalService", new(ResourceKind.External) { IsService = true }),
-        ("ConnectionString BicepTemplate BicepTemplateString AzureInfrastructure AzureConstruct AzureKustoCluster AWSCloudFormationTemplate AWSCloudFormationStack KinesisStream CognitoUserPool",
-            new(ResourceKind.External)),
+        (
+            "ConnectionString BicepTemplate BicepTemplateString AzureInfrastructure AzureConstruct AzureKustoCluster AWSCloudFormationTemplate AWSCloudFormationStack KinesisStream CognitoUserPool",
+            new(ResourceKind.External)
+        ),
         ("OpenAI", new(ResourceKind.Value, Connection: "https://api.openai.com")),
         ("GitHubModel", new(ResourceKind.Value, Connection: "https://models.github.ai")),
         ("Sqlite DuckDB", new(ResourceKind.Value, Connection: "Data Source=./*.db")),
-        ("Parameter ParameterFromConfiguration Orleans Dapr AzureProvisioning AWSProvisioning AWSSDKConfig AWSCDKStack ContainerRegistry AzureContainerRegistry AzureEnvironment "
-            + "AzureFrontDoor AzureApplicationInsights AzureLogAnalyticsWorkspace AzureUserAssignedIdentity AzureVirtualNetwork NatGateway PublicIPAddress NetworkSecurityGroup NetworkSecurityPerimeter "
-            + "BlazorWasmProject BlazorWasmApp MauiProject CertificateAuthorityCollection SqlProject SqlPackage NxApp TurborepoApp PowerShell EventingSubscriber HealthCheck EFMigrations",
-            new(ResourceKind.Value, Connection: "")),
-
+        (
+            "Parameter ParameterFromConfiguration Orleans Dapr AzureProvisioning AWSProvisioning AWSSDKConfig AWSCDKStack ContainerRegistry AzureContainerRegistry AzureEnvironment "
+                + "AzureFrontDoor AzureApplicationInsights AzureLogAnalyticsWorkspace AzureUserAssignedIdentity AzureVirtualNetwork NatGateway PublicIPAddress NetworkSecurityGroup NetworkSecurityPerimeter "
+                + "BlazorWasmProject BlazorWasmApp MauiProject CertificateAuthorityCollection SqlProject SqlPackage NxApp TurborepoApp PowerShell EventingSubscriber HealthCheck EFMigrations",
+            new(ResourceKind.Value, Connection: "")
+        ),
         ("DaprComponent", new(ResourceKind.DaprComponent)),
         ("DaprStateStore", new(ResourceKind.DaprComponent, "state")),
         ("DaprPubSub", new(ResourceKind.DaprComponent, "pubsub")),
-
-        ("AzureContainerAppEnvironment AzureContainerAppsInfrastructure AzurePublisher",
-            Azure("App/managedEnvironments", "ContainerAppManagedEnvironment") with { Kind = ResourceKind.Environment, Publisher = Publisher.ContainerApps }),
-        ("AzureAppServiceEnvironment", Azure("Web/serverfarms", "AppServicePlan", "Sku.Name=P0V3", "IsPerSiteScaling=true") with { Kind = ResourceKind.Environment, Publisher = Publisher.AppService }),
-        ("KubernetesEnvironment AzureKubernetesEnvironment KubernetesPublisher", new(ResourceKind.Environment) { Publisher = Publisher.Kubernetes }),
+        (
+            "AzureContainerAppEnvironment AzureContainerAppsInfrastructure AzurePublisher",
+            Azure("App/managedEnvironments", "ContainerAppManagedEnvironment") with
+            {
+                Kind = ResourceKind.Environment,
+                Publisher = Publisher.ContainerApps,
+            }
+        ),
+        (
+            "AzureAppServiceEnvironment",
+            Azure("Web/serverfarms", "AppServicePlan", "Sku.Name=P0V3", "IsPerSiteScaling=true") with
+            {
+                Kind = ResourceKind.Environment,
+                Publisher = Publisher.AppService,
+            }
+        ),
+        (
+            "KubernetesEnvironment AzureKubernetesEnvironment KubernetesPublisher",
+            new(ResourceKind.Environment) { Publisher = Publisher.Kubernetes }
+        ),
         ("DockerComposeEnvironment DockerComposePublisher", new(ResourceKind.Environment) { Publisher = Publisher.Compose }),
     ];
 
-    private static readonly Dictionary<string, Integration> ByMethod = Rows.SelectMany(row => row.Methods.Split(' '), (row, method) => ("Add" + method, row.Row)).ToDictionary();
+    private static readonly Dictionary<string, Integration> ByMethod = Rows.SelectMany(
+            row => row.Methods.Split(' '),
+            (row, method) => ("Add" + method, row.Row)
+        )
+        .ToDictionary();
 
     /// <summary>Null for a method that is not known.</summary>
     public static Integration? Find(string method) => ByMethod.GetValueOrDefault(method);
 
-    private static Integration Image(string product, string connection = "http://*") => new(ResourceKind.Container, product, connection);
+    private static Integration Image(string product, string connection = "http://*") =>
+        new(ResourceKind.Container, product, connection);
 
-    private static Integration Azure(string type, string @class, params string[] defaults) => new(ResourceKind.Cloud, "Microsoft." + type, "https://*") { Class = @class, Defaults = defaults };
+    private static Integration Azure(string type, string @class, params string[] defaults) =>
+        new(ResourceKind.Cloud, "Microsoft." + type, "https://*") { Class = @class, Defaults = defaults };
 }

@@ -16,11 +16,20 @@ internal sealed partial class PublishedFiles
     public PublishedFiles(IReadOnlyList<AppResource> resources, string? infrastructure, ManifestReading reading)
     {
         var templates = resources.Where(r => r.Kind == ResourceKind.External).ToLookup(r => r.Path);
-        var found = (from target in reading.Targets
-                     where resources.Count > 0 && target is { IsVariant: false, OtherEnvironment: null, Kind: not TargetKind.Aspire }
-                     let pairs = target.Workloads.Select(w => (Workload: w, Resource: ResourceOf(w, target))).Where(pair => pair.Resource is not null).DistinctBy(pair => pair.Resource).ToList()
-                     where target.RenderedFrom.Any(path => templates.Contains(path) || RootedPath.FoldersAround(path).Contains(infrastructure)) || pairs.Exists(pair => IsGenerated(pair.Workload, reading.Files))
-                     select (Target: target, Pairs: pairs)).ToList();
+        var found = (
+            from target in reading.Targets
+            where resources.Count > 0 && target is { IsVariant: false, OtherEnvironment: null, Kind: not TargetKind.Aspire }
+            let pairs = target
+                .Workloads.Select(w => (Workload: w, Resource: ResourceOf(w, target)))
+                .Where(pair => pair.Resource is not null)
+                .DistinctBy(pair => pair.Resource)
+                .ToList()
+            where
+                target.RenderedFrom.Any(path =>
+                    templates.Contains(path) || RootedPath.FoldersAround(path).Contains(infrastructure)
+                ) || pairs.Exists(pair => IsGenerated(pair.Workload, reading.Files))
+            select (Target: target, Pairs: pairs)
+        ).ToList();
 
         // Several that deploy the same resource are deployments of their own.
         var copies = found.SelectMany(one => one.Pairs).ToLookup(pair => pair.Resource);
@@ -35,8 +44,21 @@ internal sealed partial class PublishedFiles
         {
             var path = workload.At.At.Path;
             var isAlone = target.IsCloud && target.Workloads.Count(w => w.At.At.Path == path) == 1;
-            string[] names = [workload.Name, workload.Id.Split('/', '.')[^1], isAlone ? RootedPath.FileName(path).Split('.')[0] : ""];
-            return templates[isAlone ? path : ""].Concat(names.Select(Bare).SelectMany(name => resources.Where(r => r.IsProgram != workload.Containers.IsEmpty && Bare(r.Name) == name))).FirstOrDefault();
+            string[] names =
+            [
+                workload.Name,
+                workload.Id.Split('/', '.')[^1],
+                isAlone ? RootedPath.FileName(path).Split('.')[0] : "",
+            ];
+            return templates[isAlone ? path : ""]
+                .Concat(
+                    names
+                        .Select(Bare)
+                        .SelectMany(name =>
+                            resources.Where(r => r.IsProgram != workload.Containers.IsEmpty && Bare(r.Name) == name)
+                        )
+                )
+                .FirstOrDefault();
         }
     }
 
@@ -51,7 +73,11 @@ internal sealed partial class PublishedFiles
     private static string Bare(string name) => Decoration().Replace(name.ToLowerInvariant(), "");
 
     private static bool IsGenerated(WorkloadDeclaration workload, FileSet files) =>
-        workload.Containers.SelectMany(c => c.Environment, (_, s) => s.Key).Append(workload.At.At.Path).Append(files.Open(workload.At.At.Path)?.Text ?? "").Any(Signature().IsMatch);
+        workload
+            .Containers.SelectMany(c => c.Environment, (_, s) => s.Key)
+            .Append(workload.At.At.Path)
+            .Append(files.Open(workload.At.At.Path)?.Text ?? "")
+            .Any(Signature().IsMatch);
 
     [GeneratedRegex("-(deployment|statefulset|containerapp|website)$|[-_]")]
     private static partial Regex Decoration();

@@ -30,31 +30,59 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
 
     /// <summary>Why this deployment does not make it; null where it does.</summary>
     public string? WhyElsewhere =>
-        resource.Kind == ResourceKind.External ? resource.UnknownReason ?? (resource.Path is null ? "the app model only names it" : "a template describes it")
-        : model.IsPublished && (resource.IsExcluded.Data is true || resource.Integration.IsForDevelopment) ? "it is left out of what the app host publishes"
+        resource.Kind == ResourceKind.External
+            ? resource.UnknownReason ?? (resource.Path is null ? "the app model only names it" : "a template describes it")
+        : model.IsPublished && (resource.IsExcluded.Data is true || resource.Integration.IsForDevelopment)
+            ? "it is left out of what the app host publishes"
         : !resource.IsConnectionString.IsNull && environment is null ? "its manifest has only a connection string for it"
-        : IsDropped ? $"{publisher.Name} does not deploy it" : null;
+        : IsDropped ? $"{publisher.Name} does not deploy it"
+        : null;
 
-    public bool IsDropped => resource is { IsProgram: true, Kind: not ResourceKind.StaticFiles, IsExcluded.Data: not true, Integration.IsForDevelopment: false } && !publisher.Deploys(resource);
+    public bool IsDropped =>
+        resource
+            is {
+                IsProgram: true,
+                Kind: not ResourceKind.StaticFiles,
+                IsExcluded.Data: not true,
+                Integration.IsForDevelopment: false
+            }
+        && !publisher.Deploys(resource);
 
     /// <summary>What the callback for its publisher was handed.</summary>
     private Instance Written => resource.Part(publisher.Callback);
 
-    private Value Stated => InTemplate.Or(OfAutoscaler).Or(Written.Find(publisher.ReplicasAt)).Or(IsScaleReplaced ? 1 : Value.Null);
+    private Value Stated =>
+        InTemplate.Or(OfAutoscaler).Or(Written.Find(publisher.ReplicasAt)).Or(IsScaleReplaced ? 1 : Value.Null);
 
-    private Value OfAutoscaler => Written.Part("AdditionalResources").Members.Values.Select(added => added.Data).OfType<Instance>().Select(added => added.Find("Spec.MinReplicas")).FirstOrDefault(least => !least.IsNull, Value.Null);
+    private Value OfAutoscaler =>
+        Written
+            .Part("AdditionalResources")
+            .Members.Values.Select(added => added.Data)
+            .OfType<Instance>()
+            .Select(added => added.Find("Spec.MinReplicas"))
+            .FirstOrDefault(least => !least.IsNull, Value.Null);
 
     /// <summary>A new object has nothing of what the publisher put into the old one.</summary>
     private bool IsScaleReplaced => Written.Find("Template.Scale").Data is Instance { Type: not ResourceCalls.ScaleOfPublisher };
 
     private Value Replicas => Stated.Or(publisher.KeepsReplicas ? resource.Replicas : Value.Null).Or(1);
 
-    private (ComponentKind Kind, string Technology)? Store => ProductImages.ProductFromImage(Container.Image ?? resource.Integration.Type ?? "") is { } product && product.Kind.IsStore() ? product : null;
+    private (ComponentKind Kind, string Technology)? Store =>
+        ProductImages.ProductFromImage(Container.Image ?? resource.Integration.Type ?? "") is { } product
+        && product.Kind.IsStore()
+            ? product
+            : null;
 
     /// <summary>An unknown kind of storage is not said to lose data.</summary>
-    private VolumeKind VolumeKind => publisher != Publisher.Kubernetes ? publisher.Volumes
+    private VolumeKind VolumeKind =>
+        publisher != Publisher.Kubernetes ? publisher.Volumes
         : resource.HasClaim ? VolumeKind.Claim
-        : environment!.Infrastructure.Find("DefaultStorageType").Text?.ToLowerInvariant() switch { null or "emptydir" => publisher.Volumes, "hostpath" => VolumeKind.Host, _ => VolumeKind.Claim };
+        : environment!.Infrastructure.Find("DefaultStorageType").Text?.ToLowerInvariant() switch
+        {
+            null or "emptydir" => publisher.Volumes,
+            "hostpath" => VolumeKind.Host,
+            _ => VolumeKind.Claim,
+        };
 
     /// <summary>The resource that a cloud receives for it; null where none does.</summary>
     public CloudResource? ToCloud()
@@ -64,14 +92,18 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             return null;
         }
 
-        var properties = Provisioning.ToData(new(resource.IsProgram ? Written : resource.Infrastructure), model.Program).Or(Value.MapOf());
+        var properties = Provisioning
+            .ToData(new(resource.IsProgram ? Written : resource.Infrastructure), model.Program)
+            .Or(Value.MapOf());
         properties.Entries["Name"] = resource.Name;
         if (resource.IsProgram)
         {
             var scale = properties.Section("Template").Section("Scale");
             scale.Entries["MinReplicas"] = Provisioning.ToData(Replicas, model.Program);
             scale.Entries["MaxReplicas"] = Store is null ? scale["MaxReplicas"] : scale["MinReplicas"];
-            properties.Entries["EnvironmentId"] = properties.Entries["ServerFarmId"] = environment is null ? null : $"aspire:{environment.Name}";
+            properties.Entries["EnvironmentId"] = properties.Entries["ServerFarmId"] = environment is null
+                ? null
+                : $"aspire:{environment.Name}";
         }
 
         return new(Id, Id, type, resource.Name, resource.At, properties);
@@ -82,12 +114,30 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     /// <param name="inFiles">The same in the published files, which are what is deployed.</param>
     public WorkloadDeclaration Declare(string scope, WorkloadDeclaration? inCloud, WorkloadDeclaration? inFiles)
     {
-        var workload = inFiles ?? Doubted(inCloud is null ? OnPlatform() : InCloud(inCloud)) with { Scope = scope, At = resource.ToEvidence() };
+        var workload = inFiles
+            ?? Doubted(inCloud is null ? OnPlatform() : InCloud(inCloud)) with
+            {
+                Scope = scope,
+                At = resource.ToEvidence(),
+            };
         var own = Container.Declare(publisher.KeepsProbes);
         if (inFiles?.Containers is [var written, ..])
         {
-            var isKnown = written.Environment.ToLookup(s => s.UnknownReason is null && s.Endpoints.Any(e => !e.Host.AsSpan().ContainsAny("${")));
-            own = own with { Probes = written.Probes, Resources = written.Resources, Environment = [.. isKnown[true].Concat(own.Environment).Concat(isKnown[false].Where(s => s.Plain is not null)).DistinctBy(s => s.Key)] };
+            var isKnown = written.Environment.ToLookup(s =>
+                s.UnknownReason is null && s.Endpoints.Any(e => !e.Host.AsSpan().ContainsAny("${"))
+            );
+            own = own with
+            {
+                Probes = written.Probes,
+                Resources = written.Resources,
+                Environment =
+                [
+                    .. isKnown[true]
+                        .Concat(own.Environment)
+                        .Concat(isKnown[false].Where(s => s.Plain is not null))
+                        .DistinctBy(s => s.Key),
+                ],
+            };
         }
 
         return workload with
@@ -96,106 +146,244 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             Kind = Store?.Kind ?? workload.Kind,
             Technology = Store?.Technology ?? workload.Technology,
             Containers = resource.IsProgram && (WhyElsewhere is null || IsDropped) ? [own] : [],
-            Role = model.Resources.Exists(other => other.Waits.Exists(wait => wait.Other == resource && wait.Until == StartCondition.Completed)) ? WorkloadRole.Job : resource.Role,
-            Checks = [.. workload.Checks, .. (publisher.Platform is null && inFiles is null) || (WhyElsewhere is not null && !IsDropped) ? [] : Differences(workload, own, inFiles is null ? publisher.Name : "the published file")],
+            Role = model.Resources.Exists(other =>
+                other.Waits.Exists(wait => wait.Other == resource && wait.Until == StartCondition.Completed)
+            )
+                ? WorkloadRole.Job
+                : resource.Role,
+            Checks =
+            [
+                .. workload.Checks,
+                .. (publisher.Platform is null && inFiles is null) || (WhyElsewhere is not null && !IsDropped)
+                    ? []
+                    : Differences(workload, own, inFiles is null ? publisher.Name : "the published file"),
+            ],
         };
     }
 
-    private static Count CountOf(Value number) => number switch
-    {
-        { Unknown: null } when ushort.TryParse(number.Text, out var exact) => Count.Exactly(exact),
-        { Unknown: { Options: [_, ..] options } doubt } when options.Select(option => CountOf(option.Or(1)).Min ?? 0).ToList() is var all => new(all.Min() > 1 ? all.Min() : null, all.Max(), doubt.Reason),
-        _ => Count.Unknown(number.Unknown?.Reason ?? "the number of replicas is not in the scanned files"),
-    };
+    private static Count CountOf(Value number) =>
+        number switch
+        {
+            { Unknown: null } when ushort.TryParse(number.Text, out var exact) => Count.Exactly(exact),
+            { Unknown: { Options: [_, ..] options } doubt }
+                when options.Select(option => CountOf(option.Or(1)).Min ?? 0).ToList() is var all => new(
+                all.Min() > 1 ? all.Min() : null,
+                all.Max(),
+                doubt.Reason
+            ),
+            _ => Count.Unknown(number.Unknown?.Reason ?? "the number of replicas is not in the scanned files"),
+        };
 
     /// <summary>One instance of what may not be there, or may be something else, is no known weakness.</summary>
     private WorkloadDeclaration Doubted(WorkloadDeclaration workload) =>
-        (WhyElsewhere ?? resource.UnknownReason ?? (publisher == Publisher.AppService && resource.IsProgram ? environment?.UnknownReason : null)
-            ?? (resource.IsProgram && Store is null && (publisher == Publisher.Unknown || !publisher.Deploys(resource)) ? "it is not known what its publisher makes of it" : null)
-            ?? (workload.Instances.Min < 2 || HasAlternative ? (resource.Condition?.Unknown ?? resource.IsExcluded.Unknown)?.Reason : null)) is { } reason
-            ? workload with { Instances = Count.Unknown(reason), InstancesAt = resource.ToEvidence(), Replication = null, Checks = [], Cloud = null, InstanceFix = null, Repair = SelfRepair.Unknown } : workload;
+        (
+            WhyElsewhere
+            ?? resource.UnknownReason
+            ?? (publisher == Publisher.AppService && resource.IsProgram ? environment?.UnknownReason : null)
+            ?? (
+                resource.IsProgram && Store is null && (publisher == Publisher.Unknown || !publisher.Deploys(resource))
+                    ? "it is not known what its publisher makes of it"
+                    : null
+            )
+            ?? (
+                workload.Instances.Min < 2 || HasAlternative
+                    ? (resource.Condition?.Unknown ?? resource.IsExcluded.Unknown)?.Reason
+                    : null
+            )
+        )
+            is { } reason
+            ? workload with
+            {
+                Instances = Count.Unknown(reason),
+                InstancesAt = resource.ToEvidence(),
+                Replication = null,
+                Checks = [],
+                Cloud = null,
+                InstanceFix = null,
+                Repair = SelfRepair.Unknown,
+            }
+            : workload;
 
     private WorkloadDeclaration OnPlatform()
     {
         var (isCompose, isCluster) = (publisher == Publisher.Compose, publisher == Publisher.Kubernetes);
         return new()
         {
-            Id = Id, Name = resource.Name, Scope = "", SourceKind = $"{resource.Kind}", At = resource.ToEvidence(),
+            Id = Id,
+            Name = resource.Name,
+            Scope = "",
+            SourceKind = $"{resource.Kind}",
+            At = resource.ToEvidence(),
             Instances = CountOf(Replicas),
             InstancesAt = resource.ToEvidence(Replicas.At, $"'{resource.Name}', instances: {CountOf(Replicas)}"),
             InstanceFix = SecondInstance(),
             Volumes = Container.VolumesAs(VolumeKind),
-            Placement = isCompose ? new() { Host = environment!.Name, LimitedBy = [new(DomainKind.Host, environment.ToEvidence())] } : new(),
-            Repair = Written.Find("Restart").Or(Written.Find("Deploy.RestartPolicy")).Data is not (null or "no") ? SelfRepair.OnExit : publisher.Repair,
-            Update = isCompose ? UpdateStyle.AllAtOnce : isCluster ? UpdateStyle.Rolling : UpdateStyle.Unknown,
-            Relocation = isCompose ? Relocation.None : !isCluster ? Relocation.Unknown : Store is null ? Relocation.Elsewhere : Relocation.OnceHostIsGone,
+            Placement = isCompose
+                ? new() { Host = environment!.Name, LimitedBy = [new(DomainKind.Host, environment.ToEvidence())] }
+                : new(),
+            Repair = Written.Find("Restart").Or(Written.Find("Deploy.RestartPolicy")).Data is not (null or "no")
+                ? SelfRepair.OnExit
+                : publisher.Repair,
+            Update =
+                isCompose ? UpdateStyle.AllAtOnce
+                : isCluster ? UpdateStyle.Rolling
+                : UpdateStyle.Unknown,
+            Relocation =
+                isCompose ? Relocation.None
+                : !isCluster ? Relocation.Unknown
+                : Store is null ? Relocation.Elsewhere
+                : Relocation.OnceHostIsGone,
         };
     }
 
-    private WorkloadDeclaration InCloud(WorkloadDeclaration workload) => resource.IsProgram
-        ? workload with
-        {
-            Cloud = workload.Cloud! with { IsWorker = false },
-            InstanceFix = SecondInstance(),
-            Volumes = Container.VolumesAs(VolumeKind),
-            Checks = workload.Checks.RemoveAll(check => check.Concept == "paas.health-check" && resource.Probes.Count > 0),
-        }
-        : workload with { InstanceFix = workload.InstanceFix is { } fix ? fix with { Caution = $"In the app host that is done in 'ConfigureInfrastructure'. {fix.Caution}".TrimEnd() } : null };
+    private WorkloadDeclaration InCloud(WorkloadDeclaration workload) =>
+        resource.IsProgram
+            ? workload with
+            {
+                Cloud = workload.Cloud! with { IsWorker = false },
+                InstanceFix = SecondInstance(),
+                Volumes = Container.VolumesAs(VolumeKind),
+                Checks = workload.Checks.RemoveAll(check => check.Concept == "paas.health-check" && resource.Probes.Count > 0),
+            }
+            : workload with
+            {
+                InstanceFix = workload.InstanceFix is { } fix
+                    ? fix with
+                    {
+                        Caution = $"In the app host that is done in 'ConfigureInfrastructure'. {fix.Caution}".TrimEnd(),
+                    }
+                    : null,
+            };
 
-    private Remedy SecondInstance() => Store is not null
-        ? new($"Publish it as a service with a standby: {(resource.Integration.Managed is { } managed ? $"'{managed}' with 'RunAsContainer' and high availability, or " : "")}'AddConnectionString' in publish mode for one that runs elsewhere.",
-            "Aspire deploys a store as one container, and a second one would be no copy of it.")
+    private Remedy SecondInstance() =>
+        Store is not null
+            ? new(
+                $"Publish it as a service with a standby: {(resource.Integration.Managed is { } managed ? $"'{managed}' with 'RunAsContainer' and high availability, or " : "")}'AddConnectionString' in publish mode for one that runs elsewhere.",
+                "Aspire deploys a store as one container, and a second one would be no copy of it."
+            )
         : resource.Replicas.Data is > 1L && !publisher.KeepsReplicas && publisher.SecondInstance is { Change: var change } way
-            ? way with { Change = $"Have its {resource.Replicas.Text} replicas published: {char.ToLowerInvariant(change[0])}{change[1..]}" }
-        : resource.Kind == ResourceKind.Project && publisher.KeepsReplicas && Stated.IsNull ? new("Give it 'WithReplicas(2)' in the app host.") : publisher.SecondInstance;
+            ? way with
+            {
+                Change = $"Have its {resource.Replicas.Text} replicas published: {char.ToLowerInvariant(change[0])}{change[1..]}",
+            }
+        : resource.Kind == ResourceKind.Project && publisher.KeepsReplicas && Stated.IsNull
+            ? new("Give it 'WithReplicas(2)' in the app host.")
+        : publisher.SecondInstance;
 
     private IEnumerable<ConceptCheck> Differences(WorkloadDeclaration deployed, ContainerDeclaration container, string maker)
     {
         if (IsDropped)
         {
-            yield return Difference(LossRule, "resource", null, $"is in the app model, and {maker} does not deploy it",
-                resource.HasImage ? "Use a managed service for it, or another compute environment." : "Add 'PublishAsDockerFile', or 'ExcludeFromManifest' where it is for development.");
+            yield return Difference(
+                LossRule,
+                "resource",
+                null,
+                $"is in the app model, and {maker} does not deploy it",
+                resource.HasImage
+                    ? "Use a managed service for it, or another compute environment."
+                    : "Add 'PublishAsDockerFile', or 'ExcludeFromManifest' where it is for development."
+            );
             yield break;
         }
 
         if (!resource.IsConnectionString.IsNull)
         {
-            yield return Difference(LossRule, "connection string", resource.IsConnectionString.At, $"is to be a connection string by the app model, and {maker} deploys it as one container",
-                "Call 'AddConnectionString' in publish mode: 'PublishAsConnectionString' changes the manifest alone.");
+            yield return Difference(
+                LossRule,
+                "connection string",
+                resource.IsConnectionString.At,
+                $"is to be a connection string by the app model, and {maker} deploys it as one container",
+                "Call 'AddConnectionString' in publish mode: 'PublishAsConnectionString' changes the manifest alone."
+            );
         }
 
-        if (resource.Replicas is { Unknown: null, Data: long asked } && deployed.Instances.Min is { } runs && (runs < asked || (asked == 0 && runs > 0)))
+        if (
+            resource.Replicas is { Unknown: null, Data: long asked }
+            && deployed.Instances.Min is { } runs
+            && (runs < asked || (asked == 0 && runs > 0))
+        )
         {
-            yield return Difference(LossRule, "replicas", resource.Replicas.At, $"has {asked} replicas in the app model, and {maker} deploys {runs}", $"{publisher.SecondInstance}");
+            yield return Difference(
+                LossRule,
+                "replicas",
+                resource.Replicas.At,
+                $"has {asked} replicas in the app model, and {maker} deploys {runs}",
+                $"{publisher.SecondInstance}"
+            );
         }
 
-        if (Container.VolumesAs(VolumeKind.Claim).FirstOrDefault(v => v.MayKeepData) is { } volume && deployed.Volumes.Any(v => v.Kind == VolumeKind.Ephemeral) && !deployed.Volumes.Any(v => v.MayKeepData))
+        if (
+            Container.VolumesAs(VolumeKind.Claim).FirstOrDefault(v => v.MayKeepData) is { } volume
+            && deployed.Volumes.Any(v => v.Kind == VolumeKind.Ephemeral)
+            && !deployed.Volumes.Any(v => v.MayKeepData)
+        )
         {
-            yield return Difference(LossRule, "volume", volume.At.At, $"has a volume in the app model, and {maker} gives it {(publisher == Publisher.Kubernetes ? "an emptyDir" : "none")}: its data goes with the instance",
-                publisher == Publisher.Kubernetes ? "Set 'DefaultStorageType' to \"pvc\" in 'WithProperties' of the environment." : "Keep the data in a storage account or a database.");
+            yield return Difference(
+                LossRule,
+                "volume",
+                volume.At.At,
+                $"has a volume in the app model, and {maker} gives it {(publisher == Publisher.Kubernetes ? "an emptyDir" : "none")}: its data goes with the instance",
+                publisher == Publisher.Kubernetes
+                    ? "Set 'DefaultStorageType' to \"pvc\" in 'WithProperties' of the environment."
+                    : "Keep the data in a storage account or a database."
+            );
         }
 
         // A callback, or a container of the model, may add one.
-        if (publisher.DropsSidecars && !resource.Sidecar.IsNull && deployed.Dapr is null && Written.IsBlank
-            && !model.Resources.Exists(other => other.Image.Text?.Contains("daprd", StringComparison.Ordinal) == true))
+        if (
+            publisher.DropsSidecars
+            && !resource.Sidecar.IsNull
+            && deployed.Dapr is null
+            && Written.IsBlank
+            && !model.Resources.Exists(other => other.Image.Text?.Contains("daprd", StringComparison.Ordinal) == true)
+        )
         {
-            yield return Difference(LossRule, "sidecar", resource.Sidecar.At, $"has a sidecar of Dapr in the app model, and {maker} deploys none: each call through it fails",
-                publisher == Publisher.Kubernetes ? "Give its pod the annotations of Dapr in 'PublishAsKubernetesService', and deploy the components." : "Add 'daprd' as a container in publish mode, or use Container Apps.");
+            yield return Difference(
+                LossRule,
+                "sidecar",
+                resource.Sidecar.At,
+                $"has a sidecar of Dapr in the app model, and {maker} deploys none: each call through it fails",
+                publisher == Publisher.Kubernetes
+                    ? "Give its pod the annotations of Dapr in 'PublishAsKubernetesService', and deploy the components."
+                    : "Add 'daprd' as a container in publish mode, or use Container Apps."
+            );
         }
 
-        if (resource.Waits.FindAll(wait => publisher.Waits is null || wait.Until == StartCondition.Healthy) is [var first, ..] lost && !deployed.DependsOn.Any(order => order.Condition == StartCondition.Healthy))
+        if (
+            resource.Waits.FindAll(wait => publisher.Waits is null || wait.Until == StartCondition.Healthy)
+                is [var first, ..] lost
+            && !deployed.DependsOn.Any(order => order.Condition == StartCondition.Healthy)
+        )
         {
-            yield return Difference(StartRule, "start order", first.At,
+            yield return Difference(
+                StartRule,
+                "start order",
+                first.At,
                 $"waits for {string.Join(", ", lost.Select(wait => $"'{wait.Other.Name}'").Distinct())} in the app model, and {maker} {(publisher.Waits is null ? "keeps no order of starts" : "waits only for a start, not for health")}",
-                "Let it retry at its start until what it needs answers.");
+                "Let it retry at its start until what it needs answers."
+            );
         }
 
         if (resource.HasHealthCheck.Data is true && container.Probes.IsEmpty && publisher.KeepsProbes)
         {
-            yield return Difference(StartRule, "health check", resource.HasHealthCheck.At, $"has a health check in the app model, and {maker} makes no probe of it", "Add 'WithHttpProbe' for readiness and liveness.");
+            yield return Difference(
+                StartRule,
+                "health check",
+                resource.HasHealthCheck.At,
+                $"has a health check in the app model, and {maker} makes no probe of it",
+                "Add 'WithHttpProbe' for readiness and liveness."
+            );
         }
     }
 
     private ConceptCheck Difference(string rule, string what, SourcePosition? at, string problem, string fix) =>
-        new("aspire." + what.Replace(' ', '-'), rule, problem, resource.ToEvidence(at, $"the {what} of '{resource.Name}' in the app model")) { Fix = fix };
+        new(
+            "aspire." + what.Replace(' ', '-'),
+            rule,
+            problem,
+            resource.ToEvidence(at, $"the {what} of '{resource.Name}' in the app model")
+        )
+        {
+            Fix = fix,
+        };
 }

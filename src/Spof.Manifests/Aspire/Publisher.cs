@@ -9,43 +9,96 @@ internal sealed record Publisher(string Name, TargetKind? Platform, Remedy Secon
     private const string ContainerApp = "Microsoft.App/containerApps";
 
     /// <summary>Where the app host names none, the model is taken at its word.</summary>
-    public static Publisher None { get; } = new("the app model", null, new("Run two instances on different hosts."))
-    {
-        KeepsReplicas = true, KeepsProbes = true, Waits = StartCondition.Healthy, Repair = SelfRepair.Unknown, Deploys = _ => true,
-    };
+    public static Publisher None { get; } =
+        new("the app model", null, new("Run two instances on different hosts."))
+        {
+            KeepsReplicas = true,
+            KeepsProbes = true,
+            Waits = StartCondition.Healthy,
+            Repair = SelfRepair.Unknown,
+            Deploys = _ => true,
+        };
 
     /// <summary>One that is not in this table, or of which it is not known which it is.</summary>
     public static Publisher Unknown { get; } = None with { Name = "a publisher that is not known" };
 
-    public static Publisher Compose { get; } = new("the Docker Compose publisher", TargetKind.Compose,
-        new("Set 'service.Deploy = new() { Replicas = 2 }' in 'PublishAsDockerComposeService'.", "Both still run on one machine, and a published port needs a proxy before them."))
-    {
-        Callback = "PublishAsDockerComposeService", ReplicasAt = "Deploy.Replicas", Waits = StartCondition.Started, Volumes = VolumeKind.Host, Repair = SelfRepair.None, DropsSidecars = true,
-    };
+    public static Publisher Compose { get; } =
+        new(
+            "the Docker Compose publisher",
+            TargetKind.Compose,
+            new(
+                "Set 'service.Deploy = new() { Replicas = 2 }' in 'PublishAsDockerComposeService'.",
+                "Both still run on one machine, and a published port needs a proxy before them."
+            )
+        )
+        {
+            Callback = "PublishAsDockerComposeService",
+            ReplicasAt = "Deploy.Replicas",
+            Waits = StartCondition.Started,
+            Volumes = VolumeKind.Host,
+            Repair = SelfRepair.None,
+            DropsSidecars = true,
+        };
 
-    public static Publisher Kubernetes { get; } = new("the Kubernetes publisher", TargetKind.Kubernetes, new("Set 'Spec.Replicas' of its workload to 2 in 'PublishAsKubernetesService'."))
-    {
-        Callback = "PublishAsKubernetesService", ReplicasAt = "Workload.Spec.Replicas", KeepsReplicas = true, KeepsProbes = true, Volumes = VolumeKind.Ephemeral, DropsSidecars = true,
-    };
+    public static Publisher Kubernetes { get; } =
+        new(
+            "the Kubernetes publisher",
+            TargetKind.Kubernetes,
+            new("Set 'Spec.Replicas' of its workload to 2 in 'PublishAsKubernetesService'.")
+        )
+        {
+            Callback = "PublishAsKubernetesService",
+            ReplicasAt = "Workload.Spec.Replicas",
+            KeepsReplicas = true,
+            KeepsProbes = true,
+            Volumes = VolumeKind.Ephemeral,
+            DropsSidecars = true,
+        };
 
-    public static Publisher ContainerApps { get; } = new("the Container Apps publisher", TargetKind.Arm, new("Set 'app.Template.Scale.MinReplicas' to 2 in 'PublishAsAzureContainerApp'."))
-    {
-        Callback = "PublishAsAzureContainerApp", ReplicasAt = "Template.Scale.MinReplicas", CloudType = ContainerApp, KeepsReplicas = true, KeepsProbes = true,
-    };
+    public static Publisher ContainerApps { get; } =
+        new(
+            "the Container Apps publisher",
+            TargetKind.Arm,
+            new("Set 'app.Template.Scale.MinReplicas' to 2 in 'PublishAsAzureContainerApp'.")
+        )
+        {
+            Callback = "PublishAsAzureContainerApp",
+            ReplicasAt = "Template.Scale.MinReplicas",
+            CloudType = ContainerApp,
+            KeepsReplicas = true,
+            KeepsProbes = true,
+        };
 
-    public static Publisher AppService { get; } = new("the App Service publisher", TargetKind.Arm,
-        new("Set 'Sku.Capacity' of the 'AppServicePlan' to 2 in 'ConfigureInfrastructure' of the environment.", "Each is paid for, and all apps of the plan run on each."))
-    {
-        Callback = "PublishAsAzureAppServiceWebsite", CloudType = "Microsoft.Web/sites", Volumes = VolumeKind.Ephemeral, DropsSidecars = true,
-        Deploys = resource => resource.HasImage && resource.Image.IsNull,
-    };
+    public static Publisher AppService { get; } =
+        new(
+            "the App Service publisher",
+            TargetKind.Arm,
+            new(
+                "Set 'Sku.Capacity' of the 'AppServicePlan' to 2 in 'ConfigureInfrastructure' of the environment.",
+                "Each is paid for, and all apps of the plan run on each."
+            )
+        )
+        {
+            Callback = "PublishAsAzureAppServiceWebsite",
+            CloudType = "Microsoft.Web/sites",
+            Volumes = VolumeKind.Ephemeral,
+            DropsSidecars = true,
+            Deploys = resource => resource.HasImage && resource.Image.IsNull,
+        };
 
     /// <summary>Of an app host without a compute environment it sees the manifest alone.</summary>
-    public static Publisher AzureDeveloper { get; } = new("the Azure Developer CLI", TargetKind.Arm,
-        new("Add 'AddAzureContainerAppEnvironment' to the app host, and ask for two replicas.", "Without it 'WithReplicas' is not published."))
-    {
-        CloudType = ContainerApp,
-    };
+    public static Publisher AzureDeveloper { get; } =
+        new(
+            "the Azure Developer CLI",
+            TargetKind.Arm,
+            new(
+                "Add 'AddAzureContainerAppEnvironment' to the app host, and ask for two replicas.",
+                "Without it 'WithReplicas' is not published."
+            )
+        )
+        {
+            CloudType = ContainerApp,
+        };
 
     /// <summary>The method whose callback changes what is written for a resource.</summary>
     public string Callback { get; private init; } = "";

@@ -6,8 +6,8 @@ using Spof.Manifests.Proxies.Yarp;
 using Spof.Manifests.Scanning;
 using Spof.Manifests.Templates;
 using Spof.Manifests.Values;
-using Variable = Spof.Manifests.EnvFiles.Variable;
 using Spof.Text;
+using Variable = Spof.Manifests.EnvFiles.Variable;
 
 namespace Spof.Manifests.Aspire;
 
@@ -26,7 +26,11 @@ internal sealed class ResourceContainer
     {
         (_model, _resource) = (model, resource);
         model.Evaluation.Budget.Spend(StepsOfVariable * resource.Environment.Members.Count);
-        foreach (var (key, value) in resource.Environment.Members.Where(variable => variable.Value.Data is not (null or Instance { IsBlank: true })))
+        foreach (
+            var (key, value) in resource.Environment.Members.Where(variable =>
+                variable.Value.Data is not (null or Instance { IsBlank: true })
+            )
+        )
         {
             var (name, text) = (Shown(key), TextOf(value));
             _variables[name] = new(name, text.String, text.Unknown?.Reason, resource.ToEvidence(value.At, name));
@@ -45,77 +49,160 @@ internal sealed class ResourceContainer
 
     private List<string> Words => _resource.CommandLine.ConvertAll(word => TextOf(word).String);
 
-    public ContainerDeclaration Declare(bool keepsProbes) => new()
-    {
-        Name = _resource.Name,
-        Image = Image,
-        ImageAt = Image is null ? null : _resource.ToEvidence(text: "image: " + Image),
-        Build = Image is not null ? null : new(RootedPath.Folder(_resource.Path ?? ""), _resource.Path ?? "", null, _resource is { Kind: ResourceKind.Project, Path: { } project } ? [project] : [], _resource.ToEvidence(), null),
-        Environment = [.. Settings, .. CommandLineSettings.SettingsInArguments(Words).Select(a => SettingOf(new(a.Key, a.Value, null, _resource.ToEvidence())))],
-        Arguments = ShownArguments.ArgumentsToShow(Words),
-        Probes = [.. from probe in _resource.Probes where keepsProbes let path = Redaction.Path(Shown(probe.Path.Text).Split('?')[0]) select new ProbeDeclaration(probe.IsLiveness, path, _resource.ToEvidence(probe.At, "probe of " + path))],
-    };
+    public ContainerDeclaration Declare(bool keepsProbes) =>
+        new()
+        {
+            Name = _resource.Name,
+            Image = Image,
+            ImageAt = Image is null ? null : _resource.ToEvidence(text: "image: " + Image),
+            Build = Image is not null
+                ? null
+                : new(
+                    RootedPath.Folder(_resource.Path ?? ""),
+                    _resource.Path ?? "",
+                    null,
+                    _resource is { Kind: ResourceKind.Project, Path: { } project } ? [project] : [],
+                    _resource.ToEvidence(),
+                    null
+                ),
+            Environment =
+            [
+                .. Settings,
+                .. CommandLineSettings
+                    .SettingsInArguments(Words)
+                    .Select(a => SettingOf(new(a.Key, a.Value, null, _resource.ToEvidence()))),
+            ],
+            Arguments = ShownArguments.ArgumentsToShow(Words),
+            Probes =
+            [
+                .. from probe in _resource.Probes
+                where keepsProbes
+                let path = Redaction.Path(Shown(probe.Path.Text).Split('?')[0])
+                select new ProbeDeclaration(probe.IsLiveness, path, _resource.ToEvidence(probe.At, "probe of " + path)),
+            ],
+        };
 
     /// <summary>What is bound from the repository is no data that the program writes.</summary>
     public ImmutableArray<VolumeDeclaration> VolumesAs(VolumeKind kind) =>
-    [
-        .. from mount in _resource.Mounts
-           let target = Shown(mount.Target.Text)
-           select new VolumeDeclaration(target, mount.IsBind && FilesAt(mount.Source).Any() ? VolumeKind.Configuration : kind, _resource.ToEvidence(mount.At, "volume " + target)) { MountPath = target },
-    ];
-
-    public ContainerView ViewIn(WorkloadDeclaration workload) => new()
-    {
-        WorkloadId = workload.Id,
-        Scope = workload.Scope,
-        Instances = workload.Instances,
-        Image = Image,
-        Arguments = Words.ConvertAll(word => new CommandArgument(word, _resource.At)),
-        Variable = _variables.GetValueOrDefault,
-        Files =
         [
             .. from mount in _resource.Mounts
-               where mount.IsBind && mount.Target.Text?.Contains("/etc/", StringComparison.Ordinal) == true
-               from file in FilesAt(mount.Source).Take(MaxFilesOfFolder).Select(Files.Open).OfType<ManifestFile>()
-               select new IncludedConfig(mount.Target.Text + file.Path[_model.PathOf(mount.Source)!.Length..], file.Text, file.Start),
-        ],
-    };
+            let target = Shown(mount.Target.Text)
+            select new VolumeDeclaration(
+                target,
+                mount.IsBind && FilesAt(mount.Source).Any() ? VolumeKind.Configuration : kind,
+                _resource.ToEvidence(mount.At, "volume " + target)
+            )
+            {
+                MountPath = target,
+            },
+        ];
+
+    public ContainerView ViewIn(WorkloadDeclaration workload) =>
+        new()
+        {
+            WorkloadId = workload.Id,
+            Scope = workload.Scope,
+            Instances = workload.Instances,
+            Image = Image,
+            Arguments = Words.ConvertAll(word => new CommandArgument(word, _resource.At)),
+            Variable = _variables.GetValueOrDefault,
+            Files =
+            [
+                .. from mount in _resource.Mounts
+                where mount.IsBind && mount.Target.Text?.Contains("/etc/", StringComparison.Ordinal) == true
+                from file in FilesAt(mount.Source).Take(MaxFilesOfFolder).Select(Files.Open).OfType<ManifestFile>()
+                select new IncludedConfig(
+                    mount.Target.Text + file.Path[_model.PathOf(mount.Source)!.Length..],
+                    file.Text,
+                    file.Start
+                ),
+            ],
+        };
 
     /// <summary>By the routes of the model, by a mounted configuration, or by the settings of its project.</summary>
     public IEnumerable<ProxyRoutes> RoutesOf(ContainerView view, IEnumerable<ContainerView> neighbours, ManifestReading reading)
     {
         var yarp = new YarpConfigParser();
-        var ofProject = _resource is { Kind: ResourceKind.Project, Path: { } project } ? YarpProject.Read(RootedPath.Folder(project), yarp, view.Scope, view.WorkloadId, view.Variable, reading) : null;
-        var ofModel = from route in _resource.Routes
-                      let data = Provisioning.ToData(route, _model.Program).Copy(scalar => scalar.Data is string ? TextOf(scalar) : scalar)
-                      let section = Value.MapOf(("Routes", Value.MapOf((_resource.Name, data))), ("Clusters", data))
-                      select yarp.Parse(new("", GoText.ToJson(Value.MapOf(("ReverseProxy", section))), route.At!, view.Scope, view.WorkloadId) { Environment = view.Variable });
-        List<ProxyRoutes> found = [.. ofModel, .. new ContainerProxies(ManifestFormats.Proxies, reading.AddInput).Read(view, neighbours), .. new[] { ofProject }.OfType<ProxyRoutes>()];
-        var lacksFile = _resource.Mounts.Exists(mount => mount.IsBind && ProxyConfigurationPath.IsAt(mount.Target.Text ?? "") && !FilesAt(mount.Source).Any());
-        return found.Count > 0 || (lacksFile ? "the proxy" : ContainerProxies.ProxyIn(view)) is not { } proxy ? found
-            : [ProxyRoutes.None with { Unknowns = [new($"routes of {view.WorkloadId}", $"the configuration of {proxy} is not in the scanned files", _resource.At) { LeadsFrom = view.WorkloadId }] }];
+        var ofProject = _resource is { Kind: ResourceKind.Project, Path: { } project }
+            ? YarpProject.Read(RootedPath.Folder(project), yarp, view.Scope, view.WorkloadId, view.Variable, reading)
+            : null;
+        var ofModel =
+            from route in _resource.Routes
+            let data = Provisioning.ToData(route, _model.Program).Copy(scalar => scalar.Data is string ? TextOf(scalar) : scalar)
+            let section = Value.MapOf(("Routes", Value.MapOf((_resource.Name, data))), ("Clusters", data))
+            select yarp.Parse(
+                new("", GoText.ToJson(Value.MapOf(("ReverseProxy", section))), route.At!, view.Scope, view.WorkloadId)
+                {
+                    Environment = view.Variable,
+                }
+            );
+        List<ProxyRoutes> found =
+        [
+            .. ofModel,
+            .. new ContainerProxies(ManifestFormats.Proxies, reading.AddInput).Read(view, neighbours),
+            .. new[] { ofProject }.OfType<ProxyRoutes>(),
+        ];
+        var lacksFile = _resource.Mounts.Exists(mount =>
+            mount.IsBind && ProxyConfigurationPath.IsAt(mount.Target.Text ?? "") && !FilesAt(mount.Source).Any()
+        );
+        return found.Count > 0 || (lacksFile ? "the proxy" : ContainerProxies.ProxyIn(view)) is not { } proxy
+            ? found
+            :
+            [
+                ProxyRoutes.None with
+                {
+                    Unknowns =
+                    [
+                        new(
+                            $"routes of {view.WorkloadId}",
+                            $"the configuration of {proxy} is not in the scanned files",
+                            _resource.At
+                        )
+                        {
+                            LeadsFrom = view.WorkloadId,
+                        },
+                    ],
+                },
+            ];
     }
 
     /// <summary>A text of which the host is known is known well enough.</summary>
     private static Setting SettingOf(Variable variable)
     {
         var setting = SettingFactory.Create(variable.Name, variable.Text, [], isSecret: !variable.IsKnown);
-        setting = variable.UnknownReason is { } reason && setting.Endpoints.All(e => e.Host.Contains(UnknownWord, StringComparison.Ordinal)) ? SettingFactory.Missing(variable.Name, reason, []) : setting;
+        setting =
+            variable.UnknownReason is { } reason
+            && setting.Endpoints.All(e => e.Host.Contains(UnknownWord, StringComparison.Ordinal))
+                ? SettingFactory.Missing(variable.Name, reason, [])
+                : setting;
         return setting with { Evidence = [variable.At with { Text = $"{variable.Name} = {setting.Display}" }] };
     }
 
-    private IEnumerable<string> FilesAt(Value source) => _model.PathOf(source) is not { } path ? [] : Files.Contains(path) ? [path] : Files.In(path);
+    private IEnumerable<string> FilesAt(Value source) =>
+        _model.PathOf(source) is not { } path ? []
+        : Files.Contains(path) ? [path]
+        : Files.In(path);
 
     private string Shown(string? text) => Redaction.Text(_model.Evaluation.Symbols.Shown(text));
 
     /// <summary>A variable that is either absent or one text is taken to be set: the code shows whether it is needed.</summary>
     private Value TextOf(Value value)
     {
-        var text = _model.Program.TextOf(value.Unknown?.Options.Where(option => !option.IsNull).ToList() is [var only] ? only : SameResource(value));
-        var known = new[] { ":", ",", ";Port=" }.Aggregate(text.String, (rest, before) => rest.Replace(before + ResourceCalls.AnyPort, "", StringComparison.OrdinalIgnoreCase));
-        return _model.Evaluation.Symbols.ByMarks(known) with { Data = _model.Evaluation.Symbols.Replace(known, _ => UnknownWord) };
+        var text = _model.Program.TextOf(
+            value.Unknown?.Options.Where(option => !option.IsNull).ToList() is [var only] ? only : SameResource(value)
+        );
+        var known = new[] { ":", ",", ";Port=" }.Aggregate(text.String, (rest, before) =>
+            rest.Replace(before + ResourceCalls.AnyPort, "", StringComparison.OrdinalIgnoreCase)
+        );
+        return _model.Evaluation.Symbols.ByMarks(known) with
+        {
+            Data = _model.Evaluation.Symbols.Replace(known, _ => UnknownWord),
+        };
     }
 
     /// <summary>Two resources of one name are one component.</summary>
-    private static Value SameResource(Value value) => value.Data is OneOf { One.Data: AppResource one, Other.Data: AppResource other } && one.Host == other.Host ? new(one) : value;
+    private static Value SameResource(Value value) =>
+        value.Data is OneOf { One.Data: AppResource one, Other.Data: AppResource other } && one.Host == other.Host
+            ? new(one)
+            : value;
 }

@@ -14,13 +14,29 @@ internal sealed class AzureDeveloperResources(ValueMap resources, Evaluation eva
     {
         [ContainerApp] = ("App/containerApps", "", "_BASE_URL=https://*.env.azurecontainerapps.io"),
         [AppService] = ("Web/sites", "", "_BASE_URL=https://*.azurewebsites.net"),
-        ["db.postgres"] = ("DBforPostgreSQL/flexibleServers", "sku.tier=Burstable", "POSTGRES_HOST=*.postgres.database.azure.com POSTGRES_URL=postgresql://*.postgres.database.azure.com"),
-        ["db.mysql"] = ("DBforMySQL/flexibleServers", "sku.tier=Burstable", "MYSQL_HOST=*.mysql.database.azure.com MYSQL_URL=mysql://*.mysql.database.azure.com"),
-        ["db.redis"] = ("Cache/redis", "sku.name=Basic", "REDIS_HOST=*.redis.cache.windows.net REDIS_ENDPOINT=*.redis.cache.windows.net:6380 REDIS_URL=rediss://*.redis.cache.windows.net"),
+        ["db.postgres"] = (
+            "DBforPostgreSQL/flexibleServers",
+            "sku.tier=Burstable",
+            "POSTGRES_HOST=*.postgres.database.azure.com POSTGRES_URL=postgresql://*.postgres.database.azure.com"
+        ),
+        ["db.mysql"] = (
+            "DBforMySQL/flexibleServers",
+            "sku.tier=Burstable",
+            "MYSQL_HOST=*.mysql.database.azure.com MYSQL_URL=mysql://*.mysql.database.azure.com"
+        ),
+        ["db.redis"] = (
+            "Cache/redis",
+            "sku.name=Basic",
+            "REDIS_HOST=*.redis.cache.windows.net REDIS_ENDPOINT=*.redis.cache.windows.net:6380 REDIS_URL=rediss://*.redis.cache.windows.net"
+        ),
         ["db.mongo"] = ("DocumentDB/databaseAccounts", "kind=MongoDB", "MONGODB_URL=mongodb://*.mongo.cosmos.azure.com"),
         ["db.cosmos"] = ("DocumentDB/databaseAccounts", "", "AZURE_COSMOS_ENDPOINT=https://*.documents.azure.com"),
         ["messaging.eventhubs"] = ("EventHub/namespaces", "", "AZURE_EVENT_HUBS_HOST=*.servicebus.windows.net"),
-        ["messaging.servicebus"] = ("ServiceBus/namespaces", "sku.name=Standard", "AZURE_SERVICE_BUS_HOST=*.servicebus.windows.net"),
+        ["messaging.servicebus"] = (
+            "ServiceBus/namespaces",
+            "sku.name=Standard",
+            "AZURE_SERVICE_BUS_HOST=*.servicebus.windows.net"
+        ),
         ["storage"] = ("Storage/storageAccounts", "", "AZURE_STORAGE_BLOB_ENDPOINT=https://*.blob.core.windows.net"),
         ["keyvault"] = ("KeyVault/vaults", "", "AZURE_KEY_VAULT_ENDPOINT=https://*.vault.azure.net"),
         ["ai.search"] = ("Search/searchServices", "", "AZURE_AI_SEARCH_ENDPOINT=https://*.search.windows.net"),
@@ -28,14 +44,21 @@ internal sealed class AzureDeveloperResources(ValueMap resources, Evaluation eva
         ["ai.project"] = ("CognitiveServices/accounts", "", "AZURE_AI_PROJECT_ENDPOINT=https://*.cognitiveservices.azure.com"),
     };
 
-    private readonly Dictionary<string, string> _firstOfType = resources.Where(r => IsMade(r.Value)).DistinctBy(r => TypeOf(r.Value)).ToDictionary(r => TypeOf(r.Value), r => r.Key);
+    private readonly Dictionary<string, string> _firstOfType = resources
+        .Where(r => IsMade(r.Value))
+        .DistinctBy(r => TypeOf(r.Value))
+        .ToDictionary(r => TypeOf(r.Value), r => r.Key);
 
     public List<CloudResource> Declare()
     {
         foreach (var (name, resource) in resources.Where(r => !IsMade(r.Value)))
         {
             var isKnown = Rows.ContainsKey(TypeOf(resource));
-            evaluation.AddGap(resource.KeyAt, $"the resource '{Spof.Text.Redaction.Text(name)}' {(isKnown ? "exists elsewhere, and nothing shows how it runs" : "is of a type that is not understood")}", deploys: !isKnown);
+            evaluation.AddGap(
+                resource.KeyAt,
+                $"the resource '{Spof.Text.Redaction.Text(name)}' {(isKnown ? "exists elsewhere, and nothing shows how it runs" : "is of a type that is not understood")}",
+                deploys: !isKnown
+            );
         }
 
         return
@@ -52,7 +75,8 @@ internal sealed class AzureDeveloperResources(ValueMap resources, Evaluation eva
 
     private static bool IsHost(Value resource) => TypeOf(resource) is ContainerApp or AppService;
 
-    private static IEnumerable<string[]> Pairs(string text) => text.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(pair => pair.Split('='));
+    private static IEnumerable<string[]> Pairs(string text) =>
+        text.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(pair => pair.Split('='));
 
     /// <summary>Stores of one type share a server or account, which is called after the first.</summary>
     private string NameOf(string key) => IsHost(resources[key]) ? key : _firstOfType[TypeOf(resources[key])];
@@ -61,7 +85,9 @@ internal sealed class AzureDeveloperResources(ValueMap resources, Evaluation eva
 
     /// <summary>The environment or plan that all hosts of a type share.</summary>
     private IEnumerable<CloudResource> Around(string host, string type, Value properties) =>
-        _firstOfType.TryGetValue(host, out var first) ? [new(host, "azd:" + host, "Microsoft." + type, host, PlaceOf(first), properties)] : [];
+        _firstOfType.TryGetValue(host, out var first)
+            ? [new(host, "azd:" + host, "Microsoft." + type, host, PlaceOf(first), properties)]
+            : [];
 
     private CloudResource Resource(string name, Value written)
     {
@@ -76,7 +102,10 @@ internal sealed class AzureDeveloperResources(ValueMap resources, Evaluation eva
         {
             properties.Entries["environmentId"] = ContainerApp;
             properties.Section("configuration").Section("ingress").Entries["external"] = true;
-            properties.Entries["template"] = Value.MapOf(("scale", Value.MapOf(("minReplicas", 1L))), ("containers", Value.ListOf([Value.MapOf(("env", VariablesOf(written)))])));
+            properties.Entries["template"] = Value.MapOf(
+                ("scale", Value.MapOf(("minReplicas", 1L))),
+                ("containers", Value.ListOf([Value.MapOf(("env", VariablesOf(written)))]))
+            );
         }
         else if (TypeOf(written) == AppService)
         {
@@ -87,16 +116,27 @@ internal sealed class AzureDeveloperResources(ValueMap resources, Evaluation eva
         return new("azd:" + name, "azd:" + name, "Microsoft." + row.Type, name, PlaceOf(name), properties);
     }
 
-    private Value VariablesOf(Value host) => Value.ListOf(
-    [
-        .. from use in host["uses"].Items
-           let key = use.Text ?? ""
-           where resources.ContainsKey(key) && IsMade(resources[key])
-           from pair in Pairs(Rows[TypeOf(resources[key])].Variables)
-           let prefix = IsHost(resources[key]) ? key.ToUpperInvariant() : ""
-           select Value.MapOf(("name", prefix + pair[0]), ("value", new(pair[1].Replace("*", NameOf(key), StringComparison.Ordinal)) { At = use.At })),
-        .. from variable in host["env"].Items
-           let isWritten = variable["value"].Text?.Contains("${", StringComparison.Ordinal) == false
-           select Value.MapOf(("name", variable["name"]), ("value", isWritten ? variable["value"] : evaluation.Symbols.Unknown("azd environment", "its value is not in the scanned files"))),
-    ]);
+    private Value VariablesOf(Value host) =>
+        Value.ListOf([
+            .. from use in host["uses"].Items
+            let key = use.Text ?? ""
+            where resources.ContainsKey(key) && IsMade(resources[key])
+            from pair in Pairs(Rows[TypeOf(resources[key])].Variables)
+            let prefix = IsHost(resources[key]) ? key.ToUpperInvariant() : ""
+            select Value.MapOf(
+                ("name", prefix + pair[0]),
+                ("value", new(pair[1].Replace("*", NameOf(key), StringComparison.Ordinal)) { At = use.At })
+            ),
+            .. from variable in host["env"].Items
+            let isWritten = variable["value"].Text?.Contains("${", StringComparison.Ordinal) == false
+            select Value.MapOf(
+                ("name", variable["name"]),
+                (
+                    "value",
+                    isWritten
+                        ? variable["value"]
+                        : evaluation.Symbols.Unknown("azd environment", "its value is not in the scanned files")
+                )
+            ),
+        ]);
 }

@@ -33,7 +33,22 @@ internal sealed record CloudResource(string Key, string Id, string Type, string 
 /// <param name="Paths">Later ones win.</param>
 internal sealed record ParameterSet(string? Variant, params IReadOnlyList<string> Paths)
 {
-    private static readonly string[] PlainWords = ["tfvars", "json", "jsonc", "yaml", "yml", "bicepparam", "parameters", "params", "terraform", "variables", "vars", "main", "azuredeploy"];
+    private static readonly string[] PlainWords =
+    [
+        "tfvars",
+        "json",
+        "jsonc",
+        "yaml",
+        "yml",
+        "bicepparam",
+        "parameters",
+        "params",
+        "terraform",
+        "variables",
+        "vars",
+        "main",
+        "azuredeploy",
+    ];
 
     /// <summary>What a command sets over them, each as <c>name=value</c>.</summary>
     public IReadOnlyList<Value> Assignments { get; init; } = [];
@@ -45,8 +60,15 @@ internal sealed record ParameterSet(string? Variant, params IReadOnlyList<string
     public static ParameterSet OfFile(string path, string template)
     {
         var own = template.Split('/', '.', '-', '_');
-        var name = string.Join('-', RootedPath.FileName(path).Split('.', '-', '_').Except(own.Concat(PlainWords), StringComparer.OrdinalIgnoreCase));
-        var folder = RootedPath.Folder(path).Split('/').Except(template.Split('/')).LastOrDefault(step => EnvironmentNames.NameIn(step, "?") is not null);
+        var name = string.Join(
+            '-',
+            RootedPath.FileName(path).Split('.', '-', '_').Except(own.Concat(PlainWords), StringComparer.OrdinalIgnoreCase)
+        );
+        var folder = RootedPath
+            .Folder(path)
+            .Split('/')
+            .Except(template.Split('/'))
+            .LastOrDefault(step => EnvironmentNames.NameIn(step, "?") is not null);
         return new($"{folder}-{name}".Trim('-') is { Length: > 0 } variant ? variant : null, path);
     }
 }
@@ -70,15 +92,22 @@ internal sealed record CloudRoot(TargetKind Kind, string Format, string Path, st
 
     /// <summary>The roots that a file of parameters is for: those with the most folders in common with it.</summary>
     public static IEnumerable<T> Nearest<T>(IEnumerable<T> all, Func<T, string> pathOf, string path) =>
-        all.GroupBy(one => (RootedPath.FoldersAround(pathOf(one)).Intersect(RootedPath.FoldersAround(path)).Count(), -pathOf(one).Count('/'))).MaxBy(g => g.Key) ?? Enumerable.Empty<T>();
+        all.GroupBy(one =>
+                (RootedPath.FoldersAround(pathOf(one)).Intersect(RootedPath.FoldersAround(path)).Count(), -pathOf(one).Count('/'))
+            )
+            .MaxBy(g => g.Key)
+        ?? Enumerable.Empty<T>();
 
     /// <summary>The file among some that a URL or path ends with; null where that is not one.</summary>
     public static string? Locate(string? url, string from, IReadOnlyCollection<string> paths)
     {
         var steps = (url ?? "").Split('?')[0].Split('/').Reverse().ToArray();
-        var best = paths.GroupBy(path => path.Split('/').Reverse().Zip(steps).TakeWhile(p => p.First == p.Second).Count()).MaxBy(g => g.Key);
+        var best = paths
+            .GroupBy(path => path.Split('/').Reverse().Zip(steps).TakeWhile(p => p.First == p.Second).Count())
+            .MaxBy(g => g.Key);
         return RootedPath.Resolve(RootedPath.Folder(from), url ?? "") is { } beside && paths.Contains(beside) ? beside
-            : best?.Key > 0 && Nearest(best.Where(path => path != from), path => path, from).ToList() is [var only] ? only : null;
+            : best?.Key > 0 && Nearest(best.Where(path => path != from), path => path, from).ToList() is [var only] ? only
+            : null;
     }
 }
 
@@ -117,8 +146,18 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
     public IEnumerable<(string Name, Value Text)> Assigned =>
         from assignment in parameters.Assignments
         let parts = assignment.String.Split('=', 2)
-        select (parts[0], assignment.At is not null && parts[^1].Contains('$')
-            ? evaluation.Symbols.Unknown($"script {parts[^1]}", $"a variable of a script sets '{parts[0]}'", parts[0]) with { At = assignment.At } : assignment with { Data = parts[^1] });
+        select (
+            parts[0],
+            assignment.At is not null && parts[^1].Contains('$')
+                ? evaluation.Symbols.Unknown($"script {parts[^1]}", $"a variable of a script sets '{parts[0]}'", parts[0]) with
+                {
+                    At = assignment.At,
+                }
+                : assignment with
+                {
+                    Data = parts[^1],
+                }
+        );
 
     /// <summary>
     /// The default of an input of the root. Where that chooses another environment than the one that is asked about, and the root knows both, it is no value of this
@@ -126,8 +165,14 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
     /// </summary>
     public Value DefaultOf(string name, Value standard)
     {
-        var isOfOther = parameters.Variant is null && root.Stated is null && EnvironmentNames.NameIn(root.Name, environment) is null && EnvironmentInput().IsMatch(name)
-            && standard is { Unknown: null, Text: { } own } && EnvironmentNames.RankOf(own) >= 0 && !EnvironmentNames.AreSame(own, environment);
+        var isOfOther =
+            parameters.Variant is null
+            && root.Stated is null
+            && EnvironmentNames.NameIn(root.Name, environment) is null
+            && EnvironmentInput().IsMatch(name)
+            && standard is { Unknown: null, Text: { } own }
+            && EnvironmentNames.RankOf(own) >= 0
+            && !EnvironmentNames.AreSame(own, environment);
         if (!isOfOther || ParameterChoice.WordFor(environment, name, root.Sources, evaluation.Files) is not { } word)
         {
             return standard;
@@ -146,9 +191,24 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
     /// <summary>The export of the deployment, nearest by folder and name, that has one of this name, in which an unknown part stands for any text; null where that is not one.</summary>
     public Value? Import(string name)
     {
-        var all = Neighbours.SelectMany(d => d.Exports, (d, export) => (Deployment: d, Name: export.Key, export.Value)).Where(e => Fits(e.Name, name) || Fits(name, e.Name)).ToList();
-        var nearest = CloudRoot.Nearest(all.Exists(e => e.Name == name) ? all.Where(e => e.Name == name) : all, e => e.Deployment.Root.Path, root.Path);
-        if (nearest.GroupBy(e => RootedPath.FileName(e.Deployment.Root.Name).AsSpan().CommonPrefixLength(RootedPath.FileName(root.Name))).MaxBy(g => g.Key)?.ToList() is not [var only])
+        var all = Neighbours
+            .SelectMany(d => d.Exports, (d, export) => (Deployment: d, Name: export.Key, export.Value))
+            .Where(e => Fits(e.Name, name) || Fits(name, e.Name))
+            .ToList();
+        var nearest = CloudRoot.Nearest(
+            all.Exists(e => e.Name == name) ? all.Where(e => e.Name == name) : all,
+            e => e.Deployment.Root.Path,
+            root.Path
+        );
+        if (
+            nearest
+                .GroupBy(e =>
+                    RootedPath.FileName(e.Deployment.Root.Name).AsSpan().CommonPrefixLength(RootedPath.FileName(root.Name))
+                )
+                .MaxBy(g => g.Key)
+                ?.ToList()
+            is not [var only]
+        )
         {
             return null;
         }
@@ -156,28 +216,51 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
         Imported.Add(only.Deployment);
         return only.Value();
 
-        bool Fits(string pattern, string text) => System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(evaluation.Symbols.Replace(pattern, _ => "*"), text) && evaluation.Symbols.Shown(pattern) != "";
+        bool Fits(string pattern, string text) =>
+            System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(evaluation.Symbols.Replace(pattern, _ => "*"), text)
+            && evaluation.Symbols.Shown(pattern) != "";
     }
 
     /// <summary>The first document of a file of JSON or YAML.</summary>
     /// <exception cref="EvaluationException">It is not in the tree, or is broken.</exception>
-    public YamlNode Document(string path) => DocumentOf(evaluation.Open(path) ?? throw new EvaluationException($"'{path}' is not in the scanned files"));
+    public YamlNode Document(string path) =>
+        DocumentOf(evaluation.Open(path) ?? throw new EvaluationException($"'{path}' is not in the scanned files"));
 
     /// <summary>Parameters in JSON. The Azure Developer CLI puts variables into them; one that is not set leaves a parameter to its default.</summary>
-    public Value ParametersIn(string path) => YamlConversion.Plain.ToValue(Document(path)).Copy(scalar =>
-        Substitution().Replace(scalar.Text ?? "", m => m.Groups[2].Success ? DefaultOf(m.Groups[1].Value, m.Groups[2].Value).String : evaluation.Missing("the environment variable", m.Groups[1].Value, null).String) is var text && text == (scalar.Text ?? "") ? scalar
-        : evaluation.Symbols.Only(text) is not null ? Value.Null : evaluation.Symbols.ByMarks(scalar with { Data = YamlConversion.Resolve(text, isHelm: false) }));
+    public Value ParametersIn(string path) =>
+        YamlConversion
+            .Plain.ToValue(Document(path))
+            .Copy(scalar =>
+                Substitution()
+                    .Replace(scalar.Text ?? "", m =>
+                        m.Groups[2].Success
+                            ? DefaultOf(m.Groups[1].Value, m.Groups[2].Value).String
+                            : evaluation.Missing("the environment variable", m.Groups[1].Value, null).String
+                    )
+                    is var text
+                && text == (scalar.Text ?? "")
+                    ? scalar
+                : evaluation.Symbols.Only(text) is not null ? Value.Null
+                : evaluation.Symbols.ByMarks(scalar with { Data = YamlConversion.Resolve(text, isHelm: false) })
+            );
 
     /// <summary>JSON may hold comments and tabs, as that of ARM does.</summary>
     public static YamlNode DocumentOf(ManifestFile file)
     {
-        var yaml = FileNames.IsYaml(file.Name) || file.Text.AsSpan().TrimStart() is not ['{' or '[' or '/', ..] ? file.Yaml
-            : YamlReader.Read(file.Path, Proxies.Yarp.JsonComments.Blank(file.Text).Replace('\t', ' '));
-        return yaml.Break is { } broken ? throw new EvaluationException(broken.Message, broken.At) : yaml.Documents.FirstOrDefault() ?? throw new EvaluationException("the file is empty", file.Start);
+        var yaml =
+            FileNames.IsYaml(file.Name) || file.Text.AsSpan().TrimStart() is not ['{' or '[' or '/', ..]
+                ? file.Yaml
+                : YamlReader.Read(file.Path, Proxies.Yarp.JsonComments.Blank(file.Text).Replace('\t', ' '));
+        return yaml.Break is { } broken
+            ? throw new EvaluationException(broken.Message, broken.At)
+            : yaml.Documents.FirstOrDefault() ?? throw new EvaluationException("the file is empty", file.Start);
     }
 
     /// <summary>The zones of a region, as an account lists them. Each is taken to have three.</summary>
-    public static Value ZonesOf(Value region, int count = 3) => Value.ListOf(Enumerable.Range('a', count).Select(letter => $"{(region.Unknown is null ? region.Text : null)}{(char)letter}"));
+    public static Value ZonesOf(Value region, int count = 3) =>
+        Value.ListOf(
+            Enumerable.Range('a', count).Select(letter => $"{(region.Unknown is null ? region.Text : null)}{(char)letter}")
+        );
 
     [GeneratedRegex(@"\$\{(\w+)(?::?[=-]([^}]*))?\}|\$\(secretOr[^)]*\)")]
     private static partial Regex Substitution();

@@ -21,11 +21,26 @@ internal sealed partial class CloudTarget
     public CloudTarget(IReadOnlyList<CloudResource> resources, Evaluation evaluation)
     {
         (_evaluation, _index) = (evaluation, new(resources, evaluation));
-        var (names, hosts, owners) = (new UniqueNames("-"), new UniqueNames("-"), new Dictionary<string, ComponentKind?>(StringComparer.OrdinalIgnoreCase));
-        _pools = _index.All.SelectMany(cluster => ClusterPool.AllOf(cluster, evaluation), (cluster, pool) => (cluster, pool)).ToLookup(p => p.cluster, p => p.pool);
-        foreach (var resource in _index.All.Where(r => r.Kind is not null).Union(_pools.SelectMany(pools => pools, (_, pool) => pool.Nodes)).OrderBy(r => r.Kind))
+        var (names, hosts, owners) = (
+            new UniqueNames("-"),
+            new UniqueNames("-"),
+            new Dictionary<string, ComponentKind?>(StringComparer.OrdinalIgnoreCase)
+        );
+        _pools = _index
+            .All.SelectMany(cluster => ClusterPool.AllOf(cluster, evaluation), (cluster, pool) => (cluster, pool))
+            .ToLookup(p => p.cluster, p => p.pool);
+        foreach (
+            var resource in _index
+                .All.Where(r => r.Kind is not null)
+                .Union(_pools.SelectMany(pools => pools, (_, pool) => pool.Nodes))
+                .OrderBy(r => r.Kind)
+        )
         {
-            var name = names.Take(owners.TryAdd(resource.Label, resource.Kind) || owners[resource.Label] == resource.Kind ? resource.Label : $"{resource.Label}-{resource.Kind.ToString()!.ToLowerInvariant()}");
+            var name = names.Take(
+                owners.TryAdd(resource.Label, resource.Kind) || owners[resource.Label] == resource.Kind
+                    ? resource.Label
+                    : $"{resource.Label}-{resource.Kind.ToString()!.ToLowerInvariant()}"
+            );
             _components[resource] = (_ids.Take(evaluation.Symbols.Shown(resource.Resource.Id)), name, hosts.Take(HostOf(name)));
         }
 
@@ -34,8 +49,17 @@ internal sealed partial class CloudTarget
             _members[member] = hosts.Take(HostOf(member.Label));
         }
 
-        Containers = new(_index, _components.Select(c => KeyValuePair.Create(c.Key, c.Value.Host)).Concat(_members).ToDictionary(), evaluation);
-        foreach (var unknown in resources.Where(r => !ResourceCatalogue.Rows.ContainsKey(r.Type)).DistinctBy(r => r.Type).Where(r => MayRun().IsMatch(r.Type)))
+        Containers = new(
+            _index,
+            _components.Select(c => KeyValuePair.Create(c.Key, c.Value.Host)).Concat(_members).ToDictionary(),
+            evaluation
+        );
+        foreach (
+            var unknown in resources
+                .Where(r => !ResourceCatalogue.Rows.ContainsKey(r.Type))
+                .DistinctBy(r => r.Type)
+                .Where(r => MayRun().IsMatch(r.Type))
+        )
         {
             evaluation.AddGap(unknown.At, $"resources of the type '{unknown.Type}' are not understood", deploys: true);
         }
@@ -50,37 +74,60 @@ internal sealed partial class CloudTarget
     public TargetDeclaration Declare(TargetDeclaration head)
     {
         var routes = _components.Keys.SelectMany(RoutesOf, (via, route) => (via, route)).ToLookup(p => p.via, p => p.route);
-        var aliases = (from resource in _index.All
-                       from host in resource.ListOf("hosts")
-                       where host.Unknown is null && host.Text is [not '.', .., not '?'] && resource.Components().Count() == 1
-                       select (Component: resource.Components().First(), Host: host.String.TrimEnd('.'))).ToLookup(a => a.Component, a => a.Host);
+        var aliases = (
+            from resource in _index.All
+            from host in resource.ListOf("hosts")
+            where host.Unknown is null && host.Text is [not '.', .., not '?'] && resource.Components().Count() == 1
+            select (Component: resource.Components().First(), Host: host.String.TrimEnd('.'))
+        ).ToLookup(a => a.Component, a => a.Host);
         return head with
         {
             Workloads = [.. _components.Keys.Select(Workload).OrderBy(w => w.Id, StringComparer.Ordinal)],
             Names =
             [
-                .. _components.Select(c => new NameDeclaration { Id = c.Value.Id, Name = c.Value.Host, Scope = Scope, OtherNames = [.. aliases[c.Key], c.Value.Host + CloudContainers.ClusterSuffix], WorkloadIds = [c.Value.Id], At = At(c.Key) }),
+                .. _components.Select(c => new NameDeclaration
+                {
+                    Id = c.Value.Id,
+                    Name = c.Value.Host,
+                    Scope = Scope,
+                    OtherNames = [.. aliases[c.Key], c.Value.Host + CloudContainers.ClusterSuffix],
+                    WorkloadIds = [c.Value.Id],
+                    At = At(c.Key),
+                }),
                 .. from member in _members
-                   let cluster = _components[member.Key.Components().First()].Id
-                   select new NameDeclaration
-                   {
-                       Id = $"{cluster}#{member.Value}", Name = member.Value, Scope = Scope, OtherNames = [member.Value + CloudContainers.ClusterSuffix], WorkloadIds = [cluster], Pod = member.Value, At = At(member.Key),
-                   },
+                let cluster = _components[member.Key.Components().First()].Id
+                select new NameDeclaration
+                {
+                    Id = $"{cluster}#{member.Value}",
+                    Name = member.Value,
+                    Scope = Scope,
+                    OtherNames = [member.Value + CloudContainers.ClusterSuffix],
+                    WorkloadIds = [cluster],
+                    Pod = member.Value,
+                    At = At(member.Key),
+                },
             ],
             Routes = [.. routes.SelectMany(own => own)],
             Exposures =
             [
                 .. from resource in _components.Keys
-                   where resource["public"].Data is not (null or false) && !_backends.Contains(resource)
-                   from id in resource["containers"].IsNull ? routes[resource].Select(route => route.Id) : [_components[resource].Id]
-                   select new ExposureDeclaration(id, ExposureKind.LoadBalancer, id, null, At(resource)),
+                where resource["public"].Data is not (null or false) && !_backends.Contains(resource)
+                from id in resource["containers"].IsNull ? routes[resource].Select(route => route.Id) : [_components[resource].Id]
+                select new ExposureDeclaration(id, ExposureKind.LoadBalancer, id, null, At(resource)),
             ],
             Traffic =
             [
                 .. from holder in _components.Keys
-                   from store in ComponentsIn(holder, "grants")
-                   where store.Kind!.Value.IsStore() && store.Kind != ComponentKind.SecretStore
-                   select new TrafficDeclaration(_components[holder].Id, _components[store].Id, At(holder) with { Text = $"'{holder.Label}' is allowed to use '{store.Label}'" }),
+                from store in ComponentsIn(holder, "grants")
+                where store.Kind!.Value.IsStore() && store.Kind != ComponentKind.SecretStore
+                select new TrafficDeclaration(
+                    _components[holder].Id,
+                    _components[store].Id,
+                    At(holder) with
+                    {
+                        Text = $"'{holder.Label}' is allowed to use '{store.Label}'",
+                    }
+                ),
             ],
             Unknowns = [.. _unknowns],
         };
@@ -94,13 +141,21 @@ internal sealed partial class CloudTarget
     /// <summary>Types that run or store something, as far as their name tells.</summary>
     [GeneratedRegex(
         @"(?<!project_|linked_|endpoint_|endpoint|resource_?|cloudfront_|cloudfront::)(cluster|instance|server|service|droplet|machine|_app|/apps|spring|function|broker|cloudformation_stack|template_deployment)s?(_v\d)?$(?<!^Microsoft\..*/.*/.*)"
-        + "|^(docker_container|nomad_job|google_app_engine_.*_version|apps/.*)$", RegexOptions.IgnoreCase)]
+            + "|^(docker_container|nomad_job|google_app_engine_.*_version|apps/.*)$",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex MayRun();
 
-    private static Evidence At(KnownResource resource) => new(EvidenceLayer.Manifest, resource.Resource.At, $"{resource.Resource.Type} {resource.Label}");
+    private static Evidence At(KnownResource resource) =>
+        new(EvidenceLayer.Manifest, resource.Resource.At, $"{resource.Resource.Type} {resource.Label}");
 
     private static IEnumerable<KnownResource> ComponentsIn(KnownResource resource, string fact) =>
-        resource.ListOf(fact).Select(item => item.Data).OfType<KnownResource>().SelectMany(other => other.Components()).Distinct();
+        resource
+            .ListOf(fact)
+            .Select(item => item.Data)
+            .OfType<KnownResource>()
+            .SelectMany(other => other.Components())
+            .Distinct();
 
     private WorkloadDeclaration Workload(KnownResource resource)
     {
@@ -117,48 +172,84 @@ internal sealed partial class CloudTarget
             InstancesAt = redundancy.InstancesAt,
             Replication = redundancy.Replication,
             Placement = redundancy.Placement,
-            Cloud = redundancy.Service with { NodePools = [.. _pools[resource].Select(pool => new NodePool(_components[pool.Nodes].Id, pool.Labels, pool.Taints))] },
+            Cloud = redundancy.Service with
+            {
+                NodePools =
+                [
+                    .. _pools[resource].Select(pool => new NodePool(_components[pool.Nodes].Id, pool.Labels, pool.Taints)),
+                ],
+            },
             InstanceFix = redundancy.InstanceFix,
             Checks = redundancy.Checks,
             Containers = runs,
             Dapr = SidecarOf(resource),
             RunsOn = [.. ComponentsIn(resource, "needs").Select(node => _components[node].Id)],
-            Egress = resource["egress"].Unknown is null ? [.. ComponentsIn(resource, "egress").Select(gateway => _components[gateway].Id)] : [],
+            Egress = resource["egress"].Unknown is null
+                ? [.. ComponentsIn(resource, "egress").Select(gateway => _components[gateway].Id)]
+                : [],
             At = At(resource),
         };
     }
 
     /// <summary>Where its environment is not among the resources, all components are taken to lie in it.</summary>
-    private DaprSidecar? SidecarOf(KnownResource program) => program["dapr_app"] is not { Text: { } appId } ? null : new(_evaluation.Symbols.Shown(appId), At(program))
-    {
-        IsManaged = true,
-        Components =
-        [
-            .. from component in program["dapr_components"].IsList ? program.ListOf("dapr_components").Select(item => item.Data).OfType<KnownResource>() : _index.OfService("Dapr component")
-               let scopes = component.ListOf("scopes")
-               where scopes.Count == 0 || scopes.Exists(scope => scope.Text == appId || scope.IsOpaque)
-               let metadata = Containers.ContainersOf(component).SelectMany(container => container.Environment).Where(setting => !setting.IsFromList)
-               select Dapr.DaprComponents.Declare(component.Label, _evaluation.Symbols.Shown(component["component_type"].Text), [.. metadata], At(component), component["ignores_errors"].Data is true)
-                   with { IsScoped = scopes.Count > 0 },
-        ],
-    };
+    private DaprSidecar? SidecarOf(KnownResource program) =>
+        program["dapr_app"] is not { Text: { } appId }
+            ? null
+            : new(_evaluation.Symbols.Shown(appId), At(program))
+            {
+                IsManaged = true,
+                Components =
+                [
+                    .. from component in program["dapr_components"].IsList
+                        ? program.ListOf("dapr_components").Select(item => item.Data).OfType<KnownResource>()
+                        : _index.OfService("Dapr component")
+                    let scopes = component.ListOf("scopes")
+                    where scopes.Count == 0 || scopes.Exists(scope => scope.Text == appId || scope.IsOpaque)
+                    let metadata = Containers
+                        .ContainersOf(component)
+                        .SelectMany(container => container.Environment)
+                        .Where(setting => !setting.IsFromList)
+                    select Dapr.DaprComponents.Declare(
+                        component.Label,
+                        _evaluation.Symbols.Shown(component["component_type"].Text),
+                        [.. metadata],
+                        At(component),
+                        component["ignores_errors"].Data is true
+                    ) with
+                    {
+                        IsScoped = scopes.Count > 0,
+                    },
+                ],
+            };
 
     /// <summary>Listeners that send the same requests to the same backends are one route.</summary>
     private IEnumerable<RouteDeclaration> RoutesOf(KnownResource proxy) =>
         from route in proxy.ListOf("routes")
-        let backends = proxy.All(proxy.Member(route, "to")).Items.SelectMany(to => Backends(proxy, to)).DistinctBy(b => b.Address).ToImmutableArray()
+        let backends = proxy
+            .All(proxy.Member(route, "to"))
+            .Items.SelectMany(to => Backends(proxy, to))
+            .DistinctBy(b => b.Address)
+            .ToImmutableArray()
         where !backends.IsEmpty
         let path = "/" + Spof.Text.Redaction.Path(Shown(proxy, route, "path")?.Split('*')[0] ?? "").TrimStart('/')
-        group (To: string.Join(", ", backends.Take(2).Select(b => b.Address)), Backends: backends) by (Host: Shown(proxy, route, "host"), Path: path) into same
+        group (To: string.Join(", ", backends.Take(2).Select(b => b.Address)), Backends: backends) by (
+            Host: Shown(proxy, route, "host"),
+            Path: path
+        ) into same
         let ways = same.DistinctBy(way => (way.To, way.Backends.Length)).ToList()
         from way in ways
         select new RouteDeclaration
         {
             Id = _ids.Take($"{_components[proxy].Id}#{(ways.Count > 1 ? " to " + way.To : same.Key.Host + same.Key.Path)}"),
-            ViaWorkloadId = _components[proxy].Id, Host = same.Key.Host, Path = same.Key.Path, Backends = way.Backends, At = At(proxy),
+            ViaWorkloadId = _components[proxy].Id,
+            Host = same.Key.Host,
+            Path = same.Key.Path,
+            Backends = way.Backends,
+            At = At(proxy),
         };
 
-    private string? Shown(KnownResource proxy, Value route, string part) => _evaluation.Symbols.Shown(proxy.Member(route, part).Text) is { Length: > 0 } text ? text : null;
+    private string? Shown(KnownResource proxy, Value route, string part) =>
+        _evaluation.Symbols.Shown(proxy.Member(route, part).Text) is { Length: > 0 } text ? text : null;
 
     private IEnumerable<BackendDeclaration> Backends(KnownResource proxy, Value address)
     {
@@ -171,8 +262,16 @@ internal sealed partial class CloudTarget
             _unknowns.Add(new("a backend", doubt.Reason, at) { LeadsFrom = _components[proxy].Id });
         }
 
-        return (known.Count > 0 || address.Unknown is not null ? components.Select(c => new EndpointAddress(_components[c].Host)) : SettingFactory.Create("Host", _evaluation.Symbols.Shown(address.Text), []).Endpoints)
-            .Select(endpoint => new BackendDeclaration(endpoint, Scope, IsBackup: false, new(EvidenceLayer.Manifest, at, "to " + endpoint.Host)));
+        return (
+            known.Count > 0 || address.Unknown is not null
+                ? components.Select(c => new EndpointAddress(_components[c].Host))
+                : SettingFactory.Create("Host", _evaluation.Symbols.Shown(address.Text), []).Endpoints
+        ).Select(endpoint => new BackendDeclaration(
+            endpoint,
+            Scope,
+            IsBackup: false,
+            new(EvidenceLayer.Manifest, at, "to " + endpoint.Host)
+        ));
     }
 
     /// <summary>Numbers the second and further ones of a name.</summary>

@@ -7,9 +7,11 @@ namespace Spof.Manifests.Clouds;
 internal static class Networks
 {
     /// <summary>A negative number counts from the end.</summary>
-    public static string Host(string prefix, int number) => Address(prefix, Parse(prefix).Free, number < 0 ? (BigInteger.One << Parse(prefix).Free) + number : number);
+    public static string Host(string prefix, int number) =>
+        Address(prefix, Parse(prefix).Free, number < 0 ? (BigInteger.One << Parse(prefix).Free) + number : number);
 
-    public static string Subnet(string prefix, int bits, BigInteger number) => $"{Address(prefix, bits, number)}/{IPNetwork.Parse(prefix).PrefixLength + bits}";
+    public static string Subnet(string prefix, int bits, BigInteger number) =>
+        $"{Address(prefix, bits, number)}/{IPNetwork.Parse(prefix).PrefixLength + bits}";
 
     /// <summary>One after the other, each at the next multiple of its size.</summary>
     public static IEnumerable<string> Subnets(string prefix, IEnumerable<int> lengths)
@@ -34,7 +36,10 @@ internal static class Networks
     private static string Address(string prefix, int bits, BigInteger number)
     {
         var (start, free) = Parse(prefix);
-        var offset = number >= 0 && number.GetBitLength() <= bits ? number << checked((byte)(free - bits)) : throw new OverflowException();
-        return new IPAddress([.. start.Select((part, i) => (byte)(part | (byte)((offset >> (8 * (start.Length - 1 - i))) & byte.MaxValue)))]).ToString();
+        var offset =
+            number >= 0 && number.GetBitLength() <= bits ? number << checked((byte)(free - bits)) : throw new OverflowException();
+        return new IPAddress([
+            .. start.Select((part, i) => (byte)(part | (byte)((offset >> (8 * (start.Length - 1 - i))) & byte.MaxValue))),
+        ]).ToString();
     }
 }

@@ -12,18 +12,29 @@ internal static partial class PublicModules
     private static readonly Lazy<HclBlock> Terraform = new(() => ResourceCatalogue.Parse("modules.hcl"));
 
     private static readonly Lazy<List<(string[] Names, ArmTemplate Template)>> Bicep = new(() =>
-        [.. ResourceCatalogue.TextOf("modules.avm").Split("// module ").Skip(1).Select(part => part.Split('\n', 2)).Select(part => (part[0].Trim().Split(' '), new BicepParser(part[1], null).ReadFile()))]);
+        [
+            .. ResourceCatalogue
+                .TextOf("modules.avm")
+                .Split("// module ")
+                .Skip(1)
+                .Select(part => part.Split('\n', 2))
+                .Select(part => (part[0].Trim().Split(' '), new BicepParser(part[1], null).ReadFile())),
+        ]
+    );
 
     /// <summary>Null for a module that is not known.</summary>
-    public static HclBlock? OfTerraform(string source) => Terraform.Value.Blocks.Find(module => IsOneOf(Host().Replace(source, ""), module.Labels));
+    public static HclBlock? OfTerraform(string source) =>
+        Terraform.Value.Blocks.Find(module => IsOneOf(Host().Replace(source, ""), module.Labels));
 
     /// <inheritdoc cref="OfTerraform"/>
-    public static ArmTemplate? OfBicep(string source) => source.Split(':') is ["br/public", var name, _] ? Bicep.Value.Find(module => IsOneOf(name, module.Names)).Template : null;
+    public static ArmTemplate? OfBicep(string source) =>
+        source.Split(':') is ["br/public", var name, _] ? Bicep.Value.Find(module => IsOneOf(name, module.Names)).Template : null;
 
     /// <summary>The source of a module without host, credentials and query.</summary>
     public static string Shown(string source) => Spof.Text.Redaction.Text(Host().Replace(source, "").Split('?')[0]);
 
-    private static bool IsOneOf(string name, IEnumerable<string> patterns) => patterns.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name));
+    private static bool IsOneOf(string name, IEnumerable<string> patterns) =>
+        patterns.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name));
 
     [GeneratedRegex(@"^(.*@|.*://)?(\w[\w-]*\.[\w.-]+[/:])?")]
     private static partial Regex Host();

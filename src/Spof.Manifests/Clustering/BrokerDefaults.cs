@@ -11,18 +11,30 @@ internal static partial class BrokerDefaults
 
     /// <summary>Of a container: the images of Kafka take each setting as a variable.</summary>
     public static IEnumerable<DestinationCopies> OfContainer(ContainerView container) =>
-        OfKafka(key => key.Replace('.', '_').ToUpperInvariant() is var name && (container.Variable("KAFKA_" + name) ?? container.Variable("KAFKA_CFG_" + name)) is { } variable
-            ? (variable.Text, variable.At) : null)
-        .Concat(container.Files.SelectMany(file => OfRabbit(file.Text, file.Origin)));
+        OfKafka(key =>
+                key.Replace('.', '_').ToUpperInvariant() is var name
+                && (container.Variable("KAFKA_" + name) ?? container.Variable("KAFKA_CFG_" + name)) is { } variable
+                    ? (variable.Text, variable.At)
+                    : null
+            )
+            .Concat(container.Files.SelectMany(file => OfRabbit(file.Text, file.Origin)));
 
     /// <summary>Topics that the command of a container makes with the script of Kafka.</summary>
     public static IEnumerable<DestinationCopies> OfCommand(ContainerView container) =>
         from command in string.Join(' ', container.Arguments.Select(a => a.Text)).Split("kafka-topics").Skip(1)
-        let one = container with { Arguments = [container.Arguments[0] with { Text = command }] }
+        let one = container with
+        {
+            Arguments = [container.Arguments[0] with { Text = command }],
+        }
         let name = one.Option("--topic")?.Value
         let copies = int.TryParse(one.Option("--replication-factor")?.Value, out var stated) ? stated : 0
         where name is not null && copies > 0
-        select new DestinationCopies(name, copies, null, new Evidence(EvidenceLayer.Manifest, container.Arguments[0].At, $"--replication-factor {copies}"));
+        select new DestinationCopies(
+            name,
+            copies,
+            null,
+            new Evidence(EvidenceLayer.Manifest, container.Arguments[0].At, $"--replication-factor {copies}")
+        );
 
     /// <param name="setting">The value that a setting of the broker has, and where it stands; null where it has none.</param>
     public static IEnumerable<DestinationCopies> OfKafka(Func<string, (string Text, Evidence At)?> setting)
@@ -47,14 +59,20 @@ internal static partial class BrokerDefaults
             yield return new(DestinationCopies.ConsumerOffsets, offsets.Number, null, offsets.At);
         }
 
-        (int Number, Evidence At)? Number(string key) => setting(key) is var (text, place) && int.TryParse(text, out var number) ? (number, place) : null;
+        (int Number, Evidence At)? Number(string key) =>
+            setting(key) is var (text, place) && int.TryParse(text, out var number) ? (number, place) : null;
     }
 
     /// <param name="text">Lines of <c>rabbitmq.conf</c>, or definitions.</param>
     /// <param name="at">Where they stand.</param>
     public static IEnumerable<DestinationCopies> OfRabbit(string text, SourcePosition at) =>
-        ReplicatedQueues().IsMatch(text) ? [new(null, QuorumSize, null, new Evidence(EvidenceLayer.Manifest, at, "queues are replicated"))] : [];
+        ReplicatedQueues().IsMatch(text)
+            ? [new(null, QuorumSize, null, new Evidence(EvidenceLayer.Manifest, at, "queues are replicated"))]
+            : [];
 
-    [GeneratedRegex("""(?:^[ \t]*default_queue_type[ \t]*=|"default_queue_type":)[ \t"]*quorum|"ha-mode["]""", RegexOptions.Multiline)]
+    [GeneratedRegex(
+        """(?:^[ \t]*default_queue_type[ \t]*=|"default_queue_type":)[ \t"]*quorum|"ha-mode["]""",
+        RegexOptions.Multiline
+    )]
     private static partial Regex ReplicatedQueues();
 }

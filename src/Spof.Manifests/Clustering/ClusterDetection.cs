@@ -9,7 +9,11 @@ internal sealed record ClusterMembership(ReplicationDeclaration Replication, Unk
 {
     /// <summary>The workload with what its membership says.</summary>
     public WorkloadDeclaration Complete(WorkloadDeclaration workload) =>
-        workload with { Replication = Replication, Unknowns = Unknown is null ? workload.Unknowns : workload.Unknowns.Add(Unknown) };
+        workload with
+        {
+            Replication = Replication,
+            Unknowns = Unknown is null ? workload.Unknowns : workload.Unknowns.Add(Unknown),
+        };
 }
 
 /// <summary>
@@ -53,8 +57,11 @@ internal sealed class ClusterDetection
 
     private IEnumerable<(string Id, ClusterMembership Membership)> Find(ClusterMark mark)
     {
-        var told = _marked.Select(c => ToldBy.Find(mark, c)).OfType<ToldBy>()
-            .Where(t => mark.Meaning != MarkMeaning.Primary || !_sentinels.Contains(t.Container)).ToList();
+        var told = _marked
+            .Select(c => ToldBy.Find(mark, c))
+            .OfType<ToldBy>()
+            .Where(t => mark.Meaning != MarkMeaning.Primary || !_sentinels.Contains(t.Container))
+            .ToList();
         if (told.Count == 0)
         {
             yield break;
@@ -70,8 +77,14 @@ internal sealed class ClusterDetection
                 Style = isPartedOnly ? ReplicationStyle.Sharded : mark.Style,
                 Failover = isPartedOnly ? Failover.None : mark.Failover,
                 Members = ids,
-                Destinations = [.. mark.Products.Contains("kafka") ? _topics : [], .. evidence.Take(1).SelectMany(e => BrokerDefaults.OfContainer(e.Container))],
-                ClusterName = evidence.SelectMany(e => mark.NameVariables.Select(e.Container.ValueOf)).FirstOrDefault(n => n is { Length: > 0 }),
+                Destinations =
+                [
+                    .. mark.Products.Contains("kafka") ? _topics : [],
+                    .. evidence.Take(1).SelectMany(e => BrokerDefaults.OfContainer(e.Container)),
+                ],
+                ClusterName = evidence
+                    .SelectMany(e => mark.NameVariables.Select(e.Container.ValueOf))
+                    .FirstOrDefault(n => n is { Length: > 0 }),
                 CoordinatorHosts = [.. Coordinators.HostsOfCoordinators(evidence.Select(e => e.Container))],
             };
             if (mark.Meaning == MarkMeaning.Primary && Watching(evidence, members) is { Length: > 0 } sentinels)
@@ -81,7 +94,14 @@ internal sealed class ClusterDetection
 
             foreach (var id in ids)
             {
-                ImmutableArray<Evidence> at = [.. evidence.OrderByDescending(e => e.Container.WorkloadId == id).Select(e => e.At).Distinct().Take(MaxEvidence)];
+                ImmutableArray<Evidence> at =
+                [
+                    .. evidence
+                        .OrderByDescending(e => e.Container.WorkloadId == id)
+                        .Select(e => e.At)
+                        .Distinct()
+                        .Take(MaxEvidence),
+                ];
                 var unknown = mark.DataUnknown is { } reason ? new Unknown("replication", reason, at[0].At) : null;
                 yield return (id, new ClusterMembership(replication with { Evidence = at }, unknown));
             }
@@ -104,7 +124,12 @@ internal sealed class ClusterDetection
             if (mark.Meaning != MarkMeaning.Shared)
             {
                 var hosts = HostList.Hosts(value).Take(mark.Meaning == MarkMeaning.Primary ? 1 : int.MaxValue);
-                foreach (var member in hosts.Select(h => _hosts.Workload(container.Scope, h)).OfType<string>().Where(id => _byWorkload[id].Any(container.SharesImageWith)))
+                foreach (
+                    var member in hosts
+                        .Select(h => _hosts.Workload(container.Scope, h))
+                        .OfType<string>()
+                        .Where(id => _byWorkload[id].Any(container.SharesImageWith))
+                )
                 {
                     Join(container.WorkloadId, member);
                 }
@@ -116,7 +141,9 @@ internal sealed class ClusterDetection
             }
         }
 
-        return sets.Values.Distinct().Where(s => s.Count > 1 || _byWorkload[s.Min!].Any(c => mark.IsOf(c) && !(c.Instances is { IsExact: true, Max: 1 })));
+        return sets
+            .Values.Distinct()
+            .Where(s => s.Count > 1 || _byWorkload[s.Min!].Any(c => mark.IsOf(c) && !(c.Instances is { IsExact: true, Max: 1 })));
 
         void Join(string a, string b)
         {
@@ -130,10 +157,15 @@ internal sealed class ClusterDetection
     }
 
     private string[] Watching(List<ToldBy> followers, SortedSet<string> members) =>
-    [
-        .. _sentinels.Where(s => Sentinels.Watched(s) is not { } host || (_hosts.Workload(s.Scope, host) is { } id && members.Contains(id)))
-            .Where(s => followers.Exists(f => f.Container.Scope == s.Scope)).Select(s => s.WorkloadId).Distinct(),
-    ];
+        [
+            .. _sentinels
+                .Where(s =>
+                    Sentinels.Watched(s) is not { } host || (_hosts.Workload(s.Scope, host) is { } id && members.Contains(id))
+                )
+                .Where(s => followers.Exists(f => f.Container.Scope == s.Scope))
+                .Select(s => s.WorkloadId)
+                .Distinct(),
+        ];
 
     /// <summary>A container that carries a mark.</summary>
     /// <param name="Container">The container.</param>
@@ -159,7 +191,9 @@ internal sealed class ClusterDetection
                 }
             }
 
-            return mark.FileText is { } text && container.Files.FirstOrDefault(f => f.Text.Contains(text, StringComparison.Ordinal)) is { } file
+            return
+                mark.FileText is { } text
+                && container.Files.FirstOrDefault(f => f.Text.Contains(text, StringComparison.Ordinal)) is { } file
                 ? new ToldBy(container, null, new Evidence(EvidenceLayer.Manifest, file.Origin, file.FileName))
                 : null;
         }

@@ -49,10 +49,18 @@ internal sealed record ClusterMark(string[] Products, MarkMeaning Meaning, Repli
             Options = ["--initial-cluster", "-initial-cluster", "--discovery-srv"],
             NameVariables = ["ETCD_INITIAL_CLUSTER_TOKEN"],
         },
-        new(["zookeeper"], MarkMeaning.Members, ReplicationStyle.Quorum, Failover.Automatic) { Variables = ["ZOO_SERVERS", "ZOOKEEPER_SERVERS"] },
+        new(["zookeeper"], MarkMeaning.Members, ReplicationStyle.Quorum, Failover.Automatic)
+        {
+            Variables = ["ZOO_SERVERS", "ZOOKEEPER_SERVERS"],
+        },
         new(["kafka"], MarkMeaning.Members, ReplicationStyle.Quorum, Failover.Automatic)
         {
-            Variables = ["KAFKA_CONTROLLER_QUORUM_VOTERS", "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS", "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"],
+            Variables =
+            [
+                "KAFKA_CONTROLLER_QUORUM_VOTERS",
+                "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS",
+                "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS",
+            ],
             DataUnknown = "each topic has its own replication factor",
         },
         new(["kafka"], MarkMeaning.Shared, ReplicationStyle.MultiPrimary, Failover.Automatic)
@@ -64,7 +72,12 @@ internal sealed record ClusterMark(string[] Products, MarkMeaning Meaning, Repli
         {
             Variables =
             [
-                "RABBITMQ_CLUSTER_NODE_NAME", "RABBITMQ_CLUSTER_NODES", "RABBITMQ_K8S_SERVICE_NAME", "K8S_SERVICE_NAME", "CLUSTER_WITH", "CLUSTERED_WITH",
+                "RABBITMQ_CLUSTER_NODE_NAME",
+                "RABBITMQ_CLUSTER_NODES",
+                "RABBITMQ_K8S_SERVICE_NAME",
+                "K8S_SERVICE_NAME",
+                "CLUSTER_WITH",
+                "CLUSTERED_WITH",
                 "JOIN_CLUSTER_HOST",
             ],
             FileText = "cluster_formation.",
@@ -87,8 +100,12 @@ internal sealed record ClusterMark(string[] Products, MarkMeaning Meaning, Repli
         {
             Variables =
             [
-                "cluster.initial_master_nodes", "discovery.seed_hosts", "ELASTICSEARCH_CLUSTER_HOSTS", "ELASTICSEARCH_CLUSTER_MASTER_HOSTS",
-                "OPENSEARCH_CLUSTER_HOSTS", "OPENSEARCH_CLUSTER_MASTER_HOSTS",
+                "cluster.initial_master_nodes",
+                "discovery.seed_hosts",
+                "ELASTICSEARCH_CLUSTER_HOSTS",
+                "ELASTICSEARCH_CLUSTER_MASTER_HOSTS",
+                "OPENSEARCH_CLUSTER_HOSTS",
+                "OPENSEARCH_CLUSTER_MASTER_HOSTS",
             ],
             NameVariables = ["cluster.name", "ELASTICSEARCH_CLUSTER_NAME", "OPENSEARCH_CLUSTER_NAME"],
             DataUnknown = "each index has its own number of replicas",
@@ -107,16 +124,28 @@ internal sealed record ClusterMark(string[] Products, MarkMeaning Meaning, Repli
             DataUnknown = "which nodes hold the same shard is decided when the cluster is created",
         },
         // Whether shards have copies is decided when the cluster is created.
-        new(["redis", "valkey"], MarkMeaning.Shared, ReplicationStyle.Sharded, Failover.Unknown) { Options = ["--cluster-enabled"] },
-        new(["consul"], MarkMeaning.Shared, ReplicationStyle.Quorum, Failover.Automatic) { Options = ["-bootstrap-expect", "--bootstrap-expect"] },
+        new(["redis", "valkey"], MarkMeaning.Shared, ReplicationStyle.Sharded, Failover.Unknown)
+        {
+            Options = ["--cluster-enabled"],
+        },
+        new(["consul"], MarkMeaning.Shared, ReplicationStyle.Quorum, Failover.Automatic)
+        {
+            Options = ["-bootstrap-expect", "--bootstrap-expect"],
+        },
         new(["cockroach"], MarkMeaning.Members, ReplicationStyle.Quorum, Failover.ActiveActive) { Options = ["--join"] },
         new(["nats"], MarkMeaning.Members, ReplicationStyle.MultiPrimary, Failover.ActiveActive)
         {
             Options = ["--routes", "-routes"],
             DataUnknown = "each stream has its own number of replicas",
         },
-        new(["postgres", "repmgr"], MarkMeaning.Members, ReplicationStyle.PrimaryReplica, Failover.Automatic) { Variables = ["REPMGR_PARTNER_NODES"] },
-        new(["redis", "valkey"], MarkMeaning.Shared, ReplicationStyle.PrimaryReplica, Failover.Automatic) { Variables = ["REDIS_SENTINEL_HOST"] },
+        new(["postgres", "repmgr"], MarkMeaning.Members, ReplicationStyle.PrimaryReplica, Failover.Automatic)
+        {
+            Variables = ["REPMGR_PARTNER_NODES"],
+        },
+        new(["redis", "valkey"], MarkMeaning.Shared, ReplicationStyle.PrimaryReplica, Failover.Automatic)
+        {
+            Variables = ["REDIS_SENTINEL_HOST"],
+        },
         // Following alone is no failover; sentinels that watch a Redis primary make it automatic.
         new(["redis", "valkey"], MarkMeaning.Primary, ReplicationStyle.PrimaryReplica, Failover.Manual)
         {
@@ -135,5 +164,7 @@ internal sealed record ClusterMark(string[] Products, MarkMeaning Meaning, Repli
 
     /// <summary>True for an image that is the store, and no program that only carries its name.</summary>
     public bool IsOf(ContainerView container) =>
-        container.Image is { } image && Array.Exists(Products, p => container.ImageName.Contains(p, StringComparison.OrdinalIgnoreCase)) && ProductImages.ProductFromImage(image) is not null;
+        container.Image is { } image
+        && Array.Exists(Products, p => container.ImageName.Contains(p, StringComparison.OrdinalIgnoreCase))
+        && ProductImages.ProductFromImage(image) is not null;
 }

@@ -7,12 +7,27 @@ internal static class Coordinators
 {
     private static readonly string[] Variables =
     [
-        "PATRONI_ETCD3_HOSTS", "PATRONI_ETCD_HOSTS", "PATRONI_ETCD3_HOST", "PATRONI_ETCD_HOST", "PATRONI_ETCD3_URL", "PATRONI_ETCD_URL",
-        "PATRONI_ZOOKEEPER_HOSTS", "PATRONI_CONSUL_HOST", "PATRONI_CONSUL_URL", "PATRONI_EXHIBITOR_HOSTS", "ETCDCTL_ENDPOINTS",
-        "KAFKA_ZOOKEEPER_CONNECT", "KAFKA_CFG_ZOOKEEPER_CONNECT", "REDIS_SENTINEL_HOST",
+        "PATRONI_ETCD3_HOSTS",
+        "PATRONI_ETCD_HOSTS",
+        "PATRONI_ETCD3_HOST",
+        "PATRONI_ETCD_HOST",
+        "PATRONI_ETCD3_URL",
+        "PATRONI_ETCD_URL",
+        "PATRONI_ZOOKEEPER_HOSTS",
+        "PATRONI_CONSUL_HOST",
+        "PATRONI_CONSUL_URL",
+        "PATRONI_EXHIBITOR_HOSTS",
+        "ETCDCTL_ENDPOINTS",
+        "KAFKA_ZOOKEEPER_CONNECT",
+        "KAFKA_CFG_ZOOKEEPER_CONNECT",
+        "REDIS_SENTINEL_HOST",
     ];
 
     /// <summary>Their hosts, each once.</summary>
     public static IEnumerable<string> HostsOfCoordinators(IEnumerable<ContainerView> members) =>
-        members.SelectMany(m => Variables.Select(m.ValueOf)).OfType<string>().SelectMany(HostList.Hosts).Distinct(StringComparer.Ordinal);
+        members
+            .SelectMany(m => Variables.Select(m.ValueOf))
+            .OfType<string>()
+            .SelectMany(HostList.Hosts)
+            .Distinct(StringComparer.Ordinal);
 }

@@ -25,36 +25,45 @@ internal static class PatroniClusters
 
             foreach (var member in members)
             {
-                yield return (member.WorkloadId, new ClusterMembership(
-                    new ReplicationDeclaration
-                    {
-                        Style = ReplicationStyle.PrimaryReplica,
-                        Failover = Failover.Automatic,
-                        Members = [.. members.Select(m => m.WorkloadId).Distinct(StringComparer.Ordinal)],
-                        ClusterName = member.ValueOf(ScopeVariable(member)) is null ? null : cluster.Key.Name,
-                        CoordinatorHosts = [.. Coordinators.HostsOfCoordinators([member])],
-                        Evidence = [member.Variable(ScopeVariable(member))!.At],
-                    },
-                    Unknown: null));
+                yield return (
+                    member.WorkloadId,
+                    new ClusterMembership(
+                        new ReplicationDeclaration
+                        {
+                            Style = ReplicationStyle.PrimaryReplica,
+                            Failover = Failover.Automatic,
+                            Members = [.. members.Select(m => m.WorkloadId).Distinct(StringComparer.Ordinal)],
+                            ClusterName = member.ValueOf(ScopeVariable(member)) is null ? null : cluster.Key.Name,
+                            CoordinatorHosts = [.. Coordinators.HostsOfCoordinators([member])],
+                            Evidence = [member.Variable(ScopeVariable(member))!.At],
+                        },
+                        Unknown: null
+                    )
+                );
             }
         }
     }
 
     /// <summary>Members of the cluster that a container names by its scope without being one, such as its HAProxy; empty for Citus.</summary>
     public static IEnumerable<ContainerView> Behind(IReadOnlyList<ContainerView> containers, ContainerView proxy) =>
-        proxy.ValueOf(ScopeVariable(proxy)) is null || proxy.Variable(Group) is not null || IsMember(proxy) ? [] : containers.Where(s => IsMember(s) && Key(s) == Key(proxy));
+        proxy.ValueOf(ScopeVariable(proxy)) is null || proxy.Variable(Group) is not null || IsMember(proxy)
+            ? []
+            : containers.Where(s => IsMember(s) && Key(s) == Key(proxy));
 
     /// <summary>Name of the variable that holds the scope. Spilo writes the settings of Patroni from variables of its own.</summary>
-    public static string ScopeVariable(ContainerView container) => IsSpilo(container) && container.Variable("SCOPE") is not null ? "SCOPE" : "PATRONI_SCOPE";
+    public static string ScopeVariable(ContainerView container) =>
+        IsSpilo(container) && container.Variable("SCOPE") is not null ? "SCOPE" : "PATRONI_SCOPE";
 
     /// <summary>The label in which Patroni tells the role of its pod.</summary>
     public static string RoleLabel(ContainerView container) =>
-        container.ValueOf("PATRONI_KUBERNETES_ROLE_LABEL") ?? (ScopeVariable(container) == "SCOPE" ? container.ValueOf("KUBERNETES_ROLE_LABEL") ?? "spilo-role" : "role");
+        container.ValueOf("PATRONI_KUBERNETES_ROLE_LABEL")
+        ?? (ScopeVariable(container) == "SCOPE" ? container.ValueOf("KUBERNETES_ROLE_LABEL") ?? "spilo-role" : "role");
 
     private static bool IsSpilo(ContainerView container) => container.ImageName.StartsWith("spilo", StringComparison.Ordinal);
 
     private static bool IsMember(ContainerView container) =>
-        container.Variable(ScopeVariable(container)) is not null and not { IsKnown: true, Text: "" } && !OtherCommands.Any(c => container.Starts(c) || container.ImageName == c);
+        container.Variable(ScopeVariable(container)) is not null and not { IsKnown: true, Text: "" }
+        && !OtherCommands.Any(c => container.Starts(c) || container.ImageName == c);
 
     private static (string Scope, string Name) Key(ContainerView container)
     {

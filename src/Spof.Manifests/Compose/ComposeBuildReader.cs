@@ -68,16 +68,26 @@ internal static class ComposeBuildReader
             {
                 if (target.Text.Length > 0)
                 {
-                    context.Gap(build["target"]!.At, "the Dockerfile has no stage of the name that the build asks for", GapKind.Error);
+                    context.Gap(
+                        build["target"]!.At,
+                        "the Dockerfile has no stage of the name that the build asks for",
+                        GapKind.Error
+                    );
                 }
 
-                return new ComposeImageBuild(new BuildDeclaration(root, dockerfilePath, null, [], at, null), dockerfile, null, null);
+                return new ComposeImageBuild(
+                    new BuildDeclaration(root, dockerfilePath, null, [], at, null),
+                    dockerfile,
+                    null,
+                    null
+                );
             }
 
             var entry = ImageEntry.EntryOfStage(dockerfile, stage, root);
-            var entryAt = entry.At is { } position && entry.EntryAssembly is { } assembly
-                ? ComposeContext.At(position, $"starts {assembly}")
-                : null;
+            var entryAt =
+                entry.At is { } position && entry.EntryAssembly is { } assembly
+                    ? ComposeContext.At(position, $"starts {assembly}")
+                    : null;
             var declaration = new BuildDeclaration(root, dockerfilePath, entry.EntryAssembly, entry.ProjectFiles, at, entryAt);
             return new ComposeImageBuild(declaration, dockerfile, stage, entry);
         }
@@ -117,6 +127,8 @@ internal static class ComposeBuildReader
     }
 
     private static bool IsRemote(string context) =>
-        context.Contains("://", StringComparison.Ordinal) || context.StartsWith("git@", StringComparison.Ordinal)
-        || context.StartsWith("github.com/", StringComparison.Ordinal) || context.Contains(".git#", StringComparison.Ordinal);
+        context.Contains("://", StringComparison.Ordinal)
+        || context.StartsWith("git@", StringComparison.Ordinal)
+        || context.StartsWith("github.com/", StringComparison.Ordinal)
+        || context.Contains(".git#", StringComparison.Ordinal);
 }

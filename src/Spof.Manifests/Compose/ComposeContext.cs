@@ -51,16 +51,23 @@ internal sealed class ComposeContext(ComposeGroup group, string project, Manifes
         foreach (var file in _missingDockerfiles.GroupBy(m => m.At.Path, StringComparer.Ordinal))
         {
             var paths = file.Select(m => $"'{m.Path}'").Distinct(StringComparer.Ordinal).ToList();
-            Gap(file.First().At, paths.Count == 1
-                ? $"Dockerfile {paths[0]} is not in the scanned folder; what the image runs is not known"
-                : $"{paths.Count} Dockerfiles are not in the scanned folder; what the images run is not known: {string.Join(", ", paths)}");
+            Gap(
+                file.First().At,
+                paths.Count == 1
+                    ? $"Dockerfile {paths[0]} is not in the scanned folder; what the image runs is not known"
+                    : $"{paths.Count} Dockerfiles are not in the scanned folder; what the images run is not known: {string.Join(", ", paths)}"
+            );
         }
     }
 
-    public void Gap(SourcePosition at, string reason, GapKind kind = GapKind.Unread) => Reading.AddGap(new Gap(at, "Compose: " + Redaction.Text(reason), kind));
+    public void Gap(SourcePosition at, string reason, GapKind kind = GapKind.Unread) =>
+        Reading.AddGap(new Gap(at, "Compose: " + Redaction.Text(reason), kind));
 
     public static Evidence At(SourcePosition at, string text) => new(EvidenceLayer.Manifest, at, Redaction.Text(text));
 
     /// <summary>The nodes of an attribute that takes one value or a list of them.</summary>
-    public static IEnumerable<YamlNode> Many(YamlNode? node) => node is null ? [] : node is YamlSequence ? node.Items : [node];
+    public static IEnumerable<YamlNode> Many(YamlNode? node) =>
+        node is null ? []
+        : node is YamlSequence ? node.Items
+        : [node];
 }

@@ -5,13 +5,18 @@ namespace Spof.Manifests.Compose;
 /// <param name="Files">Files that were used, in the order of reading.</param>
 /// <param name="Definitions">Every place that defines a service, by service, in the order of reading.</param>
 internal sealed record ComposeDocument(
-    YamlNode Root, IReadOnlyList<string> Files, IReadOnlyDictionary<string, List<SourcePosition>> Definitions)
+    YamlNode Root,
+    IReadOnlyList<string> Files,
+    IReadOnlyDictionary<string, List<SourcePosition>> Definitions
+)
 {
     public IReadOnlyList<YamlEntry> Services => Root["services"]?.Entries ?? [];
 
     /// <summary>Names of services that have neither an image nor a build, so that Compose would refuse them.</summary>
     public IEnumerable<string> Incomplete() =>
-        Services.Where(s => s.Value["image"] is null && s.Value["provider"] is null && !IsBuilt(s.Value["build"])).Select(s => s.Key);
+        Services
+            .Where(s => s.Value["image"] is null && s.Value["provider"] is null && !IsBuilt(s.Value["build"]))
+            .Select(s => s.Key);
 
     /// <summary>Names of services that others need and that are not defined.</summary>
     public IEnumerable<string> Undefined()

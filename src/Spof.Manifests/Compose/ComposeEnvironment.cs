@@ -17,7 +17,8 @@ internal sealed class ComposeEnvironment
     public Variable? Find(string name) =>
         this[name] is { } entry ? new Variable(name, entry.Value.Text, entry.Value.UnknownReason, entry.At[0]) : null;
 
-    public ImmutableArray<Setting> ToSettings() => [.. _order.Select(n => ToSetting(n, _entries[n]) with { IsFromList = _entries[n].IsFromList })];
+    public ImmutableArray<Setting> ToSettings() =>
+        [.. _order.Select(n => ToSetting(n, _entries[n]) with { IsFromList = _entries[n].IsFromList })];
 
     public static ComposeEnvironment Read(YamlNode service, ComposeImageBuild build, ComposeContext context)
     {
@@ -95,13 +96,23 @@ internal sealed class ComposeEnvironment
         }
 
         context.Reading.AddInput(path, "env");
-        var read = EnvFileReader.Read(path, file.Text, name => context.Variable(name, node.At), isRaw: node["format"]?.Text == "raw");
+        var read = EnvFileReader.Read(
+            path,
+            file.Text,
+            name => context.Variable(name, node.At),
+            isRaw: node["format"]?.Text == "raw"
+        );
         context.Reading.AddGaps(read.Gaps);
         var use = ComposeContext.At(node.At, $"env_file: {path}");
         _files.Add(new SharedPart(SharedPartKind.Configuration, "file:" + path, path, use));
         foreach (var variable in read.Variables)
         {
-            Set(variable.Name, new InterpolatedText(variable.Text, variable.UnknownReason, []), [use, variable.At], isFromList: true);
+            Set(
+                variable.Name,
+                new InterpolatedText(variable.Text, variable.UnknownReason, []),
+                [use, variable.At],
+                isFromList: true
+            );
         }
     }
 
@@ -124,7 +135,8 @@ internal sealed class ComposeEnvironment
 
         // "Server=db;Password=${PW}" tells its host although a part of it is not known.
         var partial = SettingFactory.Create(name, entry.Value.Text, entry.At);
-        var areHostsKnown = !partial.Endpoints.IsEmpty && partial.Endpoints.All(e => e.Host.AsSpan().IndexOfAny('$', '{', '}') < 0);
+        var areHostsKnown =
+            !partial.Endpoints.IsEmpty && partial.Endpoints.All(e => e.Host.AsSpan().IndexOfAny('$', '{', '}') < 0);
         return areHostsKnown ? partial with { Plain = null } : SettingFactory.Missing(name, entry.Value.UnknownReason!, entry.At);
     }
 }

@@ -17,7 +17,8 @@ internal static class ComposeExposures
             }
 
             var answersItself = routes.Count == 0 || (port.ContainerPort is { } own && proxy.OwnPorts.Contains(own));
-            var id = service.Id + (port.IsRandom || port.HostPort is null ? $"#random:{port.ContainerPort}" : $"#:{port.HostPort}");
+            var id =
+                service.Id + (port.IsRandom || port.HostPort is null ? $"#random:{port.ContainerPort}" : $"#:{port.HostPort}");
             if (answersItself && seen.Add(id))
             {
                 yield return new ExposureDeclaration(id, ExposureKind.PublishedPort, service.Id, port.HostPort, port.At);
@@ -27,6 +28,11 @@ internal static class ComposeExposures
 
     /// <summary>Ports whose address on the host a variable hides.</summary>
     public static IEnumerable<Unknown> Unknowns(ComposeService service) =>
-        service.Ports.Where(p => p.IsLoopback is null).Select(p => new Unknown(
-            $"published port of {service.Id}", "a variable without default decides on which address of the host it is published", p.At.At));
+        service
+            .Ports.Where(p => p.IsLoopback is null)
+            .Select(p => new Unknown(
+                $"published port of {service.Id}",
+                "a variable without default decides on which address of the host it is published",
+                p.At.At
+            ));
 }

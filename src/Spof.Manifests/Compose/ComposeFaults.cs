@@ -23,7 +23,11 @@ internal static class ComposeFaults
             return services.Value switch
             {
                 YamlMapping { Entries.Count: > 0 } => null,
-                YamlMapping or { IsNull: true } when root["include"] is null => new Gap(services.KeyAt, "Compose: no service is defined", GapKind.Error),
+                YamlMapping or { IsNull: true } when root["include"] is null => new Gap(
+                    services.KeyAt,
+                    "Compose: no service is defined",
+                    GapKind.Error
+                ),
                 YamlMapping or { IsNull: true } => null,
                 _ => new Gap(services.KeyAt, "Compose: 'services' is not a mapping of names to services", GapKind.Error),
             };
@@ -32,7 +36,8 @@ internal static class ComposeFaults
         return root["include"] is YamlSequence ? null : WithoutServices(file, root);
     }
 
-    private static Gap? Broken(ManifestFile file) => file.Yaml.Break is not { } broken ? null
+    private static Gap? Broken(ManifestFile file) =>
+        file.Yaml.Break is not { } broken ? null
         : TemplateMarkup.HasControlLine(file.Text) ? UnreadFormat.ComposeTemplate.ToGap(file.Start, 1)
         : broken.ToGap();
 
@@ -45,7 +50,10 @@ internal static class ComposeFaults
 
         if (root.Entries.Count > 0 && root.Entries.All(e => e.Value["image"] is not null || e.Value["build"] is not null))
         {
-            return new Gap(file.Start, "Compose: files of the first version (without 'services') are not read") { Deploys = "Compose" };
+            return new Gap(file.Start, "Compose: files of the first version (without 'services') are not read")
+            {
+                Deploys = "Compose",
+            };
         }
 
         // A part that only adds volumes or networks to another file, or a workflow that is named after what it starts.

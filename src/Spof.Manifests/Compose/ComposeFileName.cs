@@ -21,8 +21,10 @@ internal readonly record struct ComposeFileName(string? Variant, bool IsOverride
     public static ComposeFileName? Parse(string fileName)
     {
         var name = fileName.AsSpan();
-        var extension = name.EndsWith(".yaml", StringComparison.OrdinalIgnoreCase) ? 5
-            : name.EndsWith(".yml", StringComparison.OrdinalIgnoreCase) ? 4 : 0;
+        var extension =
+            name.EndsWith(".yaml", StringComparison.OrdinalIgnoreCase) ? 5
+            : name.EndsWith(".yml", StringComparison.OrdinalIgnoreCase) ? 4
+            : 0;
         if (extension == 0)
         {
             return null;

@@ -16,8 +16,10 @@ internal sealed class ComposeGrouping(ManifestReading reading)
 
     public List<ComposeGroup> Groups(IReadOnlyList<ManifestFile> files)
     {
-        var folders = files.Select(f => (File: f, Name: ComposeFileName.Parse(f.Name) ?? ComposeFileName.OfContent(f.Name)))
-            .GroupBy(f => f.File.Folder, StringComparer.Ordinal).OrderBy(g => g.Key, StringComparer.Ordinal);
+        var folders = files
+            .Select(f => (File: f, Name: ComposeFileName.Parse(f.Name) ?? ComposeFileName.OfContent(f.Name)))
+            .GroupBy(f => f.File.Folder, StringComparer.Ordinal)
+            .OrderBy(g => g.Key, StringComparer.Ordinal);
         var across = files.Select(f => f.Folder).Distinct(StringComparer.Ordinal).Skip(1).Any() ? AcrossFolders() : [];
         var groups = new List<ComposeGroup>();
         foreach (var folder in folders)
@@ -52,15 +54,25 @@ internal sealed class ComposeGrouping(ManifestReading reading)
     private void Folder(string folder, List<(ManifestFile File, ComposeFileName Name)> files, List<ComposeGroup> groups)
     {
         var stated = StatedFiles(folder);
-        var basePath = stated.FirstOrDefault() ?? files.Where(f => f.Name is { Variant: null, IsOverride: false }).Select(f => f.File.Path).FirstOrDefault();
-        foreach (var (file, _) in files.Where(f => f.Name is { Variant: null, IsOverride: false } && f.File.Path != basePath && !stated.Contains(f.File.Path)))
+        var basePath = stated.FirstOrDefault()
+            ?? files.Where(f => f.Name is { Variant: null, IsOverride: false }).Select(f => f.File.Path).FirstOrDefault();
+        foreach (
+            var (file, _) in files.Where(f =>
+                f.Name is { Variant: null, IsOverride: false } && f.File.Path != basePath && !stated.Contains(f.File.Path)
+            )
+        )
         {
-            reading.AddGap(new Gap(file.Start, $"Compose: not used, because Compose takes '{basePath}' of the same folder", GapKind.Note));
+            reading.AddGap(
+                new Gap(file.Start, $"Compose: not used, because Compose takes '{basePath}' of the same folder", GapKind.Note)
+            );
         }
 
-        var pieces = files.Where(f => f.Name is { Variant: not null, IsOverride: false } && !stated.Contains(f.File.Path))
+        var pieces = files
+            .Where(f => f.Name is { Variant: not null, IsOverride: false } && !stated.Contains(f.File.Path))
             .Select(f => Piece(folder, f.Name, [f.File.Path, .. Override(files, f.Name.Variant)]))
-            .OrderBy(p => p.Name.Variant!.Length).ThenBy(p => p.Files[0], StringComparer.Ordinal).ToList();
+            .OrderBy(p => p.Name.Variant!.Length)
+            .ThenBy(p => p.Files[0], StringComparer.Ordinal)
+            .ToList();
         List<string> below = basePath is null ? [] : [basePath];
         if (basePath is not null)
         {
@@ -73,7 +85,13 @@ internal sealed class ComposeGrouping(ManifestReading reading)
         {
             foreach (var path in Override(files, null))
             {
-                reading.AddGap(new Gap(new SourcePosition(path, 1), "Compose: not used, because there is no readable file that it could override", GapKind.Note));
+                reading.AddGap(
+                    new Gap(
+                        new SourcePosition(path, 1),
+                        "Compose: not used, because there is no readable file that it could override",
+                        GapKind.Note
+                    )
+                );
             }
 
             below.AddRange(Main(folder, pieces, groups));
@@ -88,7 +106,13 @@ internal sealed class ComposeGrouping(ManifestReading reading)
         var lone = files.Where(f => f.Name is { Variant: not null, IsOverride: true } && !variants.Contains(f.Name.Variant));
         foreach (var (file, name) in lone)
         {
-            reading.AddGap(new Gap(file.Start, $"Compose: not used, because there is no variant '{name.Variant}' that it could override", GapKind.Note));
+            reading.AddGap(
+                new Gap(
+                    file.Start,
+                    $"Compose: not used, because there is no variant '{name.Variant}' that it could override",
+                    GapKind.Note
+                )
+            );
         }
     }
 
@@ -108,7 +132,8 @@ internal sealed class ComposeGrouping(ManifestReading reading)
             }
 
             var siblings = Take(start, pieces, isBase: false);
-            var isAlone = ComposeFileName.Parse(RootedPath.FileName(start.Files[0])) is null
+            var isAlone =
+                ComposeFileName.Parse(RootedPath.FileName(start.Files[0])) is null
                 && pieces.TrueForAll(p => p == start || p.IsAlternativeOf(start) || !p.IsComplete);
             if (siblings.Count == 0 && (!isAlone || main.Count > 0))
             {
@@ -126,7 +151,12 @@ internal sealed class ComposeGrouping(ManifestReading reading)
 
     private List<ComposePiece> Take(ComposePiece start, List<ComposePiece> pieces, bool isBase)
     {
-        var siblings = ComposeSiblings.FilesReadTogether(start, [.. pieces.Where(p => p.IsComplete && p != start)], isBase, _commands);
+        var siblings = ComposeSiblings.FilesReadTogether(
+            start,
+            [.. pieces.Where(p => p.IsComplete && p != start)],
+            isBase,
+            _commands
+        );
         pieces.RemoveAll(siblings.Contains);
         return siblings;
     }
@@ -144,7 +174,9 @@ internal sealed class ComposeGrouping(ManifestReading reading)
             return [];
         }
 
-        var paths = text.Split([':', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(p => RootedPath.Resolve(folder, p)).ToList();
+        var paths = text.Split([':', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Select(p => RootedPath.Resolve(folder, p))
+            .ToList();
         return paths.TrueForAll(p => p is not null && reading.Files.Contains(p)) ? [.. paths.OfType<string>()] : [];
     }
 
@@ -161,7 +193,13 @@ internal sealed class ComposeGrouping(ManifestReading reading)
 
         if (below.Count == 0)
         {
-            reading.AddGap(new Gap(at, $"Compose: not used; {Missing(alone.Document)}, and the folder has no readable base file", GapKind.Note));
+            reading.AddGap(
+                new Gap(
+                    at,
+                    $"Compose: not used; {Missing(alone.Document)}, and the folder has no readable base file",
+                    GapKind.Note
+                )
+            );
             return;
         }
 

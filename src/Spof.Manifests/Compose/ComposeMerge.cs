@@ -7,15 +7,28 @@ namespace Spof.Manifests.Compose;
 internal static class ComposeMerge
 {
     /// <summary>Attributes of a service whose list form is a map.</summary>
-    private static readonly HashSet<string> KeyedByEquals =
-        new(StringComparer.Ordinal) { "environment", "labels", "annotations", "sysctls", "args", "additional_contexts" };
+    private static readonly HashSet<string> KeyedByEquals = new(StringComparer.Ordinal)
+    {
+        "environment",
+        "labels",
+        "annotations",
+        "sysctls",
+        "args",
+        "additional_contexts",
+    };
 
     private static readonly HashSet<string> KeyedByName = new(StringComparer.Ordinal) { "depends_on", "networks" };
 
     private static readonly HashSet<string> Replaced = new(StringComparer.Ordinal) { "command", "entrypoint", "test" };
 
-    private static readonly HashSet<string> OneOrMany =
-        new(StringComparer.Ordinal) { "env_file", "dns", "dns_search", "tmpfs", "label_file" };
+    private static readonly HashSet<string> OneOrMany = new(StringComparer.Ordinal)
+    {
+        "env_file",
+        "dns",
+        "dns_search",
+        "tmpfs",
+        "label_file",
+    };
 
     /// <summary>Lays a whole document over another one.</summary>
     public static YamlNode Documents(YamlNode lower, YamlNode upper) => Maps(lower, upper, Level.Document) ?? lower;
@@ -41,9 +54,10 @@ internal static class ComposeMerge
             }
 
             var at = text.IndexOf(separator);
-            var entry = at < 0
-                ? new YamlEntry(text, item.At, Null(item.At))
-                : new YamlEntry(text[..at], item.At, new YamlScalar(item.At, item.Tag, text[(at + 1)..], isPlain: false));
+            var entry =
+                at < 0
+                    ? new YamlEntry(text, item.At, Null(item.At))
+                    : new YamlEntry(text[..at], item.At, new YamlScalar(item.At, item.Tag, text[(at + 1)..], isPlain: false));
             if (places.TryAdd(entry.Key, entries.Count))
             {
                 entries.Add(entry);
@@ -204,7 +218,8 @@ internal static class ComposeMerge
         return Map(node.At, node.Entries.Where(e => e.Value.Tag != "!reset").Select(e => e with { Value = Cleaned(e.Value)! }));
     }
 
-    private static bool HasReset(YamlNode node) => node.Entries.Any(e => e.Value.Tag == "!reset" || (e.Value is YamlMapping && HasReset(e.Value)));
+    private static bool HasReset(YamlNode node) =>
+        node.Entries.Any(e => e.Value.Tag == "!reset" || (e.Value is YamlMapping && HasReset(e.Value)));
 
     private static YamlScalar Null(SourcePosition at) => new(at, null, "", isPlain: true);
 }

@@ -5,8 +5,22 @@ internal sealed class ComposeMounts(ComposeContext context)
 {
     private static readonly string[] ConfigurationExtensions =
     [
-        ".conf", ".cfg", ".cnf", ".ini", ".json", ".yaml", ".yml", ".toml", ".properties", ".xml", ".template", ".tmpl", ".env", ".pem",
-        ".crt", ".key",
+        ".conf",
+        ".cfg",
+        ".cnf",
+        ".ini",
+        ".json",
+        ".yaml",
+        ".yml",
+        ".toml",
+        ".properties",
+        ".xml",
+        ".template",
+        ".tmpl",
+        ".env",
+        ".pem",
+        ".crt",
+        ".key",
     ];
 
     private readonly List<ComposeMount> _mounts = [];
@@ -99,8 +113,10 @@ internal sealed class ComposeMounts(ComposeContext context)
         var definition = context.Root.Find("volumes", name);
         var driver = context.Expand(definition?["driver"]).Text;
         var type = context.Expand(definition?.Find("driver_opts", "type")).Text;
-        var isRemote = (driver.Length > 0 && driver != "local")
-            || type.StartsWith("nfs", StringComparison.Ordinal) || type is "cifs" or "glusterfs";
+        var isRemote =
+            (driver.Length > 0 && driver != "local")
+            || type.StartsWith("nfs", StringComparison.Ordinal)
+            || type is "cifs" or "glusterfs";
         AddMount(node, target, null, isRemote ? VolumeKind.Claim : VolumeKind.Host, name);
     }
 
@@ -108,9 +124,14 @@ internal sealed class ComposeMounts(ComposeContext context)
     {
         var path = source.Contains('$') ? null : ComposeContext.Path(node, source);
         // What is part of the repository is no data that the service writes.
-        var isConfiguration = isReadOnly || source.EndsWith(".sock", StringComparison.Ordinal)
+        var isConfiguration =
+            isReadOnly
+            || source.EndsWith(".sock", StringComparison.Ordinal)
             || ConfigurationExtensions.Any(e => source.EndsWith(e, StringComparison.OrdinalIgnoreCase))
-            || (path is not null && (context.Reading.Files.Contains(path) || ScannedFolder.Paths(context.Reading.Files, path).Any()));
+            || (
+                path is not null
+                && (context.Reading.Files.Contains(path) || ScannedFolder.Paths(context.Reading.Files, path).Any())
+            );
         AddMount(node, target, path, isConfiguration ? VolumeKind.Configuration : VolumeKind.Host, source);
     }
 
@@ -147,14 +168,26 @@ internal sealed class ComposeMounts(ComposeContext context)
     }
 
     private void AddMount(YamlNode node, string target, string? source, VolumeKind kind, string? name = null) =>
-        AddMount(new ComposeMount(
-            target, source, null, null, new VolumeDeclaration(name ?? target, kind, ComposeContext.At(node.At, $"volume {target}")) { MountPath = target }));
+        AddMount(
+            new ComposeMount(
+                target,
+                source,
+                null,
+                null,
+                new VolumeDeclaration(name ?? target, kind, ComposeContext.At(node.At, $"volume {target}")) { MountPath = target }
+            )
+        );
 
     private void AddMount(ComposeMount mount) => _mounts.Add(mount);
 
     private static bool IsPath(string source) =>
-        source.StartsWith('.') || source.StartsWith('/') || source.StartsWith('~') || source.StartsWith('$') || source.Contains('\\')
-        || source.Contains('/') || (source.Length == 2 && source[1] == ':');
+        source.StartsWith('.')
+        || source.StartsWith('/')
+        || source.StartsWith('~')
+        || source.StartsWith('$')
+        || source.Contains('\\')
+        || source.Contains('/')
+        || (source.Length == 2 && source[1] == ':');
 
     /// <summary>Source, target and mode; the colon of a drive letter and of a variable's default does not cut.</summary>
     private static List<string> Parts(string text)
@@ -164,7 +197,12 @@ internal sealed class ComposeMounts(ComposeContext context)
         var depth = 0;
         for (var i = 0; i < text.Length; i++)
         {
-            depth += text[i] switch { '{' => 1, '}' => -1, _ => 0 };
+            depth += text[i] switch
+            {
+                '{' => 1,
+                '}' => -1,
+                _ => 0,
+            };
             var isDrive = i - start == 1 && char.IsAsciiLetter(text[start]) && i + 1 < text.Length && text[i + 1] is '\\' or '/';
             if (text[i] != ':' || depth > 0 || (isDrive && (parts.Count == 0 || text[i + 1] == '\\')))
             {

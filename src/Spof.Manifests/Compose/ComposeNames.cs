@@ -20,32 +20,38 @@ internal static class ComposeNames
         Links(services, context, Own);
         var names = ImmutableArray.CreateBuilder<NameDeclaration>();
         var serviceNames = services.Where(s => s.Names.Count > 0).Select(s => s.Name).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var others = owners.Where(o => o.Value.Count == 1 && !serviceNames.Contains(o.Key)).ToLookup(o => o.Value[0].Id, o => o.Key);
+        var others = owners
+            .Where(o => o.Value.Count == 1 && !serviceNames.Contains(o.Key))
+            .ToLookup(o => o.Value[0].Id, o => o.Key);
         foreach (var service in services.Where(s => s.Names.Count > 0))
         {
-            names.Add(new NameDeclaration
-            {
-                Id = service.Id,
-                Name = service.Name,
-                Scope = context.Project,
-                OtherNames = [.. others[service.Id].Order(StringComparer.Ordinal)],
-                WorkloadIds = [.. owners[service.Name].Select(s => s.Id)],
-                Ports = [.. ComposePorts.Container(service.Node, context).Select(p => new PortMapping(null, p, p))],
-                At = ComposeContext.At(service.At, $"{service.Name}:"),
-            });
+            names.Add(
+                new NameDeclaration
+                {
+                    Id = service.Id,
+                    Name = service.Name,
+                    Scope = context.Project,
+                    OtherNames = [.. others[service.Id].Order(StringComparer.Ordinal)],
+                    WorkloadIds = [.. owners[service.Name].Select(s => s.Id)],
+                    Ports = [.. ComposePorts.Container(service.Node, context).Select(p => new PortMapping(null, p, p))],
+                    At = ComposeContext.At(service.At, $"{service.Name}:"),
+                }
+            );
         }
 
         // An alias that several services carry is answered by any of them.
         foreach (var (name, carriers) in owners.Where(o => o.Value.Count > 1 && !serviceNames.Contains(o.Key)))
         {
-            names.Add(new NameDeclaration
-            {
-                Id = $"{context.TargetId}/alias/{name}",
-                Name = name,
-                Scope = context.Project,
-                WorkloadIds = [.. carriers.Select(c => c.Id)],
-                At = ComposeContext.At(carriers[0].At, $"alias {name}"),
-            });
+            names.Add(
+                new NameDeclaration
+                {
+                    Id = $"{context.TargetId}/alias/{name}",
+                    Name = name,
+                    Scope = context.Project,
+                    WorkloadIds = [.. carriers.Select(c => c.Id)],
+                    At = ComposeContext.At(carriers[0].At, $"alias {name}"),
+                }
+            );
         }
 
         names.AddRange(ExtraHosts(services, context, owners.Keys));
@@ -77,7 +83,10 @@ internal static class ComposeNames
 
                 if (byName.ContainsKey(alias))
                 {
-                    context.Gap(link.At, $"the link alias '{alias}' hides the service of that name for one container and is not applied");
+                    context.Gap(
+                        link.At,
+                        $"the link alias '{alias}' hides the service of that name for one container and is not applied"
+                    );
                 }
                 else
                 {
@@ -88,12 +97,17 @@ internal static class ComposeNames
     }
 
     private static IEnumerable<NameDeclaration> ExtraHosts(
-        IReadOnlyList<ComposeService> services, ComposeContext context, IEnumerable<string> taken)
+        IReadOnlyList<ComposeService> services,
+        ComposeContext context,
+        IEnumerable<string> taken
+    )
     {
         var seen = new HashSet<string>(taken, StringComparer.OrdinalIgnoreCase);
         foreach (var service in services)
         {
-            foreach (var (name, at, value) in service.Node["extra_hosts"] is { } hosts ? ComposeMerge.ExtraHosts(hosts).Entries : [])
+            foreach (
+                var (name, at, value) in service.Node["extra_hosts"] is { } hosts ? ComposeMerge.ExtraHosts(hosts).Entries : []
+            )
             {
                 var address = context.Expand(value).Text.Trim('[', ']');
                 if (!IPAddress.TryParse(address, out _) || !seen.Add(name))

@@ -6,7 +6,20 @@ internal sealed class ComposePiece
     private static readonly char[] Separators = ['/', '@', ',', ';', ':', '=', '{', '}', '?', ' ', '\t', '\n', '"', '\''];
 
     /// <summary>Words in the names of settings whose whole value is a host.</summary>
-    private static readonly string[] HostWords = ["host", "server", "addr", "source", "endpoint", "url", "uri", "broker", "connection", "seed", "node"];
+    private static readonly string[] HostWords =
+    [
+        "host",
+        "server",
+        "addr",
+        "source",
+        "endpoint",
+        "url",
+        "uri",
+        "broker",
+        "connection",
+        "seed",
+        "node",
+    ];
 
     private readonly HashSet<string> _services;
     private readonly HashSet<string> _needs;
@@ -37,11 +50,11 @@ internal sealed class ComposePiece
     public bool Needs(ComposePiece other) => _needs.Overlaps(other._services) || _sharedNetworks.Overlaps(other._ownNetworks);
 
     private static HashSet<string> Networks(ComposeDocument document, bool isExternal) =>
-    [
-        .. from network in document.Root["networks"]?.Entries ?? []
-           where (network.Value["external"] is { } external && external.Boolean != false) == isExternal
-           select network.Value["name"]?.Text ?? network.Value.Find("external", "name")?.Text ?? network.Key,
-    ];
+        [
+            .. from network in document.Root["networks"]?.Entries ?? []
+            where (network.Value["external"] is { } external && external.Boolean != false) == isExternal
+            select network.Value["name"]?.Text ?? network.Value.Find("external", "name")?.Text ?? network.Key,
+        ];
 
     private static IEnumerable<string> HostsIn(YamlNode? environment)
     {
@@ -55,19 +68,25 @@ internal sealed class ComposePiece
     private static IEnumerable<string> HostsIn(string key, string value)
     {
         var name = key;
-        for (var at = 0; at < value.Length;)
+        for (var at = 0; at < value.Length; )
         {
             var end = value.IndexOfAny(Separators, at);
             end = end < 0 ? value.Length : end;
             var word = value[at..end].TrimStart('-');
             var isValue = at == 0 || value[at - 1] == '=';
             var isWhole = end == value.Length || value[end] is ';' or ',';
-            if (word.Length > 0 && (!(isValue && isWhole) || Array.Exists(HostWords, w => name.Contains(w, StringComparison.OrdinalIgnoreCase))))
+            if (
+                word.Length > 0
+                && (!(isValue && isWhole) || Array.Exists(HostWords, w => name.Contains(w, StringComparison.OrdinalIgnoreCase)))
+            )
             {
                 yield return word;
             }
 
-            name = end < value.Length && value[end] == '=' ? word : isValue ? key : name;
+            name =
+                end < value.Length && value[end] == '=' ? word
+                : isValue ? key
+                : name;
             at = end + 1;
         }
     }

@@ -53,13 +53,15 @@ internal static class ComposePorts
         return all;
     }
 
-    private static Spec? Long(YamlNode node, ComposeContext context) => node["target"] is { } target
-        ? new Spec(
-            context.Expand(node["host_ip"]).Text,
-            context.Expand(node["published"]).Text,
-            context.Expand(target).Text,
-            node["protocol"]?.Text ?? "tcp")
-        : null;
+    private static Spec? Long(YamlNode node, ComposeContext context) =>
+        node["target"] is { } target
+            ? new Spec(
+                context.Expand(node["host_ip"]).Text,
+                context.Expand(node["published"]).Text,
+                context.Expand(target).Text,
+                node["protocol"]?.Text ?? "tcp"
+            )
+            : null;
 
     private static Spec? Short(YamlNode node, ComposeContext context)
     {
@@ -73,12 +75,14 @@ internal static class ComposePorts
         var protocol = slash < 0 ? "tcp" : text[(slash + 1)..];
         var rest = slash < 0 ? text : text[..slash];
         var (head, container) = CutLast(rest);
-        var (ip, host) = head is null ? ("", "") : CutLast(head) switch
-        {
-            (null, var only) when only.Contains('.') => (only, ""),
-            (null, var only) => ("", only),
-            var (address, port) => (address, port),
-        };
+        var (ip, host) = head is null
+            ? ("", "")
+            : CutLast(head) switch
+            {
+                (null, var only) when only.Contains('.') => (only, ""),
+                (null, var only) => ("", only),
+                var (address, port) => (address, port),
+            };
         return new Spec(ip.Trim('[', ']'), host, container, protocol);
     }
 
@@ -88,7 +92,12 @@ internal static class ComposePorts
         var depth = 0;
         for (var i = text.Length - 1; i >= 0; i--)
         {
-            depth += text[i] switch { ']' or '}' => 1, '[' or '{' => -1, _ => 0 };
+            depth += text[i] switch
+            {
+                ']' or '}' => 1,
+                '[' or '{' => -1,
+                _ => 0,
+            };
             if (text[i] == ':' && depth == 0)
             {
                 return (text[..i], text[(i + 1)..]);
@@ -133,7 +142,9 @@ internal static class ComposePorts
     }
 
     private static int? Number(string text) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port) && port is > 0 and < 65536 ? port : null;
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port) && port is > 0 and < 65536
+            ? port
+            : null;
 
     /// <param name="Ip">Address of the host; empty for all.</param>
     /// <param name="Host">Port or range of the host; empty when the engine chooses.</param>

@@ -6,7 +6,11 @@ using Spof.Manifests.Proxies.Yarp;
 namespace Spof.Manifests.Compose;
 
 /// <summary>Finds the configuration that the proxy of a service reads, and its routes.</summary>
-internal sealed class ComposeProxies(IReadOnlyList<IProxyConfigParser> parsers, IReadOnlyList<ContainerView> containers, ComposeContext context)
+internal sealed class ComposeProxies(
+    IReadOnlyList<IProxyConfigParser> parsers,
+    IReadOnlyList<ContainerView> containers,
+    ComposeContext context
+)
 {
     private readonly ContainerProxies _proxies = new(parsers.Where(p => p is not YarpConfigParser), context.Reading.AddInput);
     private readonly ProjectGateways _gateways = new(parsers, context.Reading);
@@ -14,8 +18,11 @@ internal sealed class ComposeProxies(IReadOnlyList<IProxyConfigParser> parsers, 
     public ProxyRoutes RoutesOfService(ComposeService service, ContainerView container)
     {
         var missing = Missing(service);
-        var found = _proxies.Read(container, containers).Append(service.Build.Declaration is null ? _gateways.Read(container) ?? ProxyRoutes.None : Yarp(service))
-            .Where(r => !r.Routes.IsEmpty || !r.Gaps.IsEmpty || !r.OwnPorts.IsEmpty).ToList();
+        var found = _proxies
+            .Read(container, containers)
+            .Append(service.Build.Declaration is null ? _gateways.Read(container) ?? ProxyRoutes.None : Yarp(service))
+            .Where(r => !r.Routes.IsEmpty || !r.Gaps.IsEmpty || !r.OwnPorts.IsEmpty)
+            .ToList();
         if (found.Count == 0)
         {
             return missing.IsEmpty ? WithoutConfiguration(service, container) : ProxyRoutes.None with { Unknowns = missing };
@@ -59,8 +66,10 @@ internal sealed class ComposeProxies(IReadOnlyList<IProxyConfigParser> parsers, 
         }
 
         var folders = build.ProjectFiles.Append(build.Dockerfile).Select(RootedPath.Folder).Distinct(StringComparer.Ordinal);
-        return folders.Select(f => YarpProject.Read(f, parser, context.Project, service.Id, service.Environment.Find, context.Reading))
-            .FirstOrDefault(r => r is not null) ?? ProxyRoutes.None;
+        return folders
+            .Select(f => YarpProject.Read(f, parser, context.Project, service.Id, service.Environment.Find, context.Reading))
+            .FirstOrDefault(r => r is not null)
+            ?? ProxyRoutes.None;
     }
 
     private ProxyRoutes WithoutConfiguration(ComposeService service, ContainerView container)
@@ -77,21 +86,35 @@ internal sealed class ComposeProxies(IReadOnlyList<IProxyConfigParser> parsers, 
         }
 
         var reason = $"the configuration of {proxy} is not in the scanned files";
-        return ProxyRoutes.None with { Unknowns = [new Unknown($"routes of {service.Id}", reason, service.At) { LeadsFrom = service.Id }] };
+        return ProxyRoutes.None with
+        {
+            Unknowns = [new Unknown($"routes of {service.Id}", reason, service.At) { LeadsFrom = service.Id }],
+        };
     }
 
     /// <summary>The image of Patroni fills in its HAProxy from the members of the scope; the file itself is inside the image.</summary>
     private ProxyRoutes ToPatroni(ComposeService service, ContainerView container, List<ContainerView> members)
     {
         var scope = container.Variable("PATRONI_SCOPE")!.At with { How = Certainty.Inferred };
-        var routes = service.Ports.Where(p => p.ContainerPort is not null).DistinctBy(p => p.ContainerPort).Select(port => new RouteDeclaration
-        {
-            Id = $"{service.Id}#:{port.ContainerPort}",
-            ViaWorkloadId = service.Id,
-            ListenPort = port.ContainerPort,
-            Backends = [.. members.Select(m => new BackendDeclaration(new EndpointAddress(RootedPath.FileName(m.WorkloadId)), context.Project, IsBackup: false, scope))],
-            At = port.At,
-        });
+        var routes = service
+            .Ports.Where(p => p.ContainerPort is not null)
+            .DistinctBy(p => p.ContainerPort)
+            .Select(port => new RouteDeclaration
+            {
+                Id = $"{service.Id}#:{port.ContainerPort}",
+                ViaWorkloadId = service.Id,
+                ListenPort = port.ContainerPort,
+                Backends =
+                [
+                    .. members.Select(m => new BackendDeclaration(
+                        new EndpointAddress(RootedPath.FileName(m.WorkloadId)),
+                        context.Project,
+                        IsBackup: false,
+                        scope
+                    )),
+                ],
+                At = port.At,
+            });
         return new ProxyRoutes([.. routes], []);
     }
 }

@@ -14,7 +14,11 @@ internal static class ComposeResources
         {
             CpuRequest = Amount(resources?.Find("reservations", "cpus"), "reservations.cpus", Number),
             CpuLimit = Amount(resources?.Find("limits", "cpus") ?? service["cpus"], "limits.cpus", Number),
-            MemoryRequest = Amount(resources?.Find("reservations", "memory") ?? service["mem_reservation"], "reservations.memory", Bytes),
+            MemoryRequest = Amount(
+                resources?.Find("reservations", "memory") ?? service["mem_reservation"],
+                "reservations.memory",
+                Bytes
+            ),
             MemoryLimit = Amount(resources?.Find("limits", "memory") ?? service["mem_limit"], "limits.memory", Bytes),
         };
         return evidence.Count == 0 ? null : read with { Evidence = evidence.ToImmutable() };
@@ -32,14 +36,23 @@ internal static class ComposeResources
     }
 
     private static decimal? Number(string text) =>
-        decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && number is > 0 and < 1_000_000_000_000_000 ? number : null;
+        decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+        && number is > 0 and < 1_000_000_000_000_000
+            ? number
+            : null;
 
     /// <summary>Compose writes bytes as "512", "50m", "1gb"; each unit is 1024 times the one before.</summary>
     private static decimal? Bytes(string text)
     {
         var number = text.TrimEnd('b', 'B');
         var power = number.Length == 0 ? 0 : "kmg".IndexOf(char.ToLowerInvariant(number[^1]), StringComparison.Ordinal) + 1;
-        var factor = power switch { 0 => 1m, 1 => 1024m, 2 => 1024m * 1024, _ => 1024m * 1024 * 1024 };
+        var factor = power switch
+        {
+            0 => 1m,
+            1 => 1024m,
+            2 => 1024m * 1024,
+            _ => 1024m * 1024 * 1024,
+        };
         return Number(power == 0 ? number : number[..^1]) is { } amount ? amount * factor : null;
     }
 }

@@ -51,20 +51,26 @@ internal sealed record ComposeService
     public required ContainerFiles Files { get; init; }
 
     /// <summary>The container as clustering and proxies see it.</summary>
-    public ContainerView ToView(ComposeContext context) => new()
-    {
-        WorkloadId = Id,
-        Scope = context.Project,
-        Instances = Instances,
-        Image = Image?.Text,
-        Build = Build.Declaration is { } build ? (build.Context, build.Dockerfile) : null,
-        Arguments = [.. Words.Select(w => new CommandArgument(w, WordsAt))],
-        Variable = Environment.Find,
-        Files = Files.All,
-        HasHealthCheck = Node["healthcheck"] is { IsNull: false } check && check["disable"]?.Boolean != true && check["test"]?.Items is not [{ Text: "NONE" }],
-        Labels = new[] { Node["labels"], Node.Find("deploy", "labels") }.OfType<YamlNode>().SelectMany(l => ComposeMerge.KeyedList(l).Entries)
-            .Select(label => (label.Key, context.Expand(label.Value).Text, label.KeyAt)),
-    };
+    public ContainerView ToView(ComposeContext context) =>
+        new()
+        {
+            WorkloadId = Id,
+            Scope = context.Project,
+            Instances = Instances,
+            Image = Image?.Text,
+            Build = Build.Declaration is { } build ? (build.Context, build.Dockerfile) : null,
+            Arguments = [.. Words.Select(w => new CommandArgument(w, WordsAt))],
+            Variable = Environment.Find,
+            Files = Files.All,
+            HasHealthCheck =
+                Node["healthcheck"] is { IsNull: false } check
+                && check["disable"]?.Boolean != true
+                && check["test"]?.Items is not [{ Text: "NONE" }],
+            Labels = new[] { Node["labels"], Node.Find("deploy", "labels") }
+                .OfType<YamlNode>()
+                .SelectMany(l => ComposeMerge.KeyedList(l).Entries)
+                .Select(label => (label.Key, context.Expand(label.Value).Text, label.KeyAt)),
+        };
 }
 
 /// <summary>A file or folder that a container sees.</summary>
@@ -73,7 +79,13 @@ internal sealed record ComposeService
 /// <param name="Content">Text given in place in the Compose file; null otherwise.</param>
 /// <param name="ContentAt">Position of the first line of <paramref name="Content"/>.</param>
 /// <param name="Volume">The declaration.</param>
-internal sealed record ComposeMount(string Target, string? Source, string? Content, SourcePosition? ContentAt, VolumeDeclaration Volume);
+internal sealed record ComposeMount(
+    string Target,
+    string? Source,
+    string? Content,
+    SourcePosition? ContentAt,
+    VolumeDeclaration Volume
+);
 
 /// <summary>A port that the engine opens on the host.</summary>
 /// <param name="HostPort">Port on the host; null when the engine chooses one or it is not known.</param>
@@ -88,7 +100,12 @@ internal sealed record PublishedPort(int? HostPort, int? ContainerPort, bool? Is
 /// <param name="Dockerfile">Null when it could not be read.</param>
 /// <param name="Stage">The stage that is built.</param>
 /// <param name="Entry">What the image starts.</param>
-internal sealed record ComposeImageBuild(BuildDeclaration? Declaration, Dockerfile? Dockerfile, DockerfileStage? Stage, ImageEntry? Entry)
+internal sealed record ComposeImageBuild(
+    BuildDeclaration? Declaration,
+    Dockerfile? Dockerfile,
+    DockerfileStage? Stage,
+    ImageEntry? Entry
+)
 {
     public static ComposeImageBuild None { get; } = new(null, null, null, null);
 

@@ -54,7 +54,11 @@ internal static class ComposeServiceReader
         };
     }
 
-    private static InterpolatedText Image(InterpolatedText written) => written with { Text = ImageReference.WithoutUser(written.Text) };
+    private static InterpolatedText Image(InterpolatedText written) =>
+        written with
+        {
+            Text = ImageReference.WithoutUser(written.Text),
+        };
 
     private static (Count, Evidence) Instances(string name, YamlNode node, SourcePosition at, ComposeContext context)
     {
@@ -83,7 +87,11 @@ internal static class ComposeServiceReader
 
     /// <summary>Entry point and command: an entry point of the service drops the command of the image.</summary>
     private static (IReadOnlyList<string> Words, SourcePosition At) Words(
-        YamlNode node, SourcePosition at, ComposeImageBuild build, ComposeContext context)
+        YamlNode node,
+        SourcePosition at,
+        ComposeImageBuild build,
+        ComposeContext context
+    )
     {
         var entryPoint = node["entrypoint"] is { IsNull: false } e ? e : null;
         var command = node["command"] is { IsNull: false } c ? c : null;
@@ -92,7 +100,12 @@ internal static class ComposeServiceReader
             return (build.Entry?.Command ?? [], at);
         }
 
-        IEnumerable<string> inherited = build.Lineage.Select(s => s.EntryPoint).OfType<DockerfileCommand>().FirstOrDefault()?.Words ?? [];
+        IEnumerable<string> inherited = build
+            .Lineage.Select(s => s.EntryPoint)
+            .OfType<DockerfileCommand>()
+            .FirstOrDefault()
+            ?.Words
+            ?? [];
         var first = entryPoint is null ? inherited : Split(entryPoint, context);
         var second = command is null ? [] : Split(command, context);
         return ([.. first, .. second], (entryPoint ?? command)!.At);
@@ -102,7 +115,12 @@ internal static class ComposeServiceReader
         node is YamlSequence ? node.Items.Select(i => context.Expand(i).Text) : CommandWords.Split(context.Expand(node).Text);
 
     /// <summary>The build with the assembly that the service's own command starts, when it has one.</summary>
-    private static ComposeImageBuild Started(ComposeImageBuild build, YamlNode node, IReadOnlyList<string> words, SourcePosition at)
+    private static ComposeImageBuild Started(
+        ComposeImageBuild build,
+        YamlNode node,
+        IReadOnlyList<string> words,
+        SourcePosition at
+    )
     {
         if (build.Declaration is not { } declaration || (node["entrypoint"] is null && node["command"] is null))
         {
@@ -173,7 +191,10 @@ internal static class ComposeServiceReader
             var (condition, text) = value["condition"]?.Text switch
             {
                 "service_healthy" => (StartCondition.Healthy, $"depends_on: {name} (service_healthy)"),
-                "service_completed_successfully" => (StartCondition.Completed, $"depends_on: {name} (service_completed_successfully)"),
+                "service_completed_successfully" => (
+                    StartCondition.Completed,
+                    $"depends_on: {name} (service_completed_successfully)"
+                ),
                 _ => (StartCondition.Started, $"depends_on: {name}"),
             };
             needs.Add(new DependsOnDeclaration(context.Id(name), condition, ComposeContext.At(at, text)));

@@ -12,7 +12,12 @@ internal static class ComposeSiblings
     /// <param name="isBase">True when Compose loads <paramref name="start"/> by itself: then a file that only needs it is a variant of it.</param>
     /// <param name="commands">How scripts start the files.</param>
     /// <returns>What belongs to the start, without it.</returns>
-    public static List<ComposePiece> FilesReadTogether(ComposePiece start, IReadOnlyList<ComposePiece> others, bool isBase, ComposeCommands commands)
+    public static List<ComposePiece> FilesReadTogether(
+        ComposePiece start,
+        IReadOnlyList<ComposePiece> others,
+        bool isBase,
+        ComposeCommands commands
+    )
     {
         var together = new List<ComposePiece> { start };
         while (others.FirstOrDefault(Belongs) is { } next)
@@ -23,7 +28,10 @@ internal static class ComposeSiblings
         return together[1..];
 
         bool Belongs(ComposePiece piece) =>
-            !together.Contains(piece) && !together.Exists(t => t.IsAlternativeOf(piece))
-            && together.Exists(t => t.Needs(piece) || (!isBase && piece.Needs(t)) || commands.StartTogether(t.Files[0], piece.Files[0]));
+            !together.Contains(piece)
+            && !together.Exists(t => t.IsAlternativeOf(piece))
+            && together.Exists(t =>
+                t.Needs(piece) || (!isBase && piece.Needs(t)) || commands.StartTogether(t.Files[0], piece.Files[0])
+            );
     }
 }

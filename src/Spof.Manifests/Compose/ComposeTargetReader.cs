@@ -8,7 +8,11 @@ namespace Spof.Manifests.Compose;
 
 /// <summary>Turns a group of Compose files into a target: one machine that runs all its services.</summary>
 internal sealed class ComposeTargetReader(
-    ComposeGroup group, string project, IReadOnlyList<IProxyConfigParser> parsers, ManifestReading reading)
+    ComposeGroup group,
+    string project,
+    IReadOnlyList<IProxyConfigParser> parsers,
+    ManifestReading reading
+)
 {
     private readonly ComposeContext _context = new(group, project, reading);
 
@@ -18,7 +22,10 @@ internal sealed class ComposeTargetReader(
         var views = services.ConvertAll(s => s.ToView(_context));
         var names = ComposeNames.NamesOfServices(services, _context);
         var clusters = ClusterDetection.Find(views, new HostNames(names));
-        var jobs = services.SelectMany(s => s.DependsOn).Where(d => d.Condition == StartCondition.Completed).Select(d => d.TargetId)
+        var jobs = services
+            .SelectMany(s => s.DependsOn)
+            .Where(d => d.Condition == StartCondition.Completed)
+            .Select(d => d.TargetId)
             .ToHashSet(StringComparer.Ordinal);
         var sidecars = DaprSidecars.OfServices(services.Zip(views), _context, reading);
         var proxies = new ComposeProxies(parsers, views, _context);
@@ -30,9 +37,19 @@ internal sealed class ComposeTargetReader(
             Id = _context.TargetId,
             Kind = TargetKind.Compose,
             Name = project,
-            Workloads = [.. services.Select(s => Clouds.WorkloadChecks.OfCompose(ComposeWorkload.WorkloadOfService(s, IsJob(s, jobs), Definitions(s), _context), s.Node, reading))
-                .Select(w => DaprSidecars.Recognise(w with { Dapr = sidecars.GetValueOrDefault(w.Id) }))
-                .Select(w => clusters.GetValueOrDefault(w.Id)?.Complete(w) ?? w)],
+            Workloads =
+            [
+                .. services
+                    .Select(s =>
+                        Clouds.WorkloadChecks.OfCompose(
+                            ComposeWorkload.WorkloadOfService(s, IsJob(s, jobs), Definitions(s), _context),
+                            s.Node,
+                            reading
+                        )
+                    )
+                    .Select(w => DaprSidecars.Recognise(w with { Dapr = sidecars.GetValueOrDefault(w.Id) }))
+                    .Select(w => clusters.GetValueOrDefault(w.Id)?.Complete(w) ?? w),
+            ],
             Names = names,
             Routes = [.. routes.SelectMany(r => r.Proxy.Routes)],
             OwnAnswers = [.. routes.SelectMany(r => r.Proxy.OwnPorts, (r, port) => new OwnAnswerDeclaration(r.Service.Id, port))],
@@ -45,9 +62,15 @@ internal sealed class ComposeTargetReader(
     private ImmutableArray<DomainDeclaration> Domains(List<ComposeService> services) =>
         services.Count > 0 && services.TrueForAll(s => ComposeWorkload.IsForSwarm(s.Node))
             ? []
-            : [new DomainDeclaration(
-                $"domain:host/{project}", DomainKind.Host, null,
-                ComposeContext.At(new SourcePosition(group.Files[0], 1), $"Compose project {project}: {FileNames()}"))];
+            :
+            [
+                new DomainDeclaration(
+                    $"domain:host/{project}",
+                    DomainKind.Host,
+                    null,
+                    ComposeContext.At(new SourcePosition(group.Files[0], 1), $"Compose project {project}: {FileNames()}")
+                ),
+            ];
 
     private string FileNames() => string.Join(", ", group.Document.Files.Select(RootedPath.FileName));
 
@@ -71,7 +94,11 @@ internal sealed class ComposeTargetReader(
             var profiles = ComposeContext.Many(node["profiles"]).Select(p => _context.Expand(p).Text).ToList();
             if (profiles.Count > 0 && !active.Contains("*") && !profiles.Exists(active.Contains))
             {
-                _context.Gap(at, $"service '{name}' is left out, because its profile '{profiles[0]}' is not active", GapKind.Note);
+                _context.Gap(
+                    at,
+                    $"service '{name}' is left out, because its profile '{profiles[0]}' is not active",
+                    GapKind.Note
+                );
                 leftOut.Add(_context.Id(name));
                 continue;
             }
@@ -94,7 +121,10 @@ internal sealed class ComposeTargetReader(
 
         return service.DependsOn.All(d => ids.Contains(d.TargetId))
             ? service
-            : service with { DependsOn = [.. service.DependsOn.Where(d => ids.Contains(d.TargetId))] };
+            : service with
+            {
+                DependsOn = [.. service.DependsOn.Where(d => ids.Contains(d.TargetId))],
+            };
     }
 
     private HashSet<string> ActiveProfiles()
@@ -102,7 +132,9 @@ internal sealed class ComposeTargetReader(
         var variable = group.Variables.Find("COMPOSE_PROFILES", RootedPath.Folder(group.Files[0]));
         return variable is { IsKnown: true }
             ? new HashSet<string>(
-                variable.Text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries), StringComparer.Ordinal)
+                variable.Text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
+                StringComparer.Ordinal
+            )
             : [];
     }
 

@@ -6,7 +6,11 @@ namespace Spof.Manifests.Compose;
 internal static class ComposeWorkload
 {
     public static WorkloadDeclaration WorkloadOfService(
-        ComposeService service, bool isJob, IReadOnlyList<SourcePosition> definitions, ComposeContext context)
+        ComposeService service,
+        bool isJob,
+        IReadOnlyList<SourcePosition> definitions,
+        ComposeContext context
+    )
     {
         var isSwarm = IsForSwarm(service.Node);
         var unknowns = service.Unknowns.ToList();
@@ -17,7 +21,9 @@ internal static class ComposeWorkload
 
         if (service.Node["network_mode"] is { Text: "host" } mode)
         {
-            unknowns.Add(new Unknown("published ports", "with network_mode host every port of the process is a port of the host", mode.At));
+            unknowns.Add(
+                new Unknown("published ports", "with network_mode host every port of the process is a port of the host", mode.At)
+            );
         }
 
         return new WorkloadDeclaration
@@ -40,8 +46,17 @@ internal static class ComposeWorkload
             Update = isSwarm ? SwarmUpdate(service.Node) : UpdateStyle.AllAtOnce,
             Repair = Repair(service.Node, isSwarm),
             // A swarm starts a task elsewhere, but a volume of the lost host stays there.
-            Relocation = isSwarm && !service.Mounts.Any(m => m.Volume.Kind == VolumeKind.Host) ? Relocation.Elsewhere : Relocation.None,
-            Volumes = [.. service.Mounts.Select(m => m.Volume with { IsPerInstance = m.Volume.Kind == VolumeKind.Host && isSwarm && !IsHeldToOneNode(service.Node) })],
+            Relocation =
+                isSwarm && !service.Mounts.Any(m => m.Volume.Kind == VolumeKind.Host) ? Relocation.Elsewhere : Relocation.None,
+            Volumes =
+            [
+                .. service.Mounts.Select(m =>
+                    m.Volume with
+                    {
+                        IsPerInstance = m.Volume.Kind == VolumeKind.Host && isSwarm && !IsHeldToOneNode(service.Node),
+                    }
+                ),
+            ],
             Configuration = [.. service.Environment.Files],
             DependsOn = [.. service.DependsOn],
             At = ComposeContext.At(service.At, $"{service.Name}:"),
@@ -52,10 +67,13 @@ internal static class ComposeWorkload
 
     /// <summary>True when the file asks for something that only a swarm gives.</summary>
     public static bool IsForSwarm(YamlNode service) =>
-        service.Find("deploy", "placement") is { IsNull: false } || service.Find("deploy", "mode")?.Text is "global" or "global-job";
+        service.Find("deploy", "placement") is { IsNull: false }
+        || service.Find("deploy", "mode")?.Text is "global" or "global-job";
 
     private static bool IsHeldToOneNode(YamlNode service) =>
-        (service.Find("deploy", "placement", "constraints")?.Items ?? []).Any(rule => rule.Text?.Split("==", StringSplitOptions.TrimEntries) is ["node.hostname" or "node.id", _]);
+        (service.Find("deploy", "placement", "constraints")?.Items ?? []).Any(rule =>
+            rule.Text?.Split("==", StringSplitOptions.TrimEntries) is ["node.hostname" or "node.id", _]
+        );
 
     private static ContainerDeclaration Container(ComposeService service, ComposeContext context)
     {
@@ -100,7 +118,9 @@ internal static class ComposeWorkload
             return condition == "none" ? SelfRepair.None : SelfRepair.OnExitOrUnhealthy;
         }
 
-        return condition is "any" or "on-failure" || (condition is null && service.Find("deploy", "restart_policy") is { IsNull: false })
+        return
+            condition is "any" or "on-failure"
+            || (condition is null && service.Find("deploy", "restart_policy") is { IsNull: false })
             ? SelfRepair.OnExit
             : SelfRepair.None;
     }

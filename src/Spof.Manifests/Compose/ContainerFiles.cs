@@ -12,7 +12,15 @@ internal sealed class ContainerFiles
 {
     private const int MaxFilesOfFolder = 200;
 
-    private static readonly string[] ConfigurationFolders = ["/etc/", "/usr/local/etc/", "/opt/bitnami/", "/usr/local/apache2/conf/", "/config", "/dynamic/"];
+    private static readonly string[] ConfigurationFolders =
+    [
+        "/etc/",
+        "/usr/local/etc/",
+        "/opt/bitnami/",
+        "/usr/local/apache2/conf/",
+        "/config",
+        "/dynamic/",
+    ];
 
     private readonly List<MissingFile> _missing = [];
     private readonly SortedDictionary<string, IncludedConfig> _files = new(StringComparer.Ordinal);
@@ -52,8 +60,10 @@ internal sealed class ContainerFiles
     public IReadOnlyList<MissingFile> Missing => _missing;
 
     /// <summary>Configuration that is taken from an earlier stage, as that stage had it from the build context.</summary>
-    private static IEnumerable<string> PassedOn(DockerfileCopy copy, Dockerfile dockerfile) => IsConfigurationFolder(copy.Destination) && dockerfile.Target(copy.From) is { } stage
-        ? copy.Sources.Select(source => PublishedProjects.Origin(dockerfile, stage, source, "")).OfType<string>() : [];
+    private static IEnumerable<string> PassedOn(DockerfileCopy copy, Dockerfile dockerfile) =>
+        IsConfigurationFolder(copy.Destination) && dockerfile.Target(copy.From) is { } stage
+            ? copy.Sources.Select(source => PublishedProjects.Origin(dockerfile, stage, source, "")).OfType<string>()
+            : [];
 
     private void AddCopy(DockerfileCopy copy, string context)
     {
@@ -70,7 +80,12 @@ internal sealed class ContainerFiles
             }
             else if (_context.Reading.Files.Contains(path))
             {
-                AddFile(path, copy.IsFolder || ProxyConfigurationPath.IsFolder(copy.Destination) ? ImagePath.Combine(copy.Destination, RootedPath.FileName(path)) : copy.Destination);
+                AddFile(
+                    path,
+                    copy.IsFolder || ProxyConfigurationPath.IsFolder(copy.Destination)
+                        ? ImagePath.Combine(copy.Destination, RootedPath.FileName(path))
+                        : copy.Destination
+                );
             }
             else if (ScannedFolder.Paths(_context.Reading.Files, path).Any())
             {
@@ -87,7 +102,13 @@ internal sealed class ContainerFiles
     {
         var folder = RootedPath.Folder(pattern);
         var files = IsConfigurationFolder(target) ? ScannedFolder.Paths(_context.Reading.Files, folder) : [];
-        foreach (var path in files.Where(p => RootedPath.Folder(p) == folder && FileSystemName.MatchesSimpleExpression(pattern, p, ignoreCase: false)).Take(MaxFilesOfFolder))
+        foreach (
+            var path in files
+                .Where(p =>
+                    RootedPath.Folder(p) == folder && FileSystemName.MatchesSimpleExpression(pattern, p, ignoreCase: false)
+                )
+                .Take(MaxFilesOfFolder)
+        )
         {
             AddFile(path, ImagePath.Combine(target, RootedPath.FileName(path)));
         }

@@ -71,7 +71,9 @@ internal static partial class CommandWords
 
         try
         {
-            return JsonSerializer.Deserialize(text, Json.Default.StringArray) is { } words && words.All(w => w is not null) ? [.. words] : null;
+            return JsonSerializer.Deserialize(text, Json.Default.StringArray) is { } words && words.All(w => w is not null)
+                ? [.. words]
+                : null;
         }
         catch (JsonException)
         {

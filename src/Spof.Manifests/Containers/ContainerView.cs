@@ -82,7 +82,11 @@ internal sealed record ContainerView
     private static string? InScript(string script, string option)
     {
         const string Around = " \t\r\n\"'()=;";
-        for (var at = script.IndexOf(option, StringComparison.Ordinal); at >= 0; at = script.IndexOf(option, at + 1, StringComparison.Ordinal))
+        for (
+            var at = script.IndexOf(option, StringComparison.Ordinal);
+            at >= 0;
+            at = script.IndexOf(option, at + 1, StringComparison.Ordinal)
+        )
         {
             var rest = script.AsSpan(at + option.Length);
             if ((at == 0 || Around.Contains(script[at - 1])) && (rest.IsEmpty || Around.Contains(rest[0])))
@@ -96,7 +100,9 @@ internal sealed record ContainerView
     }
 
     private static bool IsOrHolds(string text, string word) =>
-        text == word || text.EndsWith("/" + word, StringComparison.Ordinal) || (text.Contains(' ') && CommandWords.Split(text).Any(w => !w.Contains(' ') && IsOrHolds(w, word)));
+        text == word
+        || text.EndsWith("/" + word, StringComparison.Ordinal)
+        || (text.Contains(' ') && CommandWords.Split(text).Any(w => !w.Contains(' ') && IsOrHolds(w, word)));
 }
 
 /// <param name="Text">The argument as written; may hold secrets.</param>

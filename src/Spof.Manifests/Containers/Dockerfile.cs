@@ -92,8 +92,7 @@ internal sealed record DockerfileStage
     public required string WorkingFolder { get; init; }
 
     public bool IsNamed(string name) =>
-        string.Equals(Name, name, StringComparison.OrdinalIgnoreCase)
-        || (int.TryParse(name, out var index) && index == Index);
+        string.Equals(Name, name, StringComparison.OrdinalIgnoreCase) || (int.TryParse(name, out var index) && index == Index);
 }
 
 /// <summary>A COPY or ADD.</summary>
@@ -103,7 +102,12 @@ internal sealed record DockerfileStage
 /// <param name="From">Stage or image copied from; null for the build context.</param>
 /// <param name="At">Where it stands.</param>
 internal sealed record DockerfileCopy(
-    ImmutableArray<string> Sources, string Destination, bool IsFolder, string? From, SourcePosition At);
+    ImmutableArray<string> Sources,
+    string Destination,
+    bool IsFolder,
+    string? From,
+    SourcePosition At
+);
 
 /// <summary>A RUN in its folder.</summary>
 /// <param name="Words">The command line in words, quotes removed, variables replaced where they are known.</param>

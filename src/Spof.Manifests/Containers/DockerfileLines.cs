@@ -9,7 +9,11 @@ namespace Spof.Manifests.Containers;
 /// <param name="HereDocuments">Bodies of its here-documents, in order.</param>
 /// <param name="At">Where the keyword stands.</param>
 internal sealed record DockerfileInstruction(
-    string Keyword, string Arguments, IReadOnlyList<string> HereDocuments, SourcePosition At);
+    string Keyword,
+    string Arguments,
+    IReadOnlyList<string> HereDocuments,
+    SourcePosition At
+);
 
 /// <summary>Cuts a Dockerfile into instructions: comments, line continuations, the escape directive, here-documents.</summary>
 internal static partial class DockerfileLines

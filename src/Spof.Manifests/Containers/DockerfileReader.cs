@@ -6,14 +6,27 @@ namespace Spof.Manifests.Containers;
 internal static class DockerfileReader
 {
     private static readonly string[] PassedOver =
-        ["LABEL", "MAINTAINER", "VOLUME", "USER", "STOPSIGNAL", "ONBUILD", "SHELL", "HEALTHCHECK"];
+    [
+        "LABEL",
+        "MAINTAINER",
+        "VOLUME",
+        "USER",
+        "STOPSIGNAL",
+        "ONBUILD",
+        "SHELL",
+        "HEALTHCHECK",
+    ];
 
     /// <param name="path">Relative to the scanned root: the file that positions refer to.</param>
     /// <param name="text">The Dockerfile.</param>
     /// <param name="buildArguments">Values of ARG given by whoever builds; null for none.</param>
     /// <param name="lineOffset">Lines of the file above the text, for a Dockerfile inside a Compose file.</param>
     public static Dockerfile Read(
-        string path, string text, IReadOnlyDictionary<string, Variable>? buildArguments = null, int lineOffset = 0)
+        string path,
+        string text,
+        IReadOnlyDictionary<string, Variable>? buildArguments = null,
+        int lineOffset = 0
+    )
     {
         var gaps = ImmutableArray.CreateBuilder<Gap>();
         if (text.Contains('\0'))
@@ -94,7 +107,13 @@ internal static class DockerfileReader
                 default:
                     if (!PassedOver.Contains(instruction.Keyword))
                     {
-                        gaps.Add(new Gap(instruction.At, $"'{Shorten(instruction.Keyword)}' is no Dockerfile instruction", GapKind.Error));
+                        gaps.Add(
+                            new Gap(
+                                instruction.At,
+                                $"'{Shorten(instruction.Keyword)}' is no Dockerfile instruction",
+                                GapKind.Error
+                            )
+                        );
                     }
 
                     break;
@@ -116,7 +135,10 @@ internal static class DockerfileReader
         private void From(DockerfileInstruction instruction)
         {
             CloseStage();
-            var words = CommandWords.Split(instruction.Arguments).Where(w => !w.StartsWith("--", StringComparison.Ordinal)).ToArray();
+            var words = CommandWords
+                .Split(instruction.Arguments)
+                .Where(w => !w.StartsWith("--", StringComparison.Ordinal))
+                .ToArray();
             if (words.Length == 0)
             {
                 gaps.Add(new Gap(instruction.At, "FROM names no image", GapKind.Error));
@@ -210,20 +232,25 @@ internal static class DockerfileReader
             }
 
             var written = Expand(words[^1]).Text;
-            var sources = words[..^1].Where(w => !w.StartsWith("<<", StringComparison.Ordinal))
-                .Select(w => Expand(w).Text).ToImmutableArray();
+            var sources = words[..^1]
+                .Where(w => !w.StartsWith("<<", StringComparison.Ordinal))
+                .Select(w => Expand(w).Text)
+                .ToImmutableArray();
             if (sources.IsEmpty)
             {
                 return;
             }
 
             var isFolder = written.EndsWith('/') || written.EndsWith('\\') || written is "." or ".." || sources.Length > 1;
-            stage.Copies.Add(new DockerfileCopy(sources, ImagePath.Combine(stage.WorkingFolder, written), isFolder, from, instruction.At));
+            stage.Copies.Add(
+                new DockerfileCopy(sources, ImagePath.Combine(stage.WorkingFolder, written), isFolder, from, instruction.At)
+            );
         }
 
         private void Run(DockerfileInstruction instruction, DockerfileStageDraft stage)
         {
-            var text = instruction.HereDocuments.Count == 0 ? instruction.Arguments : string.Join('\n', instruction.HereDocuments);
+            var text =
+                instruction.HereDocuments.Count == 0 ? instruction.Arguments : string.Join('\n', instruction.HereDocuments);
             var words = CommandWords.ExecForm(text) ?? CommandWords.Split(text);
             stage.Runs.Add(new DockerfileRun([.. words.Select(w => Expand(w).Text)], stage.WorkingFolder, instruction.At));
         }
@@ -246,7 +273,10 @@ internal static class DockerfileReader
             CommandWords.ExecForm(instruction.Arguments) is { } words
                 ? new DockerfileCommand(words, IsShell: false, instruction.At)
                 : new DockerfileCommand(
-                    [.. CommandWords.Split(instruction.Arguments).Select(w => Expand(w).Text)], IsShell: true, instruction.At);
+                    [.. CommandWords.Split(instruction.Arguments).Select(w => Expand(w).Text)],
+                    IsShell: true,
+                    instruction.At
+                );
 
         private InterpolatedText Expand(string text) => Interpolation.Expand(text, Lookup, DollarEscape.Backslash);
 

@@ -19,17 +19,18 @@ internal sealed class DockerfileStageDraft(string? name, string baseImage, strin
 
     public DockerfileCommand? Command { get; set; }
 
-    public DockerfileStage ToStage(int index) => new()
-    {
-        Index = index,
-        Name = name,
-        BaseImage = baseImage,
-        Environment = [.. Environment],
-        Copies = [.. Copies],
-        Runs = [.. Runs],
-        Ports = [.. Ports],
-        EntryPoint = EntryPoint,
-        Command = Command,
-        WorkingFolder = WorkingFolder,
-    };
+    public DockerfileStage ToStage(int index) =>
+        new()
+        {
+            Index = index,
+            Name = name,
+            BaseImage = baseImage,
+            Environment = [.. Environment],
+            Copies = [.. Copies],
+            Runs = [.. Runs],
+            Ports = [.. Ports],
+            EntryPoint = EntryPoint,
+            Command = Command,
+            WorkingFolder = WorkingFolder,
+        };
 }

@@ -6,10 +6,28 @@ namespace Spof.Manifests.Containers;
 /// <param name="Command">Entry point and command in words.</param>
 /// <param name="At">Where the entry point stands.</param>
 internal sealed record ImageEntry(
-    string? EntryAssembly, ImmutableArray<string> ProjectFiles, ImmutableArray<string> Command, SourcePosition? At)
+    string? EntryAssembly,
+    ImmutableArray<string> ProjectFiles,
+    ImmutableArray<string> Command,
+    SourcePosition? At
+)
 {
     private static readonly string[] ScriptExtensions =
-        [".sh", ".bash", ".py", ".js", ".mjs", ".ts", ".rb", ".pl", ".php", ".jar", ".bat", ".cmd", ".ps1"];
+    [
+        ".sh",
+        ".bash",
+        ".py",
+        ".js",
+        ".mjs",
+        ".ts",
+        ".rb",
+        ".pl",
+        ".php",
+        ".jar",
+        ".bat",
+        ".cmd",
+        ".ps1",
+    ];
 
     /// <param name="dockerfile">The Dockerfile.</param>
     /// <param name="stage">The stage that is built.</param>
@@ -39,8 +57,10 @@ internal sealed record ImageEntry(
         var flat = Flatten(words);
         for (var i = 0; i < flat.Count; i++)
         {
-            if (!FileName(flat[i]).Equals("dotnet", StringComparison.OrdinalIgnoreCase)
-                && !FileName(flat[i]).Equals("dotnet.exe", StringComparison.OrdinalIgnoreCase))
+            if (
+                !FileName(flat[i]).Equals("dotnet", StringComparison.OrdinalIgnoreCase)
+                && !FileName(flat[i]).Equals("dotnet.exe", StringComparison.OrdinalIgnoreCase)
+            )
             {
                 continue;
             }
@@ -91,7 +111,8 @@ internal sealed record ImageEntry(
     private static bool BaseIsDotnet(Dockerfile dockerfile, DockerfileStage stage)
     {
         var image = dockerfile.Lineage(stage).Last().BaseImage;
-        return image.Contains("dotnet", StringComparison.OrdinalIgnoreCase) || image.Contains("aspnet", StringComparison.OrdinalIgnoreCase);
+        return image.Contains("dotnet", StringComparison.OrdinalIgnoreCase)
+            || image.Contains("aspnet", StringComparison.OrdinalIgnoreCase);
     }
 
     /// <summary>Words with those that hold a whole command line (<c>sh -c "…"</c>) split again.</summary>

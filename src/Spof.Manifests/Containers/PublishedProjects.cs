@@ -33,13 +33,25 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
             }
         }
 
-        var copied = stages.SelectMany(s => s.Copies).Where(c => c.From is null).SelectMany(c => c.Sources).Where(IsProject)
-            .Select(s => RootedPath.Resolve(context, s.TrimStart('/'))).OfType<string>().Distinct(StringComparer.Ordinal).ToList();
+        var copied = stages
+            .SelectMany(s => s.Copies)
+            .Where(c => c.From is null)
+            .SelectMany(c => c.Sources)
+            .Where(IsProject)
+            .Select(s => RootedPath.Resolve(context, s.TrimStart('/')))
+            .OfType<string>()
+            .Distinct(StringComparer.Ordinal)
+            .ToList();
         return new PublishedProjects(copied.Count == 1 ? [copied[0]] : [], usesDotnet);
     }
 
     private static bool Collect(
-        Dockerfile dockerfile, DockerfileStage stage, DockerfileRun run, string context, Dictionary<string, SortedSet<string>> found)
+        Dockerfile dockerfile,
+        DockerfileStage stage,
+        DockerfileRun run,
+        string context,
+        Dictionary<string, SortedSet<string>> found
+    )
     {
         var usesDotnet = false;
         var folder = run.WorkingFolder;
@@ -122,7 +134,8 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
                 continue;
             }
 
-            var isFile = name.Contains('.') && name is not ("." or "..") && Path.GetExtension(imagePath) == Path.GetExtension(name);
+            var isFile =
+                name.Contains('.') && name is not ("." or "..") && Path.GetExtension(imagePath) == Path.GetExtension(name);
             if (isFile)
             {
                 var target = copy.IsFolder ? ImagePath.Combine(copy.Destination, name) : copy.Destination;
@@ -142,10 +155,18 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
 
     private static string? OnlyProjectIn(Dockerfile dockerfile, DockerfileStage stage, string folder, string context)
     {
-        var inFolder = dockerfile.Lineage(stage).SelectMany(s => s.Copies).Where(c => c.From is null)
-            .SelectMany(c => c.Sources.Where(IsProject).Select(s =>
-                (Source: s, Folder: c.IsFolder ? c.Destination : ImagePath.Combine(c.Destination, ".."))))
-            .Where(p => p.Folder == folder && !p.Source.Contains('*')).Select(p => p.Source).Distinct(StringComparer.Ordinal).ToList();
+        var inFolder = dockerfile
+            .Lineage(stage)
+            .SelectMany(s => s.Copies)
+            .Where(c => c.From is null)
+            .SelectMany(c =>
+                c.Sources.Where(IsProject)
+                    .Select(s => (Source: s, Folder: c.IsFolder ? c.Destination : ImagePath.Combine(c.Destination, "..")))
+            )
+            .Where(p => p.Folder == folder && !p.Source.Contains('*'))
+            .Select(p => p.Source)
+            .Distinct(StringComparer.Ordinal)
+            .ToList();
         return inFolder.Count == 1 ? RootedPath.Resolve(context, inFolder[0].TrimStart('/')) : null;
     }
 

@@ -11,7 +11,8 @@ internal static class RootedPath
     }
 
     /// <summary>All folders that a file lies in, the root first.</summary>
-    public static IEnumerable<string> FoldersAround(string path) => path.Index().Where(c => c.Item == '/').Select(c => path[..c.Index]).Prepend("");
+    public static IEnumerable<string> FoldersAround(string path) =>
+        path.Index().Where(c => c.Item == '/').Select(c => path[..c.Index]).Prepend("");
 
     public static string Join(string folder, string name) => folder.Length == 0 ? name : $"{folder}/{name}";
 

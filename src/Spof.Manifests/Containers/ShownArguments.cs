@@ -43,7 +43,8 @@ internal static class ShownArguments
     private static bool IsSecretOption(string word)
     {
         var name = word.AsSpan().TrimStart('-');
-        return word.StartsWith('-') && name.IndexOfAny('=', ' ') < 0
+        return word.StartsWith('-')
+            && name.IndexOfAny('=', ' ') < 0
             && (SecretLetters.Contains(word) || Redaction.IsSecretKey(name.ToString()) || Redaction.IsUserKey(name.ToString()));
     }
 }

@@ -17,15 +17,26 @@ internal sealed class DaprResources(IReadOnlyList<YamlNode> documents, Func<Yaml
     /// <summary>Secrets are looked for in the variables of the sidecar, and in the files of JSON among the resources.</summary>
     public static DaprResources InFiles(IEnumerable<string> paths, Func<string, string?> variable, ManifestReading reading)
     {
-        var documents = paths.Distinct().Where(path => FileNames.IsYaml(path) || FileNames.IsJson(path)).SelectMany(path => reading.Files.Open(path)?.Yaml.Documents ?? [])
+        var documents = paths
+            .Distinct()
+            .Where(path => FileNames.IsYaml(path) || FileNames.IsJson(path))
+            .SelectMany(path => reading.Files.Open(path)?.Yaml.Documents ?? [])
             .ToLookup(document => document["apiVersion"]?.Text?.StartsWith(Group, StringComparison.Ordinal) == true);
-        return new([.. documents[true]], item => (item["envRef"] ?? item.Find("secretKeyRef", "name"))?.Text is not { } name ? null
-            : variable(name) ?? documents[false].Select(secrets => (secrets[name] ?? secrets.Find(name.Split(':', '.')))?.Text).FirstOrDefault(text => text is not null));
+        return new([.. documents[true]], item =>
+            (item["envRef"] ?? item.Find("secretKeyRef", "name"))?.Text is not { } name
+                ? null
+                : variable(name)
+                    ?? documents[false]
+                        .Select(secrets => (secrets[name] ?? secrets.Find(name.Split(':', '.')))?.Text)
+                        .FirstOrDefault(text => text is not null)
+        );
     }
 
     public DaprSidecar SidecarOf(string appId, Evidence at)
     {
-        var own = documents.Where(d => !IsScoped(d) || d["scopes"]!.Items.Any(scope => scope.Text == appId)).ToLookup(d => d["kind"]?.Text);
+        var own = documents
+            .Where(d => !IsScoped(d) || d["scopes"]!.Items.Any(scope => scope.Text == appId))
+            .ToLookup(d => d["kind"]?.Text);
         return new(Redaction.Text(appId), at)
         {
             Components = [.. own["Component"].Concat(own["HTTPEndpoint"]).Select(Component).DistinctBy(c => c.Name)],
@@ -38,16 +49,31 @@ internal sealed class DaprResources(IReadOnlyList<YamlNode> documents, Func<Yaml
 
     private static string Shown(YamlNode? node) => Redaction.Text(node?.Text ?? "");
 
-    private static Evidence At(YamlNode resource) => new(EvidenceLayer.Manifest, resource["kind"]!.At, $"{resource["kind"]!.Text} {Shown(resource.Find("metadata", "name"))}");
+    private static Evidence At(YamlNode resource) =>
+        new(EvidenceLayer.Manifest, resource["kind"]!.At, $"{resource["kind"]!.Text} {Shown(resource.Find("metadata", "name"))}");
 
     private static IEnumerable<DaprSubscription> Subscriptions(YamlNode resource) =>
-        from route in (resource.Find("spec", "routes", "rules")?.Items ?? []).Select(rule => rule["path"]).Append(resource.Find("spec", "route") ?? resource.Find("spec", "routes", "default"))
+        from route in (resource.Find("spec", "routes", "rules")?.Items ?? [])
+            .Select(rule => rule["path"])
+            .Append(resource.Find("spec", "route") ?? resource.Find("spec", "routes", "default"))
         where route is not null
-        select new DaprSubscription(Shown(resource.Find("spec", "pubsubname")), Shown(resource.Find("spec", "topic")), Shown(route), At(resource));
+        select new DaprSubscription(
+            Shown(resource.Find("spec", "pubsubname")),
+            Shown(resource.Find("spec", "topic")),
+            Shown(route),
+            At(resource)
+        );
 
     private static IEnumerable<KeyValuePair<string, Resilience>> Policies(YamlNode resource) =>
-        from kind in new[] { (Key: "apps", Defaults: new[] { "App", "" }), ("actors", ["Actor", ""]), ("components", ["ComponentOutbound", "Component", ""]) }
-        from target in (resource.Find("spec", "targets", kind.Key)?.Entries ?? []).Select(e => (Name: e.Key, Names: (YamlNode?)(e.Value["outbound"] ?? e.Value))).Append((Name: "", Names: null))
+        from kind in new[]
+        {
+            (Key: "apps", Defaults: new[] { "App", "" }),
+            ("actors", ["Actor", ""]),
+            ("components", ["ComponentOutbound", "Component", ""]),
+        }
+        from target in (resource.Find("spec", "targets", kind.Key)?.Entries ?? [])
+            .Select(e => (Name: e.Key, Names: (YamlNode?)(e.Value["outbound"] ?? e.Value)))
+            .Append((Name: "", Names: null))
         let policy = Policy(resource, target.Names, kind.Defaults)
         where policy is not { HasRetry: false, HasTimeout: false, HasCircuitBreaker: false }
         select KeyValuePair.Create($"{kind.Key}/{target.Name}", policy);
@@ -55,30 +81,68 @@ internal sealed class DaprResources(IReadOnlyList<YamlNode> documents, Func<Yaml
     /// <summary>Of each sort the policy that a target names, else the most specific default. Retries without a number go on for ever.</summary>
     private static Resilience Policy(YamlNode resource, YamlNode? names, string[] defaults)
     {
-        var (retry, seconds) = (Find("retries", "retry", "Retry"), DurationText.Seconds(Find("timeouts", "timeout", "Timeout")?.Text));
-        var retries = retry is null ? 0 : retry["maxRetries"]?.Integer is >= 0 and var most ? most : (int?)null;
+        var (retry, seconds) = (
+            Find("retries", "retry", "Retry"),
+            DurationText.Seconds(Find("timeouts", "timeout", "Timeout")?.Text)
+        );
+        var retries =
+            retry is null ? 0
+            : retry["maxRetries"]?.Integer is >= 0 and var most ? most
+            : (int?)null;
         return new()
         {
-            HasRetry = retries != 0, Retries = retries, HasTimeout = seconds is not null, TimeoutSeconds = seconds, TotalSeconds = seconds * (retries + 1.0),
+            HasRetry = retries != 0,
+            Retries = retries,
+            HasTimeout = seconds is not null,
+            TimeoutSeconds = seconds,
+            TotalSeconds = seconds * (retries + 1.0),
             HasCircuitBreaker = Find("circuitBreakers", "circuitBreaker", "CircuitBreaker") is not null,
             Evidence = [At(resource)],
         };
 
-        YamlNode? Find(string list, string key, string sort) => defaults.Select(scope => $"Default{scope}{sort}Policy").Prepend(names?[key]?.Text ?? "")
-            .Select(name => resource.Find("spec", "policies", list, name)).FirstOrDefault(found => found is not null);
+        YamlNode? Find(string list, string key, string sort) =>
+            defaults
+                .Select(scope => $"Default{scope}{sort}Policy")
+                .Prepend(names?[key]?.Text ?? "")
+                .Select(name => resource.Find("spec", "policies", list, name))
+                .FirstOrDefault(found => found is not null);
     }
 
     private DaprComponent Component(YamlNode resource)
     {
         var (name, spec) = (Shown(resource.Find("metadata", "name")), resource["spec"]);
-        var metadata = (spec?["metadata"]?.Items ?? []).Select(item => SettingOf(Shown(item["name"]), item["value"], item)).Concat(spec?["baseUrl"] is { } url ? [SettingOf("baseUrl", url, url)] : []);
-        return DaprComponents.Declare(name, Shown(spec?["type"]), [.. metadata], At(resource), spec?["ignoreErrors"]?.Boolean == true) with { IsScoped = IsScoped(resource) };
+        var metadata = (spec?["metadata"]?.Items ?? [])
+            .Select(item => SettingOf(Shown(item["name"]), item["value"], item))
+            .Concat(spec?["baseUrl"] is { } url ? [SettingOf("baseUrl", url, url)] : []);
+        return DaprComponents.Declare(
+            name,
+            Shown(spec?["type"]),
+            [.. metadata],
+            At(resource),
+            spec?["ignoreErrors"]?.Boolean == true
+        ) with
+        {
+            IsScoped = IsScoped(resource),
+        };
 
         Setting SettingOf(string key, YamlNode? value, YamlNode item)
         {
-            var setting = (value?.Text ?? resolve(item)) is { } text ? SettingFactory.Create(key, DaprComponents.AsInDotNet(text), [], isSecret: value is null or EvaluatedScalar { Unknown: not null })
-                : SettingFactory.Missing(key, $"'{key}' of the component '{name}' is a secret that is not in the scanned files", []);
-            return setting with { Evidence = [new(EvidenceLayer.Manifest, (value ?? item).At, $"{name}: {key} = {setting.Display}")] };
+            var setting = (value?.Text ?? resolve(item)) is { } text
+                ? SettingFactory.Create(
+                    key,
+                    DaprComponents.AsInDotNet(text),
+                    [],
+                    isSecret: value is null or EvaluatedScalar { Unknown: not null }
+                )
+                : SettingFactory.Missing(
+                    key,
+                    $"'{key}' of the component '{name}' is a secret that is not in the scanned files",
+                    []
+                );
+            return setting with
+            {
+                Evidence = [new(EvidenceLayer.Manifest, (value ?? item).At, $"{name}: {key} = {setting.Display}")],
+            };
         }
     }
 }

@@ -76,7 +76,9 @@ internal static class EnvFileReader
             var at = new Evidence(EvidenceLayer.Manifest, position, name);
             if (_at >= text.Length || text[_at] is '\n' or '#')
             {
-                AddVariable(outer?.Invoke(name) ?? new Variable(name, "", $"'{name}' is taken from the shell that starts the project", at));
+                AddVariable(
+                    outer?.Invoke(name) ?? new Variable(name, "", $"'{name}' is taken from the shell that starts the project", at)
+                );
                 return;
             }
 
@@ -145,7 +147,16 @@ internal static class EnvFileReader
                 if (c == '\\' && quote == '"' && i + 1 < text.Length)
                 {
                     i++;
-                    value.Append(text[i] switch { 'n' => "\n", 'r' => "\r", 't' => "\t", '$' => "$$", var other => other.ToString() });
+                    value.Append(
+                        text[i] switch
+                        {
+                            'n' => "\n",
+                            'r' => "\r",
+                            't' => "\t",
+                            '$' => "$$",
+                            var other => other.ToString(),
+                        }
+                    );
                     continue;
                 }
 

@@ -45,7 +45,13 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
     }
 
     public void AddGap(SourcePosition? at, string reason, GapKind kind = GapKind.Unread, bool deploys = false) =>
-        Gaps.Add(new Gap((at ?? start) with { ValueAt = null }, $"{format}: {reason.TrimEnd('.')}.", kind) { Deploys = deploys || kind == GapKind.Error ? format : null, Subject = GapSubject.Rendering });
+        Gaps.Add(
+            new Gap((at ?? start) with { ValueAt = null }, $"{format}: {reason.TrimEnd('.')}.", kind)
+            {
+                Deploys = deploys || kind == GapKind.Error ? format : null,
+                Subject = GapSubject.Rendering,
+            }
+        );
 
     /// <summary>Does what declares resources. Where it fails, nobody knows what that would have deployed; the rest goes on.</summary>
     public void Try(SourcePosition? at, Action step)
@@ -108,7 +114,11 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
     }
 
     /// <summary>An input that nobody gives. Where that matters, it is told as the reason.</summary>
-    public Value Missing(string kind, string name, SourcePosition? at) => symbols.Unknown($"{start} {name}", $"{kind} '{name}' has no value", name) with { At = at };
+    public Value Missing(string kind, string name, SourcePosition? at) =>
+        symbols.Unknown($"{start} {name}", $"{kind} '{name}' has no value", name) with
+        {
+            At = at,
+        };
 
     /// <summary>Calls a function. Of unknown arguments it makes an unknown; one that is a list, a map or a text with marks keeps what is known of it.</summary>
     /// <param name="name">Its name.</param>
@@ -118,7 +128,15 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
     public Value Apply(string name, Value[] arguments, Func<Value[], Value?> function, bool isShallow = false)
     {
         var doubted = Array.FindAll(arguments, a => (isShallow ? a.Unknown : Budget.Walk(a).AnyDoubt) is not null);
-        if (doubted is [{ Unknown.Options: [_, ..] options } open] && Attempt(() => options.Select(o => Run([.. arguments.Select(a => ReferenceEquals(a, open) ? o : a)])).Aggregate((a, b) => Either(open, a, b))) is { } any)
+        if (
+            doubted is [{ Unknown.Options: [_, ..] options } open]
+            && Attempt(() =>
+                options
+                    .Select(o => Run([.. arguments.Select(a => ReferenceEquals(a, open) ? o : a)]))
+                    .Aggregate((a, b) => Either(open, a, b))
+            )
+                is { } any
+        )
         {
             return any with { At = open.At };
         }
@@ -127,22 +145,43 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
         if (doubted is [var first, ..])
         {
             var reason = first.AnyDoubt!.Reason;
-            result = result is not null && (result.IsList || result.IsObject || Symbols.HasMark(result.Text)) ? result with { Unknown = new(reason) }
-                : symbols.Unknown($"{name}({string.Join(',', arguments.Select(a => a.Text))}) {reason}", reason);
+            result =
+                result is not null && (result.IsList || result.IsObject || Symbols.HasMark(result.Text))
+                    ? result with
+                    {
+                        Unknown = new(reason),
+                    }
+                    : symbols.Unknown($"{name}({string.Join(',', arguments.Select(a => a.Text))}) {reason}", reason);
         }
 
-        return result!.At is null && Array.Find(arguments, a => a.At is not null) is { } placed ? result with { At = placed.At } : result;
+        return result!.At is null && Array.Find(arguments, a => a.At is not null) is { } placed
+            ? result with
+            {
+                At = placed.At,
+            }
+            : result;
 
         Value Run(Value[] given)
         {
             try
             {
-                var made = function(given) ?? symbols.Unknown($"{name}({string.Join(',', given.Select(a => a.Text))})", $"the function '{name}' is not evaluated");
+                var made = function(given)
+                    ?? symbols.Unknown(
+                        $"{name}({string.Join(',', given.Select(a => a.Text))})",
+                        $"the function '{name}' is not evaluated"
+                    );
                 Budget.SpendOnText((made.Data as string)?.Length ?? 0);
                 Budget.Spend((made.Data as System.Collections.ICollection)?.Count ?? 0);
                 return made;
             }
-            catch (Exception wrong) when (wrong is ArgumentException or IndexOutOfRangeException or FormatException or ArithmeticException or InvalidOperationException)
+            catch (Exception wrong)
+                when (wrong
+                        is ArgumentException
+                            or IndexOutOfRangeException
+                            or FormatException
+                            or ArithmeticException
+                            or InvalidOperationException
+                )
             {
                 throw new EvaluationException($"'{name}' cannot take these arguments");
             }
@@ -152,9 +191,15 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
     /// <summary>One of two; where the condition is not known, what both have in common.</summary>
     public Value Choose(Value condition, Func<Value> then, Func<Value> otherwise)
     {
-        var chosen = condition.Truth is { } truth ? truth ? then() : otherwise()
-            : Attempt(then) is not { } one ? otherwise()
-            : Attempt(otherwise) is { } other ? Either(condition, Budget.Walk(one), Budget.Walk(other)) : one;
+        var chosen = condition.Truth is { } truth
+            ? truth
+                ? then()
+                : otherwise()
+            : Attempt(then) is not { } one
+                ? otherwise()
+                : Attempt(otherwise) is { } other
+                    ? Either(condition, Budget.Walk(one), Budget.Walk(other))
+                    : one;
         return chosen.At is null ? chosen with { At = condition.At } : chosen;
     }
 
@@ -195,12 +240,32 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
     public Value Replace(string text, string old, string by) => Join(by, Value.ListOf(text.Split(old)).Items);
 
     /// <summary>What a text of JSON or YAML says.</summary>
-    public Value Decode(Value text) => text.Encoded ?? (symbols.Only(text) is not null ? text
-        : Budget.Walk(YamlConversion.Parse(text with { At = text.At?.ValueAt ?? text.At, Data = Budget.Walk(text).String.Replace('\t', ' ') }).FirstOrDefault(Value.Null)).Copy(symbols.ByMarks));
+    public Value Decode(Value text) =>
+        text.Encoded
+        ?? (
+            symbols.Only(text) is not null
+                ? text
+                : Budget
+                    .Walk(
+                        YamlConversion
+                            .Parse(
+                                text with
+                                {
+                                    At = text.At?.ValueAt ?? text.At,
+                                    Data = Budget.Walk(text).String.Replace('\t', ' '),
+                                }
+                            )
+                            .FirstOrDefault(Value.Null)
+                    )
+                    .Copy(symbols.ByMarks)
+        );
 
-    private HashSet<string> ResourcesIn(Value text) => [.. symbols.In(text.Text).Select(symbol => symbol.Resource).OfType<string>()];
+    private HashSet<string> ResourcesIn(Value text) =>
+        [.. symbols.In(text.Text).Select(symbol => symbol.Resource).OfType<string>()];
 
-    private bool Differs(Value value, Value blank) => (blank.IsNull && (value.IsList || value.IsObject) && value.Unknown is null) || (blank.Data is null or "" && IsFilled(value));
+    private bool Differs(Value value, Value blank) =>
+        (blank.IsNull && (value.IsList || value.IsObject) && value.Unknown is null)
+        || (blank.Data is null or "" && IsFilled(value));
 
     private Value Either(Value condition, Value one, Value other)
     {
@@ -212,8 +277,16 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
 
         if ((one.Map is not null || one.IsNull) && (other.Map is not null || other.IsNull))
         {
-            var common = Value.MapOf(one.Entries.Keys.Union(other.Entries.Keys).Select(key => (key, Either(condition, one[key], other[key]))));
-            return common with { Unknown = common.Entries.Count == Math.Min(one.Entries.Count, other.Entries.Count) ? one.Unknown ?? other.Unknown : doubt };
+            var common = Value.MapOf(
+                one.Entries.Keys.Union(other.Entries.Keys).Select(key => (key, Either(condition, one[key], other[key])))
+            );
+            return common with
+            {
+                Unknown =
+                    common.Entries.Count == Math.Min(one.Entries.Count, other.Entries.Count)
+                        ? one.Unknown ?? other.Unknown
+                        : doubt,
+            };
         }
 
         if (one.IsList || other.IsList)
@@ -221,8 +294,17 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
             return Value.ListOf(one.Items.UnionBy(other.Items, Operands.Identity)) with { Unknown = doubt };
         }
 
-        Value[] options = [.. new[] { one, other }.SelectMany(v => v.Unknown?.Options is [_, ..] known ? known : [v]).DistinctBy(Operands.Identity)];
+        Value[] options =
+        [
+            .. new[] { one, other }
+                .SelectMany(v => v.Unknown?.Options is [_, ..] known ? known : [v])
+                .DistinctBy(Operands.Identity),
+        ];
         var isFew = options.Length <= MaxOptions && Array.TrueForAll(options, o => o.Unknown is null && !o.IsObject);
-        return symbols.Unknown($"{condition.Text}?{one.Text}:{other.Text}", doubt.Reason) with { Unknown = doubt with { Options = isFew ? options : [] }, At = condition.At };
+        return symbols.Unknown($"{condition.Text}?{one.Text}:{other.Text}", doubt.Reason) with
+        {
+            Unknown = doubt with { Options = isFew ? options : [] },
+            At = condition.At,
+        };
     }
 }

@@ -10,19 +10,41 @@ internal abstract class Evaluator(Evaluation evaluation)
     protected Symbols Symbols => Evaluation.Symbols;
 
     /// <exception cref="EvaluationException">It has no value.</exception>
-    public Value Evaluate(Expression expression, Scope? scope) => expression is Literal literal ? literal.Value : Evaluation.Nested(() => expression switch
-    {
-        Variable variable => scope?.Find(variable.Name) ?? Resolve(variable.Name) ?? throw new EvaluationException("a name is used here that is not declared"),
-        MemberAccess access => Find(Evaluate(access.Target, scope), Evaluate(access.Key, scope))
-            ?? (access.IsSafe ? Value.Null : throw new EvaluationException("an attribute or item is used here that does not exist")),
-        Conditional choice => Evaluation.Choose(Condition(choice.Condition, scope), () => Evaluate(choice.Then, scope), () => Evaluate(choice.Else, scope)),
-        ListExpression list => EvaluateAll(list.Items, scope),
-        ObjectExpression properties => EvaluateObject(properties, scope),
-        For loop => EvaluateLoop(loop, scope),
-        Lambda lambda => new(new Func<Value[], Value>(given => Evaluate(lambda.Body, lambda.Parameters.Zip(given).Aggregate(scope, (outer, p) => new(p.First, p.Second, outer))))),
-        Call call => Operate(call, scope) ?? Invoke(call, scope),
-        _ => throw Operands.Wanted("a value"),
-    });
+    public Value Evaluate(Expression expression, Scope? scope) =>
+        expression is Literal literal
+            ? literal.Value
+            : Evaluation.Nested(() =>
+                expression switch
+                {
+                    Variable variable => scope?.Find(variable.Name)
+                        ?? Resolve(variable.Name)
+                        ?? throw new EvaluationException("a name is used here that is not declared"),
+                    MemberAccess access => Find(Evaluate(access.Target, scope), Evaluate(access.Key, scope))
+                        ?? (
+                            access.IsSafe
+                                ? Value.Null
+                                : throw new EvaluationException("an attribute or item is used here that does not exist")
+                        ),
+                    Conditional choice => Evaluation.Choose(
+                        Condition(choice.Condition, scope),
+                        () => Evaluate(choice.Then, scope),
+                        () => Evaluate(choice.Else, scope)
+                    ),
+                    ListExpression list => EvaluateAll(list.Items, scope),
+                    ObjectExpression properties => EvaluateObject(properties, scope),
+                    For loop => EvaluateLoop(loop, scope),
+                    Lambda lambda => new(
+                        new Func<Value[], Value>(given =>
+                            Evaluate(
+                                lambda.Body,
+                                lambda.Parameters.Zip(given).Aggregate(scope, (outer, p) => new(p.First, p.Second, outer))
+                            )
+                        )
+                    ),
+                    Call call => Operate(call, scope) ?? Invoke(call, scope),
+                    _ => throw Operands.Wanted("a value"),
+                }
+            );
 
     /// <summary>Null for a name that is not declared.</summary>
     protected abstract Value? Resolve(string name);
@@ -35,26 +57,33 @@ internal abstract class Evaluator(Evaluation evaluation)
 
     protected virtual double Divide(double dividend, double divisor) => dividend / divisor;
 
-    protected virtual Value EvaluateProperty(Property property, Scope? scope) => Evaluate(property.Value, scope).PlacedAt(property.At);
+    protected virtual Value EvaluateProperty(Property property, Scope? scope) =>
+        Evaluate(property.Value, scope).PlacedAt(property.At);
 
     /// <summary>An attribute or item; null where it is known that there is none.</summary>
-    protected virtual Value? Find(Value target, Value key) => target.Data switch
-    {
-        _ when key.Unknown is not null && target.Map?.ContainsKey(key.Text ?? "") != true => FindAny(target, key),
-        LazyObject lazy => lazy.Find(key.String),
-        ValueMap map => map.GetValueOrDefault(key.String),
-        List<Value> items when int.TryParse(key.Text, out var index) => items.ElementAtOrDefault(index) is var item && target.Unknown is not null && item is { Unknown: null, Text: not null } ? null : item,
-        _ => null,
-    } ?? (target.Unknown is null ? null : Symbols.Below(target, key.Text));
+    protected virtual Value? Find(Value target, Value key) =>
+        target.Data switch
+        {
+            _ when key.Unknown is not null && target.Map?.ContainsKey(key.Text ?? "") != true => FindAny(target, key),
+            LazyObject lazy => lazy.Find(key.String),
+            ValueMap map => map.GetValueOrDefault(key.String),
+            List<Value> items when int.TryParse(key.Text, out var index) => items.ElementAtOrDefault(index) is var item
+            && target.Unknown is not null
+            && item is { Unknown: null, Text: not null }
+                ? null
+                : item,
+            _ => null,
+        } ?? (target.Unknown is null ? null : Symbols.Below(target, key.Text));
 
     /// <summary>Keys and items of what a loop runs over; of what is not known, one that stands for all.</summary>
-    protected virtual IEnumerable<(Value Key, Value Item)> Each(Value source) => source.Data switch
-    {
-        ValueSet set => set.Select(item => (item, item)),
-        List<Value> items => items.Select((item, index) => ((Value)index, item)),
-        _ when source.IsOpaque => [(Symbols.Below(source, "key"), Symbols.Below(source, "value"))],
-        _ => source.Object.Sorted.Select(e => (Symbols.ByMarks(new(e.Key, e.Value.At)), e.Value)),
-    };
+    protected virtual IEnumerable<(Value Key, Value Item)> Each(Value source) =>
+        source.Data switch
+        {
+            ValueSet set => set.Select(item => (item, item)),
+            List<Value> items => items.Select((item, index) => ((Value)index, item)),
+            _ when source.IsOpaque => [(Symbols.Below(source, "key"), Symbols.Below(source, "value"))],
+            _ => source.Object.Sorted.Select(e => (Symbols.ByMarks(new(e.Key, e.Value.At)), e.Value)),
+        };
 
     protected Value EvaluateAll(IEnumerable<Expression> expressions, Scope? scope)
     {
@@ -71,8 +100,10 @@ internal abstract class Evaluator(Evaluation evaluation)
     }
 
     /// <summary>What stands under a key that is not known: any of a few entries.</summary>
-    private Value FindAny(Value target, Value key) => (target.Map?.Values.ToList() ?? target.Items) is { Count: > 0 and < 10 } all && target.Unknown is null
-        ? all.Aggregate((one, other) => Evaluation.Choose(key, () => one, () => other)) : Symbols.Below(target.IsOpaque ? target : key, "item");
+    private Value FindAny(Value target, Value key) =>
+        (target.Map?.Values.ToList() ?? target.Items) is { Count: > 0 and < 10 } all && target.Unknown is null
+            ? all.Aggregate((one, other) => Evaluation.Choose(key, () => one, () => other))
+            : Symbols.Below(target.IsOpaque ? target : key, "item");
 
     private Value EvaluateObject(ObjectExpression expression, Scope? scope)
     {
@@ -111,33 +142,45 @@ internal abstract class Evaluator(Evaluation evaluation)
             }
         }
 
-        var result = loop.Key is null ? Value.ListOf(made.Select(m => m.Value)) : Value.MapOf(loop.Groups ? made.GroupBy(m => m.Key, m => m.Value, (key, all) => (key, Value.ListOf(all))) : made);
+        var result = loop.Key is null
+            ? Value.ListOf(made.Select(m => m.Value))
+            : Value.MapOf(loop.Groups ? made.GroupBy(m => m.Key, m => m.Value, (key, all) => (key, Value.ListOf(all))) : made);
         return (result with { At = source.At }).DependingOn(doubt);
     }
 
     /// <summary>Null for what is no operator.</summary>
-    private Value? Operate(Call call, Scope? scope) => call.Name switch
-    {
-        "&&" or "||" => Evaluation.Decide(call.Name == "||", call.Arguments.Select(a => Condition(a, scope))),
-        "??" => call.Arguments.Select(a => Evaluate(a, scope)).FirstOrDefault(value => !value.IsNull) ?? Value.Null,
-        "!" when call.Arguments is [var only] => Evaluation.Not(Condition(only, scope)),
-        "==" when call.Arguments is [var one, var other] => Evaluation.AreEqual(Evaluate(one, scope), Evaluate(other, scope), AreEqual),
-        "!=" or "!~" => Evaluation.Not(Operate(call with { Name = "=" + call.Name[1] }, scope)!),
-        "=~" or "<" or "<=" or ">" or ">=" or "+" or "-" or "*" or "/" or "%" => Evaluation.Apply(call.Name, [.. call.Arguments.Select(a => Evaluate(a, scope))], a => Compute(call.Name, a[0], a[1])),
-        _ => null,
-    };
+    private Value? Operate(Call call, Scope? scope) =>
+        call.Name switch
+        {
+            "&&" or "||" => Evaluation.Decide(call.Name == "||", call.Arguments.Select(a => Condition(a, scope))),
+            "??" => call.Arguments.Select(a => Evaluate(a, scope)).FirstOrDefault(value => !value.IsNull) ?? Value.Null,
+            "!" when call.Arguments is [var only] => Evaluation.Not(Condition(only, scope)),
+            "==" when call.Arguments is [var one, var other] => Evaluation.AreEqual(
+                Evaluate(one, scope),
+                Evaluate(other, scope),
+                AreEqual
+            ),
+            "!=" or "!~" => Evaluation.Not(Operate(call with { Name = "=" + call.Name[1] }, scope)!),
+            "=~" or "<" or "<=" or ">" or ">=" or "+" or "-" or "*" or "/" or "%" => Evaluation.Apply(
+                call.Name,
+                [.. call.Arguments.Select(a => Evaluate(a, scope))],
+                a => Compute(call.Name, a[0], a[1])
+            ),
+            _ => null,
+        };
 
-    private Value Compute(string sign, Value left, Value right) => sign switch
-    {
-        "=~" => left.String.Equals(right.String, StringComparison.OrdinalIgnoreCase),
-        "<" => left.Number < right.Number,
-        "<=" => left.Number <= right.Number,
-        ">" => left.Number > right.Number,
-        ">=" => left.Number >= right.Number,
-        "+" => Operands.FromNumber((double)(left.Decimal + right.Decimal)),
-        "-" => Operands.FromNumber((double)(left.Decimal - right.Decimal)),
-        "*" => Operands.FromNumber((double)(left.Decimal * right.Decimal)),
-        "/" => Operands.FromNumber(Divide(left.Number, right.Number)),
-        _ => Operands.FromNumber(left.Number % right.Number),
-    };
+    private Value Compute(string sign, Value left, Value right) =>
+        sign switch
+        {
+            "=~" => left.String.Equals(right.String, StringComparison.OrdinalIgnoreCase),
+            "<" => left.Number < right.Number,
+            "<=" => left.Number <= right.Number,
+            ">" => left.Number > right.Number,
+            ">=" => left.Number >= right.Number,
+            "+" => Operands.FromNumber((double)(left.Decimal + right.Decimal)),
+            "-" => Operands.FromNumber((double)(left.Decimal - right.Decimal)),
+            "*" => Operands.FromNumber((double)(left.Decimal * right.Decimal)),
+            "/" => Operands.FromNumber(Divide(left.Number, right.Number)),
+            _ => Operands.FromNumber(left.Number % right.Number),
+        };
 }

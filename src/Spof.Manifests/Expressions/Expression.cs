@@ -28,7 +28,8 @@ internal sealed record ListExpression(IReadOnlyList<Expression> Items) : Express
 
 internal sealed record ObjectExpression(IReadOnlyList<Property> Properties) : Expression
 {
-    public Property? this[string key] => Properties.LastOrDefault(p => key.Equals((p.Key as Literal)?.Value.Text, StringComparison.OrdinalIgnoreCase));
+    public Property? this[string key] =>
+        Properties.LastOrDefault(p => key.Equals((p.Key as Literal)?.Value.Text, StringComparison.OrdinalIgnoreCase));
 }
 
 /// <param name="Key">Null where the value is an object whose properties are taken over.</param>
@@ -40,7 +41,8 @@ internal sealed record Property(Expression? Key, Expression Value, SourcePositio
 internal sealed record Loop(string? KeyName, string ItemName, Expression Source);
 
 /// <summary>Makes a list or, with a key, an object; one that groups holds a list for each key.</summary>
-internal sealed record For(Loop Loop, Expression Body, Expression? Filter = null, Expression? Key = null, bool Groups = false) : Expression;
+internal sealed record For(Loop Loop, Expression Body, Expression? Filter = null, Expression? Key = null, bool Groups = false)
+    : Expression;
 
 internal sealed record Lambda(IReadOnlyList<string> Parameters, Expression Body) : Expression;
 

@@ -9,7 +9,24 @@ namespace Spof.Manifests.Expressions;
 internal abstract class ExpressionParser(string text, SourcePosition? start)
 {
     private static readonly (string Sign, int Level)[] Operators =
-        [("??", 0), ("||", 1), ("&&", 2), ("==", 3), ("!=", 3), ("=~", 3), ("!~", 3), ("<=", 4), (">=", 4), ("<", 4), (">", 4), ("+", 5), ("-", 5), ("*", 6), ("/", 6), ("%", 6)];
+    [
+        ("??", 0),
+        ("||", 1),
+        ("&&", 2),
+        ("==", 3),
+        ("!=", 3),
+        ("=~", 3),
+        ("!~", 3),
+        ("<=", 4),
+        (">=", 4),
+        ("<", 4),
+        (">", 4),
+        ("+", 5),
+        ("-", 5),
+        ("*", 6),
+        ("/", 6),
+        ("%", 6),
+    ];
 
     private (int Index, int Lines, int LineStart) _counted;
 
@@ -39,7 +56,9 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
             _counted = Text[_counted.Index] == '\n' ? (_counted.Index, _counted.Lines + 1, _counted.Index + 1) : _counted;
         }
 
-        return start is null ? null : new(start.Path, start.Line + _counted.Lines, Math.Max(0, Index - _counted.LineStart) + start.Column);
+        return start is null
+            ? null
+            : new(start.Path, start.Line + _counted.Lines, Math.Max(0, Index - _counted.LineStart) + start.Column);
     }
 
     protected EvaluationException Expected(string what) => new($"{what} is expected here", Here());
@@ -62,8 +81,7 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
                 do
                 {
                     SkipPast("\n");
-                }
-                while (Current != '\0' && !char.IsLetter(Current));
+                } while (Current != '\0' && !char.IsLetter(Current));
             }
         }
     }
@@ -83,9 +101,13 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
         }
     }
 
-    protected void SkipPast(string end) => Index = Rest.IndexOf(end) is >= 0 and var found ? Index + found + end.Length : Text.Length;
+    protected void SkipPast(string end) =>
+        Index = Rest.IndexOf(end) is >= 0 and var found ? Index + found + end.Length : Text.Length;
 
-    protected bool Sees(string sign) => Peek() == sign[0] && Rest.StartsWith(sign) && !(char.IsLetter(sign[0]) && Rest.Length > sign.Length && IsInWord(Rest[sign.Length]));
+    protected bool Sees(string sign) =>
+        Peek() == sign[0]
+        && Rest.StartsWith(sign)
+        && !(char.IsLetter(sign[0]) && Rest.Length > sign.Length && IsInWord(Rest[sign.Length]));
 
     protected bool Take(string sign) => Sees(sign) && TakeHere(sign);
 
@@ -140,7 +162,12 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
         return result;
     }
 
-    protected Expression ReadExpression() => Nested(() => ReadOperation(0) is var first && Take("?") ? Typed(new(first, Before(ReadExpression(), ":"), ReadExpression())) : first);
+    protected Expression ReadExpression() =>
+        Nested(() =>
+            ReadOperation(0) is var first && Take("?")
+                ? Typed(new(first, Before(ReadExpression(), ":"), ReadExpression()))
+                : first
+        );
 
     /// <summary>A choice, with the conversion that its language asks for.</summary>
     protected virtual Expression Typed(Conditional choice) => choice;
@@ -152,7 +179,9 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
     protected abstract Expression ReadAccesses(Expression target);
 
     protected string CodePoint(ReadOnlySpan<char> digits) =>
-        int.TryParse(digits, NumberStyles.AllowHexSpecifier, null, out var code) && System.Text.Rune.IsValid(code) ? char.ConvertFromUtf32(code) : throw Expected("a code point");
+        int.TryParse(digits, NumberStyles.AllowHexSpecifier, null, out var code) && System.Text.Rune.IsValid(code)
+            ? char.ConvertFromUtf32(code)
+            : throw Expected("a code point");
 
     private Expression ReadOperation(int least)
     {
@@ -166,7 +195,8 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
         return left;
     }
 
-    private (string? Sign, int Level) NextOperator() => "?|&=!<>+-*/%".Contains(Peek()) ? Array.Find(Operators, o => Rest.StartsWith(o.Sign)) : default;
+    private (string? Sign, int Level) NextOperator() =>
+        "?|&=!<>+-*/%".Contains(Peek()) ? Array.Find(Operators, o => Rest.StartsWith(o.Sign)) : default;
 
     private Expression ReadUnary()
     {
@@ -176,7 +206,12 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
         }
 
         var at = Here();
-        var constant = char.IsAsciiDigit(Current) ? ReadNumber() : Take("true") ? true : Take("false") ? false : Take("null") ? Value.Null : null;
+        var constant =
+            char.IsAsciiDigit(Current) ? ReadNumber()
+            : Take("true") ? true
+            : Take("false") ? false
+            : Take("null") ? Value.Null
+            : null;
         if (constant is null)
         {
             return ReadAccesses(ReadOperand());
@@ -194,6 +229,8 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
             Index += char.IsAsciiDigit(Current) ? 1 : 2;
         }
 
-        return double.TryParse(Text.AsSpan(from..Index), CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) ? Operands.FromNumber(number) : throw Expected("a number");
+        return double.TryParse(Text.AsSpan(from..Index), CultureInfo.InvariantCulture, out var number) && double.IsFinite(number)
+            ? Operands.FromNumber(number)
+            : throw Expected("a number");
     }
 }

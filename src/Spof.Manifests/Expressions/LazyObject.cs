@@ -41,7 +41,8 @@ internal sealed class LazyObject(Evaluation evaluation, StringComparer? names = 
         return this;
     }
 
-    public Value? Find(string name) => this[name] is var own && own is null or { IsNull: true } && Otherwise is not null ? Otherwise(name) : own;
+    public Value? Find(string name) =>
+        this[name] is var own && own is null or { IsNull: true } && Otherwise is not null ? Otherwise(name) : own;
 
     private sealed class Member(SourcePosition? at)
     {

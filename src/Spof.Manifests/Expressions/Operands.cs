@@ -19,8 +19,10 @@ internal static class Operands
 
         public string String => value.Text ?? throw Wanted("a text");
 
-        public double Number => value.Data is long whole ? whole
-            : double.TryParse(value.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : throw Wanted("a number");
+        public double Number =>
+            value.Data is long whole ? whole
+            : double.TryParse(value.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number
+            : throw Wanted("a number");
 
         /// <summary>Terraform computes with so many digits that 100 × 0.07 is 7.</summary>
         public decimal Decimal => value.Data as long? ?? (decimal)value.Number;
@@ -28,33 +30,57 @@ internal static class Operands
         public int Whole => checked((int)value.Number);
 
         /// <summary>Null where it is not known.</summary>
-        public bool? Truth => value.Unknown is not null ? null : value.Data as bool? ?? (bool.TryParse(value.Text, out var flag) ? flag : throw Wanted("a boolean"));
+        public bool? Truth =>
+            value.Unknown is not null
+                ? null
+                : value.Data as bool? ?? (bool.TryParse(value.Text, out var flag) ? flag : throw Wanted("a boolean"));
 
         public List<Value> List => value.Data as List<Value> ?? (value.IsOpaque ? [value] : throw Wanted("a list"));
 
-        public ValueMap Object => value.Data is LazyObject lazy ? Value.MapOf(lazy.Names.Select(name => (name, lazy[name]!))).Entries : value.Map ?? (value.IsOpaque ? [] : throw Wanted("an object"));
+        public ValueMap Object =>
+            value.Data is LazyObject lazy
+                ? Value.MapOf(lazy.Names.Select(name => (name, lazy[name]!))).Entries
+                : value.Map ?? (value.IsOpaque ? [] : throw Wanted("an object"));
 
         /// <summary>Why it, or anything in it, is not known. It must have been walked.</summary>
-        public Doubt? AnyDoubt => value.Unknown ?? (value.Map?.Values ?? value.Data as IEnumerable<Value>)?.Select(part => part.AnyDoubt).FirstOrDefault(doubt => doubt is not null);
+        public Doubt? AnyDoubt =>
+            value.Unknown
+            ?? (value.Map?.Values ?? value.Data as IEnumerable<Value>)
+                ?.Select(part => part.AnyDoubt)
+                .FirstOrDefault(doubt => doubt is not null);
 
         /// <summary>As the value of a key that stands there; the place where it is written itself stays known.</summary>
-        public Value PlacedAt(SourcePosition? at) => at is null ? value
-            : value with { At = (value.At?.ValueAt ?? value.At) is { } origin && (origin.Path, origin.Line) != (at.Path, at.Line) ? at with { ValueAt = origin } : at };
+        public Value PlacedAt(SourcePosition? at) =>
+            at is null
+                ? value
+                : value with
+                {
+                    At =
+                        (value.At?.ValueAt ?? value.At) is { } origin && (origin.Path, origin.Line) != (at.Path, at.Line)
+                            ? at with
+                            {
+                                ValueAt = origin,
+                            }
+                            : at,
+                };
     }
 
     public static Value FromNumber(double number) =>
-        !double.IsFinite(number) ? throw Wanted("a finite number") : double.IsInteger(number) && Math.Abs(number) < LargestWhole ? (Value)(long)number : (Value)number;
+        !double.IsFinite(number) ? throw Wanted("a finite number")
+        : double.IsInteger(number) && Math.Abs(number) < LargestWhole ? (Value)(long)number
+        : (Value)number;
 
     public static EvaluationException Wanted(string what) => new($"{what} is wanted here");
 
     /// <summary>A text that is the same for the same data.</summary>
-    public static string Identity(Value value) => value.Data switch
-    {
-        LazyObject lazy => lazy.Find("id")?.Text ?? "",
-        string text => '"' + text,
-        Evaluator described => $"{described}",
-        _ => Templates.GoText.ToJson(value),
-    };
+    public static string Identity(Value value) =>
+        value.Data switch
+        {
+            LazyObject lazy => lazy.Find("id")?.Text ?? "",
+            string text => '"' + text,
+            Evaluator described => $"{described}",
+            _ => Templates.GoText.ToJson(value),
+        };
 
     /// <summary>The items of all lists in it, however deep they lie. It must have been walked.</summary>
     public static Value Flatten(Value value)
@@ -65,7 +91,11 @@ internal static class Operands
         }
 
         var parts = value.Items.ConvertAll(Flatten);
-        return Value.ListOf(parts.SelectMany(p => p.Items)) with { At = value.At, Unknown = value.Unknown ?? parts.Find(p => p.Unknown is not null)?.Unknown };
+        return Value.ListOf(parts.SelectMany(p => p.Items)) with
+        {
+            At = value.At,
+            Unknown = value.Unknown ?? parts.Find(p => p.Unknown is not null)?.Unknown,
+        };
     }
 
     /// <summary>Later objects win; what stands before one that is not known may be overwritten by it.</summary>
@@ -91,4 +121,9 @@ internal static class Operands
 
 /// <summary>A set of Terraform: sorted and without doubles; a loop takes each item as its own key.</summary>
 internal sealed class ValueSet(IEnumerable<Value> items)
-    : List<Value>(items.DistinctBy(Operands.Identity).OrderBy(item => item.Data is long or double ? item.Number : 0).ThenBy(Operands.Identity, StringComparer.Ordinal));
+    : List<Value>(
+        items
+            .DistinctBy(Operands.Identity)
+            .OrderBy(item => item.Data is long or double ? item.Number : 0)
+            .ThenBy(Operands.Identity, StringComparer.Ordinal)
+    );

@@ -32,48 +32,65 @@ internal sealed partial class Symbols
     public Value Unknown(string identity, string reason, string label = "") => ValueOf(identity, new(label, reason));
 
     /// <summary>An attribute that a resource gets when it is deployed.</summary>
-    public Value Reference(string resource, string attribute, string reason = "it is known only after the deployment") => ValueOf($"{resource} {attribute}", new(attribute, reason, resource));
+    public Value Reference(string resource, string attribute, string reason = "it is known only after the deployment") =>
+        ValueOf($"{resource} {attribute}", new(attribute, reason, resource));
 
     /// <summary>An attribute or item of what is not known.</summary>
-    public Value Below(Value unknown, string? key) => Only(unknown) is { Resource: { } resource } symbol ? Reference(resource, key ?? "", symbol.Reason)
-        : Unknown($"{unknown.Text}.{key} {unknown.Unknown!.Reason}", unknown.Unknown.Reason, Only(unknown)?.Label ?? "") with { At = unknown.At };
+    public Value Below(Value unknown, string? key) =>
+        Only(unknown) is { Resource: { } resource } symbol
+            ? Reference(resource, key ?? "", symbol.Reason)
+            : Unknown($"{unknown.Text}.{key} {unknown.Unknown!.Reason}", unknown.Unknown.Reason, Only(unknown)?.Label ?? "") with
+            {
+                At = unknown.At,
+            };
 
     /// <summary>The symbol that a value consists of; null for all others.</summary>
     public Symbol? Only(Value value) => value.Data is string { Length: 2 } text ? In(text).FirstOrDefault() : null;
 
     public IEnumerable<Symbol> In(string? text) => HasMark(text) ? Mark().Matches(text!).Select(SymbolOf) : [];
 
-    public string Replace(string text, Func<Symbol, string> by) => HasMark(text) ? Mark().Replace(text, mark => by(SymbolOf(mark))) : text;
+    public string Replace(string text, Func<Symbol, string> by) =>
+        HasMark(text) ? Mark().Replace(text, mark => by(SymbolOf(mark))) : text;
 
     /// <summary>A scalar that is unknown if, and only if, it holds a mark.</summary>
-    public Value ByMarks(Value scalar) => scalar with { Unknown = In(scalar.Text).FirstOrDefault() is { } symbol ? new(symbol.Reason) : null };
+    public Value ByMarks(Value scalar) =>
+        scalar with
+        {
+            Unknown = In(scalar.Text).FirstOrDefault() is { } symbol ? new(symbol.Reason) : null,
+        };
 
     /// <summary>Notes that the texts in a value are sensitive.</summary>
-    public Value Hide(Value value) => value.Copy(scalar =>
-    {
-        if (scalar is { Unknown: null, Data: string { Length: >= ShortestSecret } secret })
+    public Value Hide(Value value) =>
+        value.Copy(scalar =>
         {
-            _secrets.Add(secret);
-        }
+            if (scalar is { Unknown: null, Data: string { Length: >= ShortestSecret } secret })
+            {
+                _secrets.Add(secret);
+            }
 
-        return scalar;
-    });
+            return scalar;
+        });
 
     /// <summary>Notes that the texts in a value are secret as settings. They may still be the names and hosts of resources, which are none.</summary>
-    public Value HideInSettings(Value value) => value.Copy(scalar =>
-    {
-        if (scalar.Data is string { Length: >= ShortestSecret } secret && !bool.TryParse(secret, out _))
+    public Value HideInSettings(Value value) =>
+        value.Copy(scalar =>
         {
-            _secretSettings.Add(secret);
-        }
+            if (scalar.Data is string { Length: >= ShortestSecret } secret && !bool.TryParse(secret, out _))
+            {
+                _secretSettings.Add(secret);
+            }
 
-        return scalar;
-    });
+            return scalar;
+        });
 
-    public bool HoldsSecretSetting(string? text) => _secretSettings.Any(secret => text?.Contains(secret, StringComparison.OrdinalIgnoreCase) == true);
+    public bool HoldsSecretSetting(string? text) =>
+        _secretSettings.Any(secret => text?.Contains(secret, StringComparison.OrdinalIgnoreCase) == true);
 
     /// <summary>A text in which all that is sensitive is unknown.</summary>
-    public string Masked(string? text) => _secrets.Aggregate(text ?? "", (rest, secret) => rest.Replace(secret, Unknown("sensitive", "it is sensitive").String, StringComparison.OrdinalIgnoreCase));
+    public string Masked(string? text) =>
+        _secrets.Aggregate(text ?? "", (rest, secret) =>
+            rest.Replace(secret, Unknown("sensitive", "it is sensitive").String, StringComparison.OrdinalIgnoreCase)
+        );
 
     /// <summary>A name as it may be shown: without what is not known of it or is sensitive.</summary>
     public string Shown(string? text)
@@ -86,13 +103,18 @@ internal sealed partial class Symbols
     [GeneratedRegex(MarkPattern + "?")]
     private static partial Regex Mark();
 
-    private Symbol SymbolOf(Match mark) => (mark.Length == 2 ? _all.ElementAtOrDefault(char.ConvertToUtf32(mark.Value, 0) - First) : null) ?? new("", "a part of it is not known");
+    private Symbol SymbolOf(Match mark) =>
+        (mark.Length == 2 ? _all.ElementAtOrDefault(char.ConvertToUtf32(mark.Value, 0) - First) : null)
+        ?? new("", "a part of it is not known");
 
     private Value ValueOf(string identity, Symbol symbol)
     {
         if (!_byIdentity.TryGetValue(identity, out var value))
         {
-            var mark = _all.Count < Most ? char.ConvertFromUtf32(First + _all.Count) : throw new EvaluationException("more values are unknown than the limit allows");
+            var mark =
+                _all.Count < Most
+                    ? char.ConvertFromUtf32(First + _all.Count)
+                    : throw new EvaluationException("more values are unknown than the limit allows");
             _byIdentity[identity] = value = new(mark) { Unknown = new(symbol.Reason) };
             _all.Add(symbol);
         }

@@ -22,12 +22,20 @@ internal static class BrokenObjects
     {
         foreach (var document in file.Yaml.Documents)
         {
-            var isObject = document.Find("metadata", "name") is not null && document["spec"] is YamlMapping spec
-                && (document["kind"]?.Text is { } kind && ObjectReader.IsController(kind)
-                    || spec.Find("template", "spec", "containers") is YamlSequence);
+            var isObject =
+                document.Find("metadata", "name") is not null
+                && document["spec"] is YamlMapping spec
+                && (
+                    document["kind"]?.Text is { } kind && ObjectReader.IsController(kind)
+                    || spec.Find("template", "spec", "containers") is YamlSequence
+                );
             if (isObject)
             {
-                return new Gap(document.At, "Kubernetes: an object without a valid apiVersion and kind is not read", GapKind.Error);
+                return new Gap(
+                    document.At,
+                    "Kubernetes: an object without a valid apiVersion and kind is not read",
+                    GapKind.Error
+                );
             }
         }
 
@@ -37,7 +45,11 @@ internal static class BrokenObjects
     /// <summary>True when the key starts a line, or stands in quotes anywhere in JSON.</summary>
     private static bool HasKey(string text, string key, bool isJson)
     {
-        for (var at = text.IndexOf(key, StringComparison.Ordinal); at >= 0; at = text.IndexOf(key, at + key.Length, StringComparison.Ordinal))
+        for (
+            var at = text.IndexOf(key, StringComparison.Ordinal);
+            at >= 0;
+            at = text.IndexOf(key, at + key.Length, StringComparison.Ordinal)
+        )
         {
             var isQuoted = at > 0 && text[at - 1] == '"';
             var before = text.AsSpan(0, isQuoted ? at - 1 : at);

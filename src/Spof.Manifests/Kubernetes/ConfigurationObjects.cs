@@ -12,7 +12,8 @@ internal static class ConfigurationObjects
                 r.IsSecret ? SharedPartKind.Secret : SharedPartKind.Configuration,
                 $"k8s:{ns}/{KindOf(r.IsSecret)}/{r.Name!.Text}",
                 $"{KindOf(r.IsSecret)} {r.Name.Text}",
-                new Evidence(EvidenceLayer.Manifest, r.Name.At, $"{KindOf(r.IsSecret)} {r.Name.Text}")))
+                new Evidence(EvidenceLayer.Manifest, r.Name.At, $"{KindOf(r.IsSecret)} {r.Name.Text}")
+            ))
             .DistinctBy(p => p.Id);
 
     private static string KindOf(bool isSecret) => isSecret ? "Secret" : "ConfigMap";

@@ -11,7 +11,13 @@ namespace Spof.Manifests.Kubernetes;
 /// <param name="FirstLine">Position of the first line of the text; null when the text is not written as it is (base64).</param>
 /// <param name="Evidence">The key, without the value.</param>
 internal sealed record ConfigurationValue(
-    string Key, string? Text, bool IsSecret, SourcePosition At, SourcePosition? FirstLine, Evidence Evidence);
+    string Key,
+    string? Text,
+    bool IsSecret,
+    SourcePosition At,
+    SourcePosition? FirstLine,
+    Evidence Evidence
+);
 
 /// <summary>Looks up the values of ConfigMaps and Secrets.</summary>
 internal sealed class ConfigurationValues(ObjectSet objects)
@@ -46,7 +52,13 @@ internal sealed class ConfigurationValues(ObjectSet objects)
 
         foreach (var entry in source.Node["data"]?.Entries ?? [])
         {
-            values[entry.Key] = Value(source, entry, isSecret ? Decode(entry.Value) : TextOf(entry.Value), isSecret, isVerbatim: !isSecret);
+            values[entry.Key] = Value(
+                source,
+                entry,
+                isSecret ? Decode(entry.Value) : TextOf(entry.Value),
+                isSecret,
+                isVerbatim: !isSecret
+            );
         }
 
         foreach (var entry in source.Node["stringData"]?.Entries ?? [])
@@ -57,7 +69,13 @@ internal sealed class ConfigurationValues(ObjectSet objects)
         return [.. values.Values];
     }
 
-    private static ConfigurationValue Value(KubernetesObject source, YamlEntry entry, string? text, bool isSecret, bool isVerbatim)
+    private static ConfigurationValue Value(
+        KubernetesObject source,
+        YamlEntry entry,
+        string? text,
+        bool isSecret,
+        bool isVerbatim
+    )
     {
         var at = entry.Value.At;
         var firstLine = entry.Value is YamlScalar { IsBlock: true } ? at with { Line = at.Line + 1, Column = 1 } : at;

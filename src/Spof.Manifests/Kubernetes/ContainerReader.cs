@@ -11,8 +11,13 @@ namespace Spof.Manifests.Kubernetes;
 /// <param name="Missing">Configuration that it mounts and that is not in the scanned files.</param>
 /// <param name="Unknowns">What could not be known.</param>
 internal sealed record ContainerReading(
-    ContainerDeclaration Declaration, ContainerView View, IReadOnlyDictionary<string, int?> NamedPorts,
-    IReadOnlyList<(int Port, SourcePosition At)> HostPorts, IReadOnlyList<MissingFile> Missing, IReadOnlyList<Unknown> Unknowns);
+    ContainerDeclaration Declaration,
+    ContainerView View,
+    IReadOnlyDictionary<string, int?> NamedPorts,
+    IReadOnlyList<(int Port, SourcePosition At)> HostPorts,
+    IReadOnlyList<MissingFile> Missing,
+    IReadOnlyList<Unknown> Unknowns
+);
 
 /// <summary>Reads the containers of a pod.</summary>
 internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues configuration, string environment)
@@ -39,7 +44,13 @@ internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues con
         return containers;
     }
 
-    private ContainerReading Container(KubernetesObject workload, Count instances, YamlNode podSpec, YamlNode container, bool isInit)
+    private ContainerReading Container(
+        KubernetesObject workload,
+        Count instances,
+        YamlNode podSpec,
+        YamlNode container,
+        bool isInit
+    )
     {
         var ns = workload.Namespace;
         var variables = new EnvironmentReader(configuration, objects, ns);
@@ -55,7 +66,12 @@ internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues con
             ImageAt = image is null ? null : new Evidence(EvidenceLayer.Manifest, imageNode!.At, $"image: {image}"),
             IsInit = isInit,
             Ports = [.. (container["ports"]?.Items ?? []).Select(p => p["containerPort"]?.Integer).OfType<int>()],
-            Environment = [.. MountedSettings.Read(files, settings, EnvironmentName(variables)), .. settings, .. OnCommandLine(arguments, variables)],
+            Environment =
+            [
+                .. MountedSettings.Read(files, settings, EnvironmentName(variables)),
+                .. settings,
+                .. OnCommandLine(arguments, variables),
+            ],
             Arguments = ShownArguments.ArgumentsToShow([.. arguments.Select(a => a.Text)]),
             Resources = ResourceReader.ResourcesOfContainer(container),
             Probes = ProbeReader.ProbesOfContainer(container),
@@ -69,7 +85,12 @@ internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues con
             Arguments = arguments,
             Variable = variables.Find,
             // Base64 has no lines of its own to point at.
-            Files = [.. files.Where(f => f.Value is { Text: not null, FirstLine: not null }).Select(f => new IncludedConfig(f.Path, f.Value.Text!, f.Value.FirstLine!))],
+            Files =
+            [
+                .. files
+                    .Where(f => f.Value is { Text: not null, FirstLine: not null })
+                    .Select(f => new IncludedConfig(f.Path, f.Value.Text!, f.Value.FirstLine!)),
+            ],
         };
         var namedPorts = new Dictionary<string, int?>(StringComparer.Ordinal);
         foreach (var port in container["ports"]?.Items ?? [])
@@ -80,7 +101,14 @@ internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues con
             }
         }
 
-        return new ContainerReading(declaration, view, namedPorts.Count > 0 ? namedPorts : ImmutableDictionary<string, int?>.Empty, HostPorts.PortsOnHost(container), [.. _mounted.MissingOf(ns, podSpec, container)], unknowns);
+        return new ContainerReading(
+            declaration,
+            view,
+            namedPorts.Count > 0 ? namedPorts : ImmutableDictionary<string, int?>.Empty,
+            HostPorts.PortsOnHost(container),
+            [.. _mounted.MissingOf(ns, podSpec, container)],
+            unknowns
+        );
     }
 
     private static IEnumerable<Setting> OnCommandLine(List<CommandArgument> arguments, EnvironmentReader variables)
@@ -97,6 +125,10 @@ internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues con
         variables.PlainValue("ASPNETCORE_ENVIRONMENT") ?? variables.PlainValue("DOTNET_ENVIRONMENT") ?? environment;
 
     private static List<CommandArgument> Arguments(YamlNode container) =>
-        [.. new[] { container["command"], container["args"] }.SelectMany(list => list?.Items ?? [])
-            .OfType<YamlScalar>().Select(a => new CommandArgument(a.Value, a.At))];
+        [
+            .. new[] { container["command"], container["args"] }
+                .SelectMany(list => list?.Items ?? [])
+                .OfType<YamlScalar>()
+                .Select(a => new CommandArgument(a.Value, a.At)),
+        ];
 }

@@ -4,13 +4,16 @@ namespace Spof.Manifests.Kubernetes;
 internal sealed class DisruptionBudgets(ObjectSet objects)
 {
     // By the first label they ask for; budgets that ask by expressions only stand under an empty label.
-    private readonly ILookup<(string, string, string), KubernetesObject> _byLabel =
-        objects.OfKind("PodDisruptionBudget").ToLookup(b => FirstLabel(b.Namespace, b.Spec?.Find("selector", "matchLabels")?.Entries ?? []));
+    private readonly ILookup<(string, string, string), KubernetesObject> _byLabel = objects
+        .OfKind("PodDisruptionBudget")
+        .ToLookup(b => FirstLabel(b.Namespace, b.Spec?.Find("selector", "matchLabels")?.Entries ?? []));
 
     /// <returns>What it states; null without one.</returns>
     public DisruptionBudget? BudgetForPods(string ns, YamlNode? labels)
     {
-        var candidates = (labels?.Entries ?? []).SelectMany(l => _byLabel[(ns, l.Key, l.Value.Text ?? "")]).Concat(_byLabel[(ns, "", "")]);
+        var candidates = (labels?.Entries ?? [])
+            .SelectMany(l => _byLabel[(ns, l.Key, l.Value.Text ?? "")])
+            .Concat(_byLabel[(ns, "", "")]);
         foreach (var budget in candidates)
         {
             if (!LabelSelector.Matches(budget.Spec?["selector"], labels))
@@ -22,7 +25,11 @@ internal sealed class DisruptionBudgets(ObjectSet objects)
             {
                 if (budget.Spec?[field] is { Text: { } value } stated)
                 {
-                    return new DisruptionBudget(field == "minAvailable", value, new Evidence(EvidenceLayer.Manifest, stated.At, $"{field}: {value}"));
+                    return new DisruptionBudget(
+                        field == "minAvailable",
+                        value,
+                        new Evidence(EvidenceLayer.Manifest, stated.At, $"{field}: {value}")
+                    );
                 }
             }
         }
@@ -33,11 +40,23 @@ internal sealed class DisruptionBudgets(ObjectSet objects)
     /// <summary>A budget counts the pods of all workloads that it selects together.</summary>
     public static IReadOnlyList<WorkloadReading> WithSharedBudgets(List<WorkloadReading> workloads)
     {
-        var covered = workloads.Select(w => w.Declaration).Where(w => w.DisruptionBudget is not null).ToLookup(w => w.DisruptionBudget!, w => w.Instances);
-        return workloads.ConvertAll(w => w.Declaration.DisruptionBudget is { } budget && covered[budget].ToArray() is [_, _, ..] all
-            ? w with { Declaration = w.Declaration with { DisruptionBudget = budget with { Covered = Sum(all) } } } : w);
+        var covered = workloads
+            .Select(w => w.Declaration)
+            .Where(w => w.DisruptionBudget is not null)
+            .ToLookup(w => w.DisruptionBudget!, w => w.Instances);
+        return workloads.ConvertAll(w =>
+            w.Declaration.DisruptionBudget is { } budget && covered[budget].ToArray() is [_, _, ..] all
+                ? w with
+                {
+                    Declaration = w.Declaration with { DisruptionBudget = budget with { Covered = Sum(all) } },
+                }
+                : w
+        );
 
-        static Count Sum(Count[] all) => all.All(c => c.IsExact) ? Count.Exactly((int)Math.Min(all.Sum(c => (long)c.Max!.Value), int.MaxValue)) : Count.Unknown("the number of pods varies");
+        static Count Sum(Count[] all) =>
+            all.All(c => c.IsExact)
+                ? Count.Exactly((int)Math.Min(all.Sum(c => (long)c.Max!.Value), int.MaxValue))
+                : Count.Unknown("the number of pods varies");
     }
 
     private static (string, string, string) FirstLabel(string ns, IReadOnlyList<YamlEntry> wanted) =>

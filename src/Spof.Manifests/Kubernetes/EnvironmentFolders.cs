@@ -70,8 +70,11 @@ internal sealed class EnvironmentFolders
 
     /// <summary>What a list holds, however deep; any other object itself.</summary>
     private static IEnumerable<YamlNode> ItemsOf(YamlNode document) =>
-        document["items"] is YamlSequence items && document["kind"]?.Text is { } kind && kind.EndsWith("List", StringComparison.Ordinal)
-            ? items.Items.SelectMany(ItemsOf) : [document];
+        document["items"] is YamlSequence items
+        && document["kind"]?.Text is { } kind
+        && kind.EndsWith("List", StringComparison.Ordinal)
+            ? items.Items.SelectMany(ItemsOf)
+            : [document];
 
     /// <summary>True for the environment asked about; where it has no folder, for the one nearest to production.</summary>
     private bool IsAsked(string folder, HashSet<string> folders)

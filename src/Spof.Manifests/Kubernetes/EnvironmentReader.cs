@@ -77,7 +77,14 @@ internal sealed class EnvironmentReader(ConfigurationValues configuration, Objec
 
     private Variable VariableOf(string name, YamlNode entry)
     {
-        var here = new Evidence(EvidenceLayer.Manifest, entry["name"]!.At with { ValueAt = entry["value"]?.At.ValueAt }, $"env {name}");
+        var here = new Evidence(
+            EvidenceLayer.Manifest,
+            entry["name"]!.At with
+            {
+                ValueAt = entry["value"]?.At.ValueAt,
+            },
+            $"env {name}"
+        );
         if (entry["valueFrom"] is not { } from)
         {
             if (entry["value"] is Values.EvaluatedScalar { Unknown: { } doubt, Value: "" })
@@ -182,5 +189,11 @@ internal sealed class EnvironmentReader(ConfigurationValues configuration, Objec
         return isHost ? service?.Name : service?.Spec?["ports"]?.Items.FirstOrDefault()?["port"]?.Text;
     }
 
-    private sealed record Variable(string? Text, bool IsSecret, ImmutableArray<Evidence> Evidence, string? Reason, bool IsFromList = false);
+    private sealed record Variable(
+        string? Text,
+        bool IsSecret,
+        ImmutableArray<Evidence> Evidence,
+        string? Reason,
+        bool IsFromList = false
+    );
 }

@@ -47,21 +47,27 @@ internal sealed class GatewayReader(ObjectSet objects)
                     }
 
                     var shown = path is null ? $"{route.Kind} {route.Name}" : $"{route.Kind} {route.Name}, path: {path}";
-                    found.Add(new RouteDeclaration
-                    {
-                        Id = IngressReader.UniqueId(ids, $"{route.Id}#{(hosts.Count > 1 ? host : "")}{path ?? "*"}"),
-                        ListenPort = gateways.Select(g => ListenPort(route, g)).FirstOrDefault(p => p is not null),
-                        Host = host,
-                        Path = path,
-                        SentPath = SentPath(rule),
-                        Backends = backends,
-                        Client = ClientOf(rule) ?? MeshReader.LinkerdClient(route),
-                        Intercepts = service is null ? null : objects.Find("Service", service["namespace"]?.Text ?? route.Namespace, service["name"]?.Text ?? "")?.Id,
-                        // Requests to a backend that is away fail: the Gateway API balances by weight and knows no failover.
-                        IsSplit = backends.Length > 1,
-                        IsPublic = gateways.Count > 0,
-                        At = new Evidence(EvidenceLayer.Manifest, rule.At, shown),
-                    });
+                    found.Add(
+                        new RouteDeclaration
+                        {
+                            Id = IngressReader.UniqueId(ids, $"{route.Id}#{(hosts.Count > 1 ? host : "")}{path ?? "*"}"),
+                            ListenPort = gateways.Select(g => ListenPort(route, g)).FirstOrDefault(p => p is not null),
+                            Host = host,
+                            Path = path,
+                            SentPath = SentPath(rule),
+                            Backends = backends,
+                            Client = ClientOf(rule) ?? MeshReader.LinkerdClient(route),
+                            Intercepts = service is null
+                                ? null
+                                : objects
+                                    .Find("Service", service["namespace"]?.Text ?? route.Namespace, service["name"]?.Text ?? "")
+                                    ?.Id,
+                            // Requests to a backend that is away fail: the Gateway API balances by weight and knows no failover.
+                            IsSplit = backends.Length > 1,
+                            IsPublic = gateways.Count > 0,
+                            At = new Evidence(EvidenceLayer.Manifest, rule.At, shown),
+                        }
+                    );
                 }
             }
         }
@@ -69,8 +75,15 @@ internal sealed class GatewayReader(ObjectSet objects)
         Routes.AddRange(found);
         foreach (var declared in found.Where(r => r.IsPublic))
         {
-            Exposures.Add(new ExposureDeclaration(
-                found.Count == 1 ? route.Id : declared.Id, ExposureKind.GatewayRoute, declared.Id, declared.ListenPort, declared.At));
+            Exposures.Add(
+                new ExposureDeclaration(
+                    found.Count == 1 ? route.Id : declared.Id,
+                    ExposureKind.GatewayRoute,
+                    declared.Id,
+                    declared.ListenPort,
+                    declared.At
+                )
+            );
         }
     }
 
@@ -80,12 +93,17 @@ internal sealed class GatewayReader(ObjectSet objects)
         var total = rule.Find("timeouts", "request");
         var single = rule.Find("timeouts", "backendRequest") ?? total;
         var attempts = rule.Find("retry", "attempts");
-        return total is null && single is null && attempts is null ? null : Forwarding.ResilienceOfProxy(
-            DurationText.Seconds(single?.Text),
-            attempts?.Integer + 1,
-            null,
-            new[] { total, single, attempts }.OfType<YamlNode>().Select(n => Forwarding.At(n.At, n == attempts ? $"retry attempts: {n.Text}" : $"timeout: {n.Text}")),
-            DurationText.Seconds(total?.Text));
+        return total is null && single is null && attempts is null
+            ? null
+            : Forwarding.ResilienceOfProxy(
+                DurationText.Seconds(single?.Text),
+                attempts?.Integer + 1,
+                null,
+                new[] { total, single, attempts }
+                    .OfType<YamlNode>()
+                    .Select(n => Forwarding.At(n.At, n == attempts ? $"retry attempts: {n.Text}" : $"timeout: {n.Text}")),
+                DurationText.Seconds(total?.Text)
+            );
     }
 
     private static string? SentPath(YamlNode rule)
@@ -131,9 +149,17 @@ internal sealed class GatewayReader(ObjectSet objects)
             return ["/"];
         }
 
-        return matches.Select(m => route.Kind == "GRPCRoute"
-            ? "/" + string.Join('/', new[] { m.Find("method", "service")?.Text, m.Find("method", "method")?.Text }.OfType<string>())
-            : m.Find("path", "value")?.Text ?? "/").Distinct(StringComparer.Ordinal);
+        return matches
+            .Select(m =>
+                route.Kind == "GRPCRoute"
+                    ? "/"
+                        + string.Join(
+                            '/',
+                            new[] { m.Find("method", "service")?.Text, m.Find("method", "method")?.Text }.OfType<string>()
+                        )
+                    : m.Find("path", "value")?.Text ?? "/"
+            )
+            .Distinct(StringComparer.Ordinal);
     }
 
     private int? ListenPort(KubernetesObject route, YamlNode parent)
@@ -148,7 +174,8 @@ internal sealed class GatewayReader(ObjectSet objects)
             return null;
         }
 
-        var listeners = objects.Find("Gateway", parent["namespace"]?.Text ?? route.Namespace, name)?.Spec?["listeners"]?.Items ?? [];
+        var listeners = objects.Find("Gateway", parent["namespace"]?.Text ?? route.Namespace, name)?.Spec?["listeners"]?.Items
+            ?? [];
         var section = parent["sectionName"]?.Text;
         var listener = section is null ? listeners.FirstOrDefault() : listeners.FirstOrDefault(l => l["name"]?.Text == section);
         return listener?["port"]?.Integer;

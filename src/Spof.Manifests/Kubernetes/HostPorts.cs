@@ -15,8 +15,14 @@ internal static class HostPorts
         foreach (var port in container["ports"]?.Items ?? [])
         {
             var name = port["name"]?.Text ?? "";
-            var isMetrics = name.Contains("metrics", StringComparison.OrdinalIgnoreCase) || name.Contains("scrape", StringComparison.OrdinalIgnoreCase);
-            if (port["hostPort"] is { Integer: > 0 and var number } at && port["hostIP"]?.Text is not ("127.0.0.1" or "::1") && !isMetrics)
+            var isMetrics =
+                name.Contains("metrics", StringComparison.OrdinalIgnoreCase)
+                || name.Contains("scrape", StringComparison.OrdinalIgnoreCase);
+            if (
+                port["hostPort"] is { Integer: > 0 and var number } at
+                && port["hostIP"]?.Text is not ("127.0.0.1" or "::1")
+                && !isMetrics
+            )
             {
                 ports.Add((number, at.At));
             }
@@ -33,6 +39,10 @@ internal static class HostPorts
         where !container.Declaration.IsInit
         from port in container.HostPorts
         select new ExposureDeclaration(
-            $"{workload.Declaration.Id}#:{port.Port}", ExposureKind.NodePort, workload.Declaration.Id, port.Port,
-            new Evidence(EvidenceLayer.Manifest, port.At, $"hostPort: {port.Port}"));
+            $"{workload.Declaration.Id}#:{port.Port}",
+            ExposureKind.NodePort,
+            workload.Declaration.Id,
+            port.Port,
+            new Evidence(EvidenceLayer.Manifest, port.At, $"hostPort: {port.Port}")
+        );
 }

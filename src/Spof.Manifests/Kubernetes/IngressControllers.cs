@@ -31,13 +31,18 @@ internal sealed class IngressControllers(ObjectSet objects, IReadOnlyList<Worklo
         select new ServedClass(name, controller, new(EvidenceLayer.Manifest, declared.At, $"IngressClass {declared.Name}"));
 
     /// <summary>Null where it names none, and none is the default.</summary>
-    public string? ClassOf(KubernetesObject ingress) => ingress.Spec?["ingressClassName"]?.Text ?? ingress.Annotation("kubernetes.io/ingress.class") ?? DefaultClass();
+    public string? ClassOf(KubernetesObject ingress) =>
+        ingress.Spec?["ingressClassName"]?.Text ?? ingress.Annotation("kubernetes.io/ingress.class") ?? DefaultClass();
 
     /// <summary>Id of the only workload that serves the Ingress; null when the platform does or when it is not clear which.</summary>
-    public string? ControllerOfIngress(KubernetesObject ingress) => ClassOf(ingress) is { } name ? _byClass.GetOrAdd(name, Find) : null;
+    public string? ControllerOfIngress(KubernetesObject ingress) =>
+        ClassOf(ingress) is { } name ? _byClass.GetOrAdd(name, Find) : null;
 
     private string? DefaultClass() =>
-        objects.OfKind("IngressClass").FirstOrDefault(c => c.Annotation("ingressclass.kubernetes.io/is-default-class") == "true")?.Name;
+        objects
+            .OfKind("IngressClass")
+            .FirstOrDefault(c => c.Annotation("ingressclass.kubernetes.io/is-default-class") == "true")
+            ?.Name;
 
     private string? Find(string className)
     {

@@ -14,7 +14,9 @@ internal static class IngressLimits
     public static Resilience? LimitsOfIngress(KubernetesObject ingress)
     {
         var stated = (ingress.Node.Find("metadata", "annotations")?.Entries ?? [])
-            .Where(a => a.Key is Prefix + "proxy-read-timeout" or Prefix + "proxy-next-upstream" or Prefix + "proxy-next-upstream-tries")
+            .Where(a =>
+                a.Key is Prefix + "proxy-read-timeout" or Prefix + "proxy-next-upstream" or Prefix + "proxy-next-upstream-tries"
+            )
             .ToDictionary(a => a.Key[Prefix.Length..], a => (a.Value.Text, a.KeyAt), StringComparer.Ordinal);
         if (stated.Count == 0)
         {
@@ -22,11 +24,21 @@ internal static class IngressLimits
         }
 
         var isOff = stated.GetValueOrDefault("proxy-next-upstream").Text == "off";
-        int? tries = int.TryParse(stated.GetValueOrDefault("proxy-next-upstream-tries").Text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number > 0 ? number : null;
+        int? tries =
+            int.TryParse(
+                stated.GetValueOrDefault("proxy-next-upstream-tries").Text,
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var number
+            )
+            && number > 0
+                ? number
+                : null;
         return Forwarding.ResilienceOfProxy(
             DurationText.Seconds(stated.GetValueOrDefault("proxy-read-timeout").Text),
             isOff ? 1 : tries,
             null,
-            stated.OrderBy(s => s.Value.KeyAt).Select(s => Forwarding.At(s.Value.KeyAt, $"{s.Key}: {s.Value.Text}")));
+            stated.OrderBy(s => s.Value.KeyAt).Select(s => Forwarding.At(s.Value.KeyAt, $"{s.Key}: {s.Value.Text}"))
+        );
     }
 }

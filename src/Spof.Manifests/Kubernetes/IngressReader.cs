@@ -20,7 +20,8 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
         {
             if (CanaryMark(ingress) is { } mark)
             {
-                const string Reason = "it is a canary: a share of the requests of another Ingress goes to its backend, which this version does not follow";
+                const string Reason =
+                    "it is a canary: a share of the requests of another Ingress goes to its backend, which this version does not follow";
                 Unknowns.Add(new Unknown($"routes of {ingress.Id}", Reason, mark));
             }
             else
@@ -67,7 +68,13 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
 
                 if (!written.Add((hosts > 1 ? host : null, original)))
                 {
-                    Gaps.Add(new Gap(path.At, $"Ingress '{ingress.Name}' gives the path '{text}' twice; the first is read.", GapKind.Note));
+                    Gaps.Add(
+                        new Gap(
+                            path.At,
+                            $"Ingress '{ingress.Name}' gives the path '{text}' twice; the first is read.",
+                            GapKind.Note
+                        )
+                    );
                 }
                 else
                 {
@@ -92,19 +99,21 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
 
         void Add(string location, string? host, string? path, BackendDeclaration backend, SourcePosition at, string text)
         {
-            found.Add(new RouteDeclaration
-            {
-                Id = UniqueId(ids, $"{ingress.Id}#{location}"),
-                ViaWorkloadId = via,
-                IngressClass = controllers.ClassOf(ingress) ?? "",
-                Host = host,
-                Path = path,
-                SentPath = sent,
-                Backends = [backend],
-                Client = client,
-                IsPublic = true,
-                At = new Evidence(EvidenceLayer.Manifest, at, text),
-            });
+            found.Add(
+                new RouteDeclaration
+                {
+                    Id = UniqueId(ids, $"{ingress.Id}#{location}"),
+                    ViaWorkloadId = via,
+                    IngressClass = controllers.ClassOf(ingress) ?? "",
+                    Host = host,
+                    Path = path,
+                    SentPath = sent,
+                    Backends = [backend],
+                    Client = client,
+                    IsPublic = true,
+                    At = new Evidence(EvidenceLayer.Manifest, at, text),
+                }
+            );
         }
     }
 
@@ -127,19 +136,26 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
         var service = backend?.Find("service", "name") ?? backend?["serviceName"];
         if (service?.Text is not { } name)
         {
-            Gaps.Add(new Gap(backend?.At ?? ingress.At, $"Ingress '{ingress.Name}' has a backend that is no Service; it is not read."));
+            Gaps.Add(
+                new Gap(backend?.At ?? ingress.At, $"Ingress '{ingress.Name}' has a backend that is no Service; it is not read.")
+            );
             return null;
         }
 
-        var port = backend!.Find("service", "port", "number") ?? backend.Find("service", "port", "name") ?? backend["servicePort"];
+        var port = backend!.Find("service", "port", "number")
+            ?? backend.Find("service", "port", "name")
+            ?? backend["servicePort"];
         return BackendOf(objects, name, ingress.Namespace, port, service.At);
     }
 
     /// <summary>A Service as backend; a named port is looked up in it.</summary>
     internal static BackendDeclaration BackendOf(ObjectSet objects, string service, string ns, YamlNode? port, SourcePosition at)
     {
-        var number = port?.Integer ?? objects.Find("Service", ns, service)?.Spec?["ports"]?.Items
-            .FirstOrDefault(p => p["name"]?.Text is { } name && name == port?.Text)?["port"]?.Integer;
+        var number = port?.Integer
+            ?? objects
+                .Find("Service", ns, service)
+                ?.Spec?["ports"]?.Items.FirstOrDefault(p => p["name"]?.Text is { } name && name == port?.Text)
+                ?["port"]?.Integer;
         var evidence = new Evidence(EvidenceLayer.Manifest, at, $"backend Service {service}");
         return new BackendDeclaration(new EndpointAddress(service.ToLowerInvariant(), number), ns, IsBackup: false, evidence);
     }

@@ -46,33 +46,90 @@ internal static class KindCatalog
 
     private static readonly HashSet<string> ClusterWide = new(StringComparer.Ordinal)
     {
-        "IngressClass", "Namespace", "PersistentVolume", "StorageClass", "PriorityClass", "ClusterRole", "ClusterRoleBinding", "CustomResourceDefinition",
-        "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration", "APIService",
+        "IngressClass",
+        "Namespace",
+        "PersistentVolume",
+        "StorageClass",
+        "PriorityClass",
+        "ClusterRole",
+        "ClusterRoleBinding",
+        "CustomResourceDefinition",
+        "MutatingWebhookConfiguration",
+        "ValidatingWebhookConfiguration",
+        "APIService",
     };
 
     private static readonly HashSet<string> WithoutBearing = new(StringComparer.Ordinal)
     {
-        "APIService", "AppProject", "Certificate", "ClusterIssuer", "ClusterRole", "ClusterRoleBinding", "Config", "CSIDriver", "ControllerRevision",
-        "CustomResourceDefinition", "Event", "GatewayClass", "Issuer", "Lease", "LimitRange", "MutatingWebhookConfiguration",
-        "PodMonitor", "PodSecurityPolicy", "PriorityClass", "Probe", "PrometheusRule", "ReferenceGrant", "ResourceQuota",
-        "Role", "RoleBinding", "RuntimeClass", "SecurityContextConstraints", "ServiceAccount", "ServiceMonitor", "StatusList",
-        "ValidatingAdmissionPolicy", "ValidatingWebhookConfiguration", "VerticalPodAutoscaler", "VolumeSnapshotClass",
+        "APIService",
+        "AppProject",
+        "Certificate",
+        "ClusterIssuer",
+        "ClusterRole",
+        "ClusterRoleBinding",
+        "Config",
+        "CSIDriver",
+        "ControllerRevision",
+        "CustomResourceDefinition",
+        "Event",
+        "GatewayClass",
+        "Issuer",
+        "Lease",
+        "LimitRange",
+        "MutatingWebhookConfiguration",
+        "PodMonitor",
+        "PodSecurityPolicy",
+        "PriorityClass",
+        "Probe",
+        "PrometheusRule",
+        "ReferenceGrant",
+        "ResourceQuota",
+        "Role",
+        "RoleBinding",
+        "RuntimeClass",
+        "SecurityContextConstraints",
+        "ServiceAccount",
+        "ServiceMonitor",
+        "StatusList",
+        "ValidatingAdmissionPolicy",
+        "ValidatingWebhookConfiguration",
+        "VerticalPodAutoscaler",
+        "VolumeSnapshotClass",
     };
 
     // Files of tools around a cluster that share the apiVersion and kind header; they deploy nothing by themselves.
     private static readonly string[] ToolGroups =
     [
-        "skaffold", "kind.x-k8s.io", "kubeadm.k8s.io", "k3d.io", "ctlptl.dev", "backstage.io", "kubelet.config.k8s.io",
-        "apiserver.config.k8s.io", "audit.k8s.io", "config.k8s.io", "kustomize.config.k8s.io", "eksctl.io", "kops.k8s.io",
-        "source.toolkit.fluxcd.io", "notification.toolkit.fluxcd.io", "image.toolkit.fluxcd.io", "security.istio.io", "telemetry.istio.io",
+        "skaffold",
+        "kind.x-k8s.io",
+        "kubeadm.k8s.io",
+        "k3d.io",
+        "ctlptl.dev",
+        "backstage.io",
+        "kubelet.config.k8s.io",
+        "apiserver.config.k8s.io",
+        "audit.k8s.io",
+        "config.k8s.io",
+        "kustomize.config.k8s.io",
+        "eksctl.io",
+        "kops.k8s.io",
+        "source.toolkit.fluxcd.io",
+        "notification.toolkit.fluxcd.io",
+        "image.toolkit.fluxcd.io",
+        "security.istio.io",
+        "telemetry.istio.io",
     ];
 
     public static bool IsRead(string group, string kind) =>
         (Read.TryGetValue(kind, out var groups) && groups.Contains(group, StringComparer.Ordinal))
-        || group == Dapr.DaprResources.Group || OperatorCatalog.Find(group, kind) is not null;
+        || group == Dapr.DaprResources.Group
+        || OperatorCatalog.Find(group, kind) is not null;
 
     /// <summary>True where some kind of the group is read.</summary>
-    public static bool ReadsGroup(string group) => Read.Values.Any(groups => groups.Contains(group)) || group == Dapr.DaprResources.Group || OperatorCatalog.All.Any(r => r.Group == group);
+    public static bool ReadsGroup(string group) =>
+        Read.Values.Any(groups => groups.Contains(group))
+        || group == Dapr.DaprResources.Group
+        || OperatorCatalog.All.Any(r => r.Group == group);
 
     public static bool HasNoBearing(string group, string kind) =>
         WithoutBearing.Contains(kind) || ToolGroups.Contains(group, StringComparer.Ordinal);
@@ -81,7 +138,8 @@ internal static class KindCatalog
 
     /// <summary>True when a document carries the header of a Kubernetes object: "v1" or "group/version", and a capitalised kind.</summary>
     public static bool IsHeader(string? apiVersion, string? kind) =>
-        apiVersion is not null && kind is { Length: > 0 }
+        apiVersion is not null
+        && kind is { Length: > 0 }
         && (char.IsAsciiLetterUpper(kind[0]) || OperatorCatalog.Find(GroupOf(apiVersion), kind) is not null)
         && (apiVersion.Contains('/', StringComparison.Ordinal) || apiVersion is ['v', >= '0' and <= '9', ..]);
 

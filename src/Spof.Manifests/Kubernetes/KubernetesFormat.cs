@@ -13,19 +13,26 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
 {
     public string Name => "kubernetes";
 
-    public bool IsCandidate(string path) => (FileNames.IsYaml(path) || FileNames.IsJson(path)) && !KustomizeBuild.IsKustomization(path);
+    public bool IsCandidate(string path) =>
+        (FileNames.IsYaml(path) || FileNames.IsJson(path)) && !KustomizeBuild.IsKustomization(path);
 
     public bool Claims(ManifestFile file) =>
-        file.Text.Contains("apiVersion", StringComparison.Ordinal) && file.Text.Contains("kind", StringComparison.Ordinal)
+        file.Text.Contains("apiVersion", StringComparison.Ordinal)
+        && file.Text.Contains("kind", StringComparison.Ordinal)
         && !TemplateMarkup.IsUnrendered(file)
-        && (file.Yaml.Documents.Any(d => KindCatalog.IsHeader(d["apiVersion"]?.Text, d["kind"]?.Text)) || BrokenObjects.IsBroken(file));
+        && (
+            file.Yaml.Documents.Any(d => KindCatalog.IsHeader(d["apiVersion"]?.Text, d["kind"]?.Text))
+            || BrokenObjects.IsBroken(file)
+        );
 
     public void Read(IReadOnlyList<ManifestFile> claimed, ManifestReading reading)
     {
         var search = new DeploymentSearch(reading);
         var rendered = search.Find(claimed).ToLookup(d => d.Choice == Choice.User ? "" : SideOf(d.Root.At.Path, reading));
         var plain = claimed.Where(f => !search.Used.Contains(f.Path)).ToLookup(f => IsLeftOver(f, reading.Files));
-        reading.AddGaps(plain[true].Select(f => new Gap(f.Start, "Kustomize: not deployed, because no overlay takes it in", GapKind.Note)));
+        reading.AddGaps(
+            plain[true].Select(f => new Gap(f.Start, "Kustomize: not deployed, because no overlay takes it in", GapKind.Note))
+        );
         var environments = new EnvironmentFolders([.. plain[false]], reading.Environment);
         var byEnvironment = plain[false].ToLookup(f => environments.OtherThanAsked(f.Path), StringComparer.Ordinal);
         var files = byEnvironment[null].ToLookup(f => SideOf(f.Path, reading), StringComparer.Ordinal);
@@ -33,20 +40,32 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         foreach (var side in sides)
         {
             var systemOf = SiblingSystems.Among(files[side]);
-            var (ownFiles, ownRendered) = (files[side].ToLookup(f => systemOf(f.Path)), rendered[side].ToLookup(d => systemOf(d.Folder + "/")));
-            foreach (var system in ownFiles.Select(f => f.Key).Union(ownRendered.Select(r => r.Key)).OrderBy(name => name.Length > 0))
+            var (ownFiles, ownRendered) = (
+                files[side].ToLookup(f => systemOf(f.Path)),
+                rendered[side].ToLookup(d => systemOf(d.Folder + "/"))
+            );
+            foreach (
+                var system in ownFiles.Select(f => f.Key).Union(ownRendered.Select(r => r.Key)).OrderBy(name => name.Length > 0)
+            )
             {
                 var name = system.Length == 0 && sides.Length > 1 ? side : system;
                 var variants = new Variants(name, ownFiles[system], [.. ownRendered[system]], reading.Environment);
                 foreach (var content in variants.Others.Prepend(new(name, variants.Files, variants.Judged)))
                 {
-                    ReadTarget(side.Length > 0 && Repeats(content, side, rendered[""]) ? content with { IsVariant = true } : content, reading);
+                    ReadTarget(
+                        side.Length > 0 && Repeats(content, side, rendered[""]) ? content with { IsVariant = true } : content,
+                        reading
+                    );
                 }
             }
         }
 
         // Files of one environment in several places are one deployment.
-        foreach (var environment in byEnvironment.Where(e => e.Key is not null).GroupBy(e => RootedPath.FileName(e.Key!), StringComparer.Ordinal))
+        foreach (
+            var environment in byEnvironment
+                .Where(e => e.Key is not null)
+                .GroupBy(e => RootedPath.FileName(e.Key!), StringComparer.Ordinal)
+        )
         {
             var folder = environment.Count() == 1 ? environment.First().Key! : environment.Key;
             ReadTarget(new(folder, [.. environment.SelectMany(e => e)], []) { OtherEnvironment = environment.Key }, reading);
@@ -55,22 +74,39 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
 
     /// <summary>An example or test that lies in a chart of the product, or runs what a chart or overlay of the product runs, is one more variant of it.</summary>
     private static bool Repeats(ClusterContent content, string side, IEnumerable<RenderedDeployment> product) =>
-        new WorkloadSet(content.Objects) is var own && product.Any(d => d.Workloads.Resemble(own) || (d is { Format: "Helm", Workloads.Count: > 0, Folder: not "" } && d.Folder == RootedPath.Folder(side)));
+        new WorkloadSet(content.Objects) is var own
+        && product.Any(d =>
+            d.Workloads.Resemble(own)
+            || (d is { Format: "Helm", Workloads.Count: > 0, Folder: not "" } && d.Folder == RootedPath.Folder(side))
+        );
 
     /// <summary>True for a file beside or below a kustomization; one at the root does not speak for the whole tree.</summary>
     private static bool IsLeftOver(ManifestFile file, FileSet tree) =>
-        RootedPath.FoldersAround(file.Path).Any(folder => (folder.Length > 0 || file.Folder.Length == 0) && KustomizeBuild.FileIn(folder, tree) is not null);
+        RootedPath
+            .FoldersAround(file.Path)
+            .Any(folder => (folder.Length > 0 || file.Folder.Length == 0) && KustomizeBuild.FileIn(folder, tree) is not null);
 
     /// <summary>The folder of tests or examples that is deployed without the product; empty for what belongs to the product.</summary>
     private static string SideOf(string path, ManifestReading reading) =>
         SideFolders.PurposeOf(path) is Purpose.Example or Purpose.Test
-        && SideFolders.FolderOf(path) is var folder && !folder.Equals(reading.Environment, StringComparison.OrdinalIgnoreCase) ? folder : "";
+        && SideFolders.FolderOf(path) is var folder
+        && !folder.Equals(reading.Environment, StringComparison.OrdinalIgnoreCase)
+            ? folder
+            : "";
 
     private void ReadTarget(ClusterContent content, ManifestReading reading)
     {
-        List<Gap> gaps = [.. content.Files.SelectMany(f => f.Yaml.Errors).Select(e => e.ToGap()), .. content.Rendered.SelectMany(d => d.Gaps)];
+        List<Gap> gaps =
+        [
+            .. content.Files.SelectMany(f => f.Yaml.Errors).Select(e => e.ToGap()),
+            .. content.Rendered.SelectMany(d => d.Gaps),
+        ];
         var target = Declare(content, reading, gaps);
-        reading.AddGaps(content.IsVariant ? [] : content.OtherEnvironment is null ? gaps : gaps.Select(g => g with { Scale = null }));
+        reading.AddGaps(
+            content.IsVariant ? []
+            : content.OtherEnvironment is null ? gaps
+            : gaps.Select(g => g with { Scale = null })
+        );
         if (target is not { Workloads: [], Names: [], Routes: [] })
         {
             reading.AddTarget(target with { Gaps = content.IsVariant ? [.. gaps] : [] });
@@ -87,8 +123,15 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         var operators = new OperatorReader(objects).Read().ToList();
         var names = WithoutDoubles(services.Names, operators.SelectMany(o => o.Names));
         var clusters = ClusterDetection.Find(
-            [.. workloads.Where(w => w.Declaration.Role == WorkloadRole.Service).SelectMany(w => w.Containers).Where(c => !c.Declaration.IsInit).Select(c => c.View)],
-            new HostNames(names));
+            [
+                .. workloads
+                    .Where(w => w.Declaration.Role == WorkloadRole.Service)
+                    .SelectMany(w => w.Containers)
+                    .Where(c => !c.Declaration.IsInit)
+                    .Select(c => c.View),
+            ],
+            new HostNames(names)
+        );
         var controllers = new IngressControllers(objects, workloads);
         var ingresses = new IngressReader(objects, controllers);
         ingresses.Read();
@@ -100,13 +143,33 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         policies.Read();
         var mounted = new MountedProxies(new ContainerProxies(proxies, reading.AddInput), new ProjectGateways(proxies, reading));
         mounted.Read(workloads);
-        gaps.AddRange([.. objectGaps, .. workloadGaps, .. ingresses.Gaps, .. gateways.Gaps, .. mesh.Gaps, .. policies.Gaps, .. mounted.Gaps]);
+        gaps.AddRange([
+            .. objectGaps,
+            .. workloadGaps,
+            .. ingresses.Gaps,
+            .. gateways.Gaps,
+            .. mesh.Gaps,
+            .. policies.Gaps,
+            .. mounted.Gaps,
+        ]);
 
-        var declared = workloads.Select(pods.WithAvoided).Select(w => clusters.GetValueOrDefault(w.Id)?.Complete(w) ?? w).Concat(operators.Select(o => o.Workload))
-            .OrderBy(w => w.Id, StringComparer.Ordinal).ToImmutableArray();
-        var routes = ingresses.Routes.Concat(gateways.Routes).Concat(mesh.Routes).Concat(mounted.Routes)
-            .OrderBy(r => r.Id, StringComparer.Ordinal).ToImmutableArray();
-        var exposures = services.Exposures.Concat(ingresses.Exposures).Concat(gateways.Exposures).Concat(mesh.Exposures).Concat(HostPorts.Exposures(workloads));
+        var declared = workloads
+            .Select(pods.WithAvoided)
+            .Select(w => clusters.GetValueOrDefault(w.Id)?.Complete(w) ?? w)
+            .Concat(operators.Select(o => o.Workload))
+            .OrderBy(w => w.Id, StringComparer.Ordinal)
+            .ToImmutableArray();
+        var routes = ingresses
+            .Routes.Concat(gateways.Routes)
+            .Concat(mesh.Routes)
+            .Concat(mounted.Routes)
+            .OrderBy(r => r.Id, StringComparer.Ordinal)
+            .ToImmutableArray();
+        var exposures = services
+            .Exposures.Concat(ingresses.Exposures)
+            .Concat(gateways.Exposures)
+            .Concat(mesh.Exposures)
+            .Concat(HostPorts.Exposures(workloads));
         return new TargetDeclaration
         {
             Id = content.Id,
@@ -114,7 +177,10 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             Name = content.Name.Length == 0 ? "Kubernetes" : content.Name,
             OtherEnvironment = content.OtherEnvironment,
             IsVariant = content.IsVariant,
-            Variant = content.Rendered.Where(d => d is { Workloads.Count: > 0, Choice: not Choice.User }).Select(d => d.Variant).FirstOrDefault(v => v is not null),
+            Variant = content
+                .Rendered.Where(d => d is { Workloads.Count: > 0, Choice: not Choice.User })
+                .Select(d => d.Variant)
+                .FirstOrDefault(v => v is not null),
             RenderedFrom = [.. content.Rendered.Select(d => d.Root.At.Path).Distinct()],
             Workloads = declared,
             Names = [.. names, .. mesh.Names.DistinctBy(n => n.Id)],
@@ -129,6 +195,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
 
     // A Service that a manifest declares stands before the same one that an operator is known to make.
     private static ImmutableArray<NameDeclaration> WithoutDoubles(
-        IEnumerable<NameDeclaration> declared, IEnumerable<NameDeclaration> made) =>
-        [.. declared.Concat(made).DistinctBy(n => n.Id).OrderBy(n => n.Id, StringComparer.Ordinal)];
+        IEnumerable<NameDeclaration> declared,
+        IEnumerable<NameDeclaration> made
+    ) => [.. declared.Concat(made).DistinctBy(n => n.Id).OrderBy(n => n.Id, StringComparer.Ordinal)];
 }

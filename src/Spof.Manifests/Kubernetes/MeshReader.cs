@@ -22,7 +22,8 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
 
     public List<Gap> Gaps { get; } = [];
 
-    public IEnumerable<ExposureDeclaration> Exposures => Routes.Where(r => r.IsPublic).Select(r => new ExposureDeclaration(r.Id, ExposureKind.GatewayRoute, r.Id, null, r.At));
+    public IEnumerable<ExposureDeclaration> Exposures =>
+        Routes.Where(r => r.IsPublic).Select(r => new ExposureDeclaration(r.Id, ExposureKind.GatewayRoute, r.Id, null, r.At));
 
     public void Read()
     {
@@ -35,17 +36,31 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
             from rule in objects.OfKind("DestinationRule")
             let shares = rule.Spec?.Find("trafficPolicy", "loadBalancer", "localityLbSetting", "distribute")
             where shares is not null
-            select new Gap(shares.At, $"DestinationRule '{rule.Name}' ties calls to localities, which is not read: instances elsewhere may get none."));
+            select new Gap(
+                shares.At,
+                $"DestinationRule '{rule.Name}' ties calls to localities, which is not read: instances elsewhere may get none."
+            )
+        );
         foreach (var split in objects.OfKind("TrafficSplit"))
         {
             // The failover extension of Linkerd moves the weights when a backend has no endpoints.
             var failsOver = split.Node.Find("metadata", "labels", "failover.linkerd.io/controlled-by") is not null;
             var backends = (split.Spec?["backends"]?.Items ?? []).Where(b => failsOver || b["weight"]?.Text is not ("0" or "0m"));
-            Routes.Add(new RouteDeclaration
-            {
-                Id = split.Id + "#*", At = split.ToEvidence(), IsSplit = !failsOver, Intercepts = ServiceOf(split.Spec?["service"]?.Text, split.Namespace)?.Id,
-                Backends = [.. backends.Select(b => IngressReader.BackendOf(objects, b["service"]?.Text ?? "", split.Namespace, null, b.At))],
-            });
+            Routes.Add(
+                new RouteDeclaration
+                {
+                    Id = split.Id + "#*",
+                    At = split.ToEvidence(),
+                    IsSplit = !failsOver,
+                    Intercepts = ServiceOf(split.Spec?["service"]?.Text, split.Namespace)?.Id,
+                    Backends =
+                    [
+                        .. backends.Select(b =>
+                            IngressReader.BackendOf(objects, b["service"]?.Text ?? "", split.Namespace, null, b.At)
+                        ),
+                    ],
+                }
+            );
         }
 
         // Linkerd passes over the annotations of a Service that has a profile.
@@ -58,11 +73,17 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
             }
             else if (LinkerdClient(service) is { } client)
             {
-                Routes.Add(new RouteDeclaration
-                {
-                    Id = service.Id + "#mesh", Path = "/", At = service.ToEvidence(), Intercepts = service.Id, Client = client,
-                    Backends = [IngressReader.BackendOf(objects, service.Name, service.Namespace, null, service.At)],
-                });
+                Routes.Add(
+                    new RouteDeclaration
+                    {
+                        Id = service.Id + "#mesh",
+                        Path = "/",
+                        At = service.ToEvidence(),
+                        Intercepts = service.Id,
+                        Client = client,
+                        Backends = [IngressReader.BackendOf(objects, service.Name, service.Namespace, null, service.At)],
+                    }
+                );
             }
         }
     }
@@ -70,32 +91,77 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
     /// <summary>Retries and time limits in the annotations of a Service or a route; null where there are none.</summary>
     public static Resilience? LinkerdClient(KubernetesObject owner)
     {
-        var (retries, total) = ((owner.Annotation("retry.linkerd.io/http") ?? owner.Annotation("retry.linkerd.io/grpc")) is not null, owner.Annotation("timeout.linkerd.io/request"));
-        return !retries && total is null ? null : Forwarding.ResilienceOfProxy(
-            DurationText.Seconds(owner.Annotation("retry.linkerd.io/timeout") ?? total), !retries ? 1 : int.TryParse(owner.Annotation("retry.linkerd.io/limit"), out var limit) ? limit + 1 : 2,
-            null, [owner.ToEvidence()], DurationText.Seconds(total));
+        var (retries, total) = (
+            (owner.Annotation("retry.linkerd.io/http") ?? owner.Annotation("retry.linkerd.io/grpc")) is not null,
+            owner.Annotation("timeout.linkerd.io/request")
+        );
+        return !retries && total is null
+            ? null
+            : Forwarding.ResilienceOfProxy(
+                DurationText.Seconds(owner.Annotation("retry.linkerd.io/timeout") ?? total),
+                !retries ? 1
+                    : int.TryParse(owner.Annotation("retry.linkerd.io/limit"), out var limit) ? limit + 1
+                    : 2,
+                null,
+                [owner.ToEvidence()],
+                DurationText.Seconds(total)
+            );
     }
 
     /// <summary>Linkerd limits retries by a budget and not by a number: they multiply the load by no more than one and its ratio, 0.2 by default.</summary>
     private void ReadProfile(KubernetesObject profile, KubernetesObject service)
     {
-        var retries = double.TryParse(profile.Spec?.Find("retryBudget", "retryRatio")?.Text, CultureInfo.InvariantCulture, out var ratio) ? (int)Math.Clamp(Math.Round(ratio), 0, 1000) : 0;
+        var retries = double.TryParse(
+            profile.Spec?.Find("retryBudget", "retryRatio")?.Text,
+            CultureInfo.InvariantCulture,
+            out var ratio
+        )
+            ? (int)Math.Clamp(Math.Round(ratio), 0, 1000)
+            : 0;
         ImmutableArray<BackendDeclaration> backends =
         [
-            .. (profile.Spec?["dstOverrides"]?.Items ?? []).Where(d => d["weight"]?.Text is not ("0" or "0m"))
-                .Select(d => IngressReader.BackendOf(objects, d["authority"]?.Text?.Split(':')[0].TrimEnd('.') ?? "", service.Namespace, null, d.At))
+            .. (profile.Spec?["dstOverrides"]?.Items ?? [])
+                .Where(d => d["weight"]?.Text is not ("0" or "0m"))
+                .Select(d =>
+                    IngressReader.BackendOf(
+                        objects,
+                        d["authority"]?.Text?.Split(':')[0].TrimEnd('.') ?? "",
+                        service.Namespace,
+                        null,
+                        d.At
+                    )
+                )
                 .DefaultIfEmpty(IngressReader.BackendOf(objects, service.Name, service.Namespace, null, profile.At)),
         ];
         foreach (var route in (profile.Spec?["routes"]?.Items ?? []).Append<YamlNode?>(null))
         {
-            var path = Redaction.Path(string.Concat((route?.Find("condition", "pathRegex")?.Text ?? "/").TrimStart('^').TakeWhile(c => !@".*+?[({|\$".Contains(c))));
+            var path = Redaction.Path(
+                string.Concat(
+                    (route?.Find("condition", "pathRegex")?.Text ?? "/").TrimStart('^').TakeWhile(c => !@".*+?[({|\$".Contains(c))
+                )
+            );
             var (isRetried, seconds) = (route?["isRetryable"]?.Text == "true", DurationText.Seconds(route?["timeout"]?.Text));
-            Routes.Add(new RouteDeclaration
-            {
-                Id = IngressReader.UniqueId(_ids, $"{profile.Id}#{path}"), Path = path, At = profile.ToEvidence(), Intercepts = service.Id, Backends = backends, IsSplit = backends.Length > 1,
-                Client = !isRetried && seconds is null ? null
-                    : Forwarding.ResilienceOfProxy(seconds, isRetried ? retries + 1 : 1, null, [Forwarding.At(route!.At, "retries and timeout of the route")], seconds),
-            });
+            Routes.Add(
+                new RouteDeclaration
+                {
+                    Id = IngressReader.UniqueId(_ids, $"{profile.Id}#{path}"),
+                    Path = path,
+                    At = profile.ToEvidence(),
+                    Intercepts = service.Id,
+                    Backends = backends,
+                    IsSplit = backends.Length > 1,
+                    Client =
+                        !isRetried && seconds is null
+                            ? null
+                            : Forwarding.ResilienceOfProxy(
+                                seconds,
+                                isRetried ? retries + 1 : 1,
+                                null,
+                                [Forwarding.At(route!.At, "retries and timeout of the route")],
+                                seconds
+                            ),
+                }
+            );
         }
     }
 
@@ -105,52 +171,93 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
         var hosts = (service.Spec?["hosts"]?.Items ?? []).Select(h => h.Text).ToList();
         foreach (var rule in new[] { "http", "tcp", "tls" }.SelectMany(protocol => service.Spec?[protocol]?.Items ?? []))
         {
-            Gaps.AddRange(rule["delegate"] is { } other ? [new Gap(other.At, $"VirtualService '{service.Name}' delegates a route, which is not followed.")] : []);
+            Gaps.AddRange(
+                rule["delegate"] is { } other
+                    ? [new Gap(other.At, $"VirtualService '{service.Name}' delegates a route, which is not followed.")]
+                    : []
+            );
             var destinations = rule["route"]?.Items ?? [];
             ImmutableArray<BackendDeclaration> backends =
-                [.. destinations.Where(d => destinations.Count == 1 || d["weight"]?.Integer is not (0 or null)).Select(d => BackendOf(d["destination"] ?? d, service.Namespace))];
-            var matches = (rule["match"]?.Items ?? []).Select(m => (Path: m["uri"]?.Entries.FirstOrDefault().Value?.Text ?? "/", IsForSome: m.Entries.Any(e => e.Key is not ("uri" or "port" or "name"))));
+            [
+                .. destinations
+                    .Where(d => destinations.Count == 1 || d["weight"]?.Integer is not (0 or null))
+                    .Select(d => BackendOf(d["destination"] ?? d, service.Namespace)),
+            ];
+            var matches = (rule["match"]?.Items ?? []).Select(m =>
+                (
+                    Path: m["uri"]?.Entries.FirstOrDefault().Value?.Text ?? "/",
+                    IsForSome: m.Entries.Any(e => e.Key is not ("uri" or "port" or "name"))
+                )
+            );
             foreach (var (path, isForSome) in backends.IsEmpty ? [] : matches.DefaultIfEmpty(("/", false)).Distinct())
             {
                 var shown = Redaction.Path(path);
-                Routes.Add(new RouteDeclaration
-                {
-                    Id = IngressReader.UniqueId(_ids, $"{service.Id}#{shown}"),
-                    Host = hosts is [not "*" and var host] && !gateways.Contains("mesh") ? host : null,
-                    Path = shown,
-                    SentPath = rule.Find("rewrite", "uri")?.Text,
-                    Backends = backends,
-                    IsSplit = backends.Length > 1,
-                    Client = ClientOf(rule),
-                    IsPublic = gateways.Any(g => g != "mesh"),
-                    Intercepts = gateways.Contains("mesh") && !isForSome ? hosts.Select(h => ServiceOf(h, service.Namespace)?.Id).FirstOrDefault(id => id is not null) : null,
-                    At = new Evidence(EvidenceLayer.Manifest, rule.At, $"VirtualService {service.Name}, path: {shown}"),
-                });
+                Routes.Add(
+                    new RouteDeclaration
+                    {
+                        Id = IngressReader.UniqueId(_ids, $"{service.Id}#{shown}"),
+                        Host = hosts is [not "*" and var host] && !gateways.Contains("mesh") ? host : null,
+                        Path = shown,
+                        SentPath = rule.Find("rewrite", "uri")?.Text,
+                        Backends = backends,
+                        IsSplit = backends.Length > 1,
+                        Client = ClientOf(rule),
+                        IsPublic = gateways.Any(g => g != "mesh"),
+                        Intercepts =
+                            gateways.Contains("mesh") && !isForSome
+                                ? hosts.Select(h => ServiceOf(h, service.Namespace)?.Id).FirstOrDefault(id => id is not null)
+                                : null,
+                        At = new Evidence(EvidenceLayer.Manifest, rule.At, $"VirtualService {service.Name}, path: {shown}"),
+                    }
+                );
             }
         }
     }
 
-    private static Resilience? ClientOf(YamlNode rule) => (rule["retries"] ?? rule["timeout"]) is not { } stated ? null : Forwarding.ResilienceOfProxy(
-        DurationText.Seconds((rule.Find("retries", "perTryTimeout") ?? rule["timeout"])?.Text), (rule.Find("retries", "attempts")?.Integer ?? DefaultRetries) + 1, null,
-        [Forwarding.At(stated.At, "retries and timeout of the route")], DurationText.Seconds(rule["timeout"]?.Text));
+    private static Resilience? ClientOf(YamlNode rule) =>
+        (rule["retries"] ?? rule["timeout"]) is not { } stated
+            ? null
+            : Forwarding.ResilienceOfProxy(
+                DurationText.Seconds((rule.Find("retries", "perTryTimeout") ?? rule["timeout"])?.Text),
+                (rule.Find("retries", "attempts")?.Integer ?? DefaultRetries) + 1,
+                null,
+                [Forwarding.At(stated.At, "retries and timeout of the route")],
+                DurationText.Seconds(rule["timeout"]?.Text)
+            );
 
     private BackendDeclaration BackendOf(YamlNode destination, string ns)
     {
         var host = destination["host"]?.Text ?? "";
         if (destination["subset"]?.Text is { } subset && ServiceOf(host, ns) is { } service)
         {
-            var labels = objects.OfKind("DestinationRule").Where(r => ServiceOf(r.Spec?["host"]?.Text, r.Namespace) == service)
-                .SelectMany(r => r.Spec!["subsets"]?.Items ?? []).FirstOrDefault(s => s["name"]?.Text == subset)?["labels"];
+            var labels = objects
+                .OfKind("DestinationRule")
+                .Where(r => ServiceOf(r.Spec?["host"]?.Text, r.Namespace) == service)
+                .SelectMany(r => r.Spec!["subsets"]?.Items ?? [])
+                .FirstOrDefault(s => s["name"]?.Text == subset)
+                ?["labels"];
             (host, ns) = ($"{service.Name}-subset-{subset}", service.Namespace);
-            Names.Add(new NameDeclaration
-            {
-                Id = $"{service.Id}/{subset}", Name = host, Scope = ns, At = service.ToEvidence(),
-                WorkloadIds = labels is null ? [] : [.. pods.Select(ns, [.. service.Spec?["selector"]?.Entries ?? [], .. labels.Entries]).Select(w => w.Declaration.Id)],
-            });
+            Names.Add(
+                new NameDeclaration
+                {
+                    Id = $"{service.Id}/{subset}",
+                    Name = host,
+                    Scope = ns,
+                    At = service.ToEvidence(),
+                    WorkloadIds = labels is null
+                        ? []
+                        :
+                        [
+                            .. pods.Select(ns, [.. service.Spec?["selector"]?.Entries ?? [], .. labels.Entries])
+                                .Select(w => w.Declaration.Id),
+                        ],
+                }
+            );
         }
 
         return IngressReader.BackendOf(objects, host, ns, destination.Find("port", "number"), destination.At);
     }
 
-    private KubernetesObject? ServiceOf(string? host, string ns) => host?.Split('.') is [var name, .. var rest] ? objects.Find("Service", rest.FirstOrDefault(ns), name) : null;
+    private KubernetesObject? ServiceOf(string? host, string ns) =>
+        host?.Split('.') is [var name, .. var rest] ? objects.Find("Service", rest.FirstOrDefault(ns), name) : null;
 }

@@ -21,7 +21,8 @@ internal sealed class MountedFiles(ConfigurationValues configuration)
         var files = new List<MountedFile>();
         foreach (var mount in container["volumeMounts"]?.Items ?? [])
         {
-            var volume = podSpec["volumes"]?.Items.FirstOrDefault(v => v["name"]?.Text is { } name && name == mount["name"]?.Text);
+            var volume = podSpec["volumes"]
+                ?.Items.FirstOrDefault(v => v["name"]?.Text is { } name && name == mount["name"]?.Text);
             if (volume is null || mount["mountPath"]?.Text is not { } mountPath)
             {
                 continue;
@@ -49,7 +50,8 @@ internal sealed class MountedFiles(ConfigurationValues configuration)
     {
         foreach (var mount in container["volumeMounts"]?.Items ?? [])
         {
-            var volume = podSpec["volumes"]?.Items.FirstOrDefault(v => v["name"]?.Text is { } name && name == mount["name"]?.Text);
+            var volume = podSpec["volumes"]
+                ?.Items.FirstOrDefault(v => v["name"]?.Text is { } name && name == mount["name"]?.Text);
             if (volume is null || mount["mountPath"]?.Text is not { } path)
             {
                 continue;
@@ -66,8 +68,13 @@ internal sealed class MountedFiles(ConfigurationValues configuration)
                 {
                     yield return new MissingFile(path, $"{kind} '{name}' is missing", mount.At, kind == "Secret");
                 }
-                else if (volume["projected"] is null && mount["subPath"]?.Text is { } file && file.IndexOf('/') < 0
-                    && reference["items"] is null && values.All(v => v.Key != file))
+                else if (
+                    volume["projected"] is null
+                    && mount["subPath"]?.Text is { } file
+                    && file.IndexOf('/') < 0
+                    && reference["items"] is null
+                    && values.All(v => v.Key != file)
+                )
                 {
                     yield return new MissingFile(path, $"{kind} '{name}' has no key '{file}'", mount.At, kind == "Secret");
                 }
@@ -100,7 +107,10 @@ internal sealed class MountedFiles(ConfigurationValues configuration)
         {
             // A projected source names its Secret like everything else.
             var secretName = source == volume ? "secretName" : "name";
-            foreach (var (field, kind, nameKey) in ((string, string, string)[])[("configMap", "ConfigMap", "name"), ("secret", "Secret", secretName)])
+            foreach (
+                var (field, kind, nameKey) in ((string, string, string)[])
+                    [("configMap", "ConfigMap", "name"), ("secret", "Secret", secretName)]
+            )
             {
                 if (source[field] is { } reference && reference[nameKey]?.Text is { } name)
                 {

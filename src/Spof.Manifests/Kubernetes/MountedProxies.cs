@@ -23,10 +23,19 @@ internal sealed class MountedProxies(ContainerProxies proxies, ProjectGateways g
             foreach (var container in workload.Containers.Where(c => !c.Declaration.IsInit))
             {
                 var read = proxies.Read(container.View, []).ToList();
-                if (read.Count == 0 && !container.Missing.Any(m => ProxyConfigurationPath.IsAt(m.Path)) && ProxyIn(container.View) is { } proxy)
+                if (
+                    read.Count == 0
+                    && !container.Missing.Any(m => ProxyConfigurationPath.IsAt(m.Path))
+                    && ProxyIn(container.View) is { } proxy
+                )
                 {
                     var reason = $"the configuration of {proxy} is not in the scanned files";
-                    Unknowns.Add(new Unknown($"routes of {workload.Declaration.Id}", reason, workload.Declaration.At.At) { LeadsFrom = workload.Declaration.Id });
+                    Unknowns.Add(
+                        new Unknown($"routes of {workload.Declaration.Id}", reason, workload.Declaration.At.At)
+                        {
+                            LeadsFrom = workload.Declaration.Id,
+                        }
+                    );
                 }
 
                 foreach (var routes in read)
@@ -38,13 +47,29 @@ internal sealed class MountedProxies(ContainerProxies proxies, ProjectGateways g
                 foreach (var missing in container.Missing.Where(m => ProxyConfigurationPath.IsAt(m.Path)))
                 {
                     var reason = $"the configuration of the proxy is not in the scanned files ({missing.Reason})";
-                    Unknowns.Add(new Unknown($"routes of {workload.Declaration.Id}", reason, missing.At) { LeadsFrom = workload.Declaration.Id });
-                    Gaps.Add(new Gap(missing.At, $"{workload.Declaration.SourceKind} '{workload.Declaration.Name}': {reason}; where it forwards to is not known."));
+                    Unknowns.Add(
+                        new Unknown($"routes of {workload.Declaration.Id}", reason, missing.At)
+                        {
+                            LeadsFrom = workload.Declaration.Id,
+                        }
+                    );
+                    Gaps.Add(
+                        new Gap(
+                            missing.At,
+                            $"{workload.Declaration.SourceKind} '{workload.Declaration.Name}': {reason}; where it forwards to is not known."
+                        )
+                    );
                 }
             }
         }
 
-        foreach (var routes in workloads.SelectMany(w => w.Containers).Where(c => !c.Declaration.IsInit).Select(c => gateways.Read(c.View)).OfType<ProxyRoutes>())
+        foreach (
+            var routes in workloads
+                .SelectMany(w => w.Containers)
+                .Where(c => !c.Declaration.IsInit)
+                .Select(c => gateways.Read(c.View))
+                .OfType<ProxyRoutes>()
+        )
         {
             Add(routes);
         }
@@ -59,7 +84,8 @@ internal sealed class MountedProxies(ContainerProxies proxies, ProjectGateways g
 
     /// <summary>A controller takes its routes from objects of the cluster, which are read.</summary>
     private static string? ProxyIn(ContainerView container) =>
-        container.ImageName.Contains("ingress", StringComparison.OrdinalIgnoreCase) || container.Arguments.Any(a => a.Text.StartsWith("--providers.kubernetes", StringComparison.OrdinalIgnoreCase))
+        container.ImageName.Contains("ingress", StringComparison.OrdinalIgnoreCase)
+        || container.Arguments.Any(a => a.Text.StartsWith("--providers.kubernetes", StringComparison.OrdinalIgnoreCase))
             ? null
             : ContainerProxies.ProxyIn(container);
 }

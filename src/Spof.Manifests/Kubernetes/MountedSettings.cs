@@ -10,13 +10,27 @@ internal static class MountedSettings
 {
     private static readonly HashSet<string> EnvironmentNames = new(StringComparer.OrdinalIgnoreCase)
     {
-        "Development", "Dev", "Local", "Localhost", "Test", "Testing", "QA", "UAT", "Staging", "Production", "Prod",
+        "Development",
+        "Dev",
+        "Local",
+        "Localhost",
+        "Test",
+        "Testing",
+        "QA",
+        "UAT",
+        "Staging",
+        "Production",
+        "Prod",
     };
 
     /// <param name="files">Mounted files.</param>
     /// <param name="variables">Environment variables of the container.</param>
     /// <param name="environment">Environment that the container runs in.</param>
-    public static IEnumerable<Setting> Read(IReadOnlyList<MountedFile> files, IReadOnlyList<Setting> variables, string environment)
+    public static IEnumerable<Setting> Read(
+        IReadOnlyList<MountedFile> files,
+        IReadOnlyList<Setting> variables,
+        string environment
+    )
     {
         var found = new Dictionary<string, Setting>(StringComparer.OrdinalIgnoreCase);
         var applied = files.Where(f => Applies(f.Name, environment));
@@ -31,7 +45,12 @@ internal static class MountedSettings
             {
                 if (leaf.Value is { } value)
                 {
-                    found[leaf.Key] = SettingFactory.Create(leaf.Key, value, [file.Value.Evidence, Hop(file, leaf)], file.Value.IsSecret);
+                    found[leaf.Key] = SettingFactory.Create(
+                        leaf.Key,
+                        value,
+                        [file.Value.Evidence, Hop(file, leaf)],
+                        file.Value.IsSecret
+                    );
                 }
             }
         }
@@ -42,7 +61,9 @@ internal static class MountedSettings
             found[key] = SettingFactory.Create(key, file.Value.Text!.TrimEnd('\n'), [file.Value.Evidence], file.Value.IsSecret);
         }
 
-        var set = variables.Select(v => v.Key.Replace("__", ":", StringComparison.Ordinal)).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var set = variables
+            .Select(v => v.Key.Replace("__", ":", StringComparison.Ordinal))
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
         return found.Values.Where(s => !set.Contains(s.Key)).OrderBy(s => s.Key, StringComparer.OrdinalIgnoreCase);
     }
 
@@ -50,7 +71,9 @@ internal static class MountedSettings
     {
         const string Start = "appsettings";
         const string End = ".json";
-        if (!name.StartsWith(Start, StringComparison.OrdinalIgnoreCase) || !name.EndsWith(End, StringComparison.OrdinalIgnoreCase))
+        if (
+            !name.StartsWith(Start, StringComparison.OrdinalIgnoreCase) || !name.EndsWith(End, StringComparison.OrdinalIgnoreCase)
+        )
         {
             return false;
         }
@@ -62,7 +85,13 @@ internal static class MountedSettings
     // Inside text that is written as it is, the line of the leaf is known; in base64 only the value as a whole.
     private static Evidence Hop(MountedFile file, JsonSetting leaf)
     {
-        var at = file.Value.FirstLine is { } first ? first with { Line = first.Line + leaf.KeyAt.Line - 1, Column = 1 } : file.Value.At;
+        var at = file.Value.FirstLine is { } first
+            ? first with
+            {
+                Line = first.Line + leaf.KeyAt.Line - 1,
+                Column = 1,
+            }
+            : file.Value.At;
         return new Evidence(EvidenceLayer.Config, at, $"{file.Name}, {leaf.Key}", Certainty.Resolved);
     }
 }

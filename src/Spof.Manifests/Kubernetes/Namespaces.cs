@@ -28,6 +28,10 @@ internal sealed class Namespaces
         _byName.Where(n => LabelSelector.Matches(selector, key => LabelOf(n.Key, n.Value, key))).Select(n => n.Key);
 
     private static string? LabelOf(string name, KubernetesObject? declared, string key) =>
-        key == NameLabel ? name
-        : declared?.Variants.Prepend(declared).Select(d => d.Node.Find("metadata", "labels")?[key]?.Text).FirstOrDefault(v => v is not null);
+        key == NameLabel
+            ? name
+            : declared
+                ?.Variants.Prepend(declared)
+                .Select(d => d.Node.Find("metadata", "labels")?[key]?.Text)
+                .FirstOrDefault(v => v is not null);
 }

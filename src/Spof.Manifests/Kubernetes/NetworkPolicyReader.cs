@@ -68,7 +68,9 @@ internal sealed class NetworkPolicyReader(ObjectSet objects, PodIndex pods)
         var types = policy.Spec?["policyTypes"]?.Items;
         return types is { Count: > 0 } && types.All(t => t.Text != direction)
             ? []
-            : (policy.Spec?[direction.ToLowerInvariant()]?.Items ?? []).SelectMany(r => r[side]?.Items ?? []).Select(p => (side == "from", p));
+            : (policy.Spec?[direction.ToLowerInvariant()]?.Items ?? [])
+                .SelectMany(r => r[side]?.Items ?? [])
+                .Select(p => (side == "from", p));
     }
 
     private void AddForbiddenPair(KubernetesObject policy, YamlNode peer, (string From, string To) pair)
@@ -82,6 +84,12 @@ internal sealed class NetworkPolicyReader(ObjectSet objects, PodIndex pods)
         _traffic.TryAdd(pair, new TrafficDeclaration(pair.From, pair.To, new Evidence(EvidenceLayer.Manifest, peer.At, text)));
     }
 
-    private void NoteMissing(KubernetesObject policy, YamlNode selector) => Gaps.Add(new Gap(
-        selector.At, $"NetworkPolicy '{policy.Name}' names pods that no workload in the scanned files has.", GapKind.Note));
+    private void NoteMissing(KubernetesObject policy, YamlNode selector) =>
+        Gaps.Add(
+            new Gap(
+                selector.At,
+                $"NetworkPolicy '{policy.Name}' names pods that no workload in the scanned files has.",
+                GapKind.Note
+            )
+        );
 }

@@ -8,7 +8,8 @@ internal sealed class ObjectReader
     private readonly Dictionary<(string Kind, string Namespace, string Name), KubernetesObject> _objects = [];
     private readonly Dictionary<(string Namespace, string Name), KubernetesObject> _controllers = [];
     private readonly List<KubernetesObject> _inOrder = [];
-    private readonly SortedDictionary<string, (SourcePosition At, int Count, string? Deploys, HashSet<string> Files)> _unread = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, (SourcePosition At, int Count, string? Deploys, HashSet<string> Files)> _unread =
+        new(StringComparer.Ordinal);
     private readonly List<Gap> _gaps = [];
 
     /// <param name="documents">Objects, and lists of them.</param>
@@ -22,11 +23,13 @@ internal sealed class ObjectReader
 
         foreach (var (kind, met) in reader._unread)
         {
-            reader._gaps.Add(new Gap(met.At, $"not read by this version: {kind}" + (met.Count > 1 ? $" ({met.Count} objects)" : ""))
-            {
-                Deploys = met.Deploys,
-                Files = met.Deploys is null ? 1 : met.Files.Count,
-            });
+            reader._gaps.Add(
+                new Gap(met.At, $"not read by this version: {kind}" + (met.Count > 1 ? $" ({met.Count} objects)" : ""))
+                {
+                    Deploys = met.Deploys,
+                    Files = met.Deploys is null ? 1 : met.Files.Count,
+                }
+            );
         }
 
         return (new ObjectSet(reader._inOrder), reader._gaps);
@@ -38,7 +41,10 @@ internal sealed class ObjectReader
         var kind = node["kind"]?.Text ?? listKind;
 
         // The tests of a chart are not installed with it.
-        if (!KindCatalog.IsHeader(apiVersion, kind) || node.Find("metadata", "annotations", "helm.sh/hook")?.Text?.StartsWith("test", StringComparison.Ordinal) == true)
+        if (
+            !KindCatalog.IsHeader(apiVersion, kind)
+            || node.Find("metadata", "annotations", "helm.sh/hook")?.Text?.StartsWith("test", StringComparison.Ordinal) == true
+        )
         {
             return;
         }
@@ -107,14 +113,23 @@ internal sealed class ObjectReader
     // Two controllers of one name whose pods carry the same labels are not deployed together: one is an older form of the other
     // (a ReplicationController and the Deployment that replaced it).
     private KubernetesObject? SameControllerOf(KubernetesObject found) =>
-        IsController(found.Kind) && _controllers.TryGetValue((found.Namespace, found.Name), out var other)
-        && PodLabels(found) is { Count: > 0 } labels && PodLabels(other) is { Count: > 0 } known
+        IsController(found.Kind)
+        && _controllers.TryGetValue((found.Namespace, found.Name), out var other)
+        && PodLabels(found) is { Count: > 0 } labels
+        && PodLabels(other) is { Count: > 0 } known
         && (labels.IsSubsetOf(known) || labels.IsSupersetOf(known))
             ? other
             : null;
 
     public static bool IsController(string kind) =>
-        kind is "Deployment" or "StatefulSet" or "DaemonSet" or "ReplicaSet" or "ReplicationController" or "Rollout" or "DeploymentConfig";
+        kind
+            is "Deployment"
+                or "StatefulSet"
+                or "DaemonSet"
+                or "ReplicaSet"
+                or "ReplicationController"
+                or "Rollout"
+                or "DeploymentConfig";
 
     private static HashSet<(string, string?)> PodLabels(KubernetesObject controller) =>
         [.. (controller.Spec?.Find("template", "metadata", "labels")?.Entries ?? []).Select(e => (e.Key, e.Value.Text))];

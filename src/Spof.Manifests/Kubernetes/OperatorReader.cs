@@ -30,7 +30,11 @@ internal sealed class OperatorReader(ObjectSet objects)
         !part.IsOptional || Numbers(resource.Spec, part.CountPath).Any(n => n is not null);
 
     private WorkloadDeclaration Workload(
-        KubernetesObject resource, OperatorResource known, OperatorPart part, ImmutableArray<string> coordinators)
+        KubernetesObject resource,
+        OperatorResource known,
+        OperatorPart part,
+        ImmutableArray<string> coordinators
+    )
     {
         var (instances, at) = InstancesOf(resource, part);
         var id = resource.Id + part.Suffix;
@@ -77,28 +81,39 @@ internal sealed class OperatorReader(ObjectSet objects)
     private (Count, Evidence) InstancesOf(KubernetesObject resource, OperatorPart part)
     {
         // Strimzi moved the number of brokers into node pools of their own.
-        var pools = resource.Kind == "Kafka" && part.Suffix == ""
-            ? objects.OfKind("KafkaNodePool").Where(p => IsBrokerPoolOf(p, resource)).ToList()
-            : [];
-        var numbers = pools.Count > 0 ? pools.ConvertAll(p => p.Spec?["replicas"]) : Numbers(resource.Spec, part.CountPath).ToList();
+        var pools =
+            resource.Kind == "Kafka" && part.Suffix == ""
+                ? objects.OfKind("KafkaNodePool").Where(p => IsBrokerPoolOf(p, resource)).ToList()
+                : [];
+        var numbers =
+            pools.Count > 0 ? pools.ConvertAll(p => p.Spec?["replicas"]) : Numbers(resource.Spec, part.CountPath).ToList();
         var stated = numbers.Find(n => n is not null);
         if (numbers.Exists(n => n is not null && n.Integer is null))
         {
-            return (EvaluatedScalar.OpenCount(stated) ?? Count.Unknown("the number of instances is not a number"), resource.ToEvidence());
+            return (
+                EvaluatedScalar.OpenCount(stated) ?? Count.Unknown("the number of instances is not a number"),
+                resource.ToEvidence()
+            );
         }
 
         var count = numbers.Count == 0 ? part.DefaultCount : numbers.Sum(n => n?.Integer ?? part.DefaultCount);
         var field = part.CountPath[(part.CountPath.LastIndexOf('/') + 1)..];
-        var at = stated is null ? resource.ToEvidence() : new Evidence(EvidenceLayer.Manifest, stated.At, $"{field}: {stated.Integer}");
+        var at = stated is null
+            ? resource.ToEvidence()
+            : new Evidence(EvidenceLayer.Manifest, stated.At, $"{field}: {stated.Integer}");
         return (Count.Exactly(count), at);
     }
 
     // With durability "preferred" the operator lowers the number while standbys are away; standbys of other clusters count as well.
     private static (int Standbys, Evidence At)? Synchronous(KubernetesObject resource, string path)
     {
-        if (resource.Spec?.Find(path.Split('/')) is not { } synchronous || synchronous["number"] is not { Integer: > 0 and var number } at
+        if (
+            resource.Spec?.Find(path.Split('/')) is not { } synchronous
+            || synchronous["number"] is not { Integer: > 0 and var number } at
             || synchronous["dataDurability"]?.Text == "preferred"
-            || synchronous["standbyNamesPre"]?.Items.Count > 0 || synchronous["standbyNamesPost"]?.Items.Count > 0)
+            || synchronous["standbyNamesPre"]?.Items.Count > 0
+            || synchronous["standbyNamesPost"]?.Items.Count > 0
+        )
         {
             return null;
         }
@@ -107,28 +122,48 @@ internal sealed class OperatorReader(ObjectSet objects)
     }
 
     private ImmutableArray<DestinationCopies> DestinationsOf(KubernetesObject broker) =>
-    [
-        .. objects.OfKind("KafkaTopic").Where(topic => IsPartOf(topic, broker)).Select(topic => new DestinationCopies(
-            topic.Spec?["topicName"]?.Text ?? topic.Name, topic.Spec?["replicas"]?.Integer, topic.Spec?.Find("config", "min.insync.replicas")?.Integer, topic.ToEvidence())),
-        .. TopologyOf(broker, "Queue").Select(queue => CopiesOf(queue, broker)),
-        .. BrokerDefaults.OfKafka(key =>
-            broker.Spec?.Find("kafka", "config", key) is { Text: { } text } set ? (text, new Evidence(EvidenceLayer.Manifest, set.At, $"{key}: {text}")) : null),
-        .. QueueDefaultsOf(broker),
-    ];
+        [
+            .. objects
+                .OfKind("KafkaTopic")
+                .Where(topic => IsPartOf(topic, broker))
+                .Select(topic => new DestinationCopies(
+                    topic.Spec?["topicName"]?.Text ?? topic.Name,
+                    topic.Spec?["replicas"]?.Integer,
+                    topic.Spec?.Find("config", "min.insync.replicas")?.Integer,
+                    topic.ToEvidence()
+                )),
+            .. TopologyOf(broker, "Queue").Select(queue => CopiesOf(queue, broker)),
+            .. BrokerDefaults.OfKafka(key =>
+                broker.Spec?.Find("kafka", "config", key) is { Text: { } text } set
+                    ? (text, new Evidence(EvidenceLayer.Manifest, set.At, $"{key}: {text}"))
+                    : null
+            ),
+            .. QueueDefaultsOf(broker),
+        ];
 
     private IEnumerable<KubernetesObject> TopologyOf(KubernetesObject broker, string kind) =>
         objects.OfKind(kind).Where(part => part.Spec?.Find("rabbitmqClusterReference", "name")?.Text == broker.Name);
 
     private IEnumerable<DestinationCopies> QueueDefaultsOf(KubernetesObject broker) =>
-        BrokerDefaults.OfRabbit(broker.Spec?.Find("rabbitmq", "additionalConfig")?.Text ?? "", broker.At).Concat(
-            TopologyOf(broker, "Vhost").Where(host => host.Spec!["defaultQueueType"]?.Text == "quorum").Select(host => new DestinationCopies(null, BrokerDefaults.QuorumSize, null, host.ToEvidence())));
+        BrokerDefaults
+            .OfRabbit(broker.Spec?.Find("rabbitmq", "additionalConfig")?.Text ?? "", broker.At)
+            .Concat(
+                TopologyOf(broker, "Vhost")
+                    .Where(host => host.Spec!["defaultQueueType"]?.Text == "quorum")
+                    .Select(host => new DestinationCopies(null, BrokerDefaults.QuorumSize, null, host.ToEvidence()))
+            );
 
     /// <summary>A queue that names no type has that of its broker, and is a classic one where that names none either.</summary>
     private DestinationCopies CopiesOf(KubernetesObject queue, KubernetesObject broker)
     {
         var type = (queue.Spec!["type"] ?? queue.Spec.Find("arguments", "x-queue-type"))?.Text;
         var isClassic = type is null ? !QueueDefaultsOf(broker).Any() : type == "classic";
-        return new(queue.Spec["name"]?.Text ?? queue.Name, isClassic ? 1 : BrokerDefaults.QuorumSize, null, type is null ? queue.ToEvidence(Certainty.Inferred) : queue.ToEvidence());
+        return new(
+            queue.Spec["name"]?.Text ?? queue.Name,
+            isClassic ? 1 : BrokerDefaults.QuorumSize,
+            null,
+            type is null ? queue.ToEvidence(Certainty.Inferred) : queue.ToEvidence()
+        );
     }
 
     private static bool IsPartOf(KubernetesObject part, KubernetesObject kafka) =>
@@ -160,15 +195,23 @@ internal sealed class OperatorReader(ObjectSet objects)
         {
             var affinity = resource.Spec?["affinity"];
             var stated = PlacementReader.Read(
-                resource.Namespace, labels, resource.Spec?["topologySpreadConstraints"], affinity?["additionalPodAntiAffinity"],
-                affinity?["nodeSelector"], affinity?["nodeAffinity"]);
+                resource.Namespace,
+                labels,
+                resource.Spec?["topologySpreadConstraints"],
+                affinity?["additionalPodAntiAffinity"],
+                affinity?["nodeSelector"],
+                affinity?["nodeAffinity"]
+            );
             if (affinity?["enablePodAntiAffinity"]?.Boolean == false)
             {
                 return stated;
             }
 
             var isHard = affinity?["podAntiAffinityType"]?.Text == "required";
-            return With(stated, Spread(affinity?["topologyKey"]?.Text ?? "kubernetes.io/hostname", isHard, affinity?.At ?? resource.At));
+            return With(
+                stated,
+                Spread(affinity?["topologyKey"]?.Text ?? "kubernetes.io/hostname", isHard, affinity?.At ?? resource.At)
+            );
         }
 
         if (known.AntiAffinity == AntiAffinityStyle.Percona)
@@ -179,8 +222,14 @@ internal sealed class OperatorReader(ObjectSet objects)
                 : new PlacementDeclaration();
         }
 
-        var template = part.PodTemplatePath is { } path ? path == "" ? resource.Spec : resource.Spec?.Find(path.Split('/')) : null;
-        return template is null ? new PlacementDeclaration() : PlacementReader.Read(resource.Namespace, labels, template).Placement;
+        var template = part.PodTemplatePath is { } path
+            ? path == ""
+                ? resource.Spec
+                : resource.Spec?.Find(path.Split('/'))
+            : null;
+        return template is null
+            ? new PlacementDeclaration()
+            : PlacementReader.Read(resource.Namespace, labels, template).Placement;
     }
 
     private static PlacementDeclaration With(PlacementDeclaration placement, SpreadDeclaration? spread) =>
@@ -188,17 +237,32 @@ internal sealed class OperatorReader(ObjectSet objects)
 
     private static SpreadDeclaration? Spread(string topologyKey, bool isHard, SourcePosition at) =>
         Topology.KindOf(topologyKey) is { } kind
-            ? new SpreadDeclaration(kind, null, null, isHard, new Evidence(
-                EvidenceLayer.Manifest, at, $"anti-affinity {(isHard ? "required" : "preferred")}, topologyKey: {topologyKey}"))
+            ? new SpreadDeclaration(
+                kind,
+                null,
+                null,
+                isHard,
+                new Evidence(
+                    EvidenceLayer.Manifest,
+                    at,
+                    $"anti-affinity {(isHard ? "required" : "preferred")}, topologyKey: {topologyKey}"
+                )
+            )
             : null;
 
     /// <summary>The labels that the operator puts on its pods.</summary>
     private static YamlMapping Labels(KubernetesObject resource, OperatorResource known, OperatorPart part)
     {
-        var labels = part.PodLabels.Select(l => Label(l.Key, string.Format(CultureInfo.InvariantCulture, l.Value, resource.Name)));
-        return YamlMapping.FromEntries(resource.At, [.. known.NameLabel is { } name ? labels.Prepend(Label(name, resource.Name)) : labels]);
+        var labels = part.PodLabels.Select(l =>
+            Label(l.Key, string.Format(CultureInfo.InvariantCulture, l.Value, resource.Name))
+        );
+        return YamlMapping.FromEntries(
+            resource.At,
+            [.. known.NameLabel is { } name ? labels.Prepend(Label(name, resource.Name)) : labels]
+        );
 
-        YamlEntry Label(string key, string value) => new(key, resource.At, new YamlScalar(resource.At, null, value, isPlain: false));
+        YamlEntry Label(string key, string value) =>
+            new(key, resource.At, new YamlScalar(resource.At, null, value, isPlain: false));
     }
 
     /// <summary>The numbers at a path; null where one is absent.</summary>

@@ -19,7 +19,11 @@ internal sealed class PlacementReader
     /// <param name="ns">Namespace of the pods.</param>
     /// <param name="labels">Labels of the pods.</param>
     /// <param name="podSpec">Specification of the pods.</param>
-    public static (PlacementDeclaration Placement, IReadOnlyList<Unknown> Unknowns) Read(string ns, YamlNode? labels, YamlNode podSpec)
+    public static (PlacementDeclaration Placement, IReadOnlyList<Unknown> Unknowns) Read(
+        string ns,
+        YamlNode? labels,
+        YamlNode podSpec
+    )
     {
         var reader = new PlacementReader(ns, labels);
         reader.ReadSpread(podSpec["topologySpreadConstraints"]);
@@ -30,12 +34,21 @@ internal sealed class PlacementReader
             reader.Limit(DomainKind.Host, [node], at.At, $"nodeName: {node}");
         }
 
-        return (podSpec["tolerations"] is { } tolerations ? WithTolerations(reader.Result(), tolerations, podSpec) : reader.Result(), reader._unknowns);
+        return (
+            podSpec["tolerations"] is { } tolerations ? WithTolerations(reader.Result(), tolerations, podSpec) : reader.Result(),
+            reader._unknowns
+        );
     }
 
     /// <summary>The same from a resource that states the parts in places of its own.</summary>
     public static PlacementDeclaration Read(
-        string ns, YamlNode? labels, YamlNode? spread, YamlNode? antiAffinity, YamlNode? nodeSelector, YamlNode? nodeAffinity)
+        string ns,
+        YamlNode? labels,
+        YamlNode? spread,
+        YamlNode? antiAffinity,
+        YamlNode? nodeSelector,
+        YamlNode? nodeAffinity
+    )
     {
         var reader = new PlacementReader(ns, labels);
         reader.ReadSpread(spread);
@@ -45,25 +58,48 @@ internal sealed class PlacementReader
     }
 
     /// <summary>The selectors of required anti-affinity, and of spread constraints that leave no room for two pods on one host.</summary>
-    public static YamlNode[] AvoidedPods(YamlNode podSpec) => podSpec["affinity"] is null && podSpec["topologySpreadConstraints"] is null ? [] :
-    [
-        .. (podSpec.Find("affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution")?.Items ?? [])
-            .Concat(podSpec["topologySpreadConstraints"]?.Items.Where(c => c["minDomains"]?.Integer > 1 && c["maxSkew"]?.Integer == 1) ?? [])
-            .Where(term => Topology.KindOf(term["topologyKey"]?.Text) is not null).Select(term => term["labelSelector"]).OfType<YamlNode>(),
-    ];
+    public static YamlNode[] AvoidedPods(YamlNode podSpec) =>
+        podSpec["affinity"] is null && podSpec["topologySpreadConstraints"] is null
+            ? []
+            :
+            [
+                .. (podSpec.Find("affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution")?.Items ?? [])
+                    .Concat(
+                        podSpec["topologySpreadConstraints"]
+                            ?.Items.Where(c => c["minDomains"]?.Integer > 1 && c["maxSkew"]?.Integer == 1) ?? []
+                    )
+                    .Where(term => Topology.KindOf(term["topologyKey"]?.Text) is not null)
+                    .Select(term => term["labelSelector"])
+                    .OfType<YamlNode>(),
+            ];
 
     /// <summary>Labels choose only among the pools that are tolerated. Of several terms of an affinity any may hold, so none is asked for.</summary>
-    private static PlacementDeclaration WithTolerations(PlacementDeclaration placement, YamlNode tolerations, YamlNode podSpec) => placement with
-    {
-        Tolerations = [.. tolerations.Items.Select(t => new Taint(Filled(t["key"]), t["operator"]?.Text == "Exists" ? null : t["value"]?.Text ?? "", Filled(t["effect"])))],
-        NodeLabels =
-        [
-            .. (podSpec["nodeSelector"]?.Entries ?? []).Select(label => ImmutableArray.Create($"{label.Key}={label.Value.Text}")),
-            .. from term in podSpec.Find("affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms")?.Items is [var only] ? only["matchExpressions"]?.Items ?? [] : []
-               where term["operator"]?.Text == "In"
-               select (term["values"]?.Items ?? []).Select(value => $"{term["key"]?.Text}={value.Text}").ToImmutableArray(),
-        ],
-    };
+    private static PlacementDeclaration WithTolerations(PlacementDeclaration placement, YamlNode tolerations, YamlNode podSpec) =>
+        placement with
+        {
+            Tolerations =
+            [
+                .. tolerations.Items.Select(t => new Taint(
+                    Filled(t["key"]),
+                    t["operator"]?.Text == "Exists" ? null : t["value"]?.Text ?? "",
+                    Filled(t["effect"])
+                )),
+            ],
+            NodeLabels =
+            [
+                .. (podSpec["nodeSelector"]?.Entries ?? []).Select(label =>
+                    ImmutableArray.Create($"{label.Key}={label.Value.Text}")
+                ),
+                .. from term in podSpec
+                    .Find("affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms")
+                    ?.Items
+                    is [var only]
+                    ? only["matchExpressions"]?.Items ?? []
+                    : []
+                where term["operator"]?.Text == "In"
+                select (term["values"]?.Items ?? []).Select(value => $"{term["key"]?.Text}={value.Text}").ToImmutableArray(),
+            ],
+        };
 
     private static string? Filled(YamlNode? node) => node?.Text is [_, ..] text ? text : null;
 
@@ -73,14 +109,15 @@ internal sealed class PlacementReader
         ReadNodeAffinity(nodeAffinity?["requiredDuringSchedulingIgnoredDuringExecution"]);
     }
 
-    private PlacementDeclaration Result() => new()
-    {
-        Host = _limits.GetValueOrDefault(DomainKind.Host) is [var host] ? host : null,
-        Zones = [.. _limits.GetValueOrDefault(DomainKind.Zone) ?? []],
-        Regions = [.. _limits.GetValueOrDefault(DomainKind.Region) ?? []],
-        Spread = _spread.ToImmutable(),
-        LimitedBy = _limitedBy.ToImmutable(),
-    };
+    private PlacementDeclaration Result() =>
+        new()
+        {
+            Host = _limits.GetValueOrDefault(DomainKind.Host) is [var host] ? host : null,
+            Zones = [.. _limits.GetValueOrDefault(DomainKind.Zone) ?? []],
+            Regions = [.. _limits.GetValueOrDefault(DomainKind.Region) ?? []],
+            Spread = _spread.ToImmutable(),
+            LimitedBy = _limitedBy.ToImmutable(),
+        };
 
     private void ReadSpread(YamlNode? constraints)
     {
@@ -89,7 +126,9 @@ internal sealed class PlacementReader
             var key = constraint["topologyKey"]?.Text;
             if (Topology.KindOf(key) is not { } kind)
             {
-                _unknowns.Add(new Unknown("placement", $"the topology key '{key}' of a spread constraint is not known", constraint.At));
+                _unknowns.Add(
+                    new Unknown("placement", $"the topology key '{key}' of a spread constraint is not known", constraint.At)
+                );
             }
             else if (!LabelSelector.Matches(constraint["labelSelector"], _labels))
             {
@@ -99,9 +138,18 @@ internal sealed class PlacementReader
             else
             {
                 var isHard = constraint["whenUnsatisfiable"]?.Text != "ScheduleAnyway";
-                _spread.Add(new SpreadDeclaration(
-                    kind, constraint["maxSkew"]?.Integer ?? 1, constraint["minDomains"]?.Integer, isHard,
-                    Shown(constraint.At, $"topologyKey: {key}, whenUnsatisfiable: {(isHard ? "DoNotSchedule" : "ScheduleAnyway")}")));
+                _spread.Add(
+                    new SpreadDeclaration(
+                        kind,
+                        constraint["maxSkew"]?.Integer ?? 1,
+                        constraint["minDomains"]?.Integer,
+                        isHard,
+                        Shown(
+                            constraint.At,
+                            $"topologyKey: {key}, whenUnsatisfiable: {(isHard ? "DoNotSchedule" : "ScheduleAnyway")}"
+                        )
+                    )
+                );
             }
         }
     }
@@ -126,12 +174,21 @@ internal sealed class PlacementReader
     private void AddAntiAffinity(YamlNode term, bool isHard)
     {
         var key = term["topologyKey"]?.Text;
-        var isOwnNamespace = term["namespaces"]?.Items is not { Count: > 0 } named || named.Any(n => n.Text == _namespace)
+        var isOwnNamespace =
+            term["namespaces"]?.Items is not { Count: > 0 } named
+            || named.Any(n => n.Text == _namespace)
             || term["namespaceSelector"] is YamlMapping { Entries.Count: 0 };
         if (isOwnNamespace && LabelSelector.Matches(term["labelSelector"], _labels) && Topology.KindOf(key) is { } kind)
         {
-            _spread.Add(new SpreadDeclaration(
-                kind, null, null, isHard, Shown(term.At, $"podAntiAffinity {(isHard ? "required" : "preferred")}, topologyKey: {key}")));
+            _spread.Add(
+                new SpreadDeclaration(
+                    kind,
+                    null,
+                    null,
+                    isHard,
+                    Shown(term.At, $"podAntiAffinity {(isHard ? "required" : "preferred")}, topologyKey: {key}")
+                )
+            );
         }
     }
 
@@ -159,7 +216,12 @@ internal sealed class PlacementReader
             }
 
             var names = limits.SelectMany(l => l!).Distinct(StringComparer.Ordinal).ToList();
-            Limit(kind, names, required!.At, $"nodeAffinity required, {kind.ToString().ToLowerInvariant()} in {string.Join(", ", names)}");
+            Limit(
+                kind,
+                names,
+                required!.At,
+                $"nodeAffinity required, {kind.ToString().ToLowerInvariant()} in {string.Join(", ", names)}"
+            );
         }
     }
 
@@ -184,7 +246,9 @@ internal sealed class PlacementReader
 
     private void Limit(DomainKind kind, IEnumerable<string> names, SourcePosition at, string text)
     {
-        _limits[kind] = _limits.TryGetValue(kind, out var known) ? [.. known.Intersect(names, StringComparer.Ordinal)] : [.. names];
+        _limits[kind] = _limits.TryGetValue(kind, out var known)
+            ? [.. known.Intersect(names, StringComparer.Ordinal)]
+            : [.. names];
         _limitedBy.Add(new LimitDeclaration(kind, Shown(at, text)));
     }
 

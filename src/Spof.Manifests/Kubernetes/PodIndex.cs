@@ -30,9 +30,12 @@ internal sealed class PodIndex
     /// <summary>Workloads of a namespace that a selector with <c>matchLabels</c> and <c>matchExpressions</c> selects.</summary>
     public ImmutableArray<WorkloadReading> Matching(string ns, YamlNode selector)
     {
-        var candidates = selector["matchLabels"]?.Entries is { Count: > 0 } labels ? Select(ns, labels)
+        var candidates =
+            selector["matchLabels"]?.Entries is { Count: > 0 } labels ? Select(ns, labels)
             : selector["matchExpressions"]?.Items.FirstOrDefault(e => e["operator"]?.Text == "In") is { } among
-                ? (among["values"]?.Items ?? []).SelectMany(v => _byLabel.GetValueOrDefault((ns, among["key"]?.Text ?? "", v.Text ?? "")) ?? [])
+                ? (among["values"]?.Items ?? []).SelectMany(v =>
+                    _byLabel.GetValueOrDefault((ns, among["key"]?.Text ?? "", v.Text ?? "")) ?? []
+                )
             : AllOf(ns);
         return [.. candidates.Where(w => LabelSelector.Matches(selector, w.Labels))];
     }
@@ -62,8 +65,17 @@ internal sealed class PodIndex
     public WorkloadDeclaration WithAvoided(WorkloadReading workload)
     {
         var declared = workload.Declaration;
-        return workload.Avoids.SelectMany(s => Matching(declared.Scope, s)).Select(w => w.Declaration.Id).Where(id => id != declared.Id).ToImmutableArray() is [_, ..] others
-            ? declared with { Placement = declared.Placement with { ApartFrom = others } }
+        return
+            workload
+                .Avoids.SelectMany(s => Matching(declared.Scope, s))
+                .Select(w => w.Declaration.Id)
+                .Where(id => id != declared.Id)
+                .ToImmutableArray()
+                is [_, ..] others
+            ? declared with
+            {
+                Placement = declared.Placement with { ApartFrom = others },
+            }
             : declared;
     }
 }

@@ -44,7 +44,9 @@ internal sealed class PolicyPeers(ObjectSet objects, PodIndex pods)
         }
 
         // A whole namespace stands for its workload where it runs only one.
-        var all = LabelSelector.AsksForLabel(spaces) ? _namespaces.Select(spaces).SelectMany(n => pods.AllOf(n)).Take(2).ToArray() : [];
+        var all = LabelSelector.AsksForLabel(spaces)
+            ? _namespaces.Select(spaces).SelectMany(n => pods.AllOf(n)).Take(2).ToArray()
+            : [];
         return all is [var only] ? [only.Declaration.Id] : null;
     }
 }

@@ -18,7 +18,9 @@ internal static class ProbeReader
             if (container[kind] is { } probe && PathOf(probe) is { } written)
             {
                 var path = Redaction.Path("/" + written.Split('?')[0].Trim('/'));
-                probes = probes.Add(new(kind == Liveness, path, new Evidence(EvidenceLayer.Manifest, probe.At, $"{kind}: {path}")));
+                probes = probes.Add(
+                    new(kind == Liveness, path, new Evidence(EvidenceLayer.Manifest, probe.At, $"{kind}: {path}"))
+                );
             }
         }
 
@@ -33,9 +35,18 @@ internal static class ProbeReader
         }
 
         // Without being told to fail, curl is content with any answer.
-        string[] words = [.. (probe.Find("exec", "command")?.Items ?? []).SelectMany(word => CommandWords.Split(word.Text ?? ""))];
+        string[] words =
+        [
+            .. (probe.Find("exec", "command")?.Items ?? []).SelectMany(word => CommandWords.Split(word.Text ?? "")),
+        ];
         return words.Any(w => w is "wget" or "--fail" || (w is ['-', not '-', ..] && w.Contains('f', StringComparison.Ordinal)))
-            ? words.Select(w => Uri.TryCreate(w, UriKind.Absolute, out var uri) && uri is { IsLoopback: true, IsFile: false } ? uri.AbsolutePath : null).FirstOrDefault(p => p is not null)
+            ? words
+                .Select(w =>
+                    Uri.TryCreate(w, UriKind.Absolute, out var uri) && uri is { IsLoopback: true, IsFile: false }
+                        ? uri.AbsolutePath
+                        : null
+                )
+                .FirstOrDefault(p => p is not null)
             : null;
     }
 }

@@ -40,7 +40,11 @@ internal sealed class Rendering(ManifestReading reading, string format)
     /// <exception cref="EvaluationException">Values for Helm are broken: without them another system would be judged.</exception>
     public List<Value> Documents(ManifestFile file, bool isHelm = false)
     {
-        Gaps.AddRange(file.Yaml.Errors.Where(e => e.LosesDocument).Select(e => e.ToGap()).Select(gap => isHelm ? throw new EvaluationException(gap.Reason, gap.At) : gap));
+        Gaps.AddRange(
+            file.Yaml.Errors.Where(e => e.LosesDocument)
+                .Select(e => e.ToGap())
+                .Select(gap => isHelm ? throw new EvaluationException(gap.Reason, gap.At) : gap)
+        );
         return [.. file.Yaml.Documents.Select(document => Budget.Walk(new YamlConversion(isHelm).ToValue(document)))];
     }
 
@@ -59,21 +63,30 @@ internal sealed class Rendering(ManifestReading reading, string format)
 
     /// <summary>Files of values, one over the other.</summary>
     /// <exception cref="EvaluationException">One is not in the tree.</exception>
-    public Value ValuesIn(string folder, params IEnumerable<Value> paths) => Helm.HelmValues.Overlay(paths.SelectMany(path => Documents(Open(folder, path), isHelm: true)));
+    public Value ValuesIn(string folder, params IEnumerable<Value> paths) =>
+        Helm.HelmValues.Overlay(paths.SelectMany(path => Documents(Open(folder, path), isHelm: true)));
 
     /// <summary>The values of a release of a chart, with those of the command line over them.</summary>
     public Value WithStated(Value values, string chart)
     {
-        var all = Helm.HelmValues.Overlay(values, ValuesIn("", Helm.Chart.FilesFor(chart, reading.Stated.Values, Files).Select(path => (Value)path)));
+        var all = Helm.HelmValues.Overlay(
+            values,
+            ValuesIn("", Helm.Chart.FilesFor(chart, reading.Stated.Values, Files).Select(path => (Value)path))
+        );
         var stated = reading.Stated;
-        return Helm.HelmValues.Options.Zip([stated.SetJson, stated.Set, stated.SetString, stated.SetFile, stated.SetLiteral])
+        return Helm
+            .HelmValues.Options.Zip([stated.SetJson, stated.Set, stated.SetString, stated.SetFile, stated.SetLiteral])
             .SelectMany(given => given.Second, (given, word) => (Option: given.First, Word: word))
-            .Aggregate(all, (sum, next) => Helm.HelmValues.Assign(sum, next.Option, next.Word, path => ContentOf(Open("", path))));
+            .Aggregate(all, (sum, next) =>
+                Helm.HelmValues.Assign(sum, next.Option, next.Word, path => ContentOf(Open("", path)))
+            );
 
         static Value ContentOf(ManifestFile file) => new(file.Text, file.Start);
     }
 
     /// <summary>What names a file may be a URL with a token in it.</summary>
     private static string Told(string folder, string path) =>
-        FileNames.IsYaml(path) ? $"'{(path.Contains(':') ? null : RootedPath.Resolve(folder, path)) ?? RootedPath.FileName(path)}'" : "the file that is named here";
+        FileNames.IsYaml(path)
+            ? $"'{(path.Contains(':') ? null : RootedPath.Resolve(folder, path)) ?? RootedPath.FileName(path)}'"
+            : "the file that is named here";
 }

@@ -10,14 +10,16 @@ internal static class ResourceReader
         var evidence = ImmutableArray.CreateBuilder<Evidence>();
         var (cpuRequest, memoryRequest) = (Read("requests", "cpu"), Read("requests", "memory"));
         var (cpuLimit, memoryLimit) = (Read("limits", "cpu"), Read("limits", "memory"));
-        return evidence.Count == 0 ? null : new InstanceResources
-        {
-            CpuRequest = cpuRequest ?? cpuLimit,
-            CpuLimit = cpuLimit,
-            MemoryRequest = memoryRequest ?? memoryLimit,
-            MemoryLimit = memoryLimit,
-            Evidence = evidence.ToImmutable(),
-        };
+        return evidence.Count == 0
+            ? null
+            : new InstanceResources
+            {
+                CpuRequest = cpuRequest ?? cpuLimit,
+                CpuLimit = cpuLimit,
+                MemoryRequest = memoryRequest ?? memoryLimit,
+                MemoryLimit = memoryLimit,
+                Evidence = evidence.ToImmutable(),
+            };
 
         decimal? Read(string kind, string resource)
         {

@@ -24,17 +24,28 @@ internal sealed class ScalingReader
         from pair in _scalers
         where objects.Find(pair.Key.Kind, pair.Key.Namespace, pair.Key.Name) is null
         let scaler = pair.Value
-        select new Gap(scaler.At, $"{scaler.Kind} '{scaler.Name}' scales {pair.Key.Kind} '{pair.Key.Name}', which no manifest declares.", GapKind.Note)
+        select new Gap(
+            scaler.At,
+            $"{scaler.Kind} '{scaler.Name}' scales {pair.Key.Kind} '{pair.Key.Name}', which no manifest declares.",
+            GapKind.Note
+        )
         {
             Subject = GapSubject.ScaleTarget,
-            Scale = SharedName.OfScale(pair.Key.Kind, pair.Key.Name, pair.Key.Namespace, scaler.Id, scaler.ToEvidence()) with { Instances = Scaled(scaler).Instances },
+            Scale = SharedName.OfScale(pair.Key.Kind, pair.Key.Name, pair.Key.Namespace, scaler.Id, scaler.ToEvidence()) with
+            {
+                Instances = Scaled(scaler).Instances,
+            },
         };
 
     /// <returns>The count and where it stands.</returns>
     public (Count Instances, Evidence At) InstancesOfWorkload(KubernetesObject workload)
     {
         var declared = Declared(workload);
-        return declared.Instances.Max != 0 && _scalers.TryGetValue((workload.Kind, workload.Namespace, workload.Name), out var scaler) ? Scaled(scaler) : declared;
+        return
+            declared.Instances.Max != 0
+            && _scalers.TryGetValue((workload.Kind, workload.Namespace, workload.Name), out var scaler)
+            ? Scaled(scaler)
+            : declared;
     }
 
     /// <summary>What an autoscaler keeps the instances of a workload at; null without one.</summary>
@@ -47,7 +58,12 @@ internal sealed class ScalingReader
 
         // Which of several definitions is deployed is not known.
         var target = ScalingTarget.TargetOfScaler(scaler);
-        return workload.Variants.Count > 0 ? new ScalingDeclaration { At = target.At, UnknownReason = $"{workload.Kind} '{workload.Name}' is defined {workload.Variants.Count + 1} times" }
+        return workload.Variants.Count > 0
+            ? new ScalingDeclaration
+            {
+                At = target.At,
+                UnknownReason = $"{workload.Kind} '{workload.Name}' is defined {workload.Variants.Count + 1} times",
+            }
             : target;
     }
 
@@ -83,7 +99,8 @@ internal sealed class ScalingReader
 
     private static (Count Count, Evidence At) ReplicasOf(KubernetesObject workload)
     {
-        var node = workload.Kind == "Job" ? workload.Spec?["parallelism"]
+        var node =
+            workload.Kind == "Job" ? workload.Spec?["parallelism"]
             : workload.Kind == "CronJob" ? workload.Spec?.Find("jobTemplate", "spec", "parallelism")
             : workload.Spec?["replicas"];
         if (workload.Kind is "Pod" || node is null or { IsNull: true })
@@ -94,8 +111,11 @@ internal sealed class ScalingReader
         var field = workload.Kind is "Job" or "CronJob" ? "parallelism" : "replicas";
         var isNumber = node.Integer is >= 0;
         return (
-            isNumber ? Count.Exactly(node.Integer!.Value) : EvaluatedScalar.OpenCount(node) ?? Count.Unknown($"'{field}' is not a number"),
-            new Evidence(EvidenceLayer.Manifest, node.At, isNumber ? $"{field}: {node.Integer}" : field));
+            isNumber
+                ? Count.Exactly(node.Integer!.Value)
+                : EvaluatedScalar.OpenCount(node) ?? Count.Unknown($"'{field}' is not a number"),
+            new Evidence(EvidenceLayer.Manifest, node.At, isNumber ? $"{field}: {node.Integer}" : field)
+        );
     }
 
     private static (Count Instances, Evidence At) Scaled(KubernetesObject scaler)
@@ -115,6 +135,11 @@ internal sealed class ScalingReader
         var at = minNode is { Integer: not null }
             ? new Evidence(EvidenceLayer.Manifest, minNode.At, $"{scaler.Kind} {scaler.Name}, minimum {min}")
             : scaler.ToEvidence();
-        return (min == max ? Count.Exactly(min) : Count.Between(min, max, $"{scaler.Kind} '{scaler.Name}' scales from {min} to {max}"), at);
+        return (
+            min == max
+                ? Count.Exactly(min)
+                : Count.Between(min, max, $"{scaler.Kind} '{scaler.Name}' scales from {min} to {max}"),
+            at
+        );
     }
 }

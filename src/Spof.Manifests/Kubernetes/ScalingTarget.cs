@@ -12,8 +12,13 @@ internal static class ScalingTarget
     public static ScalingDeclaration TargetOfScaler(KubernetesObject scaler)
     {
         var declared = scaler.Kind == "ScaledObject" ? OfKeda(scaler) : OfAutoscaler(scaler);
-        return scaler.Variants.Count == 0 ? declared
-            : new ScalingDeclaration { At = declared.At, UnknownReason = $"{scaler.Kind} '{scaler.Name}' is defined {scaler.Variants.Count + 1} times" };
+        return scaler.Variants.Count == 0
+            ? declared
+            : new ScalingDeclaration
+            {
+                At = declared.At,
+                UnknownReason = $"{scaler.Kind} '{scaler.Name}' is defined {scaler.Variants.Count + 1} times",
+            };
     }
 
     private static ScalingDeclaration OfAutoscaler(KubernetesObject scaler)
@@ -27,7 +32,11 @@ internal static class ScalingTarget
         if (metrics.Count == 0)
         {
             var at = scaler.ToEvidence();
-            return new ScalingDeclaration { Utilisation = DefaultUtilisation, At = at with { Text = $"{at.Text}, default target 80 % CPU" } };
+            return new ScalingDeclaration
+            {
+                Utilisation = DefaultUtilisation,
+                At = at with { Text = $"{at.Text}, default target 80 % CPU" },
+            };
         }
 
         foreach (var metric in metrics)
@@ -60,7 +69,10 @@ internal static class ScalingTarget
         }
 
         var isShare = (cpu["metricType"] ?? cpu.Find("metadata", "type"))?.Text != "AverageValue";
-        return (isShare ? Share(value, "cpu trigger") : Amount(value)) with { Container = cpu.Find("metadata", "containerName")?.Text };
+        return (isShare ? Share(value, "cpu trigger") : Amount(value)) with
+        {
+            Container = cpu.Find("metadata", "containerName")?.Text,
+        };
     }
 
     private static ScalingDeclaration Share(YamlNode percent, string name)
@@ -79,9 +91,11 @@ internal static class ScalingTarget
             : new ScalingDeclaration { UnknownReason = "the autoscaler's CPU target is no amount", At = at };
     }
 
-    private static ScalingDeclaration Other(KubernetesObject scaler, SourcePosition at) => new()
-    {
-        At = new Evidence(EvidenceLayer.Manifest, at, $"{scaler.Kind} {scaler.Name}"),
-        UnknownReason = $"{scaler.Kind} '{scaler.Name}' does not follow CPU, and what an instance can take of anything else is not declared",
-    };
+    private static ScalingDeclaration Other(KubernetesObject scaler, SourcePosition at) =>
+        new()
+        {
+            At = new Evidence(EvidenceLayer.Manifest, at, $"{scaler.Kind} {scaler.Name}"),
+            UnknownReason =
+                $"{scaler.Kind} '{scaler.Name}' does not follow CPU, and what an instance can take of anything else is not declared",
+        };
 }

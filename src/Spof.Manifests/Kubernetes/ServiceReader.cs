@@ -6,7 +6,8 @@ namespace Spof.Manifests.Kubernetes;
 internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
 {
     private readonly OperatorPods _operatorPods = new(objects);
-    private readonly ILookup<(string, string), KubernetesObject> _slices = objects.OfKind("EndpointSlice")
+    private readonly ILookup<(string, string), KubernetesObject> _slices = objects
+        .OfKind("EndpointSlice")
         .ToLookup(s => (s.Namespace, s.Node.Find("metadata", "labels", "kubernetes.io/service-name")?.Text ?? ""));
 
     public List<NameDeclaration> Names { get; } = [];
@@ -28,8 +29,17 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
         var selector = service.Spec?["selector"]?.Entries ?? [];
         var isExternal = service.Spec?["type"]?.Text == "ExternalName";
         var pod = service.Spec?.Find("selector", "statefulset.kubernetes.io/pod-name")?.Text;
-        var behind = isExternal ? []
-            : pod is not null ? [.. pods.AllOf(service.Namespace).Where(w => w.Declaration.SourceKind == "StatefulSet" && pod.TrimEnd([.. "0123456789"]) == w.Declaration.Name + "-")]
+        var behind =
+            isExternal ? []
+            : pod is not null
+                ?
+                [
+                    .. pods.AllOf(service.Namespace)
+                        .Where(w =>
+                            w.Declaration.SourceKind == "StatefulSet"
+                            && pod.TrimEnd([.. "0123456789"]) == w.Declaration.Name + "-"
+                        ),
+                ]
             : WithPorts(service, pods.Select(service.Namespace, selector));
         var serves = Access.Both;
         if (behind.IsEmpty && !isExternal)
@@ -43,31 +53,39 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
             (ids, serves) = ([made.ResourceId], made.Serves);
         }
 
-        var external = isExternal ? ExternalName(service) : selector.Count == 0 ? Endpoint(service) : null;
+        var external =
+            isExternal ? ExternalName(service)
+            : selector.Count == 0 ? Endpoint(service)
+            : null;
         var takesNoTraffic = selector.Count == 0 && service.Spec?["ports"]?.Items is not { Count: > 0 } && !isExternal;
         if (ids.IsEmpty && external is null && !takesNoTraffic)
         {
-            Unknowns.Add(new Unknown(
-                service.Id,
-                isExternal ? "the Service has no external name"
-                    : selector.Count > 0 ? "no workload in the scanned files carries the labels that the Service selects"
-                    : "the Service has no selector and no Endpoints in the scanned files",
-                service.At));
+            Unknowns.Add(
+                new Unknown(
+                    service.Id,
+                    isExternal ? "the Service has no external name"
+                        : selector.Count > 0 ? "no workload in the scanned files carries the labels that the Service selects"
+                        : "the Service has no selector and no Endpoints in the scanned files",
+                    service.At
+                )
+            );
         }
 
-        Names.Add(new NameDeclaration
-        {
-            Id = service.Id,
-            Name = service.Name,
-            Scope = service.Namespace,
-            OtherNames = ServiceNames.HostsOfService(service.Name, service.Namespace),
-            WorkloadIds = ids,
-            Pod = pod,
-            External = external,
-            Serves = serves,
-            Ports = Ports(service, behind),
-            At = service.ToEvidence(),
-        });
+        Names.Add(
+            new NameDeclaration
+            {
+                Id = service.Id,
+                Name = service.Name,
+                Scope = service.Namespace,
+                OtherNames = ServiceNames.HostsOfService(service.Name, service.Namespace),
+                WorkloadIds = ids,
+                Pod = pod,
+                External = external,
+                Serves = serves,
+                Ports = Ports(service, behind),
+                At = service.ToEvidence(),
+            }
+        );
 
         // A variant may open what the base keeps inside.
         if (service.Variants.Prepend(service).FirstOrDefault(IsOpen) is { } open)
@@ -85,7 +103,9 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
             return selected;
         }
 
-        var answering = selected.Where(w => asked.Exists(p => w.Containers.Any(c => c.NamedPorts.ContainsKey(p!.Text!)))).ToImmutableArray();
+        var answering = selected
+            .Where(w => asked.Exists(p => w.Containers.Any(c => c.NamedPorts.ContainsKey(p!.Text!))))
+            .ToImmutableArray();
         return answering.IsEmpty ? selected : answering;
     }
 
@@ -115,7 +135,8 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
             from role in selector
             from workload in pods.Select(service.Namespace, selector.Where(e => e.Key != role.Key).ToList())
             where Scope(workload) is not null && workload.Containers.Any(c => PatroniClusters.RoleLabel(c.View) == role.Key)
-            select (Role: role.Value.Text, Workload: workload)).ToList();
+            select (Role: role.Value.Text, Workload: workload)
+        ).ToList();
         return ([.. found.Select(f => f.Workload)], found is [{ Role: "replica" }, ..] ? Access.Read : Access.Both);
     }
 
@@ -123,14 +144,18 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
     private static string? LeaderName(WorkloadReading workload) =>
         Variable(workload, "PATRONI_CITUS_GROUP") is { } group ? $"{Scope(workload)}-{group}" : Scope(workload);
 
-    private static string? Scope(WorkloadReading workload) => workload.Containers.Select(c => c.View.ValueOf(PatroniClusters.ScopeVariable(c.View))).FirstOrDefault(s => s is not null);
+    private static string? Scope(WorkloadReading workload) =>
+        workload.Containers.Select(c => c.View.ValueOf(PatroniClusters.ScopeVariable(c.View))).FirstOrDefault(s => s is not null);
 
     private static string? Variable(WorkloadReading workload, string name) =>
         workload.Containers.Select(c => c.View.ValueOf(name)).FirstOrDefault(s => s is not null);
 
     private static EndpointAddress? ExternalName(KubernetesObject service) =>
         service.Spec?["externalName"]?.Text is { Length: > 0 } host
-            ? new EndpointAddress(host.TrimEnd('.').ToLowerInvariant(), service.Spec["ports"]?.Items.FirstOrDefault()?["port"]?.Integer)
+            ? new EndpointAddress(
+                host.TrimEnd('.').ToLowerInvariant(),
+                service.Spec["ports"]?.Items.FirstOrDefault()?["port"]?.Integer
+            )
             : null;
 
     private EndpointAddress? Endpoint(KubernetesObject service)
@@ -156,7 +181,9 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
 
         if (found.Count > 1)
         {
-            Unknowns.Add(new Unknown(service.Id, $"{found.Count} addresses stand behind the Service; the first is followed", service.At));
+            Unknowns.Add(
+                new Unknown(service.Id, $"{found.Count} addresses stand behind the Service; the first is followed", service.At)
+            );
         }
 
         return found is [var first, ..] ? new EndpointAddress(first.Host, first.Port) : null;

@@ -23,7 +23,11 @@ internal static class SiblingSystems
         {
             foreach (var document in file.Yaml.Documents)
             {
-                if (document["kind"]?.Text is not { } kind || !ObjectReader.IsController(kind) || document.Find("metadata", "name")?.Text is not { } name)
+                if (
+                    document["kind"]?.Text is not { } kind
+                    || !ObjectReader.IsController(kind)
+                    || document.Find("metadata", "name")?.Text is not { } name
+                )
                 {
                     continue;
                 }

@@ -34,11 +34,18 @@ internal static class UpdateStyleReader
 
     /// <summary>Where the way is chosen; null for the default.</summary>
     public static Evidence? At(KubernetesObject workload) =>
-        (workload.Spec?.Find("strategy", "rollingUpdate", "maxUnavailable")
+        (
+            workload.Spec?.Find("strategy", "rollingUpdate", "maxUnavailable")
             ?? workload.Spec?.Find("strategy", "type")
             ?? workload.Spec?.Find("updateStrategy", "rollingUpdate", "maxUnavailable")
-            ?? workload.Spec?.Find("updateStrategy", "type")) is { Text: { } text } chosen
-            ? new Evidence(EvidenceLayer.Manifest, chosen.At, $"{(chosen.Text is "Recreate" or "RollingUpdate" or "OnDelete" ? "type" : "maxUnavailable")}: {text}")
+            ?? workload.Spec?.Find("updateStrategy", "type")
+        )
+            is { Text: { } text } chosen
+            ? new Evidence(
+                EvidenceLayer.Manifest,
+                chosen.At,
+                $"{(chosen.Text is "Recreate" or "RollingUpdate" or "OnDelete" ? "type" : "maxUnavailable")}: {text}"
+            )
             : null;
 
     private static string? Strategy(this YamlNode? spec, string field) => spec?[field]?["type"]?.Text;

@@ -5,7 +5,11 @@ internal sealed class VolumeReader(ObjectSet objects)
 {
     private static readonly HashSet<string> HostBoundProvisioners = new(StringComparer.Ordinal)
     {
-        "kubernetes.io/no-provisioner", "rancher.io/local-path", "microk8s.io/hostpath", "docker.io/hostpath", "k8s.io/minikube-hostpath",
+        "kubernetes.io/no-provisioner",
+        "rancher.io/local-path",
+        "microk8s.io/hostpath",
+        "docker.io/hostpath",
+        "k8s.io/minikube-hostpath",
         "openebs.io/local",
     };
 
@@ -15,7 +19,9 @@ internal sealed class VolumeReader(ObjectSet objects)
     public IReadOnlyList<VolumeDeclaration> Read(string ns, YamlNode podSpec, YamlNode? claimTemplates)
     {
         var volumes = new List<VolumeDeclaration>();
-        var mounts = (podSpec["containers"]?.Items ?? []).SelectMany(c => c["volumeMounts"]?.Items ?? []).ToLookup(m => m["name"]?.Text);
+        var mounts = (podSpec["containers"]?.Items ?? [])
+            .SelectMany(c => c["volumeMounts"]?.Items ?? [])
+            .ToLookup(m => m["name"]?.Text);
         var taken = new HashSet<string>(StringComparer.Ordinal);
 
         // A claim template takes the place of a volume with its name.
@@ -27,11 +33,13 @@ internal sealed class VolumeReader(ObjectSet objects)
             }
 
             taken.Add(name);
-            volumes.Add(new VolumeDeclaration(name, KindOfClaim(template["spec"], null), Shown(at.At, $"volumeClaimTemplate {name}"))
-            {
-                MountPath = MountPathOf(name),
-                IsPerInstance = true,
-            });
+            volumes.Add(
+                new VolumeDeclaration(name, KindOfClaim(template["spec"], null), Shown(at.At, $"volumeClaimTemplate {name}"))
+                {
+                    MountPath = MountPathOf(name),
+                    IsPerInstance = true,
+                }
+            );
         }
 
         foreach (var volume in podSpec["volumes"]?.Items ?? [])
@@ -44,12 +52,13 @@ internal sealed class VolumeReader(ObjectSet objects)
 
         return volumes;
 
-        string? MountPathOf(string name) => mounts[name].ToArray() switch
-        {
-            [var only] => only["mountPath"]?.Text,
-            [] when mounts.Count > 0 => "",
-            _ => null,
-        };
+        string? MountPathOf(string name) =>
+            mounts[name].ToArray() switch
+            {
+                [var only] => only["mountPath"]?.Text,
+                [] when mounts.Count > 0 => "",
+                _ => null,
+            };
     }
 
     /// <summary>
@@ -60,10 +69,12 @@ internal sealed class VolumeReader(ObjectSet objects)
     {
         foreach (var volume in podSpec["volumes"]?.Items ?? [])
         {
-            if (volume.Find("persistentVolumeClaim", "claimName")?.Text is { } name
+            if (
+                volume.Find("persistentVolumeClaim", "claimName")?.Text is { } name
                 && objects.Find("PersistentVolumeClaim", ns, name) is { } claim
                 && claim.Spec?["accessModes"] is { Items: { Count: > 0 } modes } at
-                && modes.All(m => m.Text is "ReadWriteOnce" or "ReadWriteOncePod"))
+                && modes.All(m => m.Text is "ReadWriteOnce" or "ReadWriteOncePod")
+            )
             {
                 return Shown(at.At, $"PersistentVolumeClaim {name}, accessModes: {modes[0].Text}");
             }
@@ -78,20 +89,23 @@ internal sealed class VolumeReader(ObjectSet objects)
     /// </summary>
     public Relocation RelocationOf(KubernetesObject source, YamlNode podSpec)
     {
-        var templates = source.Spec?["volumeClaimTemplates"]?.Items.Select(t => (Spec: t["spec"], Claim: (KubernetesObject?)null)) ?? [];
+        var templates = source.Spec?["volumeClaimTemplates"]?.Items.Select(t => (Spec: t["spec"], Claim: (KubernetesObject?)null))
+            ?? [];
         var claims = (podSpec["volumes"]?.Items ?? [])
             .Select(v => v.Find("persistentVolumeClaim", "claimName")?.Text)
             .OfType<string>()
             .Select(name => objects.Find("PersistentVolumeClaim", source.Namespace, name))
             .Select(claim => (claim?.Spec, Claim: claim));
         (YamlNode? Spec, KubernetesObject? Claim)[] all = [.. templates, .. claims];
-        return source.Kind is "Pod" or "DaemonSet" || all.Any(c => KindOfClaim(c.Spec, c.Claim) == VolumeKind.Host) ? Relocation.None
+        return source.Kind is "Pod" or "DaemonSet" || all.Any(c => KindOfClaim(c.Spec, c.Claim) == VolumeKind.Host)
+                ? Relocation.None
             : source.Kind == "StatefulSet" ? Relocation.OnceHostIsGone
             : all.Any(c => !IsForManyHosts(c.Spec)) ? Relocation.WithVolume
             : Relocation.Elsewhere;
     }
 
-    private static bool IsForManyHosts(YamlNode? claim) => claim?["accessModes"]?.Items.Any(m => m.Text is "ReadWriteMany" or "ReadOnlyMany") == true;
+    private static bool IsForManyHosts(YamlNode? claim) =>
+        claim?["accessModes"]?.Items.Any(m => m.Text is "ReadWriteMany" or "ReadOnlyMany") == true;
 
     private VolumeDeclaration? Declaration(string ns, string name, YamlNode volume)
     {
@@ -122,13 +136,19 @@ internal sealed class VolumeReader(ObjectSet objects)
     private VolumeKind KindOfClaim(YamlNode? spec, KubernetesObject? claim)
     {
         var storageClass = spec?["storageClassName"]?.Text;
-        if (spec?["volumeName"]?.Text is { Length: > 0 } volumeName && objects.Find("PersistentVolume", "", volumeName) is { } bound)
+        if (
+            spec?["volumeName"]?.Text is { Length: > 0 } volumeName
+            && objects.Find("PersistentVolume", "", volumeName) is { } bound
+        )
         {
             return IsOnHost(bound) ? VolumeKind.Host : VolumeKind.Claim;
         }
 
-        if (storageClass is not null && objects.Find("StorageClass", "", storageClass)?.Node["provisioner"]?.Text is { } provisioner
-            && HostBoundProvisioners.Contains(provisioner))
+        if (
+            storageClass is not null
+            && objects.Find("StorageClass", "", storageClass)?.Node["provisioner"]?.Text is { } provisioner
+            && HostBoundProvisioners.Contains(provisioner)
+        )
         {
             return VolumeKind.Host;
         }
@@ -139,10 +159,13 @@ internal sealed class VolumeReader(ObjectSet objects)
 
     private static bool MayBind(KubernetesObject volume, string? storageClass, KubernetesObject? claim) =>
         volume.Spec?["claimRef"] is { } reference
-            ? claim is not null && reference["name"]?.Text == claim.Name && (reference["namespace"]?.Text ?? "default") == claim.Namespace
+            ? claim is not null
+                && reference["name"]?.Text == claim.Name
+                && (reference["namespace"]?.Text ?? "default") == claim.Namespace
             : storageClass is not null && (volume.Spec?["storageClassName"]?.Text ?? "") == storageClass;
 
-    private static bool IsOnHost(KubernetesObject volume) => volume.Spec?["hostPath"] is not null || volume.Spec?["local"] is not null;
+    private static bool IsOnHost(KubernetesObject volume) =>
+        volume.Spec?["hostPath"] is not null || volume.Spec?["local"] is not null;
 
     private static Evidence Shown(SourcePosition at, string text) => new(EvidenceLayer.Manifest, at, text);
 }

@@ -7,7 +7,11 @@ namespace Spof.Manifests.Kubernetes;
 /// <param name="Declaration">What goes into the model; replication is settled when all workloads are known.</param>
 /// <param name="Labels">Labels of its pods.</param>
 /// <param name="Containers">Its containers.</param>
-internal sealed record WorkloadReading(WorkloadDeclaration Declaration, YamlNode? Labels, IReadOnlyList<ContainerReading> Containers)
+internal sealed record WorkloadReading(
+    WorkloadDeclaration Declaration,
+    YamlNode? Labels,
+    IReadOnlyList<ContainerReading> Containers
+)
 {
     /// <summary>Selectors of the pods that its own may not share a host with.</summary>
     public IReadOnlyList<YamlNode> Avoids { get; init; } = [];
@@ -18,7 +22,15 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
 {
     private static readonly string[] Kinds =
     [
-        "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Pod", "Job", "CronJob", "Rollout",
+        "Deployment",
+        "StatefulSet",
+        "DaemonSet",
+        "ReplicaSet",
+        "ReplicationController",
+        "Pod",
+        "Job",
+        "CronJob",
+        "Rollout",
         "DeploymentConfig",
     ];
 
@@ -57,7 +69,8 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
         select new Gap(
             mount.At,
             $"{workload.Declaration.SourceKind} '{workload.Declaration.Name}' mounts '{mount.Path}', which is not in the scanned files: {mount.Reason}.",
-            GapKind.Note);
+            GapKind.Note
+        );
 
     private string? WhyNotRunning(KubernetesObject source)
     {
@@ -79,9 +92,13 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
     {
         var (metadata, podSpec) = PodOf(source);
         var labels = metadata?["labels"];
-        var (instances, instancesAt) = source.Kind == "DaemonSet"
-            ? (Count.Unknown("a DaemonSet runs one instance on each node, and the number of nodes is not known"), source.ToEvidence())
-            : _scaling.InstancesOfWorkload(source);
+        var (instances, instancesAt) =
+            source.Kind == "DaemonSet"
+                ? (
+                    Count.Unknown("a DaemonSet runs one instance on each node, and the number of nodes is not known"),
+                    source.ToEvidence()
+                )
+                : _scaling.InstancesOfWorkload(source);
         var containers = _containers.Read(source, instances, podSpec!);
         var (placement, placementUnknowns) = PlacementReader.Read(source.Namespace, labels, podSpec!);
         if (source.Kind == "DaemonSet")
@@ -99,7 +116,9 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
         var unknowns = containers.SelectMany(c => c.Unknowns).Concat(placementUnknowns).ToList();
         if (source.Spec?["paused"]?.Boolean == true)
         {
-            unknowns.Add(new Unknown("update", "the workload is paused: a new version is not rolled out", source.Spec["paused"]!.At));
+            unknowns.Add(
+                new Unknown("update", "the workload is paused: a new version is not rolled out", source.Spec["paused"]!.At)
+            );
         }
 
         var declaration = new WorkloadDeclaration
@@ -108,7 +127,12 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
             Name = source.Name,
             Scope = source.Namespace,
             SourceKind = source.Kind,
-            Role = source.Kind switch { "Job" => WorkloadRole.Job, "CronJob" => WorkloadRole.ScheduledJob, _ => WorkloadRole.Service },
+            Role = source.Kind switch
+            {
+                "Job" => WorkloadRole.Job,
+                "CronJob" => WorkloadRole.ScheduledJob,
+                _ => WorkloadRole.Service,
+            },
             Instances = instances,
             InstancesAt = instancesAt,
             Scaling = _scaling.TargetOf(source),
@@ -126,16 +150,24 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
             Variants = [.. source.Variants.Select(v => v.ToEvidence())],
             Unknowns = [.. unknowns],
         };
-        return new WorkloadReading(Clouds.WorkloadChecks.OfKubernetes(DaprSidecars.Recognise(declaration), source.Node, podSpec!, objects, reading), labels, containers) { Avoids = PlacementReader.AvoidedPods(podSpec!) };
+        return new WorkloadReading(
+            Clouds.WorkloadChecks.OfKubernetes(DaprSidecars.Recognise(declaration), source.Node, podSpec!, objects, reading),
+            labels,
+            containers
+        )
+        {
+            Avoids = PlacementReader.AvoidedPods(podSpec!),
+        };
     }
 
     /// <summary>Only a bare pod and a job may ask for anything but Always.</summary>
-    private static SelfRepair RepairOf(YamlNode podSpec) => podSpec["restartPolicy"]?.Text switch
-    {
-        "Never" => SelfRepair.None,
-        "OnFailure" => SelfRepair.OnExit,
-        _ => SelfRepair.OnExitOrUnhealthy,
-    };
+    private static SelfRepair RepairOf(YamlNode podSpec) =>
+        podSpec["restartPolicy"]?.Text switch
+        {
+            "Never" => SelfRepair.None,
+            "OnFailure" => SelfRepair.OnExit,
+            _ => SelfRepair.OnExitOrUnhealthy,
+        };
 
     /// <summary>The Deployment whose pods a Rollout runs in its place.</summary>
     private KubernetesObject? ReferenceOf(KubernetesObject rollout) =>

@@ -9,22 +9,27 @@ public static class BackstageCatalog
     public static (IReadOnlyList<CatalogEntity> Entities, IReadOnlyList<Gap> Gaps) Read(string path, string text)
     {
         var file = YamlReader.Read(path, text);
-        var entities = from document in file.Documents
-                       where document["apiVersion"]?.Text?.StartsWith("backstage.io/", StringComparison.Ordinal) == true
-                       let kind = document["kind"]?.Text?.ToLowerInvariant()
-                       let name = document.Find("metadata", "name")
-                       where kind is not null && name?.Text is not null
-                       let space = document.Find("metadata", "namespace")?.Text ?? "default"
-                       let spec = document["spec"]
-                       select new CatalogEntity(
-                           kind, name.Text!, spec?["owner"]?.Text,
-                           [Reference(name.Text!, kind, space), .. References(spec?["providesApis"], "api", space)],
-                           [.. References(spec?["consumesApis"], "api", space), .. References(spec?["dependsOn"], "component", space)],
-                           name.At);
+        var entities =
+            from document in file.Documents
+            where document["apiVersion"]?.Text?.StartsWith("backstage.io/", StringComparison.Ordinal) == true
+            let kind = document["kind"]?.Text?.ToLowerInvariant()
+            let name = document.Find("metadata", "name")
+            where kind is not null && name?.Text is not null
+            let space = document.Find("metadata", "namespace")?.Text ?? "default"
+            let spec = document["spec"]
+            select new CatalogEntity(
+                kind,
+                name.Text!,
+                spec?["owner"]?.Text,
+                [Reference(name.Text!, kind, space), .. References(spec?["providesApis"], "api", space)],
+                [.. References(spec?["consumesApis"], "api", space), .. References(spec?["dependsOn"], "component", space)],
+                name.At
+            );
         return ([.. entities], [.. file.Errors.Select(e => e.ToGap())]);
     }
 
-    private static IEnumerable<string> References(YamlNode? list, string kind, string space) => (list?.Items ?? []).Select(item => item.Text).OfType<string>().Select(text => Reference(text, kind, space));
+    private static IEnumerable<string> References(YamlNode? list, string kind, string space) =>
+        (list?.Items ?? []).Select(item => item.Text).OfType<string>().Select(text => Reference(text, kind, space));
 
     /// <summary>Of <c>[kind:][namespace/]name</c>, what is left out is that of its place.</summary>
     private static string Reference(string text, string kind, string space)

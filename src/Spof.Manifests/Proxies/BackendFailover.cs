@@ -10,11 +10,16 @@ internal static class BackendFailover
     public const double Patience = 30;
 
     /// <summary>A change that has the backends asked for their health.</summary>
-    public static Remedy HealthCheck(string change) => new(change, "Let the page that is asked need nothing that all backends share.");
+    public static Remedy HealthCheck(string change) =>
+        new(change, "Let the page that is asked need nothing that all backends share.");
 
     /// <summary>A backend that is gone keeps its share of the requests.</summary>
     public static Weakness None(string proxy, Remedy fix) =>
-        new(WeaknessKind.NoFailover, $"{proxy} goes on sending it its share of the requests, so that the other backends do not take over.", fix);
+        new(
+            WeaknessKind.NoFailover,
+            $"{proxy} goes on sending it its share of the requests, so that the other backends do not take over.",
+            fix
+        );
 
     /// <summary>A backend that refuses is passed over; null where all other failures are, too.</summary>
     /// <param name="proxy">Name of the product.</param>
@@ -22,8 +27,11 @@ internal static class BackendFailover
     /// <param name="noticesErrors">True where one that answers 503 is.</param>
     /// <param name="fix">What to do.</param>
     public static Weakness? Partial(string proxy, bool noticesFrozen, bool noticesErrors, Remedy fix) =>
-        noticesFrozen && noticesErrors ? null : new(
-            WeaknessKind.PartialFailover,
-            $"{proxy} passes over a backend that refuses, but not one that {(noticesFrozen ? "answers with errors" : noticesErrors ? "hangs" : "hangs or answers with errors")}.",
-            fix);
+        noticesFrozen && noticesErrors
+            ? null
+            : new(
+                WeaknessKind.PartialFailover,
+                $"{proxy} passes over a backend that refuses, but not one that {(noticesFrozen ? "answers with errors" : noticesErrors ? "hangs" : "hangs or answers with errors")}.",
+                fix
+            );
 }

@@ -38,28 +38,42 @@ internal sealed class ContainerProxies(IEnumerable<IProxyConfigParser> parsers, 
     private static List<IncludedConfig> WithRendered(IReadOnlyList<IncludedConfig> files)
     {
         const string Ending = ".template";
-        var rendered = files.Where(f => f.FileName.EndsWith(Ending, StringComparison.Ordinal))
-            .Select(f => f with { FileName = f.FileName[..^Ending.Length].Replace("/etc/nginx/templates/", "/etc/nginx/conf.d/", StringComparison.Ordinal) });
+        var rendered = files
+            .Where(f => f.FileName.EndsWith(Ending, StringComparison.Ordinal))
+            .Select(f =>
+                f with
+                {
+                    FileName = f.FileName[..^Ending.Length]
+                        .Replace("/etc/nginx/templates/", "/etc/nginx/conf.d/", StringComparison.Ordinal),
+                }
+            );
         return [.. files.Concat(rendered).DistinctBy(f => f.FileName)];
     }
 
-    private ProxyRoutes Parse(IProxyConfigParser parser, ContainerView container, IReadOnlyList<IncludedConfig> files, IncludedConfig file)
+    private ProxyRoutes Parse(
+        IProxyConfigParser parser,
+        ContainerView container,
+        IReadOnlyList<IncludedConfig> files,
+        IncludedConfig file
+    )
     {
         onRead(file.Origin.Path, parser.Format);
-        return parser.Parse(new ProxyConfigSource(file.FileName, file.Text, file.Origin, container.Scope, container.WorkloadId)
-        {
-            Environment = container.Variable,
-            Include = pattern =>
+        return parser.Parse(
+            new ProxyConfigSource(file.FileName, file.Text, file.Origin, container.Scope, container.WorkloadId)
             {
-                var included = Included(files, pattern, RootedPath.Folder(file.FileName));
-                foreach (var other in included)
+                Environment = container.Variable,
+                Include = pattern =>
                 {
-                    onRead(other.Origin.Path, parser.Format);
-                }
+                    var included = Included(files, pattern, RootedPath.Folder(file.FileName));
+                    foreach (var other in included)
+                    {
+                        onRead(other.Origin.Path, parser.Format);
+                    }
 
-                return included;
-            },
-        });
+                    return included;
+                },
+            }
+        );
     }
 
     /// <summary>Files that a path or pattern of an include directive means; a relative one is taken from a folder.</summary>

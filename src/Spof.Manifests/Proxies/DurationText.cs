@@ -25,7 +25,10 @@ internal static class DurationText
             var letters = rest.IndexOfAny("0123456789.");
             var name = letters < 0 ? rest : rest[..letters];
             rest = letters < 0 ? [] : rest[letters..];
-            if (!double.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value) || Unit(name.Trim(), unit) is not { } seconds)
+            if (
+                !double.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value)
+                || Unit(name.Trim(), unit) is not { } seconds
+            )
             {
                 return null;
             }
@@ -36,15 +39,16 @@ internal static class DurationText
         return Math.Round(sum, 6);
     }
 
-    private static double? Unit(ReadOnlySpan<char> name, double none) => name switch
-    {
-        "" => none,
-        "us" => 0.000001,
-        "ms" => 0.001,
-        "s" => 1,
-        "m" => 60,
-        "h" => 3600,
-        "d" => 86400,
-        _ => null,
-    };
+    private static double? Unit(ReadOnlySpan<char> name, double none) =>
+        name switch
+        {
+            "" => none,
+            "us" => 0.000001,
+            "ms" => 0.001,
+            "s" => 1,
+            "m" => 60,
+            "h" => 3600,
+            "d" => 86400,
+            _ => null,
+        };
 }

@@ -8,7 +8,13 @@ internal static class Forwarding
     /// <param name="defaultLimit">The default that gives the time where the configuration states none.</param>
     /// <param name="evidence">Where this is stated.</param>
     /// <param name="totalSeconds">Time for all attempts together, where the proxy limits it.</param>
-    public static Resilience ResilienceOfProxy(double? seconds, int? attempts, string? defaultLimit, IEnumerable<Evidence> evidence, double? totalSeconds = null)
+    public static Resilience ResilienceOfProxy(
+        double? seconds,
+        int? attempts,
+        string? defaultLimit,
+        IEnumerable<Evidence> evidence,
+        double? totalSeconds = null
+    )
     {
         var repeated = attempts * seconds;
         var total = totalSeconds is { } limit && repeated is { } all ? Math.Min(limit, all) : totalSeconds ?? repeated;

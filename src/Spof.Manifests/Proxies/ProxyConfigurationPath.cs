@@ -5,15 +5,45 @@ internal static class ProxyConfigurationPath
 {
     private static readonly string[] Folders =
     [
-        "/etc/nginx", "/opt/bitnami/nginx/conf", "/usr/local/etc/haproxy", "/etc/haproxy", "/etc/envoy", "/etc/caddy", "/etc/traefik",
-        "/usr/local/apache2/conf", "/etc/apache2", "/etc/varnish", "/etc/pgbouncer",
+        "/etc/nginx",
+        "/opt/bitnami/nginx/conf",
+        "/usr/local/etc/haproxy",
+        "/etc/haproxy",
+        "/etc/envoy",
+        "/etc/caddy",
+        "/etc/traefik",
+        "/usr/local/apache2/conf",
+        "/etc/apache2",
+        "/etc/varnish",
+        "/etc/pgbouncer",
     ];
 
     /// <summary>Folders below them whose files are all read; beside these lie certificates, password files and tables.</summary>
     private static readonly string[] Parts =
-        ["conf.d", "http.d", "stream.d", "sites-enabled", "sites-available", "server_blocks", "templates", "dynamic"];
+    [
+        "conf.d",
+        "http.d",
+        "stream.d",
+        "sites-enabled",
+        "sites-available",
+        "server_blocks",
+        "templates",
+        "dynamic",
+    ];
 
-    private static readonly string[] Endings = [".conf", ".cfg", ".yaml", ".yml", ".json", ".toml", ".vcl", ".ini", ".template", "Caddyfile"];
+    private static readonly string[] Endings =
+    [
+        ".conf",
+        ".cfg",
+        ".yaml",
+        ".yml",
+        ".json",
+        ".toml",
+        ".vcl",
+        ".ini",
+        ".template",
+        "Caddyfile",
+    ];
 
     /// <summary>True for a folder that the images of the proxies hold, so that a file copied there by its bare name lies in it.</summary>
     public static bool IsFolder(string path)

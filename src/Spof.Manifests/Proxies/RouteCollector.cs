@@ -34,20 +34,37 @@ internal sealed class RouteCollector(ProxyConfigSource source)
     /// <param name="isSplit">True when each backend answers some of the requests and none takes over for another.</param>
     /// <param name="weakness">What keeps one backend from taking over for another, if there are several.</param>
     public void AddRoute(
-        int? port, string? host, string? path, IEnumerable<BackendDeclaration> backends, string? unknownReason,
-        SourcePosition at, string shortText, Resilience? client = null, string? sentPath = null, bool isSplit = false, Weakness? weakness = null)
+        int? port,
+        string? host,
+        string? path,
+        IEnumerable<BackendDeclaration> backends,
+        string? unknownReason,
+        SourcePosition at,
+        string shortText,
+        Resilience? client = null,
+        string? sentPath = null,
+        bool isSplit = false,
+        Weakness? weakness = null
+    )
     {
         // The text mostly names the path; where that is a pattern, nobody else could tell its parts.
         var shownPath = path is null ? null : Redaction.Path(path);
-        var evidence = new Evidence(EvidenceLayer.Manifest, at, Redaction.Text(string.IsNullOrEmpty(path) ? shortText : shortText.Replace(path, shownPath, StringComparison.Ordinal)));
+        var evidence = new Evidence(
+            EvidenceLayer.Manifest,
+            at,
+            Redaction.Text(string.IsNullOrEmpty(path) ? shortText : shortText.Replace(path, shownPath, StringComparison.Ordinal))
+        );
 
         // Where no loss is noticed, no backup is ever asked.
         var asked = weakness?.Kind == WeaknessKind.NoFailover ? backends.Where(b => !b.IsBackup) : backends;
-        _drafts.Add(new Draft(port, host, shownPath, sentPath, [.. asked.Distinct()], client, unknownReason, evidence, isSplit, weakness));
+        _drafts.Add(
+            new Draft(port, host, shownPath, sentPath, [.. asked.Distinct()], client, unknownReason, evidence, isSplit, weakness)
+        );
     }
 
     /// <summary>Replaces <c>${NAME}</c> and <c>$NAME</c> of the container's environment; other dollar signs are the proxy's own.</summary>
-    public InterpolatedText Expand(string text) => Interpolation.Expand(text, name => Source.Environment(name) ?? OwnVariable(name));
+    public InterpolatedText Expand(string text) =>
+        Interpolation.Expand(text, name => Source.Environment(name) ?? OwnVariable(name));
 
     public BackendDeclaration? Backend(string address, bool isBackup, SourcePosition at) =>
         BackendAddress.Parse(address) is { } parsed
@@ -58,7 +75,10 @@ internal sealed class RouteCollector(ProxyConfigSource source)
     {
         var routes = ImmutableArray.CreateBuilder<RouteDeclaration>(_drafts.Count);
         var unknowns = ImmutableArray.CreateBuilder<Unknown>();
-        var shortIds = _drafts.GroupBy(d => d.ShortLocation, StringComparer.Ordinal).Where(g => g.Count() == 1).Select(g => g.Key)
+        var shortIds = _drafts
+            .GroupBy(d => d.ShortLocation, StringComparer.Ordinal)
+            .Where(g => g.Count() == 1)
+            .Select(g => g.Key)
             .ToHashSet(StringComparer.Ordinal);
         var taken = new Dictionary<string, int>(StringComparer.Ordinal);
         foreach (var draft in _drafts)
@@ -66,20 +86,22 @@ internal sealed class RouteCollector(ProxyConfigSource source)
             var location = shortIds.Contains(draft.ShortLocation) ? draft.ShortLocation : draft.LongLocation;
             var count = taken[location] = taken.GetValueOrDefault(location) + 1;
             var id = Source.WorkloadId + "#" + location + (count == 1 ? "" : "~" + count);
-            routes.Add(new RouteDeclaration
-            {
-                Id = id,
-                ViaWorkloadId = Source.WorkloadId,
-                ListenPort = draft.Port,
-                Host = draft.Host,
-                Path = draft.Path,
-                SentPath = draft.SentPath,
-                Backends = draft.Backends,
-                IsSplit = draft.IsSplit || (draft.Backends.Length > 1 && draft.Weakness?.Kind == WeaknessKind.NoFailover),
-                Weakness = draft.Weakness,
-                Client = draft.Client,
-                At = draft.At,
-            });
+            routes.Add(
+                new RouteDeclaration
+                {
+                    Id = id,
+                    ViaWorkloadId = Source.WorkloadId,
+                    ListenPort = draft.Port,
+                    Host = draft.Host,
+                    Path = draft.Path,
+                    SentPath = draft.SentPath,
+                    Backends = draft.Backends,
+                    IsSplit = draft.IsSplit || (draft.Backends.Length > 1 && draft.Weakness?.Kind == WeaknessKind.NoFailover),
+                    Weakness = draft.Weakness,
+                    Client = draft.Client,
+                    At = draft.At,
+                }
+            );
             if (draft.UnknownReason is { } reason)
             {
                 unknowns.Add(new Unknown($"backends of {id}", reason, draft.At.At) { LeadsFrom = id });
@@ -94,13 +116,23 @@ internal sealed class RouteCollector(ProxyConfigSource source)
     }
 
     /// <summary>A variable of the proxy itself (lower case by custom) stays; one in capitals should come from the environment.</summary>
-    private Variable? OwnVariable(string name) => name.AsSpan().IndexOfAnyInRange('a', 'z') < 0
-        ? null
-        : new Variable(name, "${" + name + "}", null, new Evidence(EvidenceLayer.Manifest, Source.Origin, name));
+    private Variable? OwnVariable(string name) =>
+        name.AsSpan().IndexOfAnyInRange('a', 'z') < 0
+            ? null
+            : new Variable(name, "${" + name + "}", null, new Evidence(EvidenceLayer.Manifest, Source.Origin, name));
 
     private sealed record Draft(
-        int? Port, string? Host, string? Path, string? SentPath, ImmutableArray<BackendDeclaration> Backends, Resilience? Client, string? UnknownReason, Evidence At,
-        bool IsSplit, Weakness? Weakness)
+        int? Port,
+        string? Host,
+        string? Path,
+        string? SentPath,
+        ImmutableArray<BackendDeclaration> Backends,
+        Resilience? Client,
+        string? UnknownReason,
+        Evidence At,
+        bool IsSplit,
+        Weakness? Weakness
+    )
     {
         public string ShortLocation => Path ?? (Port is null ? Host ?? "" : ":" + Port);
 

@@ -9,33 +9,73 @@ internal static class DeployCommands
     /// <summary>Commands that create what runs, or what it needs, for good.</summary>
     private static readonly (string Command, string Tool)[] Creating =
     [
-        ("az webapp create", "Azure CLI"), ("az webapp up", "Azure CLI"), ("az containerapp create", "Azure CLI"), ("az containerapp up", "Azure CLI"),
-        ("az functionapp create", "Azure CLI"), ("az container create", "Azure CLI"), ("az appservice plan create", "Azure CLI"), ("az aks create", "Azure CLI"),
-        ("az sql server create", "Azure CLI"), ("az sql db create", "Azure CLI"), ("az redis create", "Azure CLI"), ("az cosmosdb create", "Azure CLI"),
-        ("az postgres flexible-server create", "Azure CLI"), ("az mysql flexible-server create", "Azure CLI"), ("az servicebus namespace create", "Azure CLI"),
-        ("gcloud run deploy", "Google Cloud CLI"), ("gcloud sql instances create", "Google Cloud CLI"), ("gcloud container clusters create", "Google Cloud CLI"),
-        ("aws ecs create-service", "AWS CLI"), ("aws rds create-db-instance", "AWS CLI"), ("aws lambda create-function", "AWS CLI"), ("aws apprunner create-service", "AWS CLI"),
-        ("kubectl create deployment", "kubectl"), ("docker service create", "Docker Swarm"),
+        ("az webapp create", "Azure CLI"),
+        ("az webapp up", "Azure CLI"),
+        ("az containerapp create", "Azure CLI"),
+        ("az containerapp up", "Azure CLI"),
+        ("az functionapp create", "Azure CLI"),
+        ("az container create", "Azure CLI"),
+        ("az appservice plan create", "Azure CLI"),
+        ("az aks create", "Azure CLI"),
+        ("az sql server create", "Azure CLI"),
+        ("az sql db create", "Azure CLI"),
+        ("az redis create", "Azure CLI"),
+        ("az cosmosdb create", "Azure CLI"),
+        ("az postgres flexible-server create", "Azure CLI"),
+        ("az mysql flexible-server create", "Azure CLI"),
+        ("az servicebus namespace create", "Azure CLI"),
+        ("gcloud run deploy", "Google Cloud CLI"),
+        ("gcloud sql instances create", "Google Cloud CLI"),
+        ("gcloud container clusters create", "Google Cloud CLI"),
+        ("aws ecs create-service", "AWS CLI"),
+        ("aws rds create-db-instance", "AWS CLI"),
+        ("aws lambda create-function", "AWS CLI"),
+        ("aws apprunner create-service", "AWS CLI"),
+        ("kubectl create deployment", "kubectl"),
+        ("docker service create", "Docker Swarm"),
     ];
 
     /// <summary>Commands and steps that hand a version over.</summary>
     private static readonly (string Command, string Tool)[] Delivering =
     [
-        ("kubectl apply", "kubectl"), ("kubectl set image", "kubectl"), ("helm upgrade", "Helm"), ("helm install", "Helm"), ("docker stack deploy", "Docker Swarm"),
-        ("az webapp deploy", "Azure App Service"), ("az webapp deployment", "Azure App Service"), ("az containerapp update", "Azure Container Apps"),
-        ("aws ecs update-service", "Amazon ECS"), ("terraform apply", "Terraform"), ("cdk deploy", "AWS CDK"), ("sam deploy", "AWS SAM"), ("azd up", "Azure Developer CLI"),
-        ("azd deploy", "Azure Developer CLI"), ("flyctl deploy", "Fly.io"), ("pulumi up", "Pulumi"),
-        ("uses: azure/webapps-deploy@", "Azure App Service"), ("uses: azure/container-apps-deploy-action@", "Azure Container Apps"), ("uses: azure/functions-action@", "Azure Functions"),
-        ("uses: azure/k8s-deploy@", "Kubernetes"), ("uses: aws-actions/amazon-ecs-deploy-task-definition@", "Amazon ECS"),
-        ("uses: google-github-actions/deploy-cloudrun@", "Cloud Run"), ("task: AzureWebApp", "Azure App Service"), ("task: AzureRmWebAppDeployment", "Azure App Service"),
-        ("task: AzureFunctionApp", "Azure Functions"), ("task: KubernetesManifest", "Kubernetes"), ("task: HelmDeploy", "Helm"),
+        ("kubectl apply", "kubectl"),
+        ("kubectl set image", "kubectl"),
+        ("helm upgrade", "Helm"),
+        ("helm install", "Helm"),
+        ("docker stack deploy", "Docker Swarm"),
+        ("az webapp deploy", "Azure App Service"),
+        ("az webapp deployment", "Azure App Service"),
+        ("az containerapp update", "Azure Container Apps"),
+        ("aws ecs update-service", "Amazon ECS"),
+        ("terraform apply", "Terraform"),
+        ("cdk deploy", "AWS CDK"),
+        ("sam deploy", "AWS SAM"),
+        ("azd up", "Azure Developer CLI"),
+        ("azd deploy", "Azure Developer CLI"),
+        ("flyctl deploy", "Fly.io"),
+        ("pulumi up", "Pulumi"),
+        ("uses: azure/webapps-deploy@", "Azure App Service"),
+        ("uses: azure/container-apps-deploy-action@", "Azure Container Apps"),
+        ("uses: azure/functions-action@", "Azure Functions"),
+        ("uses: azure/k8s-deploy@", "Kubernetes"),
+        ("uses: aws-actions/amazon-ecs-deploy-task-definition@", "Amazon ECS"),
+        ("uses: google-github-actions/deploy-cloudrun@", "Cloud Run"),
+        ("task: AzureWebApp", "Azure App Service"),
+        ("task: AzureRmWebAppDeployment", "Azure App Service"),
+        ("task: AzureFunctionApp", "Azure Functions"),
+        ("task: KubernetesManifest", "Kubernetes"),
+        ("task: HelmDeploy", "Helm"),
     ];
 
     /// <summary>What a script or pipeline deploys by itself; null when it deploys nothing, or only what manifests describe.</summary>
     public static Gap? GapForCommands(ManifestFile file)
     {
         var isPipeline = ScriptCommands.IsPipeline(file.Path);
-        if (!Array.Exists(Creating, c => Has(file, c)) && !(isPipeline && Array.Exists(Delivering, c => Has(file, c))) && !Has(file, ("docker run", "")))
+        if (
+            !Array.Exists(Creating, c => Has(file, c))
+            && !(isPipeline && Array.Exists(Delivering, c => Has(file, c)))
+            && !Has(file, ("docker run", ""))
+        )
         {
             return null;
         }
@@ -45,15 +85,25 @@ internal static class DeployCommands
         {
             if (Find(Creating, command) is { } created)
             {
-                return isPipeline ? Note(command, created) : new Gap(command.At, $"not read by this version: commands of the {created}, '{Words(command)}' first") { Deploys = created };
+                return isPipeline
+                    ? Note(command, created)
+                    : new Gap(command.At, $"not read by this version: commands of the {created}, '{Words(command)}' first")
+                    {
+                        Deploys = created,
+                    };
             }
 
             if (IsLasting(command))
             {
-                return isPipeline ? Note(command, "Docker") : new Gap(command.At, "not read by this version: containers that 'docker run' starts") { Deploys = "Docker" };
+                return isPipeline
+                    ? Note(command, "Docker")
+                    : new Gap(command.At, "not read by this version: containers that 'docker run' starts") { Deploys = "Docker" };
             }
 
-            noted ??= command.Text.StartsWith("docker run -d", StringComparison.Ordinal) || command.Text.StartsWith("docker run --detach", StringComparison.Ordinal) ? (command, "Docker")
+            noted ??=
+                command.Text.StartsWith("docker run -d", StringComparison.Ordinal)
+                || command.Text.StartsWith("docker run --detach", StringComparison.Ordinal)
+                    ? (command, "Docker")
                 : isPipeline && Find(Delivering, command) is { } tool ? (command, tool)
                 : null;
         }
@@ -64,8 +114,11 @@ internal static class DeployCommands
     // A container that comes back by itself is meant to stay; any other may be a tool, or a store for an afternoon.
     private static bool IsLasting(ScriptCommand command) =>
         command.Text.StartsWith("docker run ", StringComparison.Ordinal)
-        && (command.Text.Contains("--restart=always", StringComparison.Ordinal) || command.Text.Contains("--restart always", StringComparison.Ordinal)
-            || command.Text.Contains("unless-stopped", StringComparison.Ordinal));
+        && (
+            command.Text.Contains("--restart=always", StringComparison.Ordinal)
+            || command.Text.Contains("--restart always", StringComparison.Ordinal)
+            || command.Text.Contains("unless-stopped", StringComparison.Ordinal)
+        );
 
     private static Gap Note(ScriptCommand command, string tool) =>
         new(command.At, $"commands are not run: this file deploys with {tool}", GapKind.Note);
@@ -76,5 +129,6 @@ internal static class DeployCommands
     private static string Words(ScriptCommand command) =>
         Array.Find(Creating, k => command.Text.StartsWith(k.Command, StringComparison.OrdinalIgnoreCase)).Command;
 
-    private static bool Has(ManifestFile file, (string Command, string Tool) known) => file.Text.Contains(known.Command, StringComparison.OrdinalIgnoreCase);
+    private static bool Has(ManifestFile file, (string Command, string Tool) known) =>
+        file.Text.Contains(known.Command, StringComparison.OrdinalIgnoreCase);
 }

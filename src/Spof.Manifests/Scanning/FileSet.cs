@@ -54,21 +54,27 @@ internal sealed class FileSet
 
     /// <summary>Opens a file of the tree that is no text.</summary>
     /// <exception cref="IOException">It cannot be opened.</exception>
-    public Stream OpenBytes(string path) => RegularFile.OpenRead(Path.Combine(_root, _known.Contains(path) ? path : throw new FileNotFoundException()));
+    public Stream OpenBytes(string path) =>
+        RegularFile.OpenRead(Path.Combine(_root, _known.Contains(path) ? path : throw new FileNotFoundException()));
 
     /// <summary>The paths in a folder and below it.</summary>
     public IEnumerable<string> In(string folder) => Below(folder.Length == 0 ? "" : folder + "/");
 
     /// <summary>The same as a program sees them that follows the links in the folder; not those behind a link.</summary>
-    public IEnumerable<string> ThroughLinks(string folder) => In(folder).Concat(
-        from link in Links
-        where link.Key.StartsWith(folder.Length == 0 ? "" : folder + "/", StringComparison.Ordinal)
-        from path in In(link.Value)
-        select link.Key + path[link.Value.Length..]);
+    public IEnumerable<string> ThroughLinks(string folder) =>
+        In(folder)
+            .Concat(
+                from link in Links
+                where link.Key.StartsWith(folder.Length == 0 ? "" : folder + "/", StringComparison.Ordinal)
+                from path in In(link.Value)
+                select link.Key + path[link.Value.Length..]
+            );
 
     /// <summary>Where a file or folder lies whose path may go through a link.</summary>
     public string Real(string path) =>
-        Links.Count > 0 && RootedPath.FoldersAround(path + "/").FirstOrDefault(Links.ContainsKey) is { } link ? Links[link] + path[link.Length..] : path;
+        Links.Count > 0 && RootedPath.FoldersAround(path + "/").FirstOrDefault(Links.ContainsKey) is { } link
+            ? Links[link] + path[link.Length..]
+            : path;
 
     private ManifestFile? Load(string path)
     {

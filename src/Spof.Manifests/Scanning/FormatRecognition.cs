@@ -8,7 +8,18 @@ namespace Spof.Manifests.Scanning;
 /// </summary>
 internal static class FormatRecognition
 {
-    private static readonly string[] TemplateEndings = [".j2", ".jinja2", ".tpl", ".tmpl", ".tftpl", ".template", ".gotmpl", ".erb", ".mustache"];
+    private static readonly string[] TemplateEndings =
+    [
+        ".j2",
+        ".jinja2",
+        ".tpl",
+        ".tmpl",
+        ".tftpl",
+        ".template",
+        ".gotmpl",
+        ".erb",
+        ".mustache",
+    ];
 
     public static UnreadFormat? RecognizeFormat(string path, FileSet files)
     {
@@ -28,7 +39,10 @@ internal static class FormatRecognition
             return UnreadFormat.Fly;
         }
 
-        if (name is "Dockerrun.aws.json" || (Ends(name, ".config") && RootedPath.Folder(path).EndsWith(".ebextensions", StringComparison.Ordinal)))
+        if (
+            name is "Dockerrun.aws.json"
+            || (Ends(name, ".config") && RootedPath.Folder(path).EndsWith(".ebextensions", StringComparison.Ordinal))
+        )
         {
             return UnreadFormat.Beanstalk;
         }
@@ -37,10 +51,18 @@ internal static class FormatRecognition
     }
 
     private static bool MayTell(ReadOnlySpan<char> name) =>
-        FileNames.IsYaml(name) || FileNames.IsJson(name) || TemplateOf(name) is not null || ProjectPrograms.IsCandidate(name)
+        FileNames.IsYaml(name)
+        || FileNames.IsJson(name)
+        || TemplateOf(name) is not null
+        || ProjectPrograms.IsCandidate(name)
         || name is "Procfile" or "railway.toml" or "ApplicationManifest.xml" or "ServiceManifest.xml"
-        || Ends(name, ".template") || Ends(name, ".hcl") || Ends(name, ".nomad")
-        || Ends(name, ".container") || Ends(name, ".kube") || Ends(name, ".service") || Ends(name, ".pubxml");
+        || Ends(name, ".template")
+        || Ends(name, ".hcl")
+        || Ends(name, ".nomad")
+        || Ends(name, ".container")
+        || Ends(name, ".kube")
+        || Ends(name, ".service")
+        || Ends(name, ".pubxml");
 
     private static UnreadFormat? OfContent(ManifestFile file, FileSet files) =>
         ProjectPrograms.IsCandidate(file.Name) ? ProjectPrograms.RecognizeProgram(file, files)
@@ -87,8 +109,14 @@ internal static class FormatRecognition
         {
             return file.Name is "Pulumi.yaml" or "Pulumi.yml" ? UnreadFormat.Pulumi
                 : HasKey(file, "run") && HasKey(file, "build") ? UnreadFormat.AppRunner
-                : HasKey(file, "env") || HasKey(file, "instance_class") || HasKey(file, "handlers") || HasKey(file, "runtime_config")
-                  || HasKey(file, "automatic_scaling") || HasKey(file, "manual_scaling") || HasKey(file, "basic_scaling") ? UnreadFormat.AppEngine
+                : HasKey(file, "env")
+                || HasKey(file, "instance_class")
+                || HasKey(file, "handlers")
+                || HasKey(file, "runtime_config")
+                || HasKey(file, "automatic_scaling")
+                || HasKey(file, "manual_scaling")
+                || HasKey(file, "basic_scaling")
+                    ? UnreadFormat.AppEngine
                 : null;
         }
 
@@ -116,8 +144,12 @@ internal static class FormatRecognition
 
     private static bool IsCopilotType(ManifestFile file) =>
         (Has(file, " Service") || Has(file, " Job"))
-        && file.Yaml.Documents.FirstOrDefault()?["type"]?.Text is "Load Balanced Web Service" or "Backend Service" or "Worker Service"
-            or "Request-Driven Web Service" or "Scheduled Job";
+        && file.Yaml.Documents.FirstOrDefault()?["type"]?.Text
+            is "Load Balanced Web Service"
+                or "Backend Service"
+                or "Worker Service"
+                or "Request-Driven Web Service"
+                or "Scheduled Job";
 
     /// <summary>Formats whose list or map is called <c>services</c>, as that of Compose is.</summary>
     private static UnreadFormat? OfServices(ManifestFile file)
@@ -133,17 +165,29 @@ internal static class FormatRecognition
             return null;
         }
 
-        return services.Items.Any(s => s["type"]?.Text is "web" or "worker" or "pserv" or "cron" or "keyvalue" or "redis") ? UnreadFormat.Render
-            : HasKey(file, "region") && services.Items.Any(s => HasAny(s, "github", "gitlab", "git", "image")) ? UnreadFormat.DigitalOcean
-            : services.Items.Any(s => s["name"] is not null && HasAny(s, "project", "image", "executable", "dockerFile", "azureFunction", "include", "repository")) ? UnreadFormat.Tye
+        return services.Items.Any(s => s["type"]?.Text is "web" or "worker" or "pserv" or "cron" or "keyvalue" or "redis")
+                ? UnreadFormat.Render
+            : HasKey(file, "region") && services.Items.Any(s => HasAny(s, "github", "gitlab", "git", "image"))
+                ? UnreadFormat.DigitalOcean
+            : services.Items.Any(s =>
+                s["name"] is not null
+                && HasAny(s, "project", "image", "executable", "dockerFile", "azureFunction", "include", "repository")
+            )
+                ? UnreadFormat.Tye
             : null;
     }
 
     /// <summary>Formats that are lists of what is deployed.</summary>
     private static UnreadFormat? OfItems(ManifestFile file)
     {
-        if (HasKey(file, "applications")
-            && Items(file, "applications").Any(a => a["name"] is not null && HasAny(a, "memory", "instances", "path", "buildpack", "buildpacks", "docker", "routes", "command", "stack")))
+        if (
+            HasKey(file, "applications")
+            && Items(file, "applications")
+                .Any(a =>
+                    a["name"] is not null
+                    && HasAny(a, "memory", "instances", "path", "buildpack", "buildpacks", "docker", "routes", "command", "stack")
+                )
+        )
         {
             return UnreadFormat.CloudFoundry;
         }
@@ -188,10 +232,15 @@ internal static class FormatRecognition
             return HasLine(file, "[Container]") || HasLine(file, "[Kube]") ? UnreadFormat.Quadlet : null;
         }
 
-        return Ends(name, ".service") ? SystemdUnits.Runs(file) ? UnreadFormat.Systemd : null
-            : name == "railway.toml" ? UnreadFormat.Railway
-            : name == "Procfile" && (HasKey(file, "web") || HasKey(file, "worker")) ? UnreadFormat.Heroku
-            : null;
+        return Ends(name, ".service")
+            ? SystemdUnits.Runs(file)
+                ? UnreadFormat.Systemd
+                : null
+            : name == "railway.toml"
+                ? UnreadFormat.Railway
+                : name == "Procfile" && (HasKey(file, "web") || HasKey(file, "worker"))
+                    ? UnreadFormat.Heroku
+                    : null;
     }
 
     /// <summary>The name without the ending of a template engine; null when there is none, or when what is left is no YAML.</summary>
@@ -208,7 +257,8 @@ internal static class FormatRecognition
         return null;
     }
 
-    private static IReadOnlyList<YamlNode> Items(ManifestFile file, string key) => file.Yaml.Documents.FirstOrDefault()?[key]?.Items ?? [];
+    private static IReadOnlyList<YamlNode> Items(ManifestFile file, string key) =>
+        file.Yaml.Documents.FirstOrDefault()?[key]?.Items ?? [];
 
     private static bool HasAny(YamlNode node, params string[] keys) => Array.Exists(keys, k => node[k] is not null);
 

@@ -7,7 +7,10 @@ namespace Spof.Manifests.Scanning;
 internal static class ManifestFiles
 {
     /// <returns>Relative paths with forward slashes in ordinal order, a gap for each folder or link that is not followed, and where the links to folders lead.</returns>
-    public static (List<string> Paths, List<Gap> Gaps, Dictionary<string, string> Links) List(ManifestReaderOptions options, CancellationToken cancellation)
+    public static (List<string> Paths, List<Gap> Gaps, Dictionary<string, string> Links) List(
+        ManifestReaderOptions options,
+        CancellationToken cancellation
+    )
     {
         var root = new ScanRoot(options.Root);
         var include = new PathPatterns(options.Include);
@@ -25,18 +28,32 @@ internal static class ManifestFiles
                 synthesised.AddRange(ToolFolders.Synthesised(folder, entries));
                 if (entries.FirstOrDefault(e => IsManifest(e.Name)) is { } manifest && !isExcluded(manifest.FullName))
                 {
-                    gaps.Add(new Gap(
-                        root.At(folder), $"The folder is not read, because a build or a package manager filled it; it holds '{manifest.Name}'.", GapKind.Note));
+                    gaps.Add(
+                        new Gap(
+                            root.At(folder),
+                            $"The folder is not read, because a build or a package manager filled it; it holds '{manifest.Name}'.",
+                            GapKind.Note
+                        )
+                    );
                 }
             },
         };
-        var paths = walk.Files(root.Path, cancellation).ToList().Concat(synthesised).Where(f => !isExcluded(f)).Select(root.Relative).Where(p => include.IsEmpty || include.Match(p)).ToList();
+        var paths = walk.Files(root.Path, cancellation)
+            .ToList()
+            .Concat(synthesised)
+            .Where(f => !isExcluded(f))
+            .Select(root.Relative)
+            .Where(p => include.IsEmpty || include.Match(p))
+            .ToList();
         paths.Sort(StringComparer.Ordinal);
         return (paths, gaps, links);
     }
 
     /// <summary>True for what is a manifest by its name alone.</summary>
     private static bool IsManifest(string name) =>
-        ComposeFileName.Parse(name) is not null || Kubernetes.Kustomize.KustomizeBuild.IsKustomization(name) || name is "Chart.yaml"
-        || name.EndsWith(".tf", StringComparison.OrdinalIgnoreCase) || name.EndsWith(".bicep", StringComparison.OrdinalIgnoreCase);
+        ComposeFileName.Parse(name) is not null
+        || Kubernetes.Kustomize.KustomizeBuild.IsKustomization(name)
+        || name is "Chart.yaml"
+        || name.EndsWith(".tf", StringComparison.OrdinalIgnoreCase)
+        || name.EndsWith(".bicep", StringComparison.OrdinalIgnoreCase);
 }

@@ -19,9 +19,23 @@ internal static class ManifestFormats
     /// <summary>Proxy configurations, in files of their own and mounted into containers.</summary>
     public static IReadOnlyList<IProxyConfigParser> Proxies { get; } =
     [
-        new NginxConfigParser(), new HAProxyConfigParser(), new EnvoyConfigParser(), new CaddyConfigParser(), new YarpConfigParser(),
-        new ApacheConfigParser(), new VarnishConfigParser(), new PgBouncerConfigParser(),
+        new NginxConfigParser(),
+        new HAProxyConfigParser(),
+        new EnvoyConfigParser(),
+        new CaddyConfigParser(),
+        new YarpConfigParser(),
+        new ApacheConfigParser(),
+        new VarnishConfigParser(),
+        new PgBouncerConfigParser(),
     ];
 
-    public static IReadOnlyList<IManifestFormat> All { get; } = [CloudFormat.Terraform, CloudFormat.Arm, CloudFormat.CloudFormation, new KubernetesFormat(Proxies), new ComposeFormat(Proxies), new Aspire.AspireFormat()];
+    public static IReadOnlyList<IManifestFormat> All { get; } =
+    [
+        CloudFormat.Terraform,
+        CloudFormat.Arm,
+        CloudFormat.CloudFormation,
+        new KubernetesFormat(Proxies),
+        new ComposeFormat(Proxies),
+        new Aspire.AspireFormat(),
+    ];
 }

@@ -35,7 +35,8 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
     /// <summary>True when manifests say what runs in a cluster.</summary>
     public bool HasCluster => Targets.Exists(t => t.Kind == TargetKind.Kubernetes && !t.Workloads.IsEmpty);
 
-    public void AddTarget(TargetDeclaration target) => Targets.Add(target with { Id = Kubernetes.IngressReader.UniqueId(_ids, target.Id) });
+    public void AddTarget(TargetDeclaration target) =>
+        Targets.Add(target with { Id = Kubernetes.IngressReader.UniqueId(_ids, target.Id) });
 
     public void AddGap(Gap gap) => _gaps.Add(gap);
 
@@ -48,11 +49,17 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
     public bool WasRead(string path) => _inputs.ContainsKey(path);
 
     /// <summary>The result in an order that depends on the content alone.</summary>
-    public ManifestModel ToModel() => new()
-    {
-        Targets = [.. Targets.OrderBy(t => t.Id, StringComparer.Ordinal)],
-        Inputs = [.. _inputs.OrderBy(i => i.Key, StringComparer.Ordinal).Select(i => new InputFile(i.Key, i.Value))],
-        Suppressions = [.. Files.Paths.SelectMany(Files.SuppressionsIn).Where(s => WasRead(s.At.Path) || Kubernetes.Helm.Chart.IsPart(s.At.Path, Files))],
-        Gaps = [.. _gaps.Concat(Files.Gaps).Distinct().OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal)],
-    };
+    public ManifestModel ToModel() =>
+        new()
+        {
+            Targets = [.. Targets.OrderBy(t => t.Id, StringComparer.Ordinal)],
+            Inputs = [.. _inputs.OrderBy(i => i.Key, StringComparer.Ordinal).Select(i => new InputFile(i.Key, i.Value))],
+            Suppressions =
+            [
+                .. Files
+                    .Paths.SelectMany(Files.SuppressionsIn)
+                    .Where(s => WasRead(s.At.Path) || Kubernetes.Helm.Chart.IsPart(s.At.Path, Files)),
+            ],
+            Gaps = [.. _gaps.Concat(Files.Gaps).Distinct().OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal)],
+        };
 }

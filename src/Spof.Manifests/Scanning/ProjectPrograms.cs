@@ -11,12 +11,19 @@ internal static class ProjectPrograms
 
     /// <summary>True for a file that may be one by its name.</summary>
     public static bool IsCandidate(ReadOnlySpan<char> name) =>
-        name.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase) || name.EndsWith(".fsproj", StringComparison.OrdinalIgnoreCase)
-        || (name.EndsWith(".cs", StringComparison.OrdinalIgnoreCase) && name.Contains("apphost", StringComparison.OrdinalIgnoreCase));
+        name.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase)
+        || name.EndsWith(".fsproj", StringComparison.OrdinalIgnoreCase)
+        || (
+            name.EndsWith(".cs", StringComparison.OrdinalIgnoreCase)
+            && name.Contains("apphost", StringComparison.OrdinalIgnoreCase)
+        );
 
     /// <summary>True for an app host in C#.</summary>
     public static bool IsAppHost(string path, FileSet files) =>
-        IsCandidate(Containers.RootedPath.FileName(path)) && !path.EndsWith(".fsproj", StringComparison.OrdinalIgnoreCase) && files.Open(path) is { } file && RecognizeProgram(file, files) == UnreadFormat.AspireHost;
+        IsCandidate(Containers.RootedPath.FileName(path))
+        && !path.EndsWith(".fsproj", StringComparison.OrdinalIgnoreCase)
+        && files.Open(path) is { } file
+        && RecognizeProgram(file, files) == UnreadFormat.AspireHost;
 
     public static UnreadFormat? RecognizeProgram(ManifestFile file, FileSet files)
     {
@@ -27,7 +34,14 @@ internal static class ProjectPrograms
         }
 
         // The tests of an app host refer to its packages too.
-        return Array.Exists(TestPackages, file.Text.Contains) ? null : Named(file) ?? (file.Name.Contains("apphost", StringComparison.OrdinalIgnoreCase) && BuildsDistributedApplication(file, files) ? UnreadFormat.AspireHost : null);
+        return Array.Exists(TestPackages, file.Text.Contains)
+            ? null
+            : Named(file)
+                ?? (
+                    file.Name.Contains("apphost", StringComparison.OrdinalIgnoreCase) && BuildsDistributedApplication(file, files)
+                        ? UnreadFormat.AspireHost
+                        : null
+                );
     }
 
     private static UnreadFormat? Named(ManifestFile project)
@@ -75,12 +89,17 @@ internal static class ProjectPrograms
         return package is null ? null
             : package.Equals("Aspire.Hosting.AppHost", StringComparison.OrdinalIgnoreCase) ? UnreadFormat.AspireHost
             : package.StartsWith("Amazon.CDK", StringComparison.OrdinalIgnoreCase) ? UnreadFormat.Cdk
-            : package.Equals("Pulumi", StringComparison.OrdinalIgnoreCase) || package.StartsWith("Pulumi.", StringComparison.OrdinalIgnoreCase) ? UnreadFormat.Pulumi
+            : package.Equals("Pulumi", StringComparison.OrdinalIgnoreCase)
+            || package.StartsWith("Pulumi.", StringComparison.OrdinalIgnoreCase)
+                ? UnreadFormat.Pulumi
             : null;
     }
 
     /// <summary>Build files above the project may bring the packages; then its program tells.</summary>
     private static bool BuildsDistributedApplication(ManifestFile project, FileSet files) =>
         ((string[])["Program.cs", "AppHost.cs"]).Any(name =>
-            files.Open(project.Folder.Length == 0 ? name : $"{project.Folder}/{name}")?.Text.Contains("DistributedApplication.CreateBuilder", StringComparison.Ordinal) == true);
+            files
+                .Open(project.Folder.Length == 0 ? name : $"{project.Folder}/{name}")
+                ?.Text.Contains("DistributedApplication.CreateBuilder", StringComparison.Ordinal) == true
+        );
 }

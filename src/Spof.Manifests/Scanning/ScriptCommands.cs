@@ -17,20 +17,51 @@ internal static class ScriptCommands
 
     /// <summary>What may stand before a command on its line: keywords of shells, and the keys of pipelines.</summary>
     private static readonly string[] Leads =
-        ["- ", "run:", "script:", "bash:", "pwsh:", "powershell:", "inlineScript:", "cmd:", "sudo ", "call ", "exec ", "then ", "do ", "else ", "@", "&", "\"", "'", "(", "{"];
+    [
+        "- ",
+        "run:",
+        "script:",
+        "bash:",
+        "pwsh:",
+        "powershell:",
+        "inlineScript:",
+        "cmd:",
+        "sudo ",
+        "call ",
+        "exec ",
+        "then ",
+        "do ",
+        "else ",
+        "@",
+        "&",
+        "\"",
+        "'",
+        "(",
+        "{",
+    ];
 
     public static bool IsScript(ReadOnlySpan<char> name) =>
-        name.EndsWith(".sh", StringComparison.OrdinalIgnoreCase) || name.EndsWith(".ps1", StringComparison.OrdinalIgnoreCase)
-        || name.EndsWith(".cmd", StringComparison.OrdinalIgnoreCase) || name.EndsWith(".bat", StringComparison.OrdinalIgnoreCase)
-        || name is "Makefile" or "makefile" or "GNUmakefile" or "justfile" || name.EndsWith(".mk", StringComparison.OrdinalIgnoreCase);
+        name.EndsWith(".sh", StringComparison.OrdinalIgnoreCase)
+        || name.EndsWith(".ps1", StringComparison.OrdinalIgnoreCase)
+        || name.EndsWith(".cmd", StringComparison.OrdinalIgnoreCase)
+        || name.EndsWith(".bat", StringComparison.OrdinalIgnoreCase)
+        || name is "Makefile" or "makefile" or "GNUmakefile" or "justfile"
+        || name.EndsWith(".mk", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>True for the file of a build server, whose commands run for every change of the code.</summary>
     public static bool IsPipeline(string path) =>
         FileNames.IsYaml(path)
-        && (path.StartsWith(".github/workflows/", StringComparison.Ordinal) || path.Contains("/.github/workflows/", StringComparison.Ordinal)
-            || RootedPath.FileName(path) is var name && (name.StartsWith(".gitlab-ci", StringComparison.Ordinal)
-                || name.StartsWith("azure-pipelines", StringComparison.Ordinal) || name.StartsWith("bitbucket-pipelines", StringComparison.Ordinal)
-                || name is "Taskfile.yml" or "Taskfile.yaml" or "buildspec.yml" or "cloudbuild.yaml"));
+        && (
+            path.StartsWith(".github/workflows/", StringComparison.Ordinal)
+            || path.Contains("/.github/workflows/", StringComparison.Ordinal)
+            || RootedPath.FileName(path) is var name
+                && (
+                    name.StartsWith(".gitlab-ci", StringComparison.Ordinal)
+                    || name.StartsWith("azure-pipelines", StringComparison.Ordinal)
+                    || name.StartsWith("bitbucket-pipelines", StringComparison.Ordinal)
+                    || name is "Taskfile.yml" or "Taskfile.yaml" or "buildspec.yml" or "cloudbuild.yaml"
+                )
+        );
 
     public static IEnumerable<ScriptCommand> CommandsInFile(ManifestFile file)
     {
@@ -69,7 +100,9 @@ internal static class ScriptCommands
     }
 
     private static bool IsComment(string line) =>
-        line.StartsWith('#') || line.StartsWith("::", StringComparison.Ordinal) || line.StartsWith("REM ", StringComparison.OrdinalIgnoreCase);
+        line.StartsWith('#')
+        || line.StartsWith("::", StringComparison.Ordinal)
+        || line.StartsWith("REM ", StringComparison.OrdinalIgnoreCase);
 
     private static string Bare(string command)
     {

@@ -16,21 +16,39 @@ internal sealed partial class SuppressionReader
 
     private SuppressionReader(string path, string text) => (_path, _lines) = (path, text.Split('\n'));
 
-    public static Suppression[] Read(string path, string text) => Array.Exists(Marks, mark => text.Contains(mark, StringComparison.Ordinal)) ? [.. new SuppressionReader(path, text).All()] : [];
+    public static Suppression[] Read(string path, string text) =>
+        Array.Exists(Marks, mark => text.Contains(mark, StringComparison.Ordinal))
+            ? [.. new SuppressionReader(path, text).All()]
+            : [];
 
     private static bool IsSeparator(string line) => line.StartsWith("---", StringComparison.Ordinal);
 
     private static int IndentOf(string line) => line.Length - line.TrimStart().Length;
 
     /// <summary>False for an empty line, a comment, a decorator and an action of a template.</summary>
-    private static bool IsContent(string line) => line.AsSpan().TrimStart() is [not ('#' or '@'), ..] text && !text.StartsWith("//") && !text.StartsWith("{{");
+    private static bool IsContent(string line) =>
+        line.AsSpan().TrimStart() is [not ('#' or '@'), ..] text && !text.StartsWith("//") && !text.StartsWith("{{");
 
     private static IEnumerable<(string Check, StatedAcceptance? Stated)> Ours(string text, SourcePosition at)
     {
         var statement = Statement().Match(text);
-        string? Field(string name) => statement.Groups["key"].Captures.Zip(statement.Groups["value"].Captures).LastOrDefault(f => f.First.Value == name).Second?.Value.Trim('"');
+        string? Field(string name) =>
+            statement
+                .Groups["key"]
+                .Captures.Zip(statement.Groups["value"].Captures)
+                .LastOrDefault(f => f.First.Value == name)
+                .Second?.Value.Trim('"');
         var reason = statement.Groups["reason"].Value.Trim();
-        return [(statement.Groups["rule"].Value.ToUpperInvariant(), new StatedAcceptance(Field("owner"), reason.Length > 0 ? reason : null, Field("until"), at) { Ticket = Field("ticket") })];
+        return
+        [
+            (
+                statement.Groups["rule"].Value.ToUpperInvariant(),
+                new StatedAcceptance(Field("owner"), reason.Length > 0 ? reason : null, Field("until"), at)
+                {
+                    Ticket = Field("ticket"),
+                }
+            ),
+        ];
     }
 
     private IEnumerable<Suppression> All() =>
@@ -50,11 +68,17 @@ internal sealed partial class SuppressionReader
         if (Annotation().Match(line) is { Success: true } annotation)
         {
             var text = annotation.Groups["text"].Value.TrimEnd(',').Trim('"', '\'');
-            return text is not ['|', ..] ? Ours(text, at)
-                : Enumerable.Range(number + 1, EndOfBlock(number) - number).Where(n => IsContent(_lines[n])).SelectMany(n => Ours(_lines[n].Trim(), new(_path, n + 1)));
+            return text is not ['|', ..]
+                ? Ours(text, at)
+                : Enumerable
+                    .Range(number + 1, EndOfBlock(number) - number)
+                    .Where(n => IsContent(_lines[n]))
+                    .SelectMany(n => Ours(_lines[n].Trim(), new(_path, n + 1)));
         }
 
-        return OfOthers().Match(line) is { Success: true } other ? other.Groups["id"].Captures.Select(id => ($"{other.Groups["scanner"].Value}:{id.Value}", (StatedAcceptance?)null)) : [];
+        return OfOthers().Match(line) is { Success: true } other
+            ? other.Groups["id"].Captures.Select(id => ($"{other.Groups["scanner"].Value}:{id.Value}", (StatedAcceptance?)null))
+            : [];
     }
 
     /// <summary>A document of Kubernetes, a service of Compose, a resource of a cloud; in any other file the statement or block that begins there.</summary>
@@ -68,7 +92,8 @@ internal sealed partial class SuppressionReader
                 var first = Array.FindLastIndex(_lines, anchor, IsSeparator) + 1;
                 var end = Array.FindIndex(_lines, anchor + 1, IsSeparator) is >= 0 and var found ? found : _lines.Length;
                 var kind = Array.Find(_lines[first..end], l => l.StartsWith("kind:", StringComparison.Ordinal));
-                return kind?.TrimEnd().TrimEnd('"', '\'').EndsWith("List", StringComparison.Ordinal) == true ? Block(around.LastOrDefault(n => _lines[n].TrimStart().StartsWith('-'), anchor))
+                return kind?.TrimEnd().TrimEnd('"', '\'').EndsWith("List", StringComparison.Ordinal) == true
+                        ? Block(around.LastOrDefault(n => _lines[n].TrimStart().StartsWith('-'), anchor))
                     : kind is not null ? (first, end - 1)
                     : around.Length > 1 ? Block(around[^2])
                     : (anchor, anchor);
@@ -86,24 +111,39 @@ internal sealed partial class SuppressionReader
     {
         var before = Array.FindLastIndex(_lines, number, IsContent);
         var next = Array.FindIndex(_lines, number, l => IsContent(l) && (before >= 0 || !IsSeparator(l)));
-        return next < 0 || IsSeparator(_lines[next]) || IndentOf(_lines[next]) < IndentOf(_lines[number]) ? (before < 0 ? number : before) : next;
+        return next < 0 || IsSeparator(_lines[next]) || IndentOf(_lines[next]) < IndentOf(_lines[number])
+            ? (before < 0 ? number : before)
+            : next;
     }
 
     /// <summary>A line, and those that open the blocks around it, from the inside.</summary>
     private IEnumerable<int> Around(int number)
     {
-        for (var at = number; at >= 0; at = at == 0 ? -1 : Array.FindLastIndex(_lines, at - 1, l => IsContent(l) && IndentOf(l) < IndentOf(_lines[at])))
+        for (
+            var at = number;
+            at >= 0;
+            at = at == 0 ? -1 : Array.FindLastIndex(_lines, at - 1, l => IsContent(l) && IndentOf(l) < IndentOf(_lines[at]))
+        )
         {
             yield return at;
         }
     }
 
     private bool NamesType(int opener) =>
-        _lines[(opener + 1)..(EndOfBlock(opener) + 1)].Where(IsContent).GroupBy(IndentOf).MinBy(level => level.Key)?.Any(l => l.TrimStart().StartsWith("\"type\"", StringComparison.OrdinalIgnoreCase)) == true;
+        _lines[(opener + 1)..(EndOfBlock(opener) + 1)]
+            .Where(IsContent)
+            .GroupBy(IndentOf)
+            .MinBy(level => level.Key)
+            ?.Any(l => l.TrimStart().StartsWith("\"type\"", StringComparison.OrdinalIgnoreCase)) == true;
 
     private (int First, int Last) Block(int opener) => (opener, EndOfBlock(opener));
 
-    private int EndOfBlock(int opener) => (Array.FindIndex(_lines, opener + 1, l => IsContent(l) && IndentOf(l) <= IndentOf(_lines[opener])) is >= 0 and var next ? next : _lines.Length) - 1;
+    private int EndOfBlock(int opener) =>
+        (
+            Array.FindIndex(_lines, opener + 1, l => IsContent(l) && IndentOf(l) <= IndentOf(_lines[opener])) is >= 0 and var next
+                ? next
+                : _lines.Length
+        ) - 1;
 
     [GeneratedRegex(@"(^|\s)(#|//)\s{0,8}spof:accept\b(?<text>.*)", RegexOptions.ExplicitCapture)]
     private static partial Regex Comment();
@@ -111,9 +151,15 @@ internal sealed partial class SuppressionReader
     [GeneratedRegex("""^\s*["']?spof/accept["']?\s*[:=]\s*(?<text>.+)""", RegexOptions.ExplicitCapture)]
     private static partial Regex Annotation();
 
-    [GeneratedRegex("""^\s*(?<rule>\S*)(\s+(?<key>\w+)=(?<value>"[^"]*"|\S+))*(\s+--(?<reason>.*))?""", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        """^\s*(?<rule>\S*)(\s+(?<key>\w+)=(?<value>"[^"]*"|\S+))*(\s+--(?<reason>.*))?""",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Statement();
 
-    [GeneratedRegex("""(?<scanner>checkov)(:skip=|\.io/skip\d+["']?:\s*["']?)(?<id>\w+)|ignore-check\.(?<scanner>kube-linter)\.io/(?<id>[\w-]+)|(?<scanner>kube-score)/ignore["']?:\s*["']?((?<id>[\w-]+)(,\s*|\b))+""", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        """(?<scanner>checkov)(:skip=|\.io/skip\d+["']?:\s*["']?)(?<id>\w+)|ignore-check\.(?<scanner>kube-linter)\.io/(?<id>[\w-]+)|(?<scanner>kube-score)/ignore["']?:\s*["']?((?<id>[\w-]+)(,\s*|\b))+""",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex OfOthers();
 }

@@ -26,7 +26,8 @@ internal static class SystemdUnits
         return program[(program.LastIndexOf('/') + 1)..] switch
         {
             "dotnet" => true,
-            "docker" or "podman" => arguments.Contains(" run ", StringComparison.Ordinal) || arguments.Contains(" start ", StringComparison.Ordinal),
+            "docker" or "podman" => arguments.Contains(" run ", StringComparison.Ordinal)
+                || arguments.Contains(" start ", StringComparison.Ordinal),
             _ => arguments.Contains(".dll", StringComparison.OrdinalIgnoreCase),
         };
     }

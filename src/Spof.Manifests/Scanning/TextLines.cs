@@ -6,7 +6,11 @@ internal static class TextLines
     /// <summary>True when a key stands at the top of a YAML file: in the first column, bare or in quotes.</summary>
     public static bool HasKey(string text, string key)
     {
-        for (var at = text.IndexOf(key, StringComparison.Ordinal); at >= 0; at = text.IndexOf(key, at + key.Length, StringComparison.Ordinal))
+        for (
+            var at = text.IndexOf(key, StringComparison.Ordinal);
+            at >= 0;
+            at = text.IndexOf(key, at + key.Length, StringComparison.Ordinal)
+        )
         {
             var after = text.AsSpan(at + key.Length);
             var start = at > 0 && text[at - 1] is '"' or '\'' && after.StartsWith([text[at - 1]]) ? at - 1 : at;

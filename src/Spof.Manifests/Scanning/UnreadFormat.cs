@@ -37,14 +37,25 @@ internal sealed record UnreadFormat(string Name)
     public static readonly UnreadFormat Terragrunt = new("Terragrunt") { IsTree = true, IsFolder = true };
     public static readonly UnreadFormat HelmTemplate = new("Helm") { What = "Helm template, not rendered" };
     public static readonly UnreadFormat Helmfile = new("Helmfile");
-    public static readonly UnreadFormat KubernetesTemplate = new("Kubernetes") { What = "template of Kubernetes objects, not rendered" };
+    public static readonly UnreadFormat KubernetesTemplate = new("Kubernetes")
+    {
+        What = "template of Kubernetes objects, not rendered",
+    };
     public static readonly UnreadFormat ComposeTemplate = new("Compose") { What = "Compose template, not rendered" };
-    public static readonly UnreadFormat AspireHost = new("Aspire") { What = "Aspire app model in another language than C#", IsLocal = true };
+    public static readonly UnreadFormat AspireHost = new("Aspire")
+    {
+        What = "Aspire app model in another language than C#",
+        IsLocal = true,
+    };
     public static readonly UnreadFormat Tye = new("Project Tye") { IsLocal = true };
     public static readonly UnreadFormat DaprRun = new("Dapr") { What = "Dapr multi-app run file", IsLocal = true };
     public static readonly UnreadFormat AzureContainers = new("Azure Container Apps");
     public static readonly UnreadFormat AzureContainerGroup = new("Azure Container Instances");
-    public static readonly UnreadFormat AppServiceProfile = new("Azure App Service") { What = "publish profile for the Azure App Service", Role = UnreadRole.Mentions };
+    public static readonly UnreadFormat AppServiceProfile = new("Azure App Service")
+    {
+        What = "publish profile for the Azure App Service",
+        Role = UnreadRole.Mentions,
+    };
     public static readonly UnreadFormat ServiceFabric = new("Service Fabric") { IsTree = true };
     public static readonly UnreadFormat Cdk = new("AWS CDK") { IsTree = true };
     public static readonly UnreadFormat EcsTask = new("Amazon ECS") { What = "Amazon ECS task definition" };
@@ -65,7 +76,11 @@ internal sealed record UnreadFormat(string Name)
     public static readonly UnreadFormat Quadlet = new("Podman") { What = "Podman Quadlet" };
     public static readonly UnreadFormat Systemd = new("systemd") { What = "systemd unit" };
     public static readonly UnreadFormat Envoy = new("Envoy") { What = "Envoy configuration", Role = UnreadRole.Configures };
-    public static readonly UnreadFormat Bake = new("Docker Bake") { What = "Docker Bake, which builds images and runs none", Role = UnreadRole.Mentions };
+    public static readonly UnreadFormat Bake = new("Docker Bake")
+    {
+        What = "Docker Bake, which builds images and runs none",
+        Role = UnreadRole.Mentions,
+    };
 
     /// <summary>What is not read at a place.</summary>
     /// <param name="at">The file, or the folder of several.</param>

@@ -17,14 +17,28 @@ internal static class UnreadFormats
     /// <param name="manifestFolders">Folders that hold manifests that were read.</param>
     /// <param name="hasCluster">True when manifests of a cluster were read.</param>
     public static IEnumerable<Gap> Gaps(
-        IReadOnlyList<string> unclaimed, FileSet files, IReadOnlySet<string> manifestFolders, bool hasCluster)
+        IReadOnlyList<string> unclaimed,
+        FileSet files,
+        IReadOnlySet<string> manifestFolders,
+        bool hasCluster
+    )
     {
         var units = new UnreadUnits(hasCluster);
-        foreach (var path in unclaimed.Where(p => !RootedPath.FoldersAround(p).Any(folder => folder.Length > 0 && Kubernetes.Helm.Chart.IsAt(folder, files))))
+        foreach (
+            var path in unclaimed.Where(p =>
+                !RootedPath.FoldersAround(p).Any(folder => folder.Length > 0 && Kubernetes.Helm.Chart.IsAt(folder, files))
+            )
+        )
         {
             if (FormatRecognition.RecognizeFormat(path, files) is { } format)
             {
-                if (format == UnreadFormat.Cdk && manifestFolders.Any(folder => RootedPath.FileName(folder) == Files.ToolFolders.CdkOutput && RootedPath.FoldersAround(path).Contains(RootedPath.Folder(folder))))
+                if (
+                    format == UnreadFormat.Cdk
+                    && manifestFolders.Any(folder =>
+                        RootedPath.FileName(folder) == Files.ToolFolders.CdkOutput
+                        && RootedPath.FoldersAround(path).Contains(RootedPath.Folder(folder))
+                    )
+                )
                 {
                     continue;
                 }
@@ -43,7 +57,11 @@ internal static class UnreadFormats
             {
                 // The settings of a gateway project belong to the system; a file of another proxy may be an example.
                 var kind = proxy == Yarp && manifestFolders.Count > 0 ? GapKind.Unread : GapKind.Note;
-                yield return new Gap(new SourcePosition(path, 1), $"no container in the scanned manifests is seen to use this {proxy} configuration", kind);
+                yield return new Gap(
+                    new SourcePosition(path, 1),
+                    $"no container in the scanned manifests is seen to use this {proxy} configuration",
+                    kind
+                );
             }
             else if (FaultOf(path, files, manifestFolders) is { } fault)
             {
@@ -58,9 +76,16 @@ internal static class UnreadFormats
     }
 
     private static Gap? CommandsOf(string path, FileSet files) =>
-        (ScriptCommands.IsScript(RootedPath.FileName(path)) || ScriptCommands.IsPipeline(path)) && files.Open(path) is { } file
+        (ScriptCommands.IsScript(RootedPath.FileName(path)) || ScriptCommands.IsPipeline(path))
+        && files.Open(path) is { } file
         && DeployCommands.GapForCommands(file) is { } gap
-            ? SideFolders.ReasonToLeaveOut(path) is null || gap.Kind == GapKind.Note ? gap : gap with { Kind = GapKind.Note, Deploys = null }
+            ? SideFolders.ReasonToLeaveOut(path) is null || gap.Kind == GapKind.Note
+                ? gap
+                : gap with
+                {
+                    Kind = GapKind.Note,
+                    Deploys = null,
+                }
             : null;
 
     /// <summary>Why a YAML file that stands among manifests, or was meant to be one, could not be read as one.</summary>
@@ -71,7 +96,8 @@ internal static class UnreadFormats
             return null;
         }
 
-        var mayBeObject = file.Text.Contains("kind:", StringComparison.Ordinal) && file.Text.Contains("spec:", StringComparison.Ordinal);
+        var mayBeObject =
+            file.Text.Contains("kind:", StringComparison.Ordinal) && file.Text.Contains("spec:", StringComparison.Ordinal);
         var isAmongManifests = manifestFolders.Contains(file.Folder);
         return (mayBeObject ? BrokenObjects.WithoutHeader(file) : null)
             ?? (isAmongManifests && file.Yaml.Break is { } broken ? broken.ToGap() with { Kind = GapKind.Unread } : null);
@@ -81,11 +107,16 @@ internal static class UnreadFormats
     private static string? ProxyOf(string path, FileSet files)
     {
         var name = path.AsSpan(path.LastIndexOf('/') + 1);
-        var mayBe = name.EndsWith(".conf", StringComparison.OrdinalIgnoreCase) || name.EndsWith(".cfg", StringComparison.OrdinalIgnoreCase)
-            || name.EndsWith(".template", StringComparison.OrdinalIgnoreCase) || name.StartsWith("Caddyfile", StringComparison.OrdinalIgnoreCase);
+        var mayBe =
+            name.EndsWith(".conf", StringComparison.OrdinalIgnoreCase)
+            || name.EndsWith(".cfg", StringComparison.OrdinalIgnoreCase)
+            || name.EndsWith(".template", StringComparison.OrdinalIgnoreCase)
+            || name.StartsWith("Caddyfile", StringComparison.OrdinalIgnoreCase);
         var isSettings = name is "appsettings.json";
         return (mayBe || isSettings) && files.Open(path) is { } file
-            ? ManifestFormats.Proxies.FirstOrDefault(p => p is YarpConfigParser == isSettings && p.Claims(path, file.Text))?.Format
+            ? ManifestFormats
+                .Proxies.FirstOrDefault(p => p is YarpConfigParser == isSettings && p.Claims(path, file.Text))
+                ?.Format
             : null;
     }
 }

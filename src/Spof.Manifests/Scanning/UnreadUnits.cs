@@ -9,7 +9,8 @@ internal sealed class UnreadUnits(bool hasCluster)
 
     public void AddFile(string path, UnreadFormat format)
     {
-        var aside = SideFolders.ReasonToLeaveOut(path) ?? (format.IsLocal && hasCluster ? "a cluster is declared, so that it is for development" : null);
+        var aside = SideFolders.ReasonToLeaveOut(path)
+            ?? (format.IsLocal && hasCluster ? "a cluster is declared, so that it is for development" : null);
         var key = (format, aside, RootedPath.Folder(path));
         _found[key] = _found.TryGetValue(key, out var met) ? (met.First, met.Files + 1) : (path, 1);
     }
@@ -18,7 +19,7 @@ internal sealed class UnreadUnits(bool hasCluster)
     {
         foreach (var key in _found.Keys.Where(k => k.Format.IsTree).OrderByDescending(k => k.Folder.Length).ToList())
         {
-            for (var above = key.Folder; above.Length > 0;)
+            for (var above = key.Folder; above.Length > 0; )
             {
                 above = RootedPath.Folder(above);
                 if (_found.TryGetValue(key with { Folder = above }, out var whole))
@@ -33,7 +34,12 @@ internal sealed class UnreadUnits(bool hasCluster)
 
         foreach (var ((format, aside, folder), (first, files)) in _found)
         {
-            var place = files > 1 || format.IsFolder ? folder.Length == 0 ? "." : folder : first;
+            var place =
+                files > 1 || format.IsFolder
+                    ? folder.Length == 0
+                        ? "."
+                        : folder
+                    : first;
             yield return format.ToGap(new SourcePosition(place, 1), files, aside);
         }
     }

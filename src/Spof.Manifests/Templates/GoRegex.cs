@@ -13,8 +13,21 @@ internal static partial class GoRegex
 
     private static readonly (string Go, string Own)[] Spellings =
     [
-        ("(?P<", "(?<"), (@"\_", "_"), ("[:alpha:]", "a-zA-Z"), ("[:alnum:]", "a-zA-Z0-9"), ("[:digit:]", "0-9"), ("[:lower:]", "a-z"), ("[:upper:]", "A-Z"), ("[:space:]", @"\s"),
-        ("[:xdigit:]", "0-9a-fA-F"), ("[:word:]", @"\w"), ("[:blank:]", @" \t"), ("[:punct:]", @"!-/:-@\[-`{-~"), ("[:print:]", " -~"), (@"\pL", @"\p{L}"), (@"\pN", @"\p{N}"),
+        ("(?P<", "(?<"),
+        (@"\_", "_"),
+        ("[:alpha:]", "a-zA-Z"),
+        ("[:alnum:]", "a-zA-Z0-9"),
+        ("[:digit:]", "0-9"),
+        ("[:lower:]", "a-z"),
+        ("[:upper:]", "A-Z"),
+        ("[:space:]", @"\s"),
+        ("[:xdigit:]", "0-9a-fA-F"),
+        ("[:word:]", @"\w"),
+        ("[:blank:]", @" \t"),
+        ("[:punct:]", @"!-/:-@\[-`{-~"),
+        ("[:print:]", " -~"),
+        (@"\pL", @"\p{L}"),
+        (@"\pN", @"\p{N}"),
     ];
 
     /// <summary>As in Go, a search takes linear time. Making a pattern ready for that costs, so that the last ones are kept.</summary>
@@ -28,7 +41,12 @@ internal static partial class GoRegex
 
         try
         {
-            return Kept.GetOrAdd(pattern, go => new(Spellings.Aggregate(go, (text, s) => text.Replace(s.Go, s.Own, StringComparison.Ordinal)), RegexOptions.NonBacktracking));
+            return Kept.GetOrAdd(pattern, go =>
+                new(
+                    Spellings.Aggregate(go, (text, s) => text.Replace(s.Go, s.Own, StringComparison.Ordinal)),
+                    RegexOptions.NonBacktracking
+                )
+            );
         }
         catch (Exception wrong) when (wrong is ArgumentException or NotSupportedException)
         {
@@ -37,10 +55,29 @@ internal static partial class GoRegex
     }
 
     /// <summary>Two stars pass folders wherever they stand, and braces list alternatives.</summary>
-    public static Regex Glob(string pattern) => Parse("^" + string.Concat(pattern.Replace("**", "\0", StringComparison.Ordinal).Select(c => c switch
-    {
-        '\0' => ".*", '*' => "[^/]*", '?' => "[^/]", '{' => "(", '}' => ")", ',' => "|", '[' => "[", '!' => "^", _ => Regex.Escape($"{c}"),
-    })) + "$");
+    public static Regex Glob(string pattern) =>
+        Parse(
+            "^"
+                + string.Concat(
+                    pattern
+                        .Replace("**", "\0", StringComparison.Ordinal)
+                        .Select(c =>
+                            c switch
+                            {
+                                '\0' => ".*",
+                                '*' => "[^/]*",
+                                '?' => "[^/]",
+                                '{' => "(",
+                                '}' => ")",
+                                ',' => "|",
+                                '[' => "[",
+                                '!' => "^",
+                                _ => Regex.Escape($"{c}"),
+                            }
+                        )
+                )
+                + "$"
+        );
 
     /// <summary>Go passes over an empty match that touches the one before.</summary>
     public static IEnumerable<Match> Matches(Regex pattern, string text)
@@ -71,6 +108,7 @@ internal static partial class GoRegex
     /// <summary>The parts of a URL as they are written, named as Sprig names them.</summary>
     [GeneratedRegex(
         @"^((?<scheme>[^:/?#]+):(?<opaque>[^/?#][^?#]*)?)?(//((?<userinfo>[^/@]*)@)?(?<host>(?<hostname>[^/:?#]*)[^/?#]*))?(?<path>[^?#]*)(\?(?<query>[^#]*))?(#(?<fragment>.*))?",
-        RegexOptions.ExplicitCapture)]
+        RegexOptions.ExplicitCapture
+    )]
     public static partial Regex Url();
 }

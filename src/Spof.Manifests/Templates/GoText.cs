@@ -8,42 +8,60 @@ namespace Spof.Manifests.Templates;
 internal static partial class GoText
 {
     /// <summary>The verb <c>%v</c>.</summary>
-    public static string Print(Value value) => value.Data switch
-    {
-        null => "<nil>",
-        double number when Math.Abs(number) is >= 1e6 or (> 0 and < 1e-4) => number.ToString("0.################e+00", CultureInfo.InvariantCulture),
-        List<Value> items => $"[{string.Join(' ', items.Select(Print))}]",
-        ValueMap map => map.Methods?.Invoke("String", [])?.Text ?? $"map[{string.Join(' ', map.Sorted.Select(e => $"{e.Key}:{Print(e.Value)}"))}]",
-        _ => value.Text!,
-    };
+    public static string Print(Value value) =>
+        value.Data switch
+        {
+            null => "<nil>",
+            double number when Math.Abs(number) is >= 1e6 or (> 0 and < 1e-4) => number.ToString(
+                "0.################e+00",
+                CultureInfo.InvariantCulture
+            ),
+            List<Value> items => $"[{string.Join(' ', items.Select(Print))}]",
+            ValueMap map => map.Methods?.Invoke("String", [])?.Text
+                ?? $"map[{string.Join(' ', map.Sorted.Select(e => $"{e.Key}:{Print(e.Value)}"))}]",
+            _ => value.Text!,
+        };
 
     public static string Format(string format, Value[] arguments, Budget budget)
     {
         var next = 0;
-        var text = Verb().Replace(format, match =>
-        {
-            var (flags, verb) = (match.Groups["flags"].Value, match.Value[^1]);
-            next = Number("index") - 1 ?? next;
-            var piece = verb == '%' ? "%" : arguments.ElementAtOrDefault(next++) is { } value ? Format(verb, value, Number("precision")) : $"%!{verb}(MISSING)";
-            var width = Number("width") ?? 0;
-            budget.SpendOnText(piece.Length + width);
-            return flags.Contains('-') ? piece.PadRight(width) : piece.PadLeft(width, flags.Contains('0') ? '0' : ' ');
+        var text = Verb()
+            .Replace(format, match =>
+            {
+                var (flags, verb) = (match.Groups["flags"].Value, match.Value[^1]);
+                next = Number("index") - 1 ?? next;
+                var piece =
+                    verb == '%' ? "%"
+                    : arguments.ElementAtOrDefault(next++) is { } value ? Format(verb, value, Number("precision"))
+                    : $"%!{verb}(MISSING)";
+                var width = Number("width") ?? 0;
+                budget.SpendOnText(piece.Length + width);
+                return flags.Contains('-') ? piece.PadRight(width) : piece.PadLeft(width, flags.Contains('0') ? '0' : ' ');
 
-            int? Number(string group) => match.Groups[group] is { Success: true } found ? int.Parse("0" + found.Value, CultureInfo.InvariantCulture) : null;
-        });
-        return next >= arguments.Length || format.Contains("%[", StringComparison.Ordinal) ? text : $"{text}%!(EXTRA {string.Join(", ", arguments[next..].Select(Typed))})";
+                int? Number(string group) =>
+                    match.Groups[group] is { Success: true } found
+                        ? int.Parse("0" + found.Value, CultureInfo.InvariantCulture)
+                        : null;
+            });
+        return next >= arguments.Length || format.Contains("%[", StringComparison.Ordinal)
+            ? text
+            : $"{text}%!(EXTRA {string.Join(", ", arguments[next..].Select(Typed))})";
     }
 
     /// <param name="text">The text.</param>
     /// <param name="escapesMarkup">True as in JSON, where angle brackets and the ampersand are written as numbers.</param>
-    public static string Quote(string text, bool escapesMarkup = false) => '"' + Escaped().Replace(text, match => match.Value[0] switch
-    {
-        '"' or '\\' => "\\" + match.Value,
-        '\n' => "\\n",
-        '\r' => "\\r",
-        '\t' => "\\t",
-        var c => c < ' ' || escapesMarkup ? $"\\u{(int)c:x4}" : match.Value,
-    }) + '"';
+    public static string Quote(string text, bool escapesMarkup = false) =>
+        '"'
+        + Escaped()
+            .Replace(text, match => match.Value[0] switch
+                {
+                    '"' or '\\' => "\\" + match.Value,
+                    '\n' => "\\n",
+                    '\r' => "\\r",
+                    '\t' => "\\t",
+                    var c => c < ' ' || escapesMarkup ? $"\\u{(int)c:x4}" : match.Value,
+                })
+        + '"';
 
     /// <param name="value">The value.</param>
     /// <param name="escapesMarkup">See <see cref="Quote"/>.</param>
@@ -55,7 +73,8 @@ internal static partial class GoText
         {
             string text => Quote(text, escapesMarkup),
             List<Value> items => $"[{Join(items.Select(item => ToJson(item, escapesMarkup, inner)))}]",
-            ValueMap map => $"{{{Join(map.Sorted.Select(e => Quote(e.Key, escapesMarkup) + (margin is null ? ":" : ": ") + ToJson(e.Value, escapesMarkup, inner)))}}}",
+            ValueMap map =>
+                $"{{{Join(map.Sorted.Select(e => Quote(e.Key, escapesMarkup) + (margin is null ? ":" : ": ") + ToJson(e.Value, escapesMarkup, inner)))}}}",
             _ => value.Text ?? "null",
         };
 
@@ -74,7 +93,10 @@ internal static partial class GoText
     {
         if (!IsNested(value))
         {
-            output.Write(value.Data is string text ? YamlScalar(text, margin.Length == 1 ? "\n  " : margin) : ToJson(value), value);
+            output.Write(
+                value.Data is string text ? YamlScalar(text, margin.Length == 1 ? "\n  " : margin) : ToJson(value),
+                value
+            );
             return;
         }
 
@@ -98,26 +120,39 @@ internal static partial class GoText
 
     private static string YamlScalar(string text, string margin) =>
         text.Contains('\n') && !NoBlock().IsMatch(text)
-            ? (text[0] is ' ' or '\n' ? "|2" : "|") + (text[^1] == '\n' ? "" : "-") + string.Concat(text.TrimEnd('\n').Split('\n').Select(line => line.Length == 0 ? "\n" : margin + line))
+            ? (text[0] is ' ' or '\n' ? "|2" : "|")
+                + (text[^1] == '\n' ? "" : "-")
+                + string.Concat(text.TrimEnd('\n').Split('\n').Select(line => line.Length == 0 ? "\n" : margin + line))
         : text.Any(char.IsControl) || YamlConversion.Resolve(text, isHelm: true) is not string ? Quote(text)
         : NotPlain().IsMatch(text) ? $"'{text.Replace("'", "''", StringComparison.Ordinal)}'"
         : text;
 
-    private static string Format(char verb, Value value, int? precision) => (verb, value.Data) switch
-    {
-        ('s', string text) => text[..Math.Min(text.Length, precision ?? text.Length)],
-        ('v', _) or ('s', List<Value> or ValueMap) or ('d', long) or ('t', bool) or ('g', double) => Print(value),
-        ('q', string text) => Quote(text),
-        ('f', double number) => number.ToString($"F{precision ?? 6}", CultureInfo.InvariantCulture),
-        ('x' or 'o' or 'b', long number) => Convert.ToString(number, verb switch { 'x' => 16, 'o' => 8, _ => 2 }),
-        ('c', long number) => char.ConvertFromUtf32((int)number),
-        ('T', _) => value.TypeName(),
-        _ => $"%!{verb}({Typed(value)})",
-    };
+    private static string Format(char verb, Value value, int? precision) =>
+        (verb, value.Data) switch
+        {
+            ('s', string text) => text[..Math.Min(text.Length, precision ?? text.Length)],
+            ('v', _) or ('s', List<Value> or ValueMap) or ('d', long) or ('t', bool) or ('g', double) => Print(value),
+            ('q', string text) => Quote(text),
+            ('f', double number) => number.ToString($"F{precision ?? 6}", CultureInfo.InvariantCulture),
+            ('x' or 'o' or 'b', long number) => Convert.ToString(
+                number,
+                verb switch
+                {
+                    'x' => 16,
+                    'o' => 8,
+                    _ => 2,
+                }
+            ),
+            ('c', long number) => char.ConvertFromUtf32((int)number),
+            ('T', _) => value.TypeName(),
+            _ => $"%!{verb}({Typed(value)})",
+        };
 
     private static string Typed(Value value) => value.IsNull ? "<nil>" : $"{value.TypeName()}={Print(value)}";
 
-    [GeneratedRegex(@"%(?<flags>[-+# 0]{0,5})(?<width>[0-9]{1,4})?(\.(?<precision>[0-9]{0,3}))?(\[(?<index>[1-9][0-9]?)\])?[a-zA-Z%]")]
+    [GeneratedRegex(
+        @"%(?<flags>[-+# 0]{0,5})(?<width>[0-9]{1,4})?(\.(?<precision>[0-9]{0,3}))?(\[(?<index>[1-9][0-9]?)\])?[a-zA-Z%]"
+    )]
     private static partial Regex Verb();
 
     [GeneratedRegex("""[\x00-\x1f"\\<>&]""")]

@@ -6,34 +6,46 @@ namespace Spof.Manifests.Templates;
 /// <summary>Values as Go and Sprig see them.</summary>
 internal static class GoValues
 {
-    public static bool IsTrue(this Value value) => value.Data is not (null or false or 0L or 0.0 or "" or List<Value> { Count: 0 } or ValueMap { Count: 0 });
+    public static bool IsTrue(this Value value) =>
+        value.Data is not (null or false or 0L or 0.0 or "" or List<Value> { Count: 0 } or ValueMap { Count: 0 });
 
     /// <summary>What a function that takes a text makes of it.</summary>
     public static string AsText(this Value value) => value.IsNull ? "" : GoText.Print(value);
 
     /// <summary>0 for what is no number.</summary>
-    public static long AsInteger(this Value value) => value.Data switch
-    {
-        long whole => whole,
-        string text => YamlConversion.ParseInteger(text.Split('.')[0]) ?? 0,
-        _ => (long)value.AsFloat(),
-    };
+    public static long AsInteger(this Value value) =>
+        value.Data switch
+        {
+            long whole => whole,
+            string text => YamlConversion.ParseInteger(text.Split('.')[0]) ?? 0,
+            _ => (long)value.AsFloat(),
+        };
 
     public static int AsCount(this Value value) => checked((int)value.AsInteger());
 
-    public static double AsFloat(this Value value) => value.Data is true ? 1 : double.TryParse(value.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : 0;
+    public static double AsFloat(this Value value) =>
+        value.Data is true ? 1
+        : double.TryParse(value.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number
+        : 0;
 
-    public static string Kind(this Value value) => value.Data switch
-    {
-        null => "invalid",
-        bool => "bool",
-        long => "int64",
-        double => "float64",
-        string => "string",
-        ValueMap => "map",
-        _ => "slice",
-    };
+    public static string Kind(this Value value) =>
+        value.Data switch
+        {
+            null => "invalid",
+            bool => "bool",
+            long => "int64",
+            double => "float64",
+            string => "string",
+            ValueMap => "map",
+            _ => "slice",
+        };
 
     public static string TypeName(this Value value) =>
-        value.Kind() switch { "map" => "map[string]interface {}", "slice" => "[]interface {}", "invalid" => "<nil>", var kind => kind };
+        value.Kind() switch
+        {
+            "map" => "map[string]interface {}",
+            "slice" => "[]interface {}",
+            "invalid" => "<nil>",
+            var kind => kind,
+        };
 }

@@ -36,10 +36,12 @@ internal sealed class RenderedText
     }
 
     /// <summary>Writes the text of a value.</summary>
-    public void Write(string text, Value value, SourcePosition? at = null, Doubt? around = null) => Write(text, number =>
-        value.Lines is { } lines && lines[Math.Min(number, lines.Count - 1)] is var own
-            ? new(own.At ?? at, own.ValueAt, own.Unknown ?? around)
-            : new(at, value.At?.ValueAt ?? value.At, value.Unknown ?? around));
+    public void Write(string text, Value value, SourcePosition? at = null, Doubt? around = null) =>
+        Write(text, number =>
+            value.Lines is { } lines && lines[Math.Min(number, lines.Count - 1)] is var own
+                ? new(own.At ?? at, own.ValueAt, own.Unknown ?? around)
+                : new(at, value.At?.ValueAt ?? value.At, value.Unknown ?? around)
+        );
 
     public Value ToValue() => new(_text.ToString(), _lastValue) { Lines = _lines, Unknown = _unknown };
 }

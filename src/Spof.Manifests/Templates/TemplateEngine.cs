@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
-using Spof.Text;
 using Spof.Manifests.Values;
+using Spof.Text;
 
 namespace Spof.Manifests.Templates;
 
@@ -16,9 +16,15 @@ internal sealed class TemplateEngine(Budget budget)
     /// <summary>How the messages begin that go on with words of the template, and what is said in their place of a text that is a value.</summary>
     private static readonly (string Start, string Told)[] Faults =
     [
-        ("function ", "names a function that is not defined"), ("undefined variable", "names a variable that is not defined"), ("no template", "names a template that is not defined"),
-        ("nil pointer", "asks for a field of nil"), ("can't evaluate", "asks for a field of what is no map"), ("execution error", "calls 'fail'"),
-        ("it ", "passes a limit"), ("parse error", "is no template"), ("", "fails"),
+        ("function ", "names a function that is not defined"),
+        ("undefined variable", "names a variable that is not defined"),
+        ("no template", "names a template that is not defined"),
+        ("nil pointer", "asks for a field of nil"),
+        ("can't evaluate", "asks for a field of what is no map"),
+        ("execution error", "calls 'fail'"),
+        ("it ", "passes a limit"),
+        ("parse error", "is no template"),
+        ("", "fails"),
     ];
 
     private readonly Dictionary<string, List<Statement>> _templates = [];
@@ -57,7 +63,11 @@ internal sealed class TemplateEngine(Budget budget)
     /// <exception cref="EvaluationException">It fails, or passes a limit.</exception>
     public Value RenderText(Value text, Value data) => Guarded(() => Expand(text, data));
 
-    private static Value WithoutNoValue(Value text) => text with { Data = (text.Text ?? "").Replace(NoValue, "", StringComparison.Ordinal) };
+    private static Value WithoutNoValue(Value text) =>
+        text with
+        {
+            Data = (text.Text ?? "").Replace(NoValue, "", StringComparison.Ordinal),
+        };
 
     private Value Guarded(Func<Value> render)
     {
@@ -68,7 +78,10 @@ internal sealed class TemplateEngine(Budget budget)
         }
         catch (EvaluationException failure) when (_isInValue)
         {
-            throw new EvaluationException($"error calling tpl: its text {Faults.First(f => failure.Message.StartsWith(f.Start, StringComparison.Ordinal)).Told}", failure.At ?? At);
+            throw new EvaluationException(
+                $"error calling tpl: its text {Faults.First(f => failure.Message.StartsWith(f.Start, StringComparison.Ordinal)).Told}",
+                failure.At ?? At
+            );
         }
         catch (EvaluationException failure) when (failure.At is null)
         {
@@ -91,15 +104,35 @@ internal sealed class TemplateEngine(Budget budget)
         }
 
         budget.Spend(text.Text.Length / 4);
-        var parsed = TemplateParser.Parse("", text.Text, text is { Lines: null, At: { } at } ? at with { Line = at.Line + (text.IsBlock ? 1 : 0) } : At);
+        var parsed = TemplateParser.Parse(
+            "",
+            text.Text,
+            text is { Lines: null, At: { } at } ? at with { Line = at.Line + (text.IsBlock ? 1 : 0) } : At
+        );
         Define(parsed);
         _ofValues.UnionWith(parsed.Values.Where(_ => isValue));
         var made = WithoutNoValue(Run(parsed[""], data));
-        return text.Lines is not { } lines ? made.Unknown is null && text.Unknown is not null ? text with { Data = made.Data } : made
+        return text.Lines is not { } lines
+            ? made.Unknown is null && text.Unknown is not null
+                ? text with
+                {
+                    Data = made.Data,
+                }
+                : made
             : made with
             {
                 Unknown = made.Unknown ?? text.Unknown,
-                Lines = [.. made.Lines!.Select(l => lines[Math.Clamp((l.At?.Line ?? 0) - At.Line, 0, lines.Count - 1)] is var own ? own with { Unknown = own.Unknown ?? l.Unknown } : l)],
+                Lines =
+                [
+                    .. made.Lines!.Select(l =>
+                        lines[Math.Clamp((l.At?.Line ?? 0) - At.Line, 0, lines.Count - 1)] is var own
+                            ? own with
+                            {
+                                Unknown = own.Unknown ?? l.Unknown,
+                            }
+                            : l
+                    ),
+                ],
             };
     }
 
@@ -122,9 +155,12 @@ internal sealed class TemplateEngine(Budget budget)
             switch (statement)
             {
                 case Statement.Text text:
-                    frame.Output.Write(Paid(text.Content), line => new(line == 0 ? At : new(At.Path, At.Line + line), null, _doubt));
+                    frame.Output.Write(Paid(text.Content), line =>
+                        new(line == 0 ? At : new(At.Path, At.Line + line), null, _doubt)
+                    );
                     break;
-                case Statement.Action action when Evaluate(action.Pipeline, dot, frame) is var value && action.Pipeline.Variables.Length == 0:
+                case Statement.Action action
+                    when Evaluate(action.Pipeline, dot, frame) is var value && action.Pipeline.Variables.Length == 0:
                     frame.Output.Write(Paid(value.IsNull ? NoValue : GoText.Print(budget.Walk(value))), value, At, _doubt);
                     break;
                 case Statement.Jump jump:
@@ -154,7 +190,8 @@ internal sealed class TemplateEngine(Budget budget)
             DoubtWhatMayChange(control, frame);
         }
 
-        var jump = !value.IsTrue() ? Execute(control.Otherwise, dot, frame)
+        var jump =
+            !value.IsTrue() ? Execute(control.Otherwise, dot, frame)
             : control.Keyword != "range" ? Execute(control.Body, control.Keyword == "with" ? value : dot, frame)
             : null;
         if (control.Keyword == "range" && value.IsTrue())
@@ -177,13 +214,19 @@ internal sealed class TemplateEngine(Budget budget)
             {
                 DoubtWhatMayChange(inner, frame);
             }
-            else if (statement is Statement.Action { Pipeline: { Declares: false, Variables: [var name] } } && frame.Variables.Exists(v => v.Name == name))
+            else if (
+                statement is Statement.Action { Pipeline: { Declares: false, Variables: [var name] } }
+                && frame.Variables.Exists(v => v.Name == name)
+            )
             {
                 frame[name] = frame[name].DependingOn(_doubt);
             }
         }
 
-        if (control.Body is [Statement.Text { Content: not ['\r' or '\n', ..] } or Statement.Action { Pipeline.Variables: [] }, ..])
+        if (
+            control.Body
+            is [Statement.Text { Content: not ['\r' or '\n', ..] } or Statement.Action { Pipeline.Variables: [] }, ..]
+        )
         {
             frame.Output.Write("", _ => new(null, null, _doubt));
         }
@@ -191,7 +234,9 @@ internal sealed class TemplateEngine(Budget budget)
 
     /// <summary>A text that is not known in some of its lines, or that is random, is not empty all the same.</summary>
     private static Doubt? DoubtOfTruth(Value value) =>
-        value.Unknown == TemplateFunctions.Generated || value.Lines?.Any(l => l is { At: not null, Unknown: null }) == true ? null : value.Unknown;
+        value.Unknown == TemplateFunctions.Generated || value.Lines?.Any(l => l is { At: not null, Unknown: null }) == true
+            ? null
+            : value.Unknown;
 
     private void Loop(Statement.Control loop, Value over, Frame frame)
     {
@@ -200,7 +245,9 @@ internal sealed class TemplateEngine(Budget budget)
         {
             ValueMap map => map.Sorted.Select(e => ((Value)e.Key, e.Value)),
             List<Value> items => items.Select((item, i) => ((Value)(long)i, item)),
-            long count => Enumerable.Range(0, (int)Math.Clamp(count, 0, int.MaxValue)).Select(i => ((Value)(long)i, (Value)(long)i)),
+            long count => Enumerable
+                .Range(0, (int)Math.Clamp(count, 0, int.MaxValue))
+                .Select(i => ((Value)(long)i, (Value)(long)i)),
             _ => throw new EvaluationException($"range can't iterate over a {over.Kind()}"),
         };
         budget.Spend(over.Map?.Count ?? 0);
@@ -256,7 +303,8 @@ internal sealed class TemplateEngine(Budget budget)
         }
     }
 
-    private Value[] EvaluateAll(Expression[] expressions, Value dot, Frame frame) => Array.ConvertAll(expressions, e => Evaluate(e, dot, frame));
+    private Value[] EvaluateAll(Expression[] expressions, Value dot, Frame frame) =>
+        Array.ConvertAll(expressions, e => Evaluate(e, dot, frame));
 
     /// <summary>An operand that is known and decides, decides whatever those before it are.</summary>
     private Value ShortCircuit(Expression.Call logic, Value dot, Frame frame)
@@ -282,11 +330,17 @@ internal sealed class TemplateEngine(Budget budget)
         {
             return (target, call.Name, arguments) switch
             {
-                ({ Map: { } map }, _, _) => (map.GetValueOrDefault(call.Name) ?? map.Methods?.Invoke(call.Name, arguments) ?? OfValues(call.Name, target)).DependingOn(target.Unknown),
+                ({ Map: { } map }, _, _) => (
+                    map.GetValueOrDefault(call.Name) ?? map.Methods?.Invoke(call.Name, arguments) ?? OfValues(call.Name, target)
+                ).DependingOn(target.Unknown),
                 ({ Unknown: not null }, _, _) => target,
-                ({ IsNull: true }, _, _) => call.Target is Expression.Call ? throw new EvaluationException($"nil pointer evaluating interface {{}}.{call.Name}") : target,
+                ({ IsNull: true }, _, _) => call.Target is Expression.Call
+                    ? throw new EvaluationException($"nil pointer evaluating interface {{}}.{call.Name}")
+                    : target,
                 (not null, _, _) => throw new EvaluationException($"can't evaluate field {call.Name} in type {target.Kind()}"),
-                (_, "include", [var name, _]) when !_templates.ContainsKey(name.Text ?? "") => throw new EvaluationException($"no template \"{Shown(call.Arguments[0])}\" is defined"),
+                (_, "include", [var name, _]) when !_templates.ContainsKey(name.Text ?? "") => throw new EvaluationException(
+                    $"no template \"{Shown(call.Arguments[0])}\" is defined"
+                ),
                 (_, "include", [var name, var data]) => Include(name.Text ?? "", data),
                 (_, "tpl", [var text, var data]) => Expand(text, data, isValue: true),
                 (_, "required", [_, { Data: not (null or "") } or { Unknown: not null }]) => arguments[1],
@@ -301,22 +355,33 @@ internal sealed class TemplateEngine(Budget budget)
         }
     }
 
-    private Value OfValues(string method, Value map) => method switch { "AsMap" => map, "YAML" => _functions.Call("toYaml", [map]).Text + "\n", _ => Value.Null };
+    private Value OfValues(string method, Value map) =>
+        method switch
+        {
+            "AsMap" => map,
+            "YAML" => _functions.Call("toYaml", [map]).Text + "\n",
+            _ => Value.Null,
+        };
 
     private Value Miss(Expression message)
     {
-        Missing[At] = _isInValue ? "error calling tpl: its text requires a value that is not given" : "execution error: " + Shown(message);
+        Missing[At] = _isInValue
+            ? "error calling tpl: its text requires a value that is not given"
+            : "execution error: " + Shown(message);
         return new((object)Doubt.StandIn) { Unknown = new("a value that the chart requires is not given") };
     }
 
     /// <summary>Of a message only what the template itself spells out: a value in it may be a secret.</summary>
-    private static string Shown(Expression message) => message switch
-    {
-        Expression.Literal { Value.Text: { } text } => Redaction.Text(text[..Math.Min(text.Length, 200)].ReplaceLineEndings(" ").Trim()),
-        Expression.Pipeline pipeline => Shown(pipeline.Value),
-        Expression.Call { Name: "printf" or "print", Arguments: [var format, ..] } => Shown(format),
-        _ => "(a computed text)",
-    };
+    private static string Shown(Expression message) =>
+        message switch
+        {
+            Expression.Literal { Value.Text: { } text } => Redaction.Text(
+                text[..Math.Min(text.Length, 200)].ReplaceLineEndings(" ").Trim()
+            ),
+            Expression.Pipeline pipeline => Shown(pipeline.Value),
+            Expression.Call { Name: "printf" or "print", Arguments: [var format, ..] } => Shown(format),
+            _ => "(a computed text)",
+        };
 
     /// <summary>What one run of a template writes, and its variables, innermost last.</summary>
     private sealed record Frame(RenderedText Output, List<(string Name, Value Value)> Variables)
@@ -329,6 +394,9 @@ internal sealed class TemplateEngine(Budget budget)
 
         public void KeepVariables(int count) => Variables.RemoveRange(count, Variables.Count - count);
 
-        private int IndexOf(string name) => Variables.FindLastIndex(v => v.Name == name) is >= 0 and var at ? at : throw new EvaluationException($"undefined variable \"{name}\"");
+        private int IndexOf(string name) =>
+            Variables.FindLastIndex(v => v.Name == name) is >= 0 and var at
+                ? at
+                : throw new EvaluationException($"undefined variable \"{name}\"");
     }
 }

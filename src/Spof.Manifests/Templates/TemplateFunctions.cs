@@ -14,7 +14,10 @@ internal sealed class TemplateFunctions(Budget budget)
     /// <exception cref="EvaluationException">There is no such function of so many arguments, or a limit is passed.</exception>
     public Value Call(string name, Value[] arguments)
     {
-        name = name == "must_date_modify" ? "dateModify" : name is ['m', 'u', 's', 't', var first, .. var rest] and not "mustFromJson" ? char.ToLowerInvariant(first) + rest : name;
+        name =
+            name == "must_date_modify" ? "dateModify"
+            : name is ['m', 'u', 's', 't', var first, .. var rest] and not "mustFromJson" ? char.ToLowerInvariant(first) + rest
+            : name;
         if ((Choose(name, arguments) ?? _collections.Rearrange(name, arguments)) is { } taken)
         {
             return taken;
@@ -26,26 +29,50 @@ internal sealed class TemplateFunctions(Budget budget)
         }
 
         Array.ForEach(arguments, argument => budget.Walk(argument));
-        return _collections.Restructure(name, arguments) ?? _texts.Reshape(name, arguments) ?? (DoubtIn(arguments) is null ? Dates.Compute(name, arguments) : null) ?? NotKnown(name) ?? Derived(
-            _texts.Compute(name, arguments) ?? Calculate(name, arguments) ?? Versions.Compute(name, arguments)
-            ?? throw new EvaluationException($"function \"{name}\" is not defined for {arguments.Length} arguments"), arguments);
+        return _collections.Restructure(name, arguments)
+            ?? _texts.Reshape(name, arguments)
+            ?? (DoubtIn(arguments) is null ? Dates.Compute(name, arguments) : null)
+            ?? NotKnown(name)
+            ?? Derived(
+                _texts.Compute(name, arguments)
+                    ?? Calculate(name, arguments)
+                    ?? Versions.Compute(name, arguments)
+                    ?? throw new EvaluationException($"function \"{name}\" is not defined for {arguments.Length} arguments"),
+                arguments
+            );
     }
 
     private static Value Derived(Value result, Value[] arguments) =>
-        result.DependingOn(DoubtIn(arguments)) with { At = Array.FindLast(arguments, a => a.At is not null)?.At };
+        result.DependingOn(DoubtIn(arguments)) with
+        {
+            At = Array.FindLast(arguments, a => a.At is not null)?.At,
+        };
 
     private static Doubt? DoubtIn(IEnumerable<Value> values) =>
-        values.Select(v => v.Unknown ?? v.Data switch { ValueMap map => DoubtIn(map.Values), List<Value> items => DoubtIn(items), _ => null }).FirstOrDefault(d => d is not null);
+        values
+            .Select(v =>
+                v.Unknown
+                ?? v.Data switch
+                {
+                    ValueMap map => DoubtIn(map.Values),
+                    List<Value> items => DoubtIn(items),
+                    _ => null,
+                }
+            )
+            .FirstOrDefault(d => d is not null);
 
     /// <summary>One of the arguments, which is known whatever those are that do not decide.</summary>
-    private static Value? Choose(string name, Value[] arguments) => (name, arguments) switch
-    {
-        ("default", [var fallback]) => fallback,
-        ("default", [var fallback, var given, ..]) => FirstTrue([given], fallback),
-        ("coalesce", _) => FirstTrue(arguments, Value.Null),
-        ("ternary", [var yes, var no, var condition]) => (condition.IsTrue() ? yes : no).DependingOn(Equals(yes.Data, no.Data) ? null : condition.Unknown),
-        _ => null,
-    };
+    private static Value? Choose(string name, Value[] arguments) =>
+        (name, arguments) switch
+        {
+            ("default", [var fallback]) => fallback,
+            ("default", [var fallback, var given, ..]) => FirstTrue([given], fallback),
+            ("coalesce", _) => FirstTrue(arguments, Value.Null),
+            ("ternary", [var yes, var no, var condition]) => (condition.IsTrue() ? yes : no).DependingOn(
+                Equals(yes.Data, no.Data) ? null : condition.Unknown
+            ),
+            _ => null,
+        };
 
     private static Value FirstTrue(Value[] values, Value otherwise)
     {
@@ -55,62 +82,107 @@ internal sealed class TemplateFunctions(Budget budget)
     }
 
     /// <summary>What does not look into lists and maps.</summary>
-    private static Value? Inspect(string name, Value[] arguments) => (name, arguments) switch
-    {
-        ("not" or "empty", [var value]) => !value.IsTrue(),
-        ("all", _) => arguments.All(GoValues.IsTrue),
-        ("any", _) => arguments.Any(GoValues.IsTrue),
-        ("len", [var value]) => (long)(value.Text?.Length ?? value.Map?.Count ?? value.Items.Count),
-        ("hasKey", [var map, { Text: var key }]) => map.Entries.ContainsKey(key ?? ""),
-        ("kindOf", [var value]) => value.Kind(),
-        ("typeOf", [var value]) => value.TypeName(),
-        ("kindIs" or "typeIs" or "typeIsLike", [{ Text: var type }, var value]) => (type == "int" ? "int64" : type) == (name == "kindIs" ? value.Kind() : value.TypeName()),
-        _ => default(Value),
-    };
+    private static Value? Inspect(string name, Value[] arguments) =>
+        (name, arguments) switch
+        {
+            ("not" or "empty", [var value]) => !value.IsTrue(),
+            ("all", _) => arguments.All(GoValues.IsTrue),
+            ("any", _) => arguments.Any(GoValues.IsTrue),
+            ("len", [var value]) => (long)(value.Text?.Length ?? value.Map?.Count ?? value.Items.Count),
+            ("hasKey", [var map, { Text: var key }]) => map.Entries.ContainsKey(key ?? ""),
+            ("kindOf", [var value]) => value.Kind(),
+            ("typeOf", [var value]) => value.TypeName(),
+            ("kindIs" or "typeIs" or "typeIsLike", [{ Text: var type }, var value]) => (type == "int" ? "int64" : type)
+                == (name == "kindIs" ? value.Kind() : value.TypeName()),
+            _ => default(Value),
+        };
 
-    private static Value? NotKnown(string name) => name switch
-    {
-        "lookup" => new(new ValueMap()) { Unknown = new("it depends on what 'lookup' finds in the cluster") },
-        "env" or "getHostByName" => new((object)"") { Unknown = new("it depends on the machine that installs the chart") },
-        "requiredEnv" or "expandenv" => new((object)Doubt.StandIn) { Unknown = new("it depends on the machine that installs the chart") },
-        ['r', 'a', 'n', 'd', _, ..] or ['g', 'e', 'n', _, ..] or ['d', 'a', 't', 'e', ..] or "uuidv4" or "shuffle" or "now" or "ago" or "unixEpoch" or "toDate" or "htmlDate" or "htmlDateInZone"
-            or "durationRound" or "bcrypt" or "htpasswd" or "derivePassword" or "buildCustomCert" or "encryptAES" or "decryptAES" => new((object)Doubt.StandIn) { Unknown = Generated },
-        _ => null,
-    };
+    private static Value? NotKnown(string name) =>
+        name switch
+        {
+            "lookup" => new(new ValueMap()) { Unknown = new("it depends on what 'lookup' finds in the cluster") },
+            "env" or "getHostByName" => new((object)"") { Unknown = new("it depends on the machine that installs the chart") },
+            "requiredEnv" or "expandenv" => new((object)Doubt.StandIn)
+            {
+                Unknown = new("it depends on the machine that installs the chart"),
+            },
+            ['r', 'a', 'n', 'd', _, ..]
+            or ['g', 'e', 'n', _, ..]
+            or ['d', 'a', 't', 'e', ..]
+            or "uuidv4"
+            or "shuffle"
+            or "now"
+            or "ago"
+            or "unixEpoch"
+            or "toDate"
+            or "htmlDate"
+            or "htmlDateInZone"
+            or "durationRound"
+            or "bcrypt"
+            or "htpasswd"
+            or "derivePassword"
+            or "buildCustomCert"
+            or "encryptAES"
+            or "decryptAES" => new((object)Doubt.StandIn) { Unknown = Generated },
+            _ => null,
+        };
 
-    private Value? Calculate(string name, Value[] arguments) => (name, arguments) switch
-    {
-        ("eq" or "deepEqual", [var one, .. var others]) => others.Any(one.IsSameAs),
-        ("ne", [var one, var other]) => !one.IsSameAs(other),
-        ("lt", [var one, var other]) => Compare(one, other) < 0,
-        ("le", [var one, var other]) => Compare(one, other) <= 0,
-        ("gt", [var one, var other]) => Compare(one, other) > 0,
-        ("ge", [var one, var other]) => Compare(one, other) >= 0,
-        ("has", [var item, var list]) => list.Map?.Methods?.Invoke("Has", [item]) ?? list.Items.Exists(item.IsSameAs),
-        ("int" or "int64", [var value]) => value.AsInteger(),
-        ("atoi", [var text]) => long.TryParse(text.Text, CultureInfo.InvariantCulture, out var number) ? number : 0,
-        ("toDecimal", [var octal]) => YamlConversion.ParseInteger("0" + octal.Text) ?? 0,
-        ("float64", [var value]) => value.AsFloat(),
-        ("add1", [var value]) => value.AsInteger() + 1,
-        ("add1f", [var value]) => value.AsFloat() + 1,
-        ("add" or "sub" or "mul" or "div" or "mod" or "max" or "biggest" or "min", [_, ..]) => arguments.Select(GoValues.AsInteger).Aggregate((a, b) => Apply(name, a, b)),
-        ("addf" or "subf" or "mulf" or "divf" or "maxf" or "minf", [_, ..]) => (double)arguments.Select(a => (decimal)a.AsFloat()).Aggregate((a, b) => Apply(name[..^1], a, b)),
-        ("floor", [var value]) => Math.Floor(value.AsFloat()),
-        ("ceil", [var value]) => Math.Ceiling(value.AsFloat()),
-        ("round", [var value, var digits, ..]) => Math.Round(value.AsFloat(), digits.AsCount(), MidpointRounding.AwayFromZero),
-        ("until", [var end]) => Steps(0, end.AsCount(), Math.Sign(end.AsCount())),
-        ("untilStep", [var start, var end, var step]) => Steps(start.AsCount(), end.AsCount(), step.AsCount()),
-        ("seq", [var last]) => Sequence(1, null, last.AsCount()),
-        ("seq", [var start, .. var step, var last]) => Sequence(start.AsCount(), step.FirstOrDefault()?.AsCount(), last.AsCount()),
-        ("duration", [var seconds]) when seconds.AsInteger() is var s => $"{(s >= 3600 ? $"{s / 3600}h" : "")}{(s >= 60 ? $"{s / 60 % 60}m" : "")}{s % 60}s",
-        _ => default(Value),
-    };
+    private Value? Calculate(string name, Value[] arguments) =>
+        (name, arguments) switch
+        {
+            ("eq" or "deepEqual", [var one, .. var others]) => others.Any(one.IsSameAs),
+            ("ne", [var one, var other]) => !one.IsSameAs(other),
+            ("lt", [var one, var other]) => Compare(one, other) < 0,
+            ("le", [var one, var other]) => Compare(one, other) <= 0,
+            ("gt", [var one, var other]) => Compare(one, other) > 0,
+            ("ge", [var one, var other]) => Compare(one, other) >= 0,
+            ("has", [var item, var list]) => list.Map?.Methods?.Invoke("Has", [item]) ?? list.Items.Exists(item.IsSameAs),
+            ("int" or "int64", [var value]) => value.AsInteger(),
+            ("atoi", [var text]) => long.TryParse(text.Text, CultureInfo.InvariantCulture, out var number) ? number : 0,
+            ("toDecimal", [var octal]) => YamlConversion.ParseInteger("0" + octal.Text) ?? 0,
+            ("float64", [var value]) => value.AsFloat(),
+            ("add1", [var value]) => value.AsInteger() + 1,
+            ("add1f", [var value]) => value.AsFloat() + 1,
+            ("add" or "sub" or "mul" or "div" or "mod" or "max" or "biggest" or "min", [_, ..]) => arguments
+                .Select(GoValues.AsInteger)
+                .Aggregate((a, b) => Apply(name, a, b)),
+            ("addf" or "subf" or "mulf" or "divf" or "maxf" or "minf", [_, ..]) => (double)
+                arguments.Select(a => (decimal)a.AsFloat()).Aggregate((a, b) => Apply(name[..^1], a, b)),
+            ("floor", [var value]) => Math.Floor(value.AsFloat()),
+            ("ceil", [var value]) => Math.Ceiling(value.AsFloat()),
+            ("round", [var value, var digits, ..]) => Math.Round(
+                value.AsFloat(),
+                digits.AsCount(),
+                MidpointRounding.AwayFromZero
+            ),
+            ("until", [var end]) => Steps(0, end.AsCount(), Math.Sign(end.AsCount())),
+            ("untilStep", [var start, var end, var step]) => Steps(start.AsCount(), end.AsCount(), step.AsCount()),
+            ("seq", [var last]) => Sequence(1, null, last.AsCount()),
+            ("seq", [var start, .. var step, var last]) => Sequence(
+                start.AsCount(),
+                step.FirstOrDefault()?.AsCount(),
+                last.AsCount()
+            ),
+            ("duration", [var seconds]) when seconds.AsInteger() is var s =>
+                $"{(s >= 3600 ? $"{s / 3600}h" : "")}{(s >= 60 ? $"{s / 60 % 60}m" : "")}{s % 60}s",
+            _ => default(Value),
+        };
 
     private static T Apply<T>(string operation, T a, T b)
         where T : System.Numerics.INumber<T> =>
-        operation switch { "add" => a + b, "sub" => a - b, "mul" => a * b, "div" => a / b, "mod" => a % b, "min" => T.Min(a, b), _ => T.Max(a, b) };
+        operation switch
+        {
+            "add" => a + b,
+            "sub" => a - b,
+            "mul" => a * b,
+            "div" => a / b,
+            "mod" => a % b,
+            "min" => T.Min(a, b),
+            _ => T.Max(a, b),
+        };
 
-    private static int Compare(Value one, Value other) => one.Data is string a && other.Data is string b ? string.CompareOrdinal(a, b) : one.AsFloat().CompareTo(other.AsFloat());
+    private static int Compare(Value one, Value other) =>
+        one.Data is string a && other.Data is string b ? string.CompareOrdinal(a, b) : one.AsFloat().CompareTo(other.AsFloat());
 
     private string Sequence(long start, int? step, long last)
     {

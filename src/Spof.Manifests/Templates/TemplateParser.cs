@@ -76,7 +76,10 @@ internal sealed class TemplateParser
     {
         var length = Rest.IndexOf("{{");
         var trims = length >= 0 && Rest[length..] is [_, _, '-', ' ' or '\t' or '\r' or '\n', ..];
-        var content = length < 0 ? Rest : trims ? Rest[..length].TrimEnd(Spaces) : Rest[..length];
+        var content =
+            length < 0 ? Rest
+            : trims ? Rest[..length].TrimEnd(Spaces)
+            : Rest[..length];
         if (!content.IsEmpty)
         {
             statements.Add(new Statement.Text(Here(), content.ToString()));
@@ -106,7 +109,15 @@ internal sealed class TemplateParser
                     _defined[name] = ReadToEnd();
                 }
 
-                return word == "define" ? [] : [new Statement.Action(at, new([], false, new Expression.Call(null, "include", [new Expression.Literal(name), data])))];
+                return word == "define"
+                    ? []
+                    :
+                    [
+                        new Statement.Action(
+                            at,
+                            new([], false, new Expression.Call(null, "include", [new Expression.Literal(name), data]))
+                        ),
+                    ];
             default:
                 _at = start;
                 var action = new Statement.Action(at, ReadPipeline());
@@ -124,7 +135,9 @@ internal sealed class TemplateParser
         if (end == "else" && !IsAtClose)
         {
             Descend();
-            var chained = Word() is ("if" or "with") and var next ? ReadControl(Here(), next) : throw Error("unexpected word in else");
+            var chained = Word() is ("if" or "with") and var next
+                ? ReadControl(Here(), next)
+                : throw Error("unexpected word in else");
             _depth--;
             return new(at, keyword, pipeline, body, [chained]);
         }
@@ -172,7 +185,11 @@ internal sealed class TemplateParser
         while (!EndsCommand())
         {
             var operand = ReadTerm();
-            for (; Rest is ['.', var first, ..] && (char.IsLetter(first) || first == '_'); operand = new Expression.Call(operand, Word(), []))
+            for (
+                ;
+                Rest is ['.', var first, ..] && (char.IsLetter(first) || first == '_');
+                operand = new Expression.Call(operand, Word(), [])
+            )
             {
                 _at++;
             }
@@ -184,7 +201,10 @@ internal sealed class TemplateParser
         {
             ([], _) => throw Error("missing value for command"),
             ([var only], null) => only,
-            ([Expression.Call call, .. var arguments], _) => call with { Arguments = piped is null ? [.. arguments] : [.. arguments, piped] },
+            ([Expression.Call call, .. var arguments], _) => call with
+            {
+                Arguments = piped is null ? [.. arguments] : [.. arguments, piped],
+            },
 
             // Go refuses it only where it is reached.
             _ => new Expression.Call(null, "fail", [new Expression.Literal("can't give argument to non-function")]),
@@ -211,11 +231,15 @@ internal sealed class TemplateParser
                 return new Expression.Dot();
             case '-' or '+' or '.' or (>= '0' and <= '9'):
                 var number = Word(also: "+-.");
-                return new Expression.Literal(YamlConversion.ParseInteger(number) is { } whole ? (Value)whole
+                return new Expression.Literal(
+                    YamlConversion.ParseInteger(number) is { } whole ? (Value)whole
                     : double.TryParse(number, CultureInfo.InvariantCulture, out var real) ? real
-                    : number.Split('p') is [['0', 'x', ..] digits, var power] && YamlConversion.ParseInteger(digits) is { } factor && int.TryParse(power, CultureInfo.InvariantCulture, out var exponent)
+                    : number.Split('p') is [['0', 'x', ..] digits, var power]
+                    && YamlConversion.ParseInteger(digits) is { } factor
+                    && int.TryParse(power, CultureInfo.InvariantCulture, out var exponent)
                         ? Math.ScaleB(factor, exponent)
-                    : throw Error("bad number syntax"));
+                    : throw Error("bad number syntax")
+                );
             default:
                 return Word() switch
                 {

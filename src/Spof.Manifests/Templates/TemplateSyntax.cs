@@ -11,7 +11,13 @@ internal abstract record Statement(SourcePosition At)
     public sealed record Action(SourcePosition At, Expression.Pipeline Pipeline) : Statement(At);
 
     /// <summary><c>if</c>, <c>with</c> or <c>range</c>.</summary>
-    public sealed record Control(SourcePosition At, string Keyword, Expression.Pipeline Pipeline, List<Statement> Body, List<Statement> Otherwise) : Statement(At);
+    public sealed record Control(
+        SourcePosition At,
+        string Keyword,
+        Expression.Pipeline Pipeline,
+        List<Statement> Body,
+        List<Statement> Otherwise
+    ) : Statement(At);
 
     /// <summary><c>break</c> or <c>continue</c>.</summary>
     public sealed record Jump(SourcePosition At, bool IsBreak) : Statement(At);

@@ -16,97 +16,157 @@ internal sealed class TextFunctions(Budget budget)
     private readonly HashSet<string> _patterns = [];
 
     /// <summary>Those after which each line still comes from where it came from.</summary>
-    public Value? Reshape(string name, Value[] arguments) => (name, arguments) switch
-    {
-        ("toString", [var value]) => value with { Data = GoText.Print(value) },
-        ("indent", [var width, var text]) => text with { Data = Indent(width.AsCount(), text.AsText())[1..] },
-        ("nindent", [var width, var text]) => text with { Data = Indent(width.AsCount(), text.AsText()), Lines = text.Lines is { } lines ? [default, .. lines] : null },
-        ("trim", [var value]) when value.AsText() is var text =>
-            value with { Data = text.Trim(), Lines = value.Lines?.Skip(text.TakeWhile(char.IsWhiteSpace).Count(c => c == '\n')).DefaultIfEmpty(default).ToArray() },
-        ("trimSuffix", [var suffix, var value]) when value.AsText() is var text => value with { Data = text.EndsWith(suffix.AsText(), Exactly) ? text[..^suffix.AsText().Length] : text },
-        _ => null,
-    };
+    public Value? Reshape(string name, Value[] arguments) =>
+        (name, arguments) switch
+        {
+            ("toString", [var value]) => value with { Data = GoText.Print(value) },
+            ("indent", [var width, var text]) => text with { Data = Indent(width.AsCount(), text.AsText())[1..] },
+            ("nindent", [var width, var text]) => text with
+            {
+                Data = Indent(width.AsCount(), text.AsText()),
+                Lines = text.Lines is { } lines ? [default, .. lines] : null,
+            },
+            ("trim", [var value]) when value.AsText() is var text => value with
+            {
+                Data = text.Trim(),
+                Lines = value
+                    .Lines?.Skip(text.TakeWhile(char.IsWhiteSpace).Count(c => c == '\n'))
+                    .DefaultIfEmpty(default)
+                    .ToArray(),
+            },
+            ("trimSuffix", [var suffix, var value]) when value.AsText() is var text => value with
+            {
+                Data = text.EndsWith(suffix.AsText(), Exactly) ? text[..^suffix.AsText().Length] : text,
+            },
+            _ => null,
+        };
 
-    public Value? Compute(string name, Value[] arguments) => (name, arguments) switch
-    {
-        ("printf", [var format, .. var values]) => GoText.Format(format.AsText(), values, budget),
-        ("print", _) => string.Concat(arguments.Select((a, i) => (i > 0 && a.Data is not string && arguments[i - 1].Data is not string ? " " : "") + GoText.Print(a))),
-        ("println", _) => string.Join(' ', arguments.Select(GoText.Print)) + "\n",
-        ("cat", _) => string.Join(' ', Texts(arguments)),
-        ("quote", _) => string.Join(' ', Texts(arguments).Select(text => GoText.Quote(text))),
-        ("squote", _) => string.Join(' ', Texts(arguments).Select(text => $"'{text}'")),
-        ("join", [var separator, var list]) => string.Join(Repeatable(separator.AsText(), list.Items.Count), Texts(list)),
-        ("toStrings", [var list]) => Value.ListOf(Texts(list)),
-        ("sortAlpha", [var list]) => Value.ListOf(Texts(list).Order(StringComparer.Ordinal)),
-        ("toJson" or "toRawJson" or "toPrettyJson", [var value]) => GoText.ToJson(value, name != "toRawJson", name == "toPrettyJson" ? "\n" : null),
-        ("toToml", [var map]) => string.Concat(TomlEntries(map).Select(entry => entry + "\n")),
-        ("urlJoin", [var url]) => $"{Part(url["scheme"], "", "://")}{Part(url["userinfo"], "", "@")}{url["host"].Text}{url["path"].Text}{Part(url["query"], "?", "")}{Part(url["fragment"], "#", "")}",
-        ("trunc" or "repeat" or "abbrev" or "wrap", [var count, var text]) => OfCount(name, count.AsCount(), text.AsText()),
-        ("abbrevboth", [var left, var width, var value]) when value.AsText() is var text && Math.Min(left.AsCount(), text.Length - width.AsCount() + 3) is var start =>
-            start > 4 ? "..." + OfCount("abbrev", width.AsCount() - 3, text[start..]) : OfCount("abbrev", width.AsCount(), text),
-        ("wrapWith", [var width, var end, var text]) => Wrap(width.AsCount(), end.AsText(), text.AsText()),
-        ("substr", [var start, var end, var value]) when value.AsText() is var text =>
-            text[Math.Max(0, start.AsCount())..(end.AsCount() is >= 0 and var last && last < text.Length ? last : text.Length)],
-        ("plural", [var one, var many, var count]) => count.AsInteger() == 1 ? one : many,
-        ("splitn", [var separator, var count, var text]) => Numbered(Split(separator.AsText(), text.AsText(), count.AsCount())),
-        ("replace", [var old, var replacement, var text]) => Replace(text.AsText(), old.AsText(), replacement.AsText()),
-        (['r', 'e', 'g', 'e', 'x', ..], [var pattern, var text, .. var more]) => Search(name, Pattern(pattern.AsText()), text.AsText(), more),
-        (_, [var text]) => OfText(name, text.AsText()),
-        (_, [var part, var text]) => OfPart(name, part.AsText(), text.AsText()),
-        _ => null,
-    };
+    public Value? Compute(string name, Value[] arguments) =>
+        (name, arguments) switch
+        {
+            ("printf", [var format, .. var values]) => GoText.Format(format.AsText(), values, budget),
+            ("print", _) => string.Concat(
+                arguments.Select(
+                    (a, i) => (i > 0 && a.Data is not string && arguments[i - 1].Data is not string ? " " : "") + GoText.Print(a)
+                )
+            ),
+            ("println", _) => string.Join(' ', arguments.Select(GoText.Print)) + "\n",
+            ("cat", _) => string.Join(' ', Texts(arguments)),
+            ("quote", _) => string.Join(' ', Texts(arguments).Select(text => GoText.Quote(text))),
+            ("squote", _) => string.Join(' ', Texts(arguments).Select(text => $"'{text}'")),
+            ("join", [var separator, var list]) => string.Join(Repeatable(separator.AsText(), list.Items.Count), Texts(list)),
+            ("toStrings", [var list]) => Value.ListOf(Texts(list)),
+            ("sortAlpha", [var list]) => Value.ListOf(Texts(list).Order(StringComparer.Ordinal)),
+            ("toJson" or "toRawJson" or "toPrettyJson", [var value]) => GoText.ToJson(
+                value,
+                name != "toRawJson",
+                name == "toPrettyJson" ? "\n" : null
+            ),
+            ("toToml", [var map]) => string.Concat(TomlEntries(map).Select(entry => entry + "\n")),
+            ("urlJoin", [var url]) =>
+                $"{Part(url["scheme"], "", "://")}{Part(url["userinfo"], "", "@")}{url["host"].Text}{url["path"].Text}{Part(url["query"], "?", "")}{Part(url["fragment"], "#", "")}",
+            ("trunc" or "repeat" or "abbrev" or "wrap", [var count, var text]) => OfCount(name, count.AsCount(), text.AsText()),
+            ("abbrevboth", [var left, var width, var value])
+                when value.AsText() is var text && Math.Min(left.AsCount(), text.Length - width.AsCount() + 3) is var start =>
+                start > 4
+                    ? "..." + OfCount("abbrev", width.AsCount() - 3, text[start..])
+                    : OfCount("abbrev", width.AsCount(), text),
+            ("wrapWith", [var width, var end, var text]) => Wrap(width.AsCount(), end.AsText(), text.AsText()),
+            ("substr", [var start, var end, var value]) when value.AsText() is var text => text[
+                Math.Max(0, start.AsCount())..(end.AsCount() is >= 0 and var last && last < text.Length ? last : text.Length)
+            ],
+            ("plural", [var one, var many, var count]) => count.AsInteger() == 1 ? one : many,
+            ("splitn", [var separator, var count, var text]) => Numbered(
+                Split(separator.AsText(), text.AsText(), count.AsCount())
+            ),
+            ("replace", [var old, var replacement, var text]) => Replace(text.AsText(), old.AsText(), replacement.AsText()),
+            (['r', 'e', 'g', 'e', 'x', ..], [var pattern, var text, .. var more]) => Search(
+                name,
+                Pattern(pattern.AsText()),
+                text.AsText(),
+                more
+            ),
+            (_, [var text]) => OfText(name, text.AsText()),
+            (_, [var part, var text]) => OfPart(name, part.AsText(), text.AsText()),
+            _ => null,
+        };
 
-    private static Value? OfText(string name, string text) => name switch
-    {
-        "upper" => text.ToUpperInvariant(),
-        "lower" => text.ToLowerInvariant(),
-        "title" => string.Concat(text.Select((c, i) => i > 0 && (char.IsLetterOrDigit(text[i - 1]) || text[i - 1] == '_') ? c : char.ToUpperInvariant(c))),
-        "untitle" => string.Concat(text.Select((c, i) => i > 0 && !char.IsWhiteSpace(text[i - 1]) ? c : char.ToLowerInvariant(c))),
-        "swapcase" => string.Concat(text.Select(c => char.IsUpper(c) ? char.ToLowerInvariant(c) : char.ToUpperInvariant(c))),
-        "nospace" => string.Concat(text.Split()),
-        "initials" => string.Concat(text.Split().SelectMany(word => word.Take(1))),
-        "snakecase" => JsonNamingPolicy.SnakeCaseLower.ConvertName(text.Replace('-', '_')),
-        "kebabcase" => JsonNamingPolicy.KebabCaseLower.ConvertName(text.Replace('_', '-')),
-        "camelcase" => string.Concat(text.Split(['_', '-', ' '], StringSplitOptions.RemoveEmptyEntries).Select(word => char.ToUpperInvariant(word[0]) + (word.Any(char.IsLower) ? word[1..] : word[1..].ToLowerInvariant()))),
-        "b64enc" => Convert.ToBase64String(Bytes(text)),
-        "b64dec" => System.Buffers.Text.Base64.IsValid(text) ? Encoding.UTF8.GetString(Convert.FromBase64String(text)) : "illegal base64 data",
-        "b32enc" => string.Concat(Regroup(Bytes(text).Select(b => (int)b), 8, 5).Select(digit => Base32[digit])).PadRight((Bytes(text).Length + 4) / 5 * 8, '='),
-        "b32dec" when text.TrimEnd('=') is var digits => Encoding.UTF8.GetString([.. Regroup(digits.Select(c => Base32.IndexOf(c)), 5, 8).Take(digits.Length * 5 / 8).Select(b => (byte)b)]),
-        "sha1sum" or "sha256sum" or "sha512sum" => Convert.ToHexStringLower(CryptographicOperations.HashData(new(name[..^3].ToUpperInvariant()), Bytes(text))),
-        "adler32sum" when Bytes(text).Aggregate((Low: 1L, High: 0L), (s, b) => ((s.Low + b) % 65521, (s.High + s.Low + b) % 65521)) is var sum => $"{(sum.High << 16) | sum.Low}",
-        "urlquery" => Uri.EscapeDataString(text).Replace("%20", "+", Exactly),
-        "html" => System.Net.WebUtility.HtmlEncode(text),
-        "js" => GoText.Quote(text, escapesMarkup: true)[1..^1].Replace("'", "\\'", Exactly),
-        "regexQuoteMeta" => Regex.Escape(text),
-        "base" or "osBase" => RootedPath.FileName(text.TrimEnd('/')),
-        "dir" or "osDir" => Clean(text[..(text.LastIndexOf('/') + 1)]),
-        "clean" or "osClean" => Clean(text),
-        "ext" or "osExt" => Path.GetExtension(text),
-        "isAbs" or "osIsAbs" => text.StartsWith('/'),
-        "urlParse" => Value.MapOf(GoRegex.Url().Match(text).Groups.Values.Skip(1).Select(group => (group.Name, (Value)group.Value))),
-        _ => default(Value),
-    };
+    private static Value? OfText(string name, string text) =>
+        name switch
+        {
+            "upper" => text.ToUpperInvariant(),
+            "lower" => text.ToLowerInvariant(),
+            "title" => string.Concat(
+                text.Select(
+                    (c, i) => i > 0 && (char.IsLetterOrDigit(text[i - 1]) || text[i - 1] == '_') ? c : char.ToUpperInvariant(c)
+                )
+            ),
+            "untitle" => string.Concat(
+                text.Select((c, i) => i > 0 && !char.IsWhiteSpace(text[i - 1]) ? c : char.ToLowerInvariant(c))
+            ),
+            "swapcase" => string.Concat(text.Select(c => char.IsUpper(c) ? char.ToLowerInvariant(c) : char.ToUpperInvariant(c))),
+            "nospace" => string.Concat(text.Split()),
+            "initials" => string.Concat(text.Split().SelectMany(word => word.Take(1))),
+            "snakecase" => JsonNamingPolicy.SnakeCaseLower.ConvertName(text.Replace('-', '_')),
+            "kebabcase" => JsonNamingPolicy.KebabCaseLower.ConvertName(text.Replace('_', '-')),
+            "camelcase" => string.Concat(
+                text.Split(['_', '-', ' '], StringSplitOptions.RemoveEmptyEntries)
+                    .Select(word =>
+                        char.ToUpperInvariant(word[0]) + (word.Any(char.IsLower) ? word[1..] : word[1..].ToLowerInvariant())
+                    )
+            ),
+            "b64enc" => Convert.ToBase64String(Bytes(text)),
+            "b64dec" => System.Buffers.Text.Base64.IsValid(text)
+                ? Encoding.UTF8.GetString(Convert.FromBase64String(text))
+                : "illegal base64 data",
+            "b32enc" => string.Concat(Regroup(Bytes(text).Select(b => (int)b), 8, 5).Select(digit => Base32[digit]))
+                .PadRight((Bytes(text).Length + 4) / 5 * 8, '='),
+            "b32dec" when text.TrimEnd('=') is var digits => Encoding.UTF8.GetString([
+                .. Regroup(digits.Select(c => Base32.IndexOf(c)), 5, 8).Take(digits.Length * 5 / 8).Select(b => (byte)b),
+            ]),
+            "sha1sum" or "sha256sum" or "sha512sum" => Convert.ToHexStringLower(
+                CryptographicOperations.HashData(new(name[..^3].ToUpperInvariant()), Bytes(text))
+            ),
+            "adler32sum"
+                when Bytes(text).Aggregate((Low: 1L, High: 0L), (s, b) => ((s.Low + b) % 65521, (s.High + s.Low + b) % 65521))
+                    is var sum => $"{(sum.High << 16) | sum.Low}",
+            "urlquery" => Uri.EscapeDataString(text).Replace("%20", "+", Exactly),
+            "html" => System.Net.WebUtility.HtmlEncode(text),
+            "js" => GoText.Quote(text, escapesMarkup: true)[1..^1].Replace("'", "\\'", Exactly),
+            "regexQuoteMeta" => Regex.Escape(text),
+            "base" or "osBase" => RootedPath.FileName(text.TrimEnd('/')),
+            "dir" or "osDir" => Clean(text[..(text.LastIndexOf('/') + 1)]),
+            "clean" or "osClean" => Clean(text),
+            "ext" or "osExt" => Path.GetExtension(text),
+            "isAbs" or "osIsAbs" => text.StartsWith('/'),
+            "urlParse" => Value.MapOf(
+                GoRegex.Url().Match(text).Groups.Values.Skip(1).Select(group => (group.Name, (Value)group.Value))
+            ),
+            _ => default(Value),
+        };
 
-    private Value? OfPart(string name, string part, string text) => name switch
-    {
-        "contains" => text.Contains(part, Exactly),
-        "hasPrefix" => text.StartsWith(part, Exactly),
-        "hasSuffix" => text.EndsWith(part, Exactly),
-        "trimPrefix" => text.StartsWith(part, Exactly) ? text[part.Length..] : text,
-        "trimAll" or "trimall" => part.Length == 0 ? text : text.Trim([.. part]),
-        "splitList" => Value.ListOf(Split(part, text, -1)),
-        "split" => Numbered(Split(part, text, -1)),
-        _ => default(Value),
-    };
+    private Value? OfPart(string name, string part, string text) =>
+        name switch
+        {
+            "contains" => text.Contains(part, Exactly),
+            "hasPrefix" => text.StartsWith(part, Exactly),
+            "hasSuffix" => text.EndsWith(part, Exactly),
+            "trimPrefix" => text.StartsWith(part, Exactly) ? text[part.Length..] : text,
+            "trimAll" or "trimall" => part.Length == 0 ? text : text.Trim([.. part]),
+            "splitList" => Value.ListOf(Split(part, text, -1)),
+            "split" => Numbered(Split(part, text, -1)),
+            _ => default(Value),
+        };
 
-    private string OfCount(string name, int count, string text) => name switch
-    {
-        "repeat" => new StringBuilder().Insert(0, Repeatable(text, count), count).ToString(),
-        "wrap" => Wrap(count, "\n", text),
-        _ when text.Length <= Math.Abs(count) => text,
-        "abbrev" => count < 4 ? text : text[..(count - 3)] + "...",
-        _ => count < 0 ? text[^-count..] : text[..count],
-    };
+    private string OfCount(string name, int count, string text) =>
+        name switch
+        {
+            "repeat" => new StringBuilder().Insert(0, Repeatable(text, count), count).ToString(),
+            "wrap" => Wrap(count, "\n", text),
+            _ when text.Length <= Math.Abs(count) => text,
+            "abbrev" => count < 4 ? text : text[..(count - 3)] + "...",
+            _ => count < 0 ? text[^-count..] : text[..count],
+        };
 
     private Regex Pattern(string text)
     {
@@ -121,10 +181,25 @@ internal sealed class TextFunctions(Budget budget)
         {
             ("regexMatch", []) => pattern.IsMatch(text),
             ("regexFind", []) => pattern.Match(text).Value,
-            ("regexFindAll", [var most]) => Value.ListOf(GoRegex.Matches(pattern, text).Take(AllIfNegative(most.AsCount())).Select(m => m.Value)),
+            ("regexFindAll", [var most]) => Value.ListOf(
+                GoRegex.Matches(pattern, text).Take(AllIfNegative(most.AsCount())).Select(m => m.Value)
+            ),
             ("regexSplit", [var most]) => Value.ListOf(GoRegex.Between(pattern, text, AllIfNegative(most.AsCount()) - 1)),
-            ("regexReplaceAll" or "regexReplaceAllLiteral", [var with]) => string.Concat(GoRegex.Between(pattern, text, int.MaxValue).Zip(
-                GoRegex.Matches(pattern, text).Select(m => name == "regexReplaceAll" ? m.Result(Repeatable(with.AsText(), m.Length + 1)) : Repeatable(with.AsText(), 1)).Append(""), string.Concat)),
+            ("regexReplaceAll" or "regexReplaceAllLiteral", [var with]) => string.Concat(
+                GoRegex
+                    .Between(pattern, text, int.MaxValue)
+                    .Zip(
+                        GoRegex
+                            .Matches(pattern, text)
+                            .Select(m =>
+                                name == "regexReplaceAll"
+                                    ? m.Result(Repeatable(with.AsText(), m.Length + 1))
+                                    : Repeatable(with.AsText(), 1)
+                            )
+                            .Append(""),
+                        string.Concat
+                    )
+            ),
             _ => default(Value),
         };
     }
@@ -141,7 +216,8 @@ internal sealed class TextFunctions(Budget budget)
 
     private string Indent(int width, string text) => Replace("\n" + text, "\n", "\n" + OfCount("repeat", width, " "));
 
-    private string Wrap(int width, string end, string text) => Replace(Regex.Replace(text, $@"\G(?=.{{{width + 1}}})(.{{1,{width}}}|\S+) ", "$1\0"), "\0", end);
+    private string Wrap(int width, string end, string text) =>
+        Replace(Regex.Replace(text, $@"\G(?=.{{{width + 1}}})(.{{1,{width}}}|\S+) ", "$1\0"), "\0", end);
 
     private IEnumerable<string> Split(string separator, string text, int most)
     {
@@ -150,16 +226,25 @@ internal sealed class TextFunctions(Budget budget)
     }
 
     /// <summary>Tables are written inline, which means the same.</summary>
-    private static IEnumerable<string> TomlEntries(Value map) => map.Entries.Sorted.Where(e => !e.Value.IsNull).Select(e => $"{GoText.Quote(e.Key)} = {Toml(e.Value)}");
+    private static IEnumerable<string> TomlEntries(Value map) =>
+        map.Entries.Sorted.Where(e => !e.Value.IsNull).Select(e => $"{GoText.Quote(e.Key)} = {Toml(e.Value)}");
 
     private static string Toml(Value value) =>
-        value.Map is not null ? $"{{{string.Join(", ", TomlEntries(value))}}}" : value.Text is null ? $"[{string.Join(", ", value.Items.Select(Toml))}]" : GoText.ToJson(value);
+        value.Map is not null ? $"{{{string.Join(", ", TomlEntries(value))}}}"
+        : value.Text is null ? $"[{string.Join(", ", value.Items.Select(Toml))}]"
+        : GoText.ToJson(value);
 
-    private static string Clean(string path) => (path.StartsWith('/') ? "/" : "") + (RootedPath.Resolve("", path.TrimStart('/')) ?? path) is { Length: > 0 } clean ? clean : ".";
+    private static string Clean(string path) =>
+        (path.StartsWith('/') ? "/" : "") + (RootedPath.Resolve("", path.TrimStart('/')) ?? path) is { Length: > 0 } clean
+            ? clean
+            : ".";
 
     /// <summary>The bits of some numbers, in groups of another size; the last one is filled up with zeros.</summary>
     private static IEnumerable<int> Regroup(IEnumerable<int> numbers, int from, int to) =>
-        numbers.SelectMany(n => Enumerable.Range(1, from).Select(i => (n >> (from - i)) & 1)).Chunk(to).Select(bits => bits.Select((bit, i) => bit << (to - 1 - i)).Sum());
+        numbers
+            .SelectMany(n => Enumerable.Range(1, from).Select(i => (n >> (from - i)) & 1))
+            .Chunk(to)
+            .Select(bits => bits.Select((bit, i) => bit << (to - 1 - i)).Sum());
 
     private static string Part(Value value, string before, string after) => value.IsTrue() ? before + value.Text + after : "";
 

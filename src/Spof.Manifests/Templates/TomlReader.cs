@@ -28,25 +28,33 @@ internal sealed partial class TomlReader
     }
 
     /// <summary>The name of an array of tables means its last one.</summary>
-    private static Value TableAt(Value table, IEnumerable<string> keys) => keys.Aggregate(table, (outer, key) => outer[key].Items.LastOrDefault() ?? outer.Section(key));
+    private static Value TableAt(Value table, IEnumerable<string> keys) =>
+        keys.Aggregate(table, (outer, key) => outer[key].Items.LastOrDefault() ?? outer.Section(key));
 
-    private static string? Unquoted(Match token) => token.Groups["literal"].Success ? token.Groups["literal"].Value
+    private static string? Unquoted(Match token) =>
+        token.Groups["literal"].Success ? token.Groups["literal"].Value
         : !token.Groups["basic"].Success ? null
-        : Escape().Replace(token.Groups["basic"].Value, escape => escape.Value[1] switch
-        {
-            'u' or 'U' => char.ConvertFromUtf32(int.Parse(escape.ValueSpan[2..], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture)),
-            var c when char.IsWhiteSpace(c) => "",
-            var c => "btnfr\"\\".IndexOf(c) is >= 0 and var index ? "\b\t\n\f\r\"\\"[index..(index + 1)] : throw new FormatException(),
-        });
+        : Escape()
+            .Replace(token.Groups["basic"].Value, escape => escape.Value[1] switch
+                {
+                    'u' or 'U' => char.ConvertFromUtf32(
+                        int.Parse(escape.ValueSpan[2..], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture)
+                    ),
+                    var c when char.IsWhiteSpace(c) => "",
+                    var c => "btnfr\"\\".IndexOf(c) is >= 0 and var index
+                        ? "\b\t\n\f\r\"\\"[index..(index + 1)]
+                        : throw new FormatException(),
+                });
 
-    private static object Scalar(string word) => word.Replace("_", "", StringComparison.Ordinal) switch
-    {
-        "true" or "false" => word == "true",
-        ['0', 'b', .. var bits] => Convert.ToInt64(bits, 2),
-        var digits when YamlConversion.Resolve(digits, isHelm: false) is (long or double) and var number => number,
-        [>= '0' and <= '9', ..] when word.AsSpan().ContainsAny('-', ':') => word,
-        _ => throw new FormatException(),
-    };
+    private static object Scalar(string word) =>
+        word.Replace("_", "", StringComparison.Ordinal) switch
+        {
+            "true" or "false" => word == "true",
+            ['0', 'b', .. var bits] => Convert.ToInt64(bits, 2),
+            var digits when YamlConversion.Resolve(digits, isHelm: false) is (long or double) and var number => number,
+            [>= '0' and <= '9', ..] when word.AsSpan().ContainsAny('-', ':') => word,
+            _ => throw new FormatException(),
+        };
 
     private Value ReadDocument()
     {
@@ -85,15 +93,20 @@ internal sealed partial class TomlReader
         var keys = new List<string>();
         do
         {
-            keys.Add(Unquoted(Take(Quoted())) ?? (Take(BareKey()) is { Success: true } bare ? bare.Value : throw new FormatException()));
-        }
-        while (Take("."));
+            keys.Add(
+                Unquoted(Take(Quoted())) ?? (Take(BareKey()) is { Success: true } bare ? bare.Value : throw new FormatException())
+            );
+        } while (Take("."));
         return Take(end) ? keys : throw new FormatException();
     }
 
     private Value ReadValue(int depth)
     {
-        var end = depth > Budget.MaxDepth ? throw EvaluationException.TooDeep() : Take("[") ? "]" : Take("{") ? "}" : null;
+        var end =
+            depth > Budget.MaxDepth ? throw EvaluationException.TooDeep()
+            : Take("[") ? "]"
+            : Take("{") ? "}"
+            : null;
         if (end is null)
         {
             return new(Unquoted(Take(Quoted())) ?? Scalar(Take(BareValue()).Value), _source.At) { Unknown = _source.Unknown };
@@ -145,7 +158,10 @@ internal sealed partial class TomlReader
     [GeneratedRegex(@"\G(?:[0-9-]{10} (?=[0-9]{2}:))?[\w:.+-]+")]
     private static partial Regex BareValue();
 
-    [GeneratedRegex(""""\G(?:"""(?>\r?\n)?(?<basic>(?:\\.|[^\\])*?)"""(?!")|'''(?>\r?\n)?(?<literal>.*?)'''(?!')|"(?<basic>(?>\\.|[^"\\\n])*)"|'(?<literal>[^'\n]*)')"""", RegexOptions.Singleline)]
+    [GeneratedRegex(
+        """"\G(?:"""(?>\r?\n)?(?<basic>(?:\\.|[^\\])*?)"""(?!")|'''(?>\r?\n)?(?<literal>.*?)'''(?!')|"(?<basic>(?>\\.|[^"\\\n])*)"|'(?<literal>[^'\n]*)')"""",
+        RegexOptions.Singleline
+    )]
     private static partial Regex Quoted();
 
     [GeneratedRegex(@"\\(?:u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}|\s+|.)")]

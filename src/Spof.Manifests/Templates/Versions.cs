@@ -9,27 +9,45 @@ internal static partial class Versions
 {
     /// <summary>Null for another function.</summary>
     /// <exception cref="ArgumentException">A version is none.</exception>
-    public static Value? Compute(string name, Value[] arguments) => (name, arguments) switch
-    {
-        ("semver", [var text]) => ToObject(Parse(text.AsText()), text),
-        ("semverCompare", [var constraint, var text]) => constraint.AsText().Split("||").Any(all => Satisfies(Parse(text.AsText()), all)),
-        _ => default(Value),
-    };
+    public static Value? Compute(string name, Value[] arguments) =>
+        (name, arguments) switch
+        {
+            ("semver", [var text]) => ToObject(Parse(text.AsText()), text),
+            ("semverCompare", [var constraint, var text]) => constraint
+                .AsText()
+                .Split("||")
+                .Any(all => Satisfies(Parse(text.AsText()), all)),
+            _ => default(Value),
+        };
 
     private static NuGetVersion Parse(string text) => NuGetVersion.Parse(text.TrimStart('v'));
 
-    private static ValueMap ToObject(NuGetVersion version, Value original) => new()
-    {
-        ["Major"] = (long)version.Major, ["Minor"] = (long)version.Minor, ["Patch"] = (long)version.Patch,
-        ["Prerelease"] = version.Release, ["Metadata"] = version.Metadata ?? "", ["Original"] = original,
-        Methods = (name, arguments) => (name, arguments) switch
+    private static ValueMap ToObject(NuGetVersion version, Value original) =>
+        new()
         {
-            ("String", []) => version.ToFullString(),
-            ("LessThan" or "Equal" or "GreaterThan", [var other]) => Math.Sign(version.CompareTo(Parse(other["Original"].Text ?? ""))) == name[0] switch { 'L' => -1, 'E' => 0, _ => 1 },
-            ("Compare", [var other]) => (long)Math.Sign(version.CompareTo(Parse(other["Original"].Text ?? ""))),
-            _ => default(Value),
-        },
-    };
+            ["Major"] = (long)version.Major,
+            ["Minor"] = (long)version.Minor,
+            ["Patch"] = (long)version.Patch,
+            ["Prerelease"] = version.Release,
+            ["Metadata"] = version.Metadata ?? "",
+            ["Original"] = original,
+            Methods = (name, arguments) =>
+                (name, arguments) switch
+                {
+                    ("String", []) => version.ToFullString(),
+                    ("LessThan" or "Equal" or "GreaterThan", [var other]) => Math.Sign(
+                        version.CompareTo(Parse(other["Original"].Text ?? ""))
+                    )
+                        == name[0] switch
+                        {
+                            'L' => -1,
+                            'E' => 0,
+                            _ => 1,
+                        },
+                    ("Compare", [var other]) => (long)Math.Sign(version.CompareTo(Parse(other["Original"].Text ?? ""))),
+                    _ => default(Value),
+                },
+        };
 
     /// <summary>A prerelease satisfies only constraints that name one.</summary>
     private static bool Satisfies(NuGetVersion version, string constraints)
@@ -55,7 +73,8 @@ internal static partial class Versions
             _ => isEqual,
         };
 
-        bool Shares(int parts) => stated.Take(parts).Zip([version.Major, version.Minor, version.Patch]).All(p => p.First == p.Second);
+        bool Shares(int parts) =>
+            stated.Take(parts).Zip([version.Major, version.Minor, version.Patch]).All(p => p.First == p.Second);
     }
 
     [GeneratedRegex(@"([<>=!~^]{0,2}) {0,9}v?([0-9xX*][0-9xX*.]*)(-[0-9A-Za-z.-]+)?")]

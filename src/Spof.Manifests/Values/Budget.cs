@@ -23,12 +23,21 @@ internal sealed class Budget(CancellationToken cancellation = default)
         }
     }
 
-    public void SpendOnText(double length) => Spend(length <= MaxText ? (long)length / CharactersAStep : throw new EvaluationException("it makes more text than the limit allows"));
+    public void SpendOnText(double length) =>
+        Spend(
+            length <= MaxText
+                ? (long)length / CharactersAStep
+                : throw new EvaluationException("it makes more text than the limit allows")
+        );
 
     /// <summary>Pays for one walk through a value, which then is known to have an end.</summary>
     public Value Walk(Value value, int depth = 0)
     {
-        Spend(depth > MaxDepth ? throw EvaluationException.TooDeep() : 1 + (value.Data is string text ? text.Length / CharactersAStep : 0));
+        Spend(
+            depth > MaxDepth
+                ? throw EvaluationException.TooDeep()
+                : 1 + (value.Data is string text ? text.Length / CharactersAStep : 0)
+        );
         if (value.Map is { } map)
         {
             foreach (var (key, part) in map)
@@ -58,5 +67,6 @@ internal sealed class EvaluationException(string message, SourcePosition? at = n
     /// <summary>True where nothing else can be evaluated either.</summary>
     public bool IsFinal { get; init; }
 
-    public static EvaluationException TooDeep(SourcePosition? at = null) => new($"it nests deeper than {Budget.MaxDepth} levels", at);
+    public static EvaluationException TooDeep(SourcePosition? at = null) =>
+        new($"it nests deeper than {Budget.MaxDepth} levels", at);
 }

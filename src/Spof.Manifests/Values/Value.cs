@@ -35,13 +35,14 @@ internal sealed record Value(object? Data, SourcePosition? At = null)
     public ValueMap Entries => Map ?? [];
 
     /// <summary>A scalar as JSON spells it, without quotes; null for all others.</summary>
-    public string? Text => Data switch
-    {
-        string text => text,
-        bool flag => flag ? "true" : "false",
-        long or double => Convert.ToString(Data, CultureInfo.InvariantCulture),
-        _ => null,
-    };
+    public string? Text =>
+        Data switch
+        {
+            string text => text,
+            bool flag => flag ? "true" : "false",
+            long or double => Convert.ToString(Data, CultureInfo.InvariantCulture),
+            _ => null,
+        };
 
     /// <summary>The value of a key; <see cref="Null"/> where there is none.</summary>
     public Value this[string key] => Map?.GetValueOrDefault(key) ?? Null;
@@ -73,7 +74,8 @@ internal sealed record Value(object? Data, SourcePosition? At = null)
     }
 
     /// <summary>Follows keys that dots separate.</summary>
-    public Value Find(string path) => path.Split('.', StringSplitOptions.RemoveEmptyEntries).Aggregate(this, (value, key) => value[key]);
+    public Value Find(string path) =>
+        path.Split('.', StringSplitOptions.RemoveEmptyEntries).Aggregate(this, (value, key) => value[key]);
 
     /// <summary>The map below a key, which is made where there is none.</summary>
     public Value Section(string key) => this[key].Map is null ? Entries[key] = new ValueMap() : this[key];
@@ -82,27 +84,31 @@ internal sealed record Value(object? Data, SourcePosition? At = null)
     public Value Or(Value other) => IsNull ? other : this;
 
     /// <summary>The same, not known where what it was computed from is not.</summary>
-    public Value DependingOn(Doubt? doubt) => doubt is null || Unknown is not null ? this : this with { Unknown = new(doubt.Reason), Lines = null };
+    public Value DependingOn(Doubt? doubt) =>
+        doubt is null || Unknown is not null ? this : this with { Unknown = new(doubt.Reason), Lines = null };
 
     /// <summary>A copy that shares no list and no map with it.</summary>
     public Value Copy() => Copy(scalar => scalar);
 
     /// <summary>The same with each scalar changed.</summary>
-    public Value Copy(Func<Value, Value> change) => Data switch
-    {
-        List<Value> items => this with { Data = items.ConvertAll(item => item.Copy(change)) },
-        ValueMap { Methods: null } map => this with { Data = MapOf(map.Select(e => (e.Key, e.Value.Copy(change)))).Data },
-        _ => change(this),
-    };
+    public Value Copy(Func<Value, Value> change) =>
+        Data switch
+        {
+            List<Value> items => this with { Data = items.ConvertAll(item => item.Copy(change)) },
+            ValueMap { Methods: null } map => this with { Data = MapOf(map.Select(e => (e.Key, e.Value.Copy(change)))).Data },
+            _ => change(this),
+        };
 
     /// <summary>True for the same data, wherever it is written.</summary>
-    public bool IsSameAs(Value other) => (Data, other.Data) switch
-    {
-        (List<Value> one, List<Value> two) => one.Count == two.Count && one.Zip(two).All(p => p.First.IsSameAs(p.Second)),
-        (ValueMap one, ValueMap two) => one.Count == two.Count && one.All(e => two.TryGetValue(e.Key, out var value) && e.Value.IsSameAs(value)),
-        (long or double, long or double) => Text == other.Text,
-        _ => Equals(Data, other.Data),
-    };
+    public bool IsSameAs(Value other) =>
+        (Data, other.Data) switch
+        {
+            (List<Value> one, List<Value> two) => one.Count == two.Count && one.Zip(two).All(p => p.First.IsSameAs(p.Second)),
+            (ValueMap one, ValueMap two) => one.Count == two.Count
+                && one.All(e => two.TryGetValue(e.Key, out var value) && e.Value.IsSameAs(value)),
+            (long or double, long or double) => Text == other.Text,
+            _ => Equals(Data, other.Data),
+        };
 }
 
 /// <summary>Values by key. Templates and patches change it in place.</summary>

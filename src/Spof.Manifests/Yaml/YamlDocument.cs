@@ -22,7 +22,10 @@ internal sealed class YamlDocument(string path, YamlRow[] rows, List<string> tex
         var (at, tag) = (new YamlPlace(path, row.Line, row.Column), row.Tag == YamlRow.NoTag ? null : texts[row.Tag]);
         return row.Form switch
         {
-            YamlForm.Mapping or YamlForm.MappingWithOtherKeys => new Mapping(this, at, tag, row.Content, row.Count) { HasOtherKeys = row.Form == YamlForm.MappingWithOtherKeys },
+            YamlForm.Mapping or YamlForm.MappingWithOtherKeys => new Mapping(this, at, tag, row.Content, row.Count)
+            {
+                HasOtherKeys = row.Form == YamlForm.MappingWithOtherKeys,
+            },
             YamlForm.Sequence => new YamlSequence(at, tag, new Rows<YamlNode>(row.Content, row.Count, NodeAt)),
             _ => new YamlScalar(at, tag, texts[row.Content], row.Form == YamlForm.Plain, row.Form == YamlForm.Block),
         };
@@ -30,7 +33,8 @@ internal sealed class YamlDocument(string path, YamlRow[] rows, List<string> tex
 
     private YamlNode NodeAt(int row) => NodeOf(rows[row]);
 
-    private YamlEntry EntryAt(int row) => new(KeyAt(row), new YamlPlace(path, rows[row].KeyLine, rows[row].KeyColumn), NodeAt(row));
+    private YamlEntry EntryAt(int row) =>
+        new(KeyAt(row), new YamlPlace(path, rows[row].KeyLine, rows[row].KeyColumn), NodeAt(row));
 
     private string KeyAt(int row) => texts[rows[row].Key];
 
@@ -66,7 +70,8 @@ internal sealed class YamlDocument(string path, YamlRow[] rows, List<string> tex
     {
         public int Count => count;
 
-        public T this[int index] => (uint)index < (uint)count ? read(first + index) : throw new ArgumentOutOfRangeException(nameof(index));
+        public T this[int index] =>
+            (uint)index < (uint)count ? read(first + index) : throw new ArgumentOutOfRangeException(nameof(index));
 
         public IEnumerator<T> GetEnumerator()
         {

@@ -4,9 +4,7 @@ namespace Spof.Manifests.Yaml;
 public abstract class YamlMapping : YamlNode
 {
     private protected YamlMapping(YamlPlace at, string? tag)
-        : base(at, tag)
-    {
-    }
+        : base(at, tag) { }
 
     /// <summary>True when keys that are no text were left out, as an un-rendered <c>{{ x }}</c> has them.</summary>
     public bool HasOtherKeys { get; init; }
@@ -30,7 +28,9 @@ public abstract class YamlMapping : YamlNode
             {
                 if (entries.Length > LinearSearchLimit)
                 {
-                    return (_index ??= entries.ToDictionary(e => e.Key, e => e.Value, StringComparer.Ordinal)).GetValueOrDefault(key);
+                    return (_index ??= entries.ToDictionary(e => e.Key, e => e.Value, StringComparer.Ordinal)).GetValueOrDefault(
+                        key
+                    );
                 }
 
                 foreach (var entry in entries)

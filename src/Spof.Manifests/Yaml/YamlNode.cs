@@ -73,9 +73,7 @@ public readonly record struct YamlEntry
     /// <param name="keyAt">Where the key stands.</param>
     /// <param name="value">The value.</param>
     public YamlEntry(string key, SourcePosition keyAt, YamlNode value)
-        : this(key, (YamlPlace)keyAt, value)
-    {
-    }
+        : this(key, (YamlPlace)keyAt, value) { }
 
     internal YamlEntry(string key, YamlPlace keyAt, YamlNode value) => (Key, _keyAt, Value) = (key, keyAt, value);
 
@@ -88,7 +86,8 @@ public readonly record struct YamlEntry
     /// <summary>The value.</summary>
     public YamlNode Value { get; init; }
 
-    public void Deconstruct(out string key, out SourcePosition keyAt, out YamlNode value) => (key, keyAt, value) = (Key, KeyAt, Value);
+    public void Deconstruct(out string key, out SourcePosition keyAt, out YamlNode value) =>
+        (key, keyAt, value) = (Key, KeyAt, Value);
 }
 
 /// <summary>A position without an object of its own: a large tree has millions of nodes, and few are ever asked for theirs.</summary>

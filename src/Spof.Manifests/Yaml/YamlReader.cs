@@ -21,8 +21,12 @@ public static partial class YamlReader
     {
         // YamlDotNet 18.1.0 refuses a block scalar that begins with a line of spaces and then a '#', which "| nindent" makes of many a file.
         var read = ReadAsWritten(path, text);
-        return read.Break is not null && SpacesBeforeBlock().Replace(text, m => m.Value.Replace(" ", "", StringComparison.Ordinal)) is var plainer && plainer != text
-            ? ReadAsWritten(path, plainer) : read;
+        return
+            read.Break is not null
+            && SpacesBeforeBlock().Replace(text, m => m.Value.Replace(" ", "", StringComparison.Ordinal)) is var plainer
+            && plainer != text
+            ? ReadAsWritten(path, plainer)
+            : read;
     }
 
     [GeneratedRegex(@"[|>][-+]?(?> *\r?\n){2,}")]
@@ -91,14 +95,15 @@ public static partial class YamlReader
         line.StartsWith("---", StringComparison.Ordinal) && (line.Length == 3 || char.IsWhiteSpace(line[3]));
 
     // The parser's own messages may quote the text at the fault, which may be a secret; only its kind of fault is told.
-    private static string Describe(YamlException broken) => broken switch
-    {
-        YamlLimitException limit => limit.Message,
-        AnchorNotFoundException => "YAML: an alias refers to an anchor that is not defined before it.",
-        MaximumRecursionLevelReachedException => $"YAML: nested deeper than {DepthLimit} levels.",
-        SyntaxErrorException or SemanticErrorException => "YAML: syntax error; the document from here on is not read.",
-        _ => "YAML: the document from here on cannot be read.",
-    };
+    private static string Describe(YamlException broken) =>
+        broken switch
+        {
+            YamlLimitException limit => limit.Message,
+            AnchorNotFoundException => "YAML: an alias refers to an anchor that is not defined before it.",
+            MaximumRecursionLevelReachedException => $"YAML: nested deeper than {DepthLimit} levels.",
+            SyntaxErrorException or SemanticErrorException => "YAML: syntax error; the document from here on is not read.",
+            _ => "YAML: the document from here on cannot be read.",
+        };
 }
 
 /// <summary>A limit of this reader was passed.</summary>

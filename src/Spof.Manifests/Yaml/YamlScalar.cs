@@ -26,12 +26,15 @@ public class YamlScalar : YamlNode
 
     public override string? Text => IsNull ? null : Value;
 
-    public override bool? Boolean => !IsPlain ? null : Value switch
-    {
-        "true" or "True" or "TRUE" => true,
-        "false" or "False" or "FALSE" => false,
-        _ => null,
-    };
+    public override bool? Boolean =>
+        !IsPlain
+            ? null
+            : Value switch
+            {
+                "true" or "True" or "TRUE" => true,
+                "false" or "False" or "FALSE" => false,
+                _ => null,
+            };
 
     public override int? Integer
     {
@@ -40,7 +43,9 @@ public class YamlScalar : YamlNode
             var text = Value.AsSpan();
             if (IsPlain && text.StartsWith("0x", StringComparison.Ordinal))
             {
-                return int.TryParse(text[2..], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var hex) ? hex : null;
+                return int.TryParse(text[2..], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var hex)
+                    ? hex
+                    : null;
             }
 
             if (IsPlain && text.StartsWith("0o", StringComparison.Ordinal))

@@ -60,15 +60,25 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
         return node;
     }
 
-    private YamlRow Content(Parser parser, int depth) => parser.Current switch
-    {
-        AnchorAlias alias => Alias(alias, depth),
-        Scalar scalar => RowAt(
-            scalar, scalar.Style switch { ScalarStyle.Plain => YamlForm.Plain, ScalarStyle.Literal or ScalarStyle.Folded => YamlForm.Block, _ => YamlForm.Quoted }, NumberOf(scalar.Value), 0),
-        SequenceStart => Sequence(parser, depth),
-        MappingStart => Mapping(parser, depth),
-        var other => throw new YamlException(other!.Start, other.End, "Unexpected event."),
-    };
+    private YamlRow Content(Parser parser, int depth) =>
+        parser.Current switch
+        {
+            AnchorAlias alias => Alias(alias, depth),
+            Scalar scalar => RowAt(
+                scalar,
+                scalar.Style switch
+                {
+                    ScalarStyle.Plain => YamlForm.Plain,
+                    ScalarStyle.Literal or ScalarStyle.Folded => YamlForm.Block,
+                    _ => YamlForm.Quoted,
+                },
+                NumberOf(scalar.Value),
+                0
+            ),
+            SequenceStart => Sequence(parser, depth),
+            MappingStart => Mapping(parser, depth),
+            var other => throw new YamlException(other!.Start, other.End, "Unexpected event."),
+        };
 
     private void Enter(ParsingEvent start, int depth)
     {
@@ -222,7 +232,8 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
         {
             return parser.MoveNext();
         }
-        catch (Exception fault) when (fault is InvalidOperationException or ArgumentException or FormatException or OverflowException)
+        catch (Exception fault)
+            when (fault is InvalidOperationException or ArgumentException or FormatException or OverflowException)
         {
             throw new YamlException(ReadUpTo, ReadUpTo, "The scanner failed.", fault);
         }
@@ -250,7 +261,14 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
     }
 
     private YamlRow RowAt(NodeEvent start, YamlForm form, int content, int count) =>
-        new(form, LineOf(start), (int)start.Start.Column, start.Tag.IsEmpty || start.Tag.IsNonSpecific ? YamlRow.NoTag : NumberOf(start.Tag.Value), content, count);
+        new(
+            form,
+            LineOf(start),
+            (int)start.Start.Column,
+            start.Tag.IsEmpty || start.Tag.IsNonSpecific ? YamlRow.NoTag : NumberOf(start.Tag.Value),
+            content,
+            count
+        );
 
     private int LineOf(ParsingEvent at) => (int)at.Start.Line + linesBefore;
 

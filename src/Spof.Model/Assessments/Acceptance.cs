@@ -22,7 +22,14 @@ public enum AcceptanceState
 /// <param name="Until">Last day on which it holds.</param>
 /// <param name="Ticket">Where the repair is planned; null when not said.</param>
 /// <param name="At">Where it is written.</param>
-public sealed record Acceptance(AcceptanceState State, string Owner, string Reason, DateOnly Until, string? Ticket, SourcePosition At)
+public sealed record Acceptance(
+    AcceptanceState State,
+    string Owner,
+    string Reason,
+    DateOnly Until,
+    string? Ticket,
+    SourcePosition At
+)
 {
     /// <summary>True in its last two weeks.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

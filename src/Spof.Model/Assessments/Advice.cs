@@ -92,7 +92,8 @@ public sealed record ChangeEffect
 public sealed record AvailabilityGain(string EntryPointId, Mode Mode, double FromPercent, double ToPercent, bool IsStated = false)
 {
     /// <summary>Minutes in a year of 365 days.</summary>
-    public double MinutesPerYear => EntryPointAvailability.MinutesPerYear(FromPercent) - EntryPointAvailability.MinutesPerYear(ToPercent);
+    public double MinutesPerYear =>
+        EntryPointAvailability.MinutesPerYear(FromPercent) - EntryPointAvailability.MinutesPerYear(ToPercent);
 }
 
 /// <summary>The changes to make with a given budget.</summary>

@@ -16,7 +16,8 @@ public sealed record Assessment
     public ImmutableArray<Finding> Findings { get; init; } = [];
 
     /// <summary>Those of the judged targets and of the code, without what is switched off.</summary>
-    public IEnumerable<Finding> JudgedFindings => Findings.Where(f => f is { TargetRole: TargetRole.Judged, Level: > FindingLevel.None });
+    public IEnumerable<Finding> JudgedFindings =>
+        Findings.Where(f => f is { TargetRole: TargetRole.Judged, Level: > FindingLevel.None });
 
     /// <summary>Of these, the ones whose risk nobody has taken.</summary>
     public IEnumerable<Finding> OpenFindings => JudgedFindings.Where(f => !f.IsAccepted);
@@ -40,7 +41,9 @@ public sealed record Assessment
             var isDeployed = System.IsProductionRead;
             var isUnread = System.Gaps.Any(g => g.Deploys is not null);
             var standsIn = System.Targets.Any(t => t.StandsInFor is not null);
-            return LeastCoverage > 0 && (standsIn || (!isDeployed && isUnread) || (isDeployed && System.Coverage.Share * 100 < LeastCoverage)) ? AnswerBasis.TooLittle
+            return LeastCoverage > 0
+                && (standsIn || (!isDeployed && isUnread) || (isDeployed && System.Coverage.Share * 100 < LeastCoverage))
+                    ? AnswerBasis.TooLittle
                 : isDeployed ? AnswerBasis.Deployment
                 : AnswerBasis.CodeAlone;
         }
@@ -146,7 +149,11 @@ public sealed record FailureEvent(FailureClass Class, string NodeId, int Count =
 /// <param name="Witness">Component ids from a lost one up to the entry point: the way the failure travels.</param>
 /// <param name="Unknowns">For a possible set: what would have to be known.</param>
 public sealed record CutSet(
-    ImmutableArray<FailureEvent> Events, Verdict Verdict, ImmutableArray<string> Witness, ImmutableArray<Unknown> Unknowns)
+    ImmutableArray<FailureEvent> Events,
+    Verdict Verdict,
+    ImmutableArray<string> Witness,
+    ImmutableArray<Unknown> Unknowns
+)
 {
     /// <summary>Number of losses.</summary>
     public int Order
@@ -256,18 +263,33 @@ public sealed record Finding
 
     /// <summary>True for a single point of failure that is certain and worth a warning: one loss stops requests.</summary>
     [JsonIgnore]
-    public bool StopsAlone => this is { Nodes.IsEmpty: true, Stops.IsEmpty: false, Verdict: Verdict.Certain, Level: > FindingLevel.Note, Modes: not [Mode.Start] }
-        and ({ Class: not null } or { RuleId: "SPOF7010" or "SPOF7011" });
+    public bool StopsAlone =>
+        this
+            is {
+                    Nodes.IsEmpty: true,
+                    Stops.IsEmpty: false,
+                    Verdict: Verdict.Certain,
+                    Level: > FindingLevel.Note,
+                    Modes: not [Mode.Start]
+                }
+                and ({ Class: not null } or { RuleId: "SPOF7010" or "SPOF7011" });
 
     /// <summary>
     /// The line that a person would change; null without any evidence. Of a finding about code, the code. Nobody here can change an outside host, so of one of those the call
     /// or the key that names it. Of a domain the first line that puts something into it. Of everything else what declares it: the manifest, else the configuration key.
     /// </summary>
     [JsonIgnore]
-    public Evidence? Place => Class is null or FailureClass.ThirdParty || (Class is FailureClass.Instance && NodeId.StartsWith("host:", StringComparison.Ordinal)) ? Chain.FirstOrDefault()
-        : (Class is FailureClass.Instance ? Chain.LastOrDefault(e => e.Layer == EvidenceLayer.Manifest) : Chain.FirstOrDefault(e => e.Layer == EvidenceLayer.Manifest))
-            ?? Chain.LastOrDefault(e => e.Layer == EvidenceLayer.Config)
-            ?? Chain.FirstOrDefault();
+    public Evidence? Place =>
+        Class is null or FailureClass.ThirdParty
+        || (Class is FailureClass.Instance && NodeId.StartsWith("host:", StringComparison.Ordinal))
+            ? Chain.FirstOrDefault()
+            : (
+                Class is FailureClass.Instance
+                    ? Chain.LastOrDefault(e => e.Layer == EvidenceLayer.Manifest)
+                    : Chain.FirstOrDefault(e => e.Layer == EvidenceLayer.Manifest)
+            )
+                ?? Chain.LastOrDefault(e => e.Layer == EvidenceLayer.Config)
+                ?? Chain.FirstOrDefault();
 
     /// <summary>True while an acceptance holds.</summary>
     public bool IsAccepted => Acceptance?.State == AcceptanceState.Accepted;

@@ -70,7 +70,8 @@ public sealed record AvailabilityShare(
     double Criticality,
     double FussellVesely,
     double RiskAchievementWorth,
-    double? RiskReductionWorth);
+    double? RiskReductionWorth
+);
 
 /// <summary>How much a figure can be relied on.</summary>
 public enum FigureGrade
@@ -97,4 +98,11 @@ public enum FigureGrade
 /// <param name="Source">Where it comes from.</param>
 /// <param name="NodeIds">Components and domains that it is used for.</param>
 public sealed record AvailabilityFigure(
-    string What, double Percent, double LowestPercent, double HighestPercent, FigureGrade Grade, string Source, ImmutableArray<string> NodeIds);
+    string What,
+    double Percent,
+    double LowestPercent,
+    double HighestPercent,
+    FigureGrade Grade,
+    string Source,
+    ImmutableArray<string> NodeIds
+);

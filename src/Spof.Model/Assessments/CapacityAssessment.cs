@@ -68,7 +68,14 @@ public enum LoadVerdict
 /// </param>
 /// <param name="Verdict">Whether the others carry the load.</param>
 /// <param name="Reason">What an unknown verdict depends on; else null.</param>
-public sealed record SurvivorLoad(FailureClass Class, int Lost, decimal? Utilisation, decimal? Margin, LoadVerdict Verdict, string? Reason = null);
+public sealed record SurvivorLoad(
+    FailureClass Class,
+    int Lost,
+    decimal? Utilisation,
+    decimal? Margin,
+    LoadVerdict Verdict,
+    string? Reason = null
+);
 
 /// <summary>What a loss overloads, in the order in which it falls.</summary>
 /// <param name="Loss">What is lost.</param>
@@ -85,7 +92,8 @@ public sealed record Cascade(
     ImmutableArray<string> Stops,
     ImmutableArray<string> StopsByLoad,
     ImmutableArray<Mode> Modes,
-    ImmutableArray<string> Witness);
+    ImmutableArray<string> Witness
+);
 
 /// <summary>A component whose remaining instances get more than they can take, so that they fall too.</summary>
 /// <param name="Round">1 for what the loss itself overloads, one more for what that overloads in turn.</param>
@@ -94,7 +102,14 @@ public sealed record Cascade(
 /// <param name="Load">Load that they get.</param>
 /// <param name="Capacity">Load that they can take.</param>
 /// <param name="From">Ids of the components whose load moved here; empty when only instances of its own are lost.</param>
-public sealed record Overload(int Round, string ComponentId, int Instances, decimal Load, decimal Capacity, ImmutableArray<string> From)
+public sealed record Overload(
+    int Round,
+    string ComponentId,
+    int Instances,
+    decimal Load,
+    decimal Capacity,
+    ImmutableArray<string> From
+)
 {
     /// <summary>Load as a share of the capacity.</summary>
     public decimal Utilisation => Load / Capacity;

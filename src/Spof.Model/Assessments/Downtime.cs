@@ -16,23 +16,32 @@ public static class Downtime
 
     /// <summary>Such as "about 4 hours a year"; "not known" for null.</summary>
     /// <inheritdoc cref="Text"/>
-    public static string InYear(double? minutes, bool isStated) => minutes is { } known ? Text(known, isStated) + " a year" : "not known";
+    public static string InYear(double? minutes, bool isStated) =>
+        minutes is { } known ? Text(known, isStated) + " a year" : "not known";
 
     /// <summary>Such as "40 seconds", "12 minutes", "4.4 hours" or "131 hours".</summary>
     public static string Exact(double minutes) =>
-        minutes < 1 ? In(minutes * 60, "second") : minutes < MinutesInHour ? In(minutes, "minute") : In(minutes / MinutesInHour, "hour");
+        minutes < 1 ? In(minutes * 60, "second")
+        : minutes < MinutesInHour ? In(minutes, "minute")
+        : In(minutes / MinutesInHour, "hour");
 
     /// <summary>Such as "less than a minute", "about 40 minutes", "about 4 hours" or "about 5 days".</summary>
     public static string About(double minutes)
     {
         var rounded = OneDigit(minutes);
-        return rounded < 1 ? "less than a minute"
-            : "about " + (rounded < MinutesInHour ? In(rounded, "minute")
-                : OneDigit(minutes / MinutesInHour) is var hours && hours * MinutesInHour < 2 * MinutesInDay ? In(hours, "hour")
-                : In(OneDigit(minutes / MinutesInDay), "day"));
+        return rounded < 1
+            ? "less than a minute"
+            : "about "
+                + (
+                    rounded < MinutesInHour ? In(rounded, "minute")
+                    : OneDigit(minutes / MinutesInHour) is var hours && hours * MinutesInHour < 2 * MinutesInDay
+                        ? In(hours, "hour")
+                    : In(OneDigit(minutes / MinutesInDay), "day")
+                );
     }
 
-    private static double OneDigit(double value) => double.Parse(value.ToString("G1", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
+    private static double OneDigit(double value) =>
+        double.Parse(value.ToString("G1", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
     private static string In(double value, string unit)
     {

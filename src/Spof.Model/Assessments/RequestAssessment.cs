@@ -45,4 +45,10 @@ public sealed record CallHop(string FromId, string ToId, int Attempts);
 /// <param name="CallerSeconds">How long the caller waits for one answer.</param>
 /// <param name="TargetId">What the component may wait for longest.</param>
 /// <param name="TargetSeconds">How long, all attempts together; null when nothing ends it.</param>
-public sealed record LateAnswer(string ComponentId, string CallerId, double CallerSeconds, string TargetId, double? TargetSeconds);
+public sealed record LateAnswer(
+    string ComponentId,
+    string CallerId,
+    double CallerSeconds,
+    string TargetId,
+    double? TargetSeconds
+);

@@ -24,10 +24,19 @@ public sealed record SystemChanges
     public IEnumerable<FindingChange> Notable => Findings.Where(c => c.Level >= FindingLevel.Warning);
 
     /// <summary>True where a reviewer should stop and look.</summary>
-    public bool IsWorse => KnownBefore is not null || !Broken.IsEmpty || !Dangling.IsEmpty || Downtimes.Any(d => d.IsWorse) || Notable.Any(c => c.Kind <= ChangeKind.Accepted);
+    public bool IsWorse =>
+        KnownBefore is not null
+        || !Broken.IsEmpty
+        || !Dangling.IsEmpty
+        || Downtimes.Any(d => d.IsWorse)
+        || Notable.Any(c => c.Kind <= ChangeKind.Accepted);
 
     /// <summary>True where there is nothing to tell a reviewer: notes, moved files and counts that decide nothing are none.</summary>
-    public bool IsSilent => !IsWorse && Downtimes.IsEmpty && Notable.All(c => c.Kind == ChangeKind.Moved) && !Parts.Any(p => p is { Before: null, IsThirdParty: true });
+    public bool IsSilent =>
+        !IsWorse
+        && Downtimes.IsEmpty
+        && Notable.All(c => c.Kind == ChangeKind.Moved)
+        && !Parts.Any(p => p is { Before: null, IsThirdParty: true });
 }
 
 public enum ChangeKind

@@ -237,10 +237,20 @@ public sealed record CodeAddress
 /// <param name="Scheme">URI scheme when stated.</param>
 /// <param name="Path">Path of a URI when it is longer than "/".</param>
 /// <param name="Database">Database name when stated.</param>
-public sealed record EndpointAddress(string Host, int? Port = null, string? Scheme = null, string? Path = null, string? Database = null)
+public sealed record EndpointAddress(
+    string Host,
+    int? Port = null,
+    string? Scheme = null,
+    string? Path = null,
+    string? Database = null
+)
 {
     public override string ToString() =>
-        (Scheme is null ? "" : Scheme + "://") + Host + (Port is null ? "" : ":" + Port) + Path + (Database is null ? "" : $" (database {Database})");
+        (Scheme is null ? "" : Scheme + "://")
+        + Host
+        + (Port is null ? "" : ":" + Port)
+        + Path
+        + (Database is null ? "" : $" (database {Database})");
 }
 
 /// <summary>What stands around a call when its target is away.</summary>
@@ -339,7 +349,8 @@ public sealed record CodeFinding(
     string NodeId,
     string ProjectId,
     ImmutableArray<Evidence> Evidence,
-    ImmutableSortedDictionary<string, string> Properties)
+    ImmutableSortedDictionary<string, string> Properties
+)
 {
     /// <summary>Property of a finding whose severity the user has set, so that nothing that is known of the system changes it.</summary>
     public const string LevelStated = "levelStated";

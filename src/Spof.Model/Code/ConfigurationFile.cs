@@ -7,7 +7,12 @@ namespace Spof.Model;
 /// <param name="Environment">Environment of an overlay (<c>appsettings.Production.json</c>: "Production"); null for the base.</param>
 /// <param name="Settings">Its leaf values, keys with ':' separators, compared without case.</param>
 /// <param name="IsAppSpecific">True for <c>{App}.settings*.json</c> (.NET 10) and files that the code adds, which override <c>appsettings*.json</c>.</param>
-public sealed record ConfigurationFile(string Path, string? Environment, ImmutableArray<Setting> Settings, bool IsAppSpecific = false);
+public sealed record ConfigurationFile(
+    string Path,
+    string? Environment,
+    ImmutableArray<Setting> Settings,
+    bool IsAppSpecific = false
+);
 
 /// <summary>A named value of configuration or environment, parsed for endpoints; the raw text is never shown nor written.</summary>
 public sealed record Setting

@@ -24,4 +24,11 @@ public sealed record OpenFinding(CodeFinding Finding)
 /// <param name="Options">Failover settings that stand in the code beside it.</param>
 /// <param name="ExemptHosts">Hosts and suffixes that the user calls no single machine.</param>
 /// <param name="MessageFormat">The message of the rule, with places for arguments.</param>
-public sealed record OpenConnection(CodeAddress Address, string Driver, string Name, ImmutableArray<string> Options, ImmutableArray<string> ExemptHosts, string MessageFormat);
+public sealed record OpenConnection(
+    CodeAddress Address,
+    string Driver,
+    string Name,
+    ImmutableArray<string> Options,
+    ImmutableArray<string> ExemptHosts,
+    string MessageFormat
+);

@@ -39,7 +39,13 @@ public enum EntryKind
 /// <param name="Needs">What its work asks for, hardest first; what is not listed is not asked, as far as <paramref name="Unknowns"/> leaves that open.</param>
 /// <param name="At">Where it is declared; null where no file shows it.</param>
 /// <param name="Unknowns">Ways that were not followed to their end, with the reason and the place.</param>
-public sealed record ProgramEntry(EntryKind Kind, string Name, ImmutableArray<EntryNeed> Needs, Evidence? At, ImmutableArray<Unknown> Unknowns);
+public sealed record ProgramEntry(
+    EntryKind Kind,
+    string Name,
+    ImmutableArray<EntryNeed> Needs,
+    Evidence? At,
+    ImmutableArray<Unknown> Unknowns
+);
 
 /// <summary>How one request, message or run fares without a dependency, weakest first.</summary>
 public enum NeedLevel

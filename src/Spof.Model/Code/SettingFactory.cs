@@ -31,7 +31,13 @@ public static class SettingFactory
 
     /// <summary>A setting whose value is not in the scanned files.</summary>
     public static Setting Missing(string key, string reason, ImmutableArray<Evidence> evidence) =>
-        new() { Key = key, Display = "(unknown)", UnknownReason = reason, Evidence = evidence };
+        new()
+        {
+            Key = key,
+            Display = "(unknown)",
+            UnknownReason = reason,
+            Evidence = evidence,
+        };
 
     private static bool TakesEndpoints(SettingName name, string raw, AddressForm form)
     {
@@ -44,7 +50,10 @@ public static class SettingFactory
         {
             AddressForm.Uri or AddressForm.ConnectionString or AddressForm.RedisConfiguration => true,
             AddressForm.HostAndPort => !name.IsSecret && !name.SpeaksOfVersion,
-            AddressForm.Word => (name.SaysHost || IsClusterName(raw)) && !name.IsSecret && !bool.TryParse(raw, out _) && !Redaction.LooksSecret(raw.Trim()),
+            AddressForm.Word => (name.SaysHost || IsClusterName(raw))
+                && !name.IsSecret
+                && !bool.TryParse(raw, out _)
+                && !Redaction.LooksSecret(raw.Trim()),
             _ => false,
         };
     }
@@ -73,7 +82,12 @@ public static class SettingFactory
     }
 
     private static string Show(
-        SettingName name, string raw, ImmutableArray<EndpointAddress> endpoints, ImmutableArray<string> options, string? plain)
+        SettingName name,
+        string raw,
+        ImmutableArray<EndpointAddress> endpoints,
+        ImmutableArray<string> options,
+        string? plain
+    )
     {
         if (!endpoints.IsEmpty)
         {
@@ -86,8 +100,9 @@ public static class SettingFactory
             return "(empty)";
         }
 
-        var isShown = plain is not null && (plain is { Length: <= 6 } && (bool.TryParse(plain, out _) || plain.All(char.IsDigit))
-            || name.SaysHost);
+        var isShown =
+            plain is not null
+            && (plain is { Length: <= 6 } && (bool.TryParse(plain, out _) || plain.All(char.IsDigit)) || name.SaysHost);
         return isShown ? plain! : "(not shown)";
     }
 }

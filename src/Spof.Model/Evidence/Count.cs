@@ -18,12 +18,13 @@ public sealed record Count(int? Min, int? Max, string? Reason = null)
 
     public static Count Unknown(string reason) => new(null, null, reason);
 
-    public override string ToString() => (Min, Max) switch
-    {
-        (null, null) => "unknown",
-        var (min, max) when min == max => $"{min}",
-        (null, var max) => $"up to {max}",
-        (var min, null) => $"at least {min}",
-        var (min, max) => $"{min} to {max}",
-    };
+    public override string ToString() =>
+        (Min, Max) switch
+        {
+            (null, null) => "unknown",
+            var (min, max) when min == max => $"{min}",
+            (null, var max) => $"up to {max}",
+            (var min, null) => $"at least {min}",
+            var (min, max) => $"{min} to {max}",
+        };
 }

@@ -68,7 +68,11 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     {
         const int Told = 200;
         var end = folder.Length <= Told ? folder.Length : folder.LastIndexOf('/', Told);
-        return new Gap(new SourcePosition(end < 0 ? folder[..Told] : folder[..end], 1), "Folder is not wholly read: paths below it are too long.", GapKind.Error);
+        return new Gap(
+            new SourcePosition(end < 0 ? folder[..Told] : folder[..end], 1),
+            "Folder is not wholly read: paths below it are too long.",
+            GapKind.Error
+        );
     }
 }
 

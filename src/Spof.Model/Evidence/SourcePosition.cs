@@ -13,7 +13,8 @@ public sealed record SourcePosition(string Path, int Line, int Column = 1) : ICo
     public SourcePosition? ValueAt { get; init; }
 
     /// <summary>The place itself; for one inside a packed chart, the start of the archive.</summary>
-    public SourcePosition OnDisk() => Path.IndexOf(".tgz/", StringComparison.Ordinal) is >= 0 and var end ? new(Path[..(end + 4)], 1) : this;
+    public SourcePosition OnDisk() =>
+        Path.IndexOf(".tgz/", StringComparison.Ordinal) is >= 0 and var end ? new(Path[..(end + 4)], 1) : this;
 
     /// <summary>The place on disk as seen from the root of the repository; what lies beside the scanned folder starts with "..".</summary>
     /// <param name="folder">The scanned folder from the root, with a trailing slash; empty for the root itself.</param>
@@ -27,7 +28,10 @@ public sealed record SourcePosition(string Path, int Line, int Column = 1) : ICo
             folder = folder[..(folder.LastIndexOf('/', folder.Length - 2) + 1)];
         }
 
-        return place with { Path = folder + path };
+        return place with
+        {
+            Path = folder + path,
+        };
     }
 
     public int CompareTo(SourcePosition? other)
@@ -38,7 +42,9 @@ public sealed record SourcePosition(string Path, int Line, int Column = 1) : ICo
         }
 
         var byPath = string.CompareOrdinal(Path, other.Path);
-        return byPath != 0 ? byPath : Line != other.Line ? Line.CompareTo(other.Line) : Column.CompareTo(other.Column);
+        return byPath != 0 ? byPath
+            : Line != other.Line ? Line.CompareTo(other.Line)
+            : Column.CompareTo(other.Column);
     }
 
     public override string ToString() => $"{Path}:{Line}";

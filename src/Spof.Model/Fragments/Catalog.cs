@@ -7,4 +7,11 @@ namespace Spof.Model;
 /// <param name="Provides">The reference to itself, and those to its APIs.</param>
 /// <param name="Needs">The APIs that it consumes and what it depends on.</param>
 /// <param name="At">Where it is declared.</param>
-public sealed record CatalogEntity(string Kind, string Name, string? Owner, ImmutableArray<string> Provides, ImmutableArray<string> Needs, SourcePosition At);
+public sealed record CatalogEntity(
+    string Kind,
+    string Name,
+    string? Owner,
+    ImmutableArray<string> Provides,
+    ImmutableArray<string> Needs,
+    SourcePosition At
+);

@@ -7,8 +7,14 @@ public sealed record Fragment(FragmentHead Head, FragmentBody Body)
     /// <param name="repository">Its name.</param>
     /// <param name="tool">Version of the tool.</param>
     /// <param name="reason">Why, as the end of a sentence.</param>
-    public static Fragment OfFailure(string repository, string tool, string reason) => new(
-        new(repository, "", tool) { FragmentVersion = FragmentHead.Layout, Error = reason }, new() { System = new() { Name = repository, Environment = "" } });
+    public static Fragment OfFailure(string repository, string tool, string reason) =>
+        new(
+            new(repository, "", tool) { FragmentVersion = FragmentHead.Layout, Error = reason },
+            new()
+            {
+                System = new() { Name = repository, Environment = "" },
+            }
+        );
 }
 
 /// <summary>The graph of a repository, and what it takes to join it with others.</summary>
@@ -40,7 +46,15 @@ public sealed record FragmentBody
 }
 
 /// <summary>An acceptance of what a rule says about a node, without the day on which it was read.</summary>
-public sealed record TakenRisk(string RuleId, string NodeId, string Owner, string Reason, DateOnly Until, string? Ticket, SourcePosition At);
+public sealed record TakenRisk(
+    string RuleId,
+    string NodeId,
+    string Owner,
+    string Reason,
+    DateOnly Until,
+    string? Ticket,
+    SourcePosition At
+);
 
 /// <summary>The checks that a resource does not pass.</summary>
 public sealed record FailedChecks(string NodeId, ImmutableArray<ConceptCheck> Checks);
@@ -66,14 +80,27 @@ public sealed record SharedCode(string ProjectId, ImmutableArray<CodeCall> Calls
 /// <param name="Strength">How much the program needs it.</param>
 /// <param name="Phase">When it does.</param>
 /// <param name="Evidence">The client, then what names those hosts.</param>
-public sealed record CodeCall(string Name, string? Key, ImmutableArray<EndpointAddress> Endpoints, string Technology, Strength Strength, Phase Phase, ImmutableArray<Evidence> Evidence);
+public sealed record CodeCall(
+    string Name,
+    string? Key,
+    ImmutableArray<EndpointAddress> Endpoints,
+    string Technology,
+    Strength Strength,
+    Phase Phase,
+    ImmutableArray<Evidence> Evidence
+);
 
 /// <summary>A workload as code of other repositories sees it, which runs there in an image or a package.</summary>
 /// <param name="NodeId">Its component.</param>
 /// <param name="Namespace">Where it looks up short names; null outside of Kubernetes.</param>
 /// <param name="Addresses">Its settings that name hosts.</param>
 /// <param name="Messages">What its own code sends and takes.</param>
-public sealed record CodeHost(string NodeId, string? Namespace, ImmutableArray<SetAddress> Addresses, ImmutableArray<MessageUse> Messages);
+public sealed record CodeHost(
+    string NodeId,
+    string? Namespace,
+    ImmutableArray<SetAddress> Addresses,
+    ImmutableArray<MessageUse> Messages
+);
 
 /// <summary>The hosts in one setting, by its key with ':' separators; nothing else of its value.</summary>
 public sealed record SetAddress(string Key, ImmutableArray<EndpointAddress> Endpoints, Evidence At);

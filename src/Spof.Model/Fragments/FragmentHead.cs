@@ -68,7 +68,8 @@ public sealed record SharedName(NameKind Kind, string Name, string NodeId, Evide
     public bool MayBeOutside { get; init; }
 
     /// <summary>The name of kind <see cref="NameKind.Scale"/> for a workload of Kubernetes.</summary>
-    public static SharedName OfScale(string? kind, string name, string space, string nodeId, Evidence at) => new(NameKind.Scale, $"{kind}/{name}.{space}", nodeId, at);
+    public static SharedName OfScale(string? kind, string name, string space, string nodeId, Evidence at) =>
+        new(NameKind.Scale, $"{kind}/{name}.{space}", nodeId, at);
 }
 
 /// <summary>What must be known of a fragment to tell with which others it is joined.</summary>
@@ -97,5 +98,7 @@ public sealed record FragmentHead(string Repository, string Key, string Tool)
 
     /// <summary>True for names of letters, digits, dots, dashes and underscores, with slashes between them: they become folders.</summary>
     public static bool IsRepositoryName(string name) =>
-        name.Length <= 200 && name.Split('/').All(part => part is [not ('.' or '-'), ..] && part.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '_'));
+        name.Length <= 200
+        && name.Split('/')
+            .All(part => part is [not ('.' or '-'), ..] && part.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '_'));
 }

@@ -11,7 +11,8 @@ public static class CodeModelJson
     public static byte[] ToBytes<T>(T read) => JsonSerializer.SerializeToUtf8Bytes(read, Options.TypeInfo<T>());
 
     /// <exception cref="JsonException">The text is not what <see cref="ToBytes"/> gives.</exception>
-    public static T Read<T>(Stream stream) => JsonSerializer.Deserialize(stream, Options.TypeInfo<T>()) ?? throw new JsonException("The document is empty.");
+    public static T Read<T>(Stream stream) =>
+        JsonSerializer.Deserialize(stream, Options.TypeInfo<T>()) ?? throw new JsonException("The document is empty.");
 
     private static JsonSerializerOptions CreateOptions()
     {

@@ -14,11 +14,19 @@ public sealed class StoredFragment
     internal StoredFragment(ReadOnlySpan<byte> head, Func<ReadOnlyMemory<byte>> lines)
     {
         (_lines, _headLength) = (lines, head.Length);
-        Head = JsonSerializer.Deserialize(head, SpofJson.Compact.TypeInfo<FragmentHead>()) ?? throw new JsonException("The head is empty.");
-        if (Head.FragmentVersion != FragmentHead.Layout || Head.Repository is null || !FragmentHead.IsRepositoryName(Head.Repository))
+        Head = JsonSerializer.Deserialize(head, SpofJson.Compact.TypeInfo<FragmentHead>())
+            ?? throw new JsonException("The head is empty.");
+        if (
+            Head.FragmentVersion != FragmentHead.Layout
+            || Head.Repository is null
+            || !FragmentHead.IsRepositoryName(Head.Repository)
+        )
         {
-            throw new JsonException(Head.FragmentVersion != FragmentHead.Layout
-                ? $"It has the layout {Head.FragmentVersion}; this version of the tool reads {FragmentHead.Layout}." : "It names no repository.");
+            throw new JsonException(
+                Head.FragmentVersion != FragmentHead.Layout
+                    ? $"It has the layout {Head.FragmentVersion}; this version of the tool reads {FragmentHead.Layout}."
+                    : "It names no repository."
+            );
         }
     }
 
@@ -28,7 +36,12 @@ public sealed class StoredFragment
     public ReadOnlyMemory<byte> Lines => _lines();
 
     /// <exception cref="JsonException">The body is not what <see cref="FragmentFile.Store"/> makes.</exception>
-    public Fragment Open() => new(Head, JsonSerializer.Deserialize(Lines.Span[_headLength..], SpofJson.Compact.TypeInfo<FragmentBody>()) ?? throw new JsonException("The body is empty."));
+    public Fragment Open() =>
+        new(
+            Head,
+            JsonSerializer.Deserialize(Lines.Span[_headLength..], SpofJson.Compact.TypeInfo<FragmentBody>())
+                ?? throw new JsonException("The body is empty.")
+        );
 }
 
 /// <summary>
@@ -48,9 +61,18 @@ public static class FragmentFile
     /// <summary>The fragment of a repository as it goes into a file: there, the path of each place begins with the name of the repository.</summary>
     public static StoredFragment Store(Fragment fragment)
     {
-        var options = new JsonSerializerOptions(SpofJson.Compact) { TypeInfoResolver = SpofJson.Compact.TypeInfoResolver!.WithAddedModifier(PutBelowRepository) };
+        var options = new JsonSerializerOptions(SpofJson.Compact)
+        {
+            TypeInfoResolver = SpofJson.Compact.TypeInfoResolver!.WithAddedModifier(PutBelowRepository),
+        };
         var head = JsonSerializer.SerializeToUtf8Bytes(fragment.Head, options.TypeInfo<FragmentHead>());
-        byte[] lines = [.. head, (byte)'\n', .. JsonSerializer.SerializeToUtf8Bytes(fragment.Body, options.TypeInfo<FragmentBody>()), (byte)'\n'];
+        byte[] lines =
+        [
+            .. head,
+            (byte)'\n',
+            .. JsonSerializer.SerializeToUtf8Bytes(fragment.Body, options.TypeInfo<FragmentBody>()),
+            (byte)'\n',
+        ];
         return new(head, () => lines);
 
         void PutBelowRepository(JsonTypeInfo type)
@@ -74,14 +96,22 @@ public static class FragmentFile
     /// <exception cref="InvalidDataException">It is no such file, it is cut off, or it is too large.</exception>
     public static List<StoredFragment> Read(Stream stream)
     {
-        var packed = new byte[stream.Length <= Largest ? stream.Length : throw new InvalidDataException("It is larger than 1 GB.")];
+        var packed = new byte[
+            stream.Length <= Largest ? stream.Length : throw new InvalidDataException("It is larger than 1 GB.")
+        ];
         stream.ReadExactly(packed);
         var text = Unpack(packed);
         var (fragments, start) = (new List<StoredFragment>(), 0);
         do
         {
             var head = text[start..].IndexOf((byte)'\n') + 1;
-            var length = head + (text[(start + head)..].IndexOf((byte)'\n') is >= 0 and var body ? body + 1 : throw new InvalidDataException("It is cut off."));
+            var length =
+                head
+                + (
+                    text[(start + head)..].IndexOf((byte)'\n') is >= 0 and var body
+                        ? body + 1
+                        : throw new InvalidDataException("It is cut off.")
+                );
 
             // The only fragment of a file stays packed until somebody opens it, which for one changed repository few are.
             var lines = length == text.Length ? null : text.Slice(start, length).ToArray();
@@ -95,8 +125,7 @@ public static class FragmentFile
             }
 
             start += length;
-        }
-        while (start < text.Length);
+        } while (start < text.Length);
 
         _unpacked = fragments.Count > 1 ? null : _unpacked;
         return fragments;
@@ -110,7 +139,11 @@ public static class FragmentFile
         text.ResetWrittenCount();
         while (stream.Read(text.GetSpan(4096)) is > 0 and var count)
         {
-            text.Advance(text.WrittenCount + count <= Largest ? count : throw new InvalidDataException("It holds more than 1 GB; merge its parts."));
+            text.Advance(
+                text.WrittenCount + count <= Largest
+                    ? count
+                    : throw new InvalidDataException("It holds more than 1 GB; merge its parts.")
+            );
         }
 
         return text.WrittenSpan;

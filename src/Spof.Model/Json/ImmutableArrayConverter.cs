@@ -17,7 +17,8 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
     public override JsonConverter CreateConverter(Type typeToConvert, JsonSerializerOptions options) =>
         typeToConvert == typeof(ImmutableArray<Mode>) ? new Converter<Mode>()
         : typeToConvert == typeof(ImmutableArray<ImmutableArray<string>>) ? new Converter<ImmutableArray<string>>()
-        : (JsonConverter)Activator.CreateInstance(typeof(ConverterOfObjects<>).MakeGenericType(typeToConvert.GetGenericArguments()))!;
+        : (JsonConverter)
+            Activator.CreateInstance(typeof(ConverterOfObjects<>).MakeGenericType(typeToConvert.GetGenericArguments()))!;
 
     private sealed class ConverterOfObjects<T> : Converter<T>
         where T : class;
@@ -45,7 +46,13 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
             var items = ImmutableArray.CreateBuilder<T>();
             while (reader.Read() && reader.TokenType != JsonTokenType.EndArray)
             {
-                items.Add((reader.TokenType == JsonTokenType.Null ? throw new JsonException("An array may not hold null.") : ofItem.Read(ref reader, typeof(T), options))!);
+                items.Add(
+                    (
+                        reader.TokenType == JsonTokenType.Null
+                            ? throw new JsonException("An array may not hold null.")
+                            : ofItem.Read(ref reader, typeof(T), options)
+                    )!
+                );
             }
 
             return items.DrainToImmutable();

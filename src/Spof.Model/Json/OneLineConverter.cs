@@ -20,10 +20,12 @@ internal sealed class OneLineConverter<T>(JsonSerializerOptions compact) : JsonC
     public override T? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
         ((JsonConverter<T>)_plain.Value.Converter).Read(ref reader, typeToConvert, compact);
 
-    public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) => Write(writer, value, indent: null, options);
+    public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>
+        Write(writer, value, indent: null, options);
 
     /// <summary>Writes an item of an array on a line of its own; the writer does not break lines before raw values.</summary>
-    public void WriteItem(Utf8JsonWriter writer, T value, JsonSerializerOptions options) => Write(writer, value, writer.CurrentDepth * options.IndentSize, options);
+    public void WriteItem(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>
+        Write(writer, value, writer.CurrentDepth * options.IndentSize, options);
 
     private void Write(Utf8JsonWriter writer, T value, int? indent, JsonSerializerOptions options)
     {

@@ -39,7 +39,11 @@ internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>
         return bytes;
     }
 
-    public override ImmutableArray<ProgramEntry> Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+    public override ImmutableArray<ProgramEntry> Read(
+        ref Utf8JsonReader reader,
+        Type typeToConvert,
+        JsonSerializerOptions options
+    )
     {
         using var unpacker = new Unpacker(new MemoryStream(reader.GetBytesFromBase64()));
         return unpacker.Many(unpacker.Entry);
@@ -124,7 +128,10 @@ internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>
         /// <summary>Writes the number of a value; true where the value has to follow.</summary>
         private bool IsNew([NotNullWhen(true)] object? value)
         {
-            var number = value is null ? Missing : _numbers.TryAdd(value, Known + _numbers.Count) ? New : _numbers[value];
+            var number =
+                value is null ? Missing
+                : _numbers.TryAdd(value, Known + _numbers.Count) ? New
+                : _numbers[value];
             Write7BitEncodedInt(number);
             return number == New;
         }
@@ -145,16 +152,19 @@ internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>
             return values.MoveToImmutable();
         }
 
-        public ProgramEntry Entry() => new((EntryKind)ReadByte(), ReadString(), Many(Need), Hop(), Many(() => new Unknown(Name()!, Name()!, Position())));
+        public ProgramEntry Entry() =>
+            new((EntryKind)ReadByte(), ReadString(), Many(Need), Hop(), Many(() => new Unknown(Name()!, Name()!, Position())));
 
-        private EntryNeed Need() => new(Name()!, (NeedLevel)ReadByte(), (Access)ReadByte(), Name(), Many(() => Hop()!))
-        {
-            When = Name() is { } key ? new(key, Many(() => Name()!), ReadBoolean()) : null,
-            Route = Name(),
-            IsOfIntegration = ReadBoolean(),
-        };
+        private EntryNeed Need() =>
+            new(Name()!, (NeedLevel)ReadByte(), (Access)ReadByte(), Name(), Many(() => Hop()!))
+            {
+                When = Name() is { } key ? new(key, Many(() => Name()!), ReadBoolean()) : null,
+                Route = Name(),
+                IsOfIntegration = ReadBoolean(),
+            };
 
-        private Evidence? Hop() => Numbered(() => new Evidence((EvidenceLayer)ReadByte(), Position()!, ReadString(), (Certainty)ReadByte()));
+        private Evidence? Hop() =>
+            Numbered(() => new Evidence((EvidenceLayer)ReadByte(), Position()!, ReadString(), (Certainty)ReadByte()));
 
         private SourcePosition? Position() => Name() is { } path ? new(path, Read7BitEncodedInt(), Read7BitEncodedInt()) : null;
 

@@ -50,7 +50,15 @@ internal sealed record ToolDocument(string Name, string Version);
 /// <param name="Least">How much must be known for a verdict, in percent. This alone is read back, all else follows from the system.</param>
 /// <param name="Basis">What the answer rests on.</param>
 internal sealed record CoverageDocument(
-    int EndpointsResolved, int Endpoints, int ValuesKnown, int Values, int InputsNotRead, double? Share, double Least = Assessment.UsualLeastCoverage, AnswerBasis Basis = default);
+    int EndpointsResolved,
+    int Endpoints,
+    int ValuesKnown,
+    int Values,
+    int InputsNotRead,
+    double? Share,
+    double Least = Assessment.UsualLeastCoverage,
+    AnswerBasis Basis = default
+);
 
 /// <summary>A deployment target together with the answers about it.</summary>
 internal sealed record TargetDocument

@@ -48,11 +48,15 @@ public static class SpofJson
         // At once: from a stream the serializer looks for the end of the arrays anew with every part that comes in.
         using var text = new MemoryStream(stream.CanSeek ? (int)Math.Min(stream.Length - stream.Position, Array.MaxLength) : 0);
         stream.CopyTo(text);
-        var document = JsonSerializer.Deserialize<SpofDocument>(text.GetBuffer().AsSpan(0, (int)text.Length), Options.TypeInfo<SpofDocument>()) ?? throw new JsonException("The document is empty.");
+        var document = JsonSerializer.Deserialize<SpofDocument>(
+            text.GetBuffer().AsSpan(0, (int)text.Length),
+            Options.TypeInfo<SpofDocument>()
+        ) ?? throw new JsonException("The document is empty.");
         if (document.SchemaVersion.Split('.')[0] != SchemaVersion.Split('.')[0])
         {
             throw new JsonException(
-                $"The document has schema version {document.SchemaVersion}; this version of the tool reads {SchemaVersion}.");
+                $"The document has schema version {document.SchemaVersion}; this version of the tool reads {SchemaVersion}."
+            );
         }
 
         return FromDocument(document);
@@ -118,7 +122,8 @@ public static class SpofJson
     {
         foreach (var member in type.Properties)
         {
-            member.IsRequired |= member is { AssociatedParameter: not null, PropertyType: { IsGenericType: true } array }
+            member.IsRequired |=
+                member is { AssociatedParameter: not null, PropertyType: { IsGenericType: true } array }
                 && array.GetGenericTypeDefinition() == typeof(ImmutableArray<>);
         }
     }
@@ -177,72 +182,81 @@ public static class SpofJson
         };
     }
 
-    private static Assessment FromDocument(SpofDocument document) => new()
-    {
-        System = new SystemModel
+    private static Assessment FromDocument(SpofDocument document) =>
+        new()
         {
-            Name = document.System,
-            Environment = document.Environment,
-            Repositories = document.Repositories ?? [],
-            Inputs = document.Inputs,
-            Gaps = document.Gaps,
-            Remarks = document.Remarks,
-            Variants = document.Variants,
-            Assumptions = document.Assumptions,
-            Projects = document.Projects,
-            CodeFindings = document.CodeFindings,
+            System = new SystemModel
+            {
+                Name = document.System,
+                Environment = document.Environment,
+                Repositories = document.Repositories ?? [],
+                Inputs = document.Inputs,
+                Gaps = document.Gaps,
+                Remarks = document.Remarks,
+                Variants = document.Variants,
+                Assumptions = document.Assumptions,
+                Projects = document.Projects,
+                CodeFindings = document.CodeFindings,
+                Targets =
+                [
+                    .. document.Targets.Select(t => new DeploymentTarget
+                    {
+                        Id = t.Id,
+                        Name = t.Name,
+                        Kind = t.Kind,
+                        Platform = t.Platform,
+                        Role = t.Role,
+                        Variant = t.Variant,
+                        StandsInFor = t.StandsInFor,
+                        IsUnpublished = t.IsUnpublished,
+                        Components = t.Components,
+                        Dependencies = t.Dependencies,
+                        Domains = t.Domains,
+                        EntryPoints = t.EntryPoints,
+                        Unlinked = t.Unlinked,
+                        Unknowns = t.Unknowns,
+                        Unreached = t.Unreached,
+                        Coverage = t.Coverage,
+                    }),
+                ],
+            },
             Targets =
             [
-                .. document.Targets.Select(t => new DeploymentTarget
+                .. from target in document.Targets
+                where target.Assessment is not null
+                select new TargetAssessment
                 {
-                    Id = t.Id,
-                    Name = t.Name,
-                    Kind = t.Kind,
-                    Platform = t.Platform,
-                    Role = t.Role,
-                    Variant = t.Variant,
-                    StandsInFor = t.StandsInFor,
-                    IsUnpublished = t.IsUnpublished,
-                    Components = t.Components,
-                    Dependencies = t.Dependencies,
-                    Domains = t.Domains,
-                    EntryPoints = t.EntryPoints,
-                    Unlinked = t.Unlinked,
-                    Unknowns = t.Unknowns,
-                    Unreached = t.Unreached,
-                    Coverage = t.Coverage,
-                }),
+                    TargetId = target.Id,
+                    EntryPoints = target.Assessment ?? [],
+                    OpenCalls = target.OpenCalls ?? [],
+                    Capacity = target.Capacity,
+                    Requests = target.Requests ?? [],
+                    HigherOrders = target.HigherOrders ?? [],
+                    JointLosses = target.JointLosses ?? [],
+                    Advice = target.Advice ?? [],
+                    Availability = target.Availability,
+                    LeftOut = target.LeftOut ?? [],
+                },
             ],
-        },
-        Targets =
-        [
-            .. from target in document.Targets
-               where target.Assessment is not null
-               select new TargetAssessment
-               {
-                   TargetId = target.Id,
-                   EntryPoints = target.Assessment ?? [],
-                   OpenCalls = target.OpenCalls ?? [],
-                   Capacity = target.Capacity,
-                   Requests = target.Requests ?? [],
-                   HigherOrders = target.HigherOrders ?? [],
-                   JointLosses = target.JointLosses ?? [],
-                   Advice = target.Advice ?? [],
-                   Availability = target.Availability,
-                   LeftOut = target.LeftOut ?? [],
-               },
-        ],
-        Findings = document.Findings,
-        LeastCoverage = document.Coverage.Least,
-    };
+            Findings = document.Findings,
+            LeastCoverage = document.Coverage.Least,
+        };
 
     private static CoverageDocument CoverageOf(Assessment assessment)
     {
         var sum = assessment.System.Coverage;
-        return new(sum.EndpointsResolved, sum.Endpoints, sum.ValuesKnown, sum.Values, sum.InputsNotRead, sum.Share, assessment.LeastCoverage, assessment.Basis);
+        return new(
+            sum.EndpointsResolved,
+            sum.Endpoints,
+            sum.ValuesKnown,
+            sum.Values,
+            sum.InputsNotRead,
+            sum.Share,
+            assessment.LeastCoverage,
+            assessment.Basis
+        );
     }
 
-    private static string ToolVersion() => typeof(SpofJson).Assembly.GetName().Version is { } version
-        ? version.ToString(3)
-        : "0.0.0";
+    private static string ToolVersion() =>
+        typeof(SpofJson).Assembly.GetName().Version is { } version ? version.ToString(3) : "0.0.0";
 }

@@ -17,12 +17,45 @@ internal sealed partial class SpofJsonTypes : JsonSerializerContext
     /// <summary>Every enumeration is written by name.</summary>
     public static IReadOnlyList<JsonConverter> EnumerationNames { get; } =
     [
-        Names<Access>(), Names<AcceptanceState>(), Names<AddressOrigin>(), Names<AnswerBasis>(), Names<AnswerPart>(), Names<Certainty>(),
-        Names<ComponentKind>(), Names<Confidence>(), Names<DomainKind>(), Names<EntryKind>(), Names<EntryPointKind>(), Names<EvidenceLayer>(), Names<ExposureKind>(),
-        Names<FailoverKind>(), Names<FailureClass>(), Names<FallbackKind>(), Names<FigureGrade>(), Names<FindingLevel>(), Names<FixKind>(),
-        Names<GapKind>(), Names<GapSubject>(), Names<JointCause>(), Names<LoadSource>(), Names<LoadVerdict>(), Names<Mode>(), Names<NameKind>(), Names<NeedLevel>(), Names<Phase>(), Names<ProjectKind>(),
-        Names<Relocation>(), Names<ReplicationStyle>(), Names<SelfRepair>(), Names<SharedPartKind>(), Names<Strength>(),
-        Names<TargetKind>(), Names<TargetRole>(), Names<UpdateStyle>(), Names<Verdict>(), Names<WeaknessKind>(),
+        Names<Access>(),
+        Names<AcceptanceState>(),
+        Names<AddressOrigin>(),
+        Names<AnswerBasis>(),
+        Names<AnswerPart>(),
+        Names<Certainty>(),
+        Names<ComponentKind>(),
+        Names<Confidence>(),
+        Names<DomainKind>(),
+        Names<EntryKind>(),
+        Names<EntryPointKind>(),
+        Names<EvidenceLayer>(),
+        Names<ExposureKind>(),
+        Names<FailoverKind>(),
+        Names<FailureClass>(),
+        Names<FallbackKind>(),
+        Names<FigureGrade>(),
+        Names<FindingLevel>(),
+        Names<FixKind>(),
+        Names<GapKind>(),
+        Names<GapSubject>(),
+        Names<JointCause>(),
+        Names<LoadSource>(),
+        Names<LoadVerdict>(),
+        Names<Mode>(),
+        Names<NameKind>(),
+        Names<NeedLevel>(),
+        Names<Phase>(),
+        Names<ProjectKind>(),
+        Names<Relocation>(),
+        Names<ReplicationStyle>(),
+        Names<SelfRepair>(),
+        Names<SharedPartKind>(),
+        Names<Strength>(),
+        Names<TargetKind>(),
+        Names<TargetRole>(),
+        Names<UpdateStyle>(),
+        Names<Verdict>(),
+        Names<WeaknessKind>(),
     ];
 
     private static JsonStringEnumConverter<T> Names<T>()
@@ -32,5 +65,6 @@ internal sealed partial class SpofJsonTypes : JsonSerializerContext
 internal static class JsonOptionsExtensions
 {
     /// <summary>How a type is written with these options.</summary>
-    public static JsonTypeInfo<T> TypeInfo<T>(this JsonSerializerOptions options) => (JsonTypeInfo<T>)options.GetTypeInfo(typeof(T));
+    public static JsonTypeInfo<T> TypeInfo<T>(this JsonSerializerOptions options) =>
+        (JsonTypeInfo<T>)options.GetTypeInfo(typeof(T));
 }

@@ -13,17 +13,18 @@ public sealed class VisibleJson : JavaScriptEncoder
     private static readonly JavaScriptEncoder Relaxed = UnsafeRelaxedJsonEscaping;
 
     /// <summary>The signs of ASCII that stay as they are; nearly all texts have no other.</summary>
-    private static readonly SearchValues<char> Plain = SearchValues.Create([.. Enumerable.Range(0, 128).Where(c => !Relaxed.WillEncode(c)).Select(c => (char)c)]);
+    private static readonly SearchValues<char> Plain = SearchValues.Create([
+        .. Enumerable.Range(0, 128).Where(c => !Relaxed.WillEncode(c)).Select(c => (char)c),
+    ]);
 
-    private VisibleJson()
-    {
-    }
+    private VisibleJson() { }
 
     public static JavaScriptEncoder Encoder { get; } = new VisibleJson();
 
     public override int MaxOutputCharactersPerInputCharacter => Relaxed.MaxOutputCharactersPerInputCharacter;
 
-    public override bool WillEncode(int unicodeScalar) => Relaxed.WillEncode(unicodeScalar) || (unicodeScalar > 127 && InvisibleText.Contains(new Rune(unicodeScalar)));
+    public override bool WillEncode(int unicodeScalar) =>
+        Relaxed.WillEncode(unicodeScalar) || (unicodeScalar > 127 && InvisibleText.Contains(new Rune(unicodeScalar)));
 
     public override unsafe int FindFirstCharacterToEncode(char* text, int textLength)
     {
@@ -38,9 +39,16 @@ public sealed class VisibleJson : JavaScriptEncoder
     }
 
     public override int FindFirstCharacterToEncodeUtf8(ReadOnlySpan<byte> utf8Text) =>
-        Ascii.IsValid(utf8Text) ? Relaxed.FindFirstCharacterToEncodeUtf8(utf8Text) : base.FindFirstCharacterToEncodeUtf8(utf8Text);
+        Ascii.IsValid(utf8Text)
+            ? Relaxed.FindFirstCharacterToEncodeUtf8(utf8Text)
+            : base.FindFirstCharacterToEncodeUtf8(utf8Text);
 
-    public override unsafe bool TryEncodeUnicodeScalar(int unicodeScalar, char* buffer, int bufferLength, out int numberOfCharactersWritten)
+    public override unsafe bool TryEncodeUnicodeScalar(
+        int unicodeScalar,
+        char* buffer,
+        int bufferLength,
+        out int numberOfCharactersWritten
+    )
     {
         if (Relaxed.WillEncode(unicodeScalar))
         {

@@ -6,7 +6,10 @@ namespace Spof.Model;
 public sealed record DaprSidecar(string AppId, Evidence At)
 {
     /// <summary>The technologies of the parts of the control plane.</summary>
-    public const string Placement = "Dapr placement", Scheduler = "Dapr scheduler", Sentry = "Dapr sentry", Operator = "Dapr operator";
+    public const string Placement = "Dapr placement",
+        Scheduler = "Dapr scheduler",
+        Sentry = "Dapr sentry",
+        Operator = "Dapr operator";
 
     /// <summary>Id of the workload that it is, where it can be lost without the program; null where the two are one instance.</summary>
     public string? WorkloadId { get; init; }

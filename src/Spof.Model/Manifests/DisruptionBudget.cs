@@ -24,7 +24,8 @@ public sealed record DisruptionBudget(bool IsLeast, string Value, Evidence At)
         }
 
         return !IsLeast ? value == 0
-            : isShare ? value >= 100 || (instances is { IsExact: true, Max: { } exact } && Math.Ceiling(value * exact / 100) >= exact)
+            : isShare
+                ? value >= 100 || (instances is { IsExact: true, Max: { } exact } && Math.Ceiling(value * exact / 100) >= exact)
             : instances.Max is { } most && value >= most;
     }
 }

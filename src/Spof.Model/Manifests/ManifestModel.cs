@@ -269,7 +269,13 @@ public sealed record ProbeDeclaration(bool IsLiveness, string Path, Evidence At)
 /// <param name="At">Where the build is declared.</param>
 /// <param name="EntryAt">Where the entry point stands in the Dockerfile.</param>
 public sealed record BuildDeclaration(
-    string Context, string Dockerfile, string? EntryAssembly, ImmutableArray<string> ProjectFiles, Evidence At, Evidence? EntryAt);
+    string Context,
+    string Dockerfile,
+    string? EntryAssembly,
+    ImmutableArray<string> ProjectFiles,
+    Evidence At,
+    Evidence? EntryAt
+);
 
 public enum VolumeKind
 {
@@ -297,7 +303,9 @@ public sealed record VolumeDeclaration(string Name, VolumeKind Kind, Evidence At
     public bool IsPerInstance { get; init; }
 
     /// <summary>True where it outlives an instance, and does not lie where backups, logs or settings do.</summary>
-    public bool MayKeepData => Kind is VolumeKind.Claim or VolumeKind.Host && MountPath != ""
+    public bool MayKeepData =>
+        Kind is VolumeKind.Claim or VolumeKind.Host
+        && MountPath != ""
         && !Array.Exists(NoData, word => $"{MountPath}/".Contains(word, StringComparison.OrdinalIgnoreCase));
 }
 

@@ -13,7 +13,10 @@ internal static class ImageName
         name = tag < 0 ? name : name[..tag];
         var first = name.IndexOf('/', StringComparison.Ordinal);
         var registry = first < 0 ? "" : name[..first];
-        return registry.Contains('.', StringComparison.Ordinal) || registry.Contains(':', StringComparison.Ordinal) || registry == "localhost"
+        return
+            registry.Contains('.', StringComparison.Ordinal)
+            || registry.Contains(':', StringComparison.Ordinal)
+            || registry == "localhost"
             ? name[(first + 1)..]
             : name;
     }
@@ -33,7 +36,12 @@ internal static class ImageName
         var depth = 0;
         for (var i = 0; i < name.Length; i++)
         {
-            depth += name[i] switch { '{' => 1, '}' => -1, _ => 0 };
+            depth += name[i] switch
+            {
+                '{' => 1,
+                '}' => -1,
+                _ => 0,
+            };
             if (depth == 0 && name[i] is ':' or '@')
             {
                 return name[..i];

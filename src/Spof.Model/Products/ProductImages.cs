@@ -118,27 +118,101 @@ internal static class ProductImages
         ("vault", ComponentKind.SecretStore, "Vault"),
     ];
 
-    private static readonly SearchValues<string> AnyProduct = SearchValues.Create(Array.ConvertAll(Products, p => p.Name), StringComparison.Ordinal);
+    private static readonly SearchValues<string> AnyProduct = SearchValues.Create(
+        Array.ConvertAll(Products, p => p.Name),
+        StringComparison.Ordinal
+    );
 
     /// <summary>Words of a name that leave a product what it is: <c>redis-cluster</c>, <c>cp-kafka-arm64</c>, <c>postgres-16-alpine</c>.</summary>
     private static readonly HashSet<string> Editions = new(StringComparer.OrdinalIgnoreCase)
     {
-        "server", "node", "cluster", "ha", "repmgr", "replica", "replicaset", "sharded", "sentinel", "master", "slave", "primary", "secondary", "standby",
-        "db", "database", "cache", "broker", "stack", "community", "enterprise", "official", "oss", "ce", "ee", "edge", "native", "management", "custom",
-        "alpine", "debian", "ubuntu", "ubi", "ubi8", "ubi9", "slim", "rootless", "nonroot", "unprivileged", "distroless", "fips",
-        "docker", "k8s", "kubernetes", "linux", "amd64", "arm64", "arm64v8", "prod", "production", "dev", "staging", "local",
+        "server",
+        "node",
+        "cluster",
+        "ha",
+        "repmgr",
+        "replica",
+        "replicaset",
+        "sharded",
+        "sentinel",
+        "master",
+        "slave",
+        "primary",
+        "secondary",
+        "standby",
+        "db",
+        "database",
+        "cache",
+        "broker",
+        "stack",
+        "community",
+        "enterprise",
+        "official",
+        "oss",
+        "ce",
+        "ee",
+        "edge",
+        "native",
+        "management",
+        "custom",
+        "alpine",
+        "debian",
+        "ubuntu",
+        "ubi",
+        "ubi8",
+        "ubi9",
+        "slim",
+        "rootless",
+        "nonroot",
+        "unprivileged",
+        "distroless",
+        "fips",
+        "docker",
+        "k8s",
+        "kubernetes",
+        "linux",
+        "amd64",
+        "arm64",
+        "arm64v8",
+        "prod",
+        "production",
+        "dev",
+        "staging",
+        "local",
     };
 
     /// <summary>What proxies are besides, and stores are not.</summary>
     private static readonly HashSet<string> ProxyEditions = new(StringComparer.OrdinalIgnoreCase)
     {
-        "ingress", "controller", "proxy", "gateway", "router", "lb", "balancer", "loadbalancer", "web",
+        "ingress",
+        "controller",
+        "proxy",
+        "gateway",
+        "router",
+        "lb",
+        "balancer",
+        "loadbalancer",
+        "web",
     };
 
     /// <summary>Parts and companions of what takes logs, traces and metrics.</summary>
     private static readonly HashSet<string> TelemetryEditions = new(StringComparer.OrdinalIgnoreCase)
     {
-        "agent", "collector", "query", "ingester", "daemonset", "contrib", "config", "reloader", "adapter", "pushgateway", "aggregator", "forwarder", "all", "in", "one",
+        "agent",
+        "collector",
+        "query",
+        "ingester",
+        "daemonset",
+        "contrib",
+        "config",
+        "reloader",
+        "adapter",
+        "pushgateway",
+        "aggregator",
+        "forwarder",
+        "all",
+        "in",
+        "one",
     };
 
     /// <summary>Words that make a tool of those who run the system of a store's name.</summary>
@@ -154,14 +228,41 @@ internal static class ProductImages
     /// <summary>Words before the name of a product that make it the object of a tool: <c>backup-postgres</c>, <c>wait-for-mysql</c>.</summary>
     private static readonly HashSet<string> Tasks = new(StringComparer.OrdinalIgnoreCase)
     {
-        "backup", "restore", "wait", "for", "to", "from", "connect", "sync", "migrate", "seed", "init", "test", "mock",
+        "backup",
+        "restore",
+        "wait",
+        "for",
+        "to",
+        "from",
+        "connect",
+        "sync",
+        "migrate",
+        "seed",
+        "init",
+        "test",
+        "mock",
     };
 
     /// <summary>Owners of repositories that publish products.</summary>
     private static readonly HashSet<string> Publishers = new(StringComparer.OrdinalIgnoreCase)
     {
-        "library", "bitnami", "bitnamilegacy", "bitnamisecure", "confluentinc", "hashicorp", "datalust", "grafana", "prom", "envoyproxy", "elasticsearch", "opensearchproject",
-        "apache", "valkey", "minio", "keycloak", "microsoft",
+        "library",
+        "bitnami",
+        "bitnamilegacy",
+        "bitnamisecure",
+        "confluentinc",
+        "hashicorp",
+        "datalust",
+        "grafana",
+        "prom",
+        "envoyproxy",
+        "elasticsearch",
+        "opensearchproject",
+        "apache",
+        "valkey",
+        "minio",
+        "keycloak",
+        "microsoft",
     };
 
     /// <summary>
@@ -205,11 +306,16 @@ internal static class ProductImages
     {
         var repository = ImageName.Repository(image);
         var slash = repository.IndexOf('/', StringComparison.Ordinal);
-        return slash < 0 ? ProductFromName(repository) is not null : Publishers.Contains(repository[..slash]) && ProductFromImage(image) is not null;
+        return slash < 0
+            ? ProductFromName(repository) is not null
+            : Publishers.Contains(repository[..slash]) && ProductFromImage(image) is not null;
     }
 
     private static bool IsEdition(string word, ComponentKind kind) =>
-        Editions.Contains(word) || char.IsAsciiDigit(word[0]) || ProductFromName(word) is not null || kind switch
+        Editions.Contains(word)
+        || char.IsAsciiDigit(word[0])
+        || ProductFromName(word) is not null
+        || kind switch
         {
             ComponentKind.Gateway or ComponentKind.LoadBalancer => ProxyEditions.Contains(word),
             ComponentKind.Workload => TelemetryEditions.Contains(word),
@@ -219,7 +325,11 @@ internal static class ProductImages
     /// <summary>The words before and after those of a product; null where the name does not hold them.</summary>
     private static (string[] Before, string[] After)? WordsAround(string name, string product)
     {
-        for (var at = name.IndexOf(product, StringComparison.OrdinalIgnoreCase); at >= 0; at = name.IndexOf(product, at + 1, StringComparison.OrdinalIgnoreCase))
+        for (
+            var at = name.IndexOf(product, StringComparison.OrdinalIgnoreCase);
+            at >= 0;
+            at = name.IndexOf(product, at + 1, StringComparison.OrdinalIgnoreCase)
+        )
         {
             var end = at + product.Length;
             if ((at == 0 || !char.IsLetterOrDigit(name[at - 1])) && (end == name.Length || !char.IsLetterOrDigit(name[end])))

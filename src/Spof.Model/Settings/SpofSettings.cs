@@ -54,7 +54,14 @@ public sealed record SpofSettings
 /// <param name="Target">Availability target in percent.</param>
 /// <param name="At">Where it stands.</param>
 public sealed record EntryPointSetting(
-    string Name, string Node, string? Path, int? Tier, string? Owner, double? Target, SourcePosition At)
+    string Name,
+    string Node,
+    string? Path,
+    int? Tier,
+    string? Owner,
+    double? Target,
+    SourcePosition At
+)
 {
     /// <summary>Availability target for reading, in percent, where it differs.</summary>
     public double? ReadTarget { get; init; }
@@ -128,7 +135,8 @@ public sealed record LinkSetting(string From, string To, Strength? Strength, str
 /// <param name="Level">Level of its findings.</param>
 public sealed record RuleSetting(string Pattern, FindingLevel Level)
 {
-    public bool Covers(string ruleId) => Pattern.EndsWith('*')
-        ? ruleId.StartsWith(Pattern[..^1], StringComparison.OrdinalIgnoreCase)
-        : ruleId.Equals(Pattern, StringComparison.OrdinalIgnoreCase);
+    public bool Covers(string ruleId) =>
+        Pattern.EndsWith('*')
+            ? ruleId.StartsWith(Pattern[..^1], StringComparison.OrdinalIgnoreCase)
+            : ruleId.Equals(Pattern, StringComparison.OrdinalIgnoreCase);
 }

@@ -51,4 +51,11 @@ public sealed record StatedModule(string Folder, ImmutableArray<string> Files, s
 /// <param name="Values">Files of values, relative to the chart; later ones win.</param>
 /// <param name="Set">Assignments as <c>--set</c> takes them.</param>
 /// <param name="At">Where it is stated.</param>
-public sealed record StatedRelease(string Chart, string? Name, string? Namespace, ImmutableArray<string> Values, ImmutableArray<string> Set, SourcePosition At);
+public sealed record StatedRelease(
+    string Chart,
+    string? Name,
+    string? Namespace,
+    ImmutableArray<string> Values,
+    ImmutableArray<string> Set,
+    SourcePosition At
+);

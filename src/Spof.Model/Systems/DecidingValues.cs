@@ -6,25 +6,44 @@ public static class DecidingValues
     /// <summary>One for each value: null where it is known, else what is missing. What one caller needs counts once, and only where it is open.</summary>
     public static IEnumerable<Unknown?> Of(ImmutableArray<Component> components, IEnumerable<Dependency> dependencies)
     {
-        var names = new Lazy<Dictionary<string, string>>(() => components.ToDictionary(c => c.Id, c => c.Name, StringComparer.Ordinal));
-        foreach (var open in dependencies.Where(d => d.Strength == Strength.Unknown && (d.Phase & Phase.Request) != 0).DistinctBy(d => d.From, StringComparer.Ordinal))
+        var names = new Lazy<Dictionary<string, string>>(() =>
+            components.ToDictionary(c => c.Id, c => c.Name, StringComparer.Ordinal)
+        );
+        foreach (
+            var open in dependencies
+                .Where(d => d.Strength == Strength.Unknown && (d.Phase & Phase.Request) != 0)
+                .DistinctBy(d => d.From, StringComparer.Ordinal)
+        )
         {
             var called = string.Join(", ", open.Targets.Select(id => names.Value.GetValueOrDefault(id, id)));
-            yield return Missing($"whether '{names.Value.GetValueOrDefault(open.From, open.From)}' needs '{called}'", open.Unknowns, open.Evidence, Unknown.Strength);
+            yield return Missing(
+                $"whether '{names.Value.GetValueOrDefault(open.From, open.From)}' needs '{called}'",
+                open.Unknowns,
+                open.Evidence,
+                Unknown.Strength
+            );
         }
 
         foreach (var part in components.Where(c => c.CanFail && c.Kind != ComponentKind.ThirdParty))
         {
-            yield return part.Instances.Min is null ? Missing($"how often '{part.Name}' runs", part.Unknowns, part.Evidence, "instances") : null;
+            yield return part.Instances.Min is null
+                ? Missing($"how often '{part.Name}' runs", part.Unknowns, part.Evidence, "instances")
+                : null;
             if (part.Instances.Max is null or > 1 && part.Kind.IsStore())
             {
                 yield return part.Replication == ReplicationStyle.Unknown || part.Failover.Kind == FailoverKind.Unknown
-                    ? Missing($"how '{part.Name}' fails over", part.Unknowns, part.Evidence, "replication", "failover") : null;
+                    ? Missing($"how '{part.Name}' fails over", part.Unknowns, part.Evidence, "replication", "failover")
+                    : null;
             }
         }
     }
 
-    private static Unknown Missing(string what, ImmutableArray<Unknown> known, ImmutableArray<Evidence> evidence, params string[] values)
+    private static Unknown Missing(
+        string what,
+        ImmutableArray<Unknown> known,
+        ImmutableArray<Evidence> evidence,
+        params string[] values
+    )
     {
         var told = known.FirstOrDefault(u => values.Contains(u.What));
         return new(what, told?.Reason ?? "nothing that was read says it", told?.At ?? evidence.FirstOrDefault()?.At);

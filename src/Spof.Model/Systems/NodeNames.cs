@@ -11,7 +11,8 @@ public sealed record NamedNode(string Id, string Name, ImmutableArray<string> Al
     public static NamedNode FromDomain(Domain domain) => new(domain.Id, domain.Name, []);
 
     /// <summary>All components and domains.</summary>
-    public static IEnumerable<NamedNode> AllInTarget(DeploymentTarget target) => target.Components.Select(FromComponent).Concat(target.Domains.Select(FromDomain));
+    public static IEnumerable<NamedNode> AllInTarget(DeploymentTarget target) =>
+        target.Components.Select(FromComponent).Concat(target.Domains.Select(FromDomain));
 
     internal IEnumerable<string> Ids => Aliases.Prepend(Id);
 }
@@ -43,28 +44,40 @@ public static class NodeNames
     public static ImmutableArray<string> Near(IEnumerable<NamedNode> nodes, string text, int most = 3)
     {
         var wanted = Tail(text.TrimEnd('*').TrimEnd('/', ':')).ToLowerInvariant();
-        return wanted.Length == 0 ? [] :
-        [
-            .. nodes.Select(n => (n.Id, Distance: n.Ids.Select(Tail).Append(n.Name).Min(name => Distance(name.ToLowerInvariant(), wanted))))
-                .Where(n => n.Distance <= Math.Max(1, wanted.Length / 4))
-                .OrderBy(n => n.Distance).ThenBy(n => n.Id, StringComparer.Ordinal)
-                .Select(n => n.Id).Distinct().Take(most),
-        ];
+        return wanted.Length == 0
+            ? []
+            :
+            [
+                .. nodes
+                    .Select(n =>
+                        (n.Id, Distance: n.Ids.Select(Tail).Append(n.Name).Min(name => Distance(name.ToLowerInvariant(), wanted)))
+                    )
+                    .Where(n => n.Distance <= Math.Max(1, wanted.Length / 4))
+                    .OrderBy(n => n.Distance)
+                    .ThenBy(n => n.Id, StringComparer.Ordinal)
+                    .Select(n => n.Id)
+                    .Distinct()
+                    .Take(most),
+            ];
     }
 
     /// <summary>Such as "; did you mean 'k8s:shop/StatefulSet/orders-db'?"; empty when no node is near.</summary>
-    public static string DidYouMean(IEnumerable<NamedNode> nodes, string text) =>
-        DidYouMean([.. nodes], [text]);
+    public static string DidYouMean(IEnumerable<NamedNode> nodes, string text) => DidYouMean([.. nodes], [text]);
 
     /// <summary>The same for several texts in one question, such as "; did you mean 'host:api.stripe.com', and 'host:api.adyen.com'?".</summary>
     public static string DidYouMean(IReadOnlyCollection<NamedNode> nodes, IEnumerable<string> texts)
     {
-        string[] near = [.. texts.Select(t => string.Join(" or ", Near(nodes, t).Select(n => $"'{n}'"))).Where(n => n.Length > 0)];
+        string[] near =
+        [
+            .. texts.Select(t => string.Join(" or ", Near(nodes, t).Select(n => $"'{n}'"))).Where(n => n.Length > 0),
+        ];
         return near.Length == 0 ? "" : $"; did you mean {string.Join(", and ", near)}?";
     }
 
     private static int Distance(string name, string wanted) =>
-        name.Contains(wanted, StringComparison.Ordinal) ? Math.Min(1, name.Length - wanted.Length) : EditDistance.Between(name, wanted);
+        name.Contains(wanted, StringComparison.Ordinal)
+            ? Math.Min(1, name.Length - wanted.Length)
+            : EditDistance.Between(name, wanted);
 
     /// <summary>The last part of an id.</summary>
     internal static string Tail(string id) => id[(id.LastIndexOfAny(['/', ':']) + 1)..];

@@ -15,7 +15,18 @@ public enum Purpose
 /// </summary>
 public static class SideFolders
 {
-    private static readonly string[] Tests = ["tests", "testdata", "test-data", "testassets", "test-assets", "fixtures", "__fixtures__", "__snapshots__", "e2e"];
+    private static readonly string[] Tests =
+    [
+        "tests",
+        "testdata",
+        "test-data",
+        "testassets",
+        "test-assets",
+        "fixtures",
+        "__fixtures__",
+        "__snapshots__",
+        "e2e",
+    ];
     private static readonly string[] TestsAtTop = ["test", "benchmark", "benchmarks", "perf"];
     private static readonly string[] TestEndings = [".Test", "Tests", "-tests", ".Specs", ".Benchmarks"];
     private static readonly string[] Documentation = ["docs", "doc", "documentation"];
@@ -44,7 +55,10 @@ public static class SideFolders
 
     private static (Purpose Purpose, string? Reason) OfName(string name, int depth)
     {
-        return Is(Tests) || (depth == 0 && Is(TestsAtTop)) || Array.Exists(TestEndings, e => name.EndsWith(e, StringComparison.Ordinal)) ? (Purpose.Test, "it lies among tests")
+        return Is(Tests)
+            || (depth == 0 && Is(TestsAtTop))
+            || Array.Exists(TestEndings, e => name.EndsWith(e, StringComparison.Ordinal))
+                ? (Purpose.Test, "it lies among tests")
             : Is(Documentation) ? (Purpose.Example, "it lies in the documentation")
             : name == ".devcontainer" ? (Purpose.Tool, "a development container is no deployment")
             : Is(Examples) && (depth < 2 || char.IsLower(name[0])) ? (Purpose.Example, null)

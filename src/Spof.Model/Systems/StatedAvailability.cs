@@ -9,4 +9,10 @@ namespace Spof.Model;
 /// </param>
 /// <param name="RepairMinutes">Mean time to repair; null when not stated.</param>
 /// <param name="At">Where it is stated.</param>
-public sealed record StatedAvailability(double Percent, bool IsSla, bool IsOfOneInstance, double? RepairMinutes, SourcePosition At);
+public sealed record StatedAvailability(
+    double Percent,
+    bool IsSla,
+    bool IsOfOneInstance,
+    double? RepairMinutes,
+    SourcePosition At
+);

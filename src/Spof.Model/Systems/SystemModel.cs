@@ -44,7 +44,8 @@ public sealed record SystemModel
 
     /// <summary>True when a judged target says how the system runs in production.</summary>
     [JsonIgnore]
-    public bool IsProductionRead => Targets.Any(t => t is { Role: TargetRole.Judged, Kind: not TargetKind.Code, StandsInFor: null, IsUnpublished: false });
+    public bool IsProductionRead =>
+        Targets.Any(t => t is { Role: TargetRole.Judged, Kind: not TargetKind.Code, StandsInFor: null, IsUnpublished: false });
 
     /// <summary>Sum over the judged targets, or over all where none is judged, with what was not read.</summary>
     public Coverage Coverage
@@ -53,7 +54,9 @@ public sealed record SystemModel
         {
             var judged = JudgedTargets.ToArray();
             return (judged.Length > 0 ? judged : Targets.AsEnumerable()).Aggregate(
-                new Coverage(0, 0, 0, 0, Gaps.Where(g => g.Kind != GapKind.Note).Sum(g => g.Files)), (sum, target) => sum + target.Coverage);
+                new Coverage(0, 0, 0, 0, Gaps.Where(g => g.Kind != GapKind.Note).Sum(g => g.Files)),
+                (sum, target) => sum + target.Coverage
+            );
         }
     }
 }
@@ -240,12 +243,13 @@ public sealed record EntryPoint
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 
     /// <summary>The target that holds for a mode; null where none is declared.</summary>
-    public double? TargetOf(Mode mode) => mode switch
-    {
-        Mode.Read => ReadTarget ?? Target,
-        Mode.Write => WriteTarget ?? Target,
-        _ => null,
-    };
+    public double? TargetOf(Mode mode) =>
+        mode switch
+        {
+            Mode.Read => ReadTarget ?? Target,
+            Mode.Write => WriteTarget ?? Target,
+            _ => null,
+        };
 }
 
 /// <param name="Text">Host as written.</param>
@@ -254,7 +258,12 @@ public sealed record EntryPoint
 /// <param name="Candidates">Ids with similar names, best first.</param>
 /// <param name="Evidence">Where it is named.</param>
 public sealed record UnlinkedEndpoint(
-    string Text, string Reason, string From, ImmutableArray<string> Candidates, ImmutableArray<Evidence> Evidence)
+    string Text,
+    string Reason,
+    string From,
+    ImmutableArray<string> Candidates,
+    ImmutableArray<Evidence> Evidence
+)
 {
     /// <summary>What the caller takes it for, <see cref="ComponentKind.Workload"/> for a service; null where nothing says it.</summary>
     public ComponentKind? Kind { get; init; }
@@ -275,17 +284,27 @@ public sealed record UnlinkedEndpoint(
 /// <param name="Values">All deciding values met.</param>
 /// <param name="InputsNotRead">Files that deploy something, and other inputs, that were not, or not wholly, read, each one unknown; they are those of the system, so a single target has none.</param>
 public sealed record Coverage(
-    int EndpointsResolved, int Endpoints, int ValuesKnown, int Values,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int InputsNotRead = 0)
+    int EndpointsResolved,
+    int Endpoints,
+    int ValuesKnown,
+    int Values,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int InputsNotRead = 0
+)
 {
     /// <summary>(resolved endpoints + known values) ÷ all that was met, from 0 to 1; null when there was nothing to know.</summary>
-    public double? Share => Endpoints + Values + InputsNotRead is var all and > 0 ? (double)(EndpointsResolved + ValuesKnown) / all : null;
+    public double? Share =>
+        Endpoints + Values + InputsNotRead is var all and > 0 ? (double)(EndpointsResolved + ValuesKnown) / all : null;
 
     /// <summary>How much of what was met is not known.</summary>
     [JsonIgnore]
     public int Missing => Endpoints - EndpointsResolved + Values - ValuesKnown + InputsNotRead;
 
-    public static Coverage operator +(Coverage one, Coverage other) => new(
-        one.EndpointsResolved + other.EndpointsResolved, one.Endpoints + other.Endpoints,
-        one.ValuesKnown + other.ValuesKnown, one.Values + other.Values, one.InputsNotRead + other.InputsNotRead);
+    public static Coverage operator +(Coverage one, Coverage other) =>
+        new(
+            one.EndpointsResolved + other.EndpointsResolved,
+            one.Endpoints + other.Endpoints,
+            one.ValuesKnown + other.ValuesKnown,
+            one.Values + other.Values,
+            one.InputsNotRead + other.InputsNotRead
+        );
 }

@@ -31,9 +31,12 @@ public static partial class ChangeReport
 
         foreach (var change in detail >= TextDetail.Detailed ? changes.Findings : changes.Notable)
         {
-            var head = $"{Words.Describe(change.Kind),-LabelWidth}{SafeText.MakeSafe(change.NodeName)}  {SarifText.LevelOf(change.Now?.Level ?? change.Level)} {change.RuleId}";
+            var head =
+                $"{Words.Describe(change.Kind), -LabelWidth}{SafeText.MakeSafe(change.NodeName)}  {SarifText.LevelOf(change.Now?.Level ?? change.Level)} {change.RuleId}";
             output.WriteLine();
-            output.WriteLine($"{(change.Kind <= ChangeKind.Worse ? screen.Red(head) : change.Kind == ChangeKind.Gone ? screen.Green(head) : head)}  {screen.Faint(SafeText.MakeSafe($"{change.Now?.Place?.At}"))}".TrimEnd());
+            output.WriteLine(
+                $"{(change.Kind <= ChangeKind.Worse ? screen.Red(head) : change.Kind == ChangeKind.Gone ? screen.Green(head) : head)}  {screen.Faint(SafeText.MakeSafe($"{change.Now?.Place?.At}"))}".TrimEnd()
+            );
             output.WriteFilled(new string(' ', LabelWidth), ChangeText.Sentence(change, changes), screen.Width);
             if (change is { Kind: <= ChangeKind.Worse, Now: { } finding })
             {
@@ -41,7 +44,11 @@ public static partial class ChangeReport
             }
         }
 
-        string[] rest = [.. ChangeText.Downtimes(changes).Take(20).Select(d => $"Downtime of {d.EntryPoints}: {d.Before} → {d.Now}."), .. ChangeText.Remarks(assessment)];
+        string[] rest =
+        [
+            .. ChangeText.Downtimes(changes).Take(20).Select(d => $"Downtime of {d.EntryPoints}: {d.Before} → {d.Now}."),
+            .. ChangeText.Remarks(assessment),
+        ];
         output.Write(rest.Length > 0 ? output.NewLine : "");
         Array.ForEach(rest, line => output.WriteFilled("", line, screen.Width));
     }
@@ -51,14 +58,49 @@ public static partial class ChangeReport
     {
         var changes = assessment.Changes!;
         var findings = changes.Findings.Select(c => new Row(
-            Words.Describe(c.Kind), c.RuleId, SarifText.LevelOf(c.Now?.Level ?? c.Level), c.NodeId, c.NodeName, ChangeText.Sentence(c, changes), c.Now?.Place?.At.ToString(), c.Now?.Fingerprint ?? c.Before!.Fingerprint));
+            Words.Describe(c.Kind),
+            c.RuleId,
+            SarifText.LevelOf(c.Now?.Level ?? c.Level),
+            c.NodeId,
+            c.NodeName,
+            ChangeText.Sentence(c, changes),
+            c.Now?.Place?.At.ToString(),
+            c.Now?.Fingerprint ?? c.Before!.Fingerprint
+        ));
         return JsonSerializer.Serialize(
-            new Document("1.0", changes.IsWorse, assessment.System.Coverage.Share, changes.KnownBefore, [.. findings], [.. changes.Downtimes], [.. changes.Parts]), Options.TypeInfo<Document>());
+            new Document(
+                "1.0",
+                changes.IsWorse,
+                assessment.System.Coverage.Share,
+                changes.KnownBefore,
+                [.. findings],
+                [.. changes.Downtimes],
+                [.. changes.Parts]
+            ),
+            Options.TypeInfo<Document>()
+        );
     }
 
-    private sealed record Document(string SchemaVersion, bool IsWorse, double? Known, double? KnownBefore, Row[] Findings, DowntimeChange[] Downtimes, PartChange[] Parts);
+    private sealed record Document(
+        string SchemaVersion,
+        bool IsWorse,
+        double? Known,
+        double? KnownBefore,
+        Row[] Findings,
+        DowntimeChange[] Downtimes,
+        PartChange[] Parts
+    );
 
-    private sealed record Row(string Change, string RuleId, string Level, string NodeId, string NodeName, string Text, string? At, string Fingerprint);
+    private sealed record Row(
+        string Change,
+        string RuleId,
+        string Level,
+        string NodeId,
+        string NodeName,
+        string Text,
+        string? At,
+        string Fingerprint
+    );
 
     [JsonSerializable(typeof(Document))]
     private sealed partial class ChangeTypes : JsonSerializerContext;

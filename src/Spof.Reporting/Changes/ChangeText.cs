@@ -6,29 +6,41 @@ internal static class ChangeText
     private const int MostDangling = 5;
 
     /// <summary>Such as "1 new, 1 gone, 8 in all", of errors and warnings.</summary>
-    public static string Counts(Assessment assessment, SystemChanges changes) => string.Join(", ", changes.Notable
-        .GroupBy(c => c.Kind, (kind, same) => $"{same.Count()} {Words.Describe(kind)}").DefaultIfEmpty("nothing new")
-        .Append($"{assessment.OpenFindings.Count(f => f.Level >= FindingLevel.Warning)} in all"));
+    public static string Counts(Assessment assessment, SystemChanges changes) =>
+        string.Join(
+            ", ",
+            changes
+                .Notable.GroupBy(c => c.Kind, (kind, same) => $"{same.Count()} {Words.Describe(kind)}")
+                .DefaultIfEmpty("nothing new")
+                .Append($"{assessment.OpenFindings.Count(f => f.Level >= FindingLevel.Warning)} in all")
+        );
 
-    public static string Sentence(FindingChange change, SystemChanges changes) => change switch
-    {
-        { Now: null } => changes.Parts.FirstOrDefault(p => p.Id == change.NodeId) switch
+    public static string Sentence(FindingChange change, SystemChanges changes) =>
+        change switch
         {
-            { Now: { } instances } => $"Now {instances} {(instances.Max == 1 ? "instance" : "instances")}.",
-            not null => "It is no part of the system any more.",
-            _ => $"No longer found: {RuleBook.Find(change.RuleId)?.Title ?? change.RuleId}.",
-        },
-        { Kind: ChangeKind.Worse, AlsoStops.IsEmpty: false } or { Before.IsAccepted: true, Kind: ChangeKind.Accepted } => $"It now also stops {Words.List(change.AlsoStops, 4)}.",
-        { Kind: ChangeKind.Worse } when change.Now.Level == change.Before!.Level => $"{change.Now.Message} It ran {change.Before.Instances} instances before.",
-        { Kind: ChangeKind.Accepted, Now.Acceptance: { } taken } => $"{change.Now.Message} Accepted {Words.Describe(taken)}",
-        { Kind: ChangeKind.Moved } => $"It stood in {change.Before!.Path}.",
-        { Kind: ChangeKind.Worse or ChangeKind.Uncertain or ChangeKind.Better } => $"{change.Now.Message} Its level was {SarifText.LevelOf(change.Before!.Level)}.",
-        _ => change.Now.Message,
-    };
+            { Now: null } => changes.Parts.FirstOrDefault(p => p.Id == change.NodeId) switch
+            {
+                { Now: { } instances } => $"Now {instances} {(instances.Max == 1 ? "instance" : "instances")}.",
+                not null => "It is no part of the system any more.",
+                _ => $"No longer found: {RuleBook.Find(change.RuleId)?.Title ?? change.RuleId}.",
+            },
+            { Kind: ChangeKind.Worse, AlsoStops.IsEmpty: false } or { Before.IsAccepted: true, Kind: ChangeKind.Accepted } =>
+                $"It now also stops {Words.List(change.AlsoStops, 4)}.",
+            { Kind: ChangeKind.Worse } when change.Now.Level == change.Before!.Level =>
+                $"{change.Now.Message} It ran {change.Before.Instances} instances before.",
+            { Kind: ChangeKind.Accepted, Now.Acceptance: { } taken } => $"{change.Now.Message} Accepted {Words.Describe(taken)}",
+            { Kind: ChangeKind.Moved } => $"It stood in {change.Before!.Path}.",
+            { Kind: ChangeKind.Worse or ChangeKind.Uncertain or ChangeKind.Better } =>
+                $"{change.Now.Message} Its level was {SarifText.LevelOf(change.Before!.Level)}.",
+            _ => change.Now.Message,
+        };
 
     /// <summary>Entry points with the same figures share a line.</summary>
-    public static IEnumerable<(string EntryPoints, string Before, string Now)> Downtimes(SystemChanges changes) => changes.Downtimes
-        .GroupBy(d => (Before: Downtime.InYear(d.Before, d.IsStated), Now: Downtime.InYear(d.Now, d.IsStated)), (figures, same) => (Words.List(same.Select(d => d.EntryPoint), 4), figures.Before, figures.Now));
+    public static IEnumerable<(string EntryPoints, string Before, string Now)> Downtimes(SystemChanges changes) =>
+        changes.Downtimes.GroupBy(
+            d => (Before: Downtime.InYear(d.Before, d.IsStated), Now: Downtime.InYear(d.Now, d.IsStated)),
+            (figures, same) => (Words.List(same.Select(d => d.EntryPoint), 4), figures.Before, figures.Now)
+        );
 
     /// <summary>What a reviewer must know before all else.</summary>
     public static IEnumerable<string> Warnings(Assessment assessment)
@@ -36,7 +48,9 @@ internal static class ChangeText
         var known = Words.Known(assessment.System.Coverage.Share);
         if (assessment.Basis != AnswerBasis.Deployment)
         {
-            yield return assessment.Basis == AnswerBasis.TooLittle ? "No verdict: too little is known of what deploys this system." : "Judged by its code alone: nothing that was read deploys this system.";
+            yield return assessment.Basis == AnswerBasis.TooLittle
+                ? "No verdict: too little is known of what deploys this system."
+                : "Judged by its code alone: nothing that was read deploys this system.";
         }
 
         if (assessment.Changes?.Broken is [var broken, ..])
@@ -46,7 +60,8 @@ internal static class ChangeText
 
         foreach (var address in (assessment.Changes?.Dangling ?? []).Take(MostDangling))
         {
-            var written = address.Evidence.LastOrDefault(hop => hop.Layer == EvidenceLayer.Config) ?? address.Evidence.LastOrDefault();
+            var written = address.Evidence.LastOrDefault(hop => hop.Layer == EvidenceLayer.Config)
+                ?? address.Evidence.LastOrDefault();
             yield return $"No verdict: '{address.Text}' no longer runs, and is still needed{(written is null ? "" : $" at {written.At}")}. Bring it back, or change the address. "
                 + $"Where it runs elsewhere under the same name, say so in spof.yml: links: [{{ from: \"{address.From}\", to: \"host:{address.Text}\" }}].";
         }
@@ -60,7 +75,10 @@ internal static class ChangeText
     /// <summary>What else there is to tell, a sentence each.</summary>
     public static IEnumerable<string> Remarks(Assessment assessment)
     {
-        if (assessment.Changes?.Parts.Where(p => p is { Before: null, IsThirdParty: true }).Select(p => p.Name).ToArray() is [_, ..] hosts)
+        if (
+            assessment.Changes?.Parts.Where(p => p is { Before: null, IsThirdParty: true }).Select(p => p.Name).ToArray()
+            is [_, ..] hosts
+        )
         {
             yield return $"New third parties: {Words.List(hosts)}.";
         }
@@ -70,7 +88,13 @@ internal static class ChangeText
             yield return $"Back, because their acceptance has ended: {Words.List(expired)}.";
         }
 
-        if (assessment.JudgedFindings.Where(f => f.Acceptance is { EndsSoon: true }).Select(f => $"{f.NodeName} ({f.Acceptance!.Until:O})").ToArray() is [_, ..] ending)
+        if (
+            assessment
+                .JudgedFindings.Where(f => f.Acceptance is { EndsSoon: true })
+                .Select(f => $"{f.NodeName} ({f.Acceptance!.Until:O})")
+                .ToArray()
+            is [_, ..] ending
+        )
         {
             yield return $"Accepted risks that end soon: {Words.List(ending)}.";
         }

@@ -24,12 +24,25 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     private const int MostEdges = 40;
 
     private readonly FindingChange[] _rows =
-        [.. assessment.Changes?.Notable ?? assessment.OpenFindings.Where(f => f.Level >= FindingLevel.Warning).Select(f => new FindingChange(ChangeKind.New, f, null, []))];
+    [
+        .. assessment.Changes?.Notable
+            ?? assessment
+                .OpenFindings.Where(f => f.Level >= FindingLevel.Warning)
+                .Select(f => new FindingChange(ChangeKind.New, f, null, [])),
+    ];
 
     /// <summary>Its first line tells it from all others, also from that about another folder. Nothing is written where there is nothing to say.</summary>
     public void WriteComment(TextWriter output, CommentWhen when)
     {
-        var isDue = assessment.Changes is not { } changes || run.ExitCode != 0 || when switch { CommentWhen.Changed => !changes.IsSilent, CommentWhen.Worse => changes.IsWorse, _ => true };
+        var isDue =
+            assessment.Changes is not { } changes
+            || run.ExitCode != 0
+            || when switch
+            {
+                CommentWhen.Changed => !changes.IsSilent,
+                CommentWhen.Worse => changes.IsWorse,
+                _ => true,
+            };
         output.Write(isDue ? Text(LongestComment) : "");
     }
 
@@ -38,13 +51,16 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     /// <param name="most">Characters; rows and details that do not fit are left out, and the text says so.</param>
     private string Text(int most)
     {
-        var text = new StringBuilder($"<!-- spof:{(run.PathPrefix.Length == 0 ? "system" : GraphSlice.KeyOf(run.PathPrefix))} -->\n### Single points of failure: {Counts()}\n\n");
+        var text = new StringBuilder(
+            $"<!-- spof:{(run.PathPrefix.Length == 0 ? "system" : GraphSlice.KeyOf(run.PathPrefix))} -->\n### Single points of failure: {Counts()}\n\n"
+        );
         foreach (var warning in ChangeText.Warnings(assessment))
         {
             text.Append($"> **{Escape(warning)}**\n\n");
         }
 
-        var end = string.Concat(ChangeText.Remarks(assessment).Select(remark => Escape(remark) + "\n\n"))
+        var end =
+            string.Concat(ChangeText.Remarks(assessment).Select(remark => Escape(remark) + "\n\n"))
             + $"{(run.Gate is null ? "" : $"{(run.ExitCode == 0 ? "✅" : "❌")} Gate: {Escape(run.Gate)} · ")}{Words.Known(assessment.System.Coverage.Share)} known · spof {run.ToolVersion}\n";
         const string Cut = "More does not fit here; the report has all.\n\n";
         var isCut = false;
@@ -71,34 +87,68 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         }
     }
 
-    private static IEnumerable<string> Lines(string table) => table.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line + "\n");
+    private static IEnumerable<string> Lines(string table) =>
+        table.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line + "\n");
 
-    private string Counts() => assessment.Changes is { } changes ? ChangeText.Counts(assessment, changes)
-        : _rows.Length > 0 ? string.Join(", ", _rows.GroupBy(r => SarifText.LevelOf(r.Level), (level, same) => Words.Count(same.Count(), level, level + "s")))
-        : assessment.Basis == AnswerBasis.Deployment && assessment.System.Coverage.Share == 1 ? "no error and no warning" : "none found in what is known";
+    private string Counts() =>
+        assessment.Changes is { } changes ? ChangeText.Counts(assessment, changes)
+        : _rows.Length > 0
+            ? string.Join(
+                ", ",
+                _rows.GroupBy(r => SarifText.LevelOf(r.Level), (level, same) => Words.Count(same.Count(), level, level + "s"))
+            )
+        : assessment.Basis == AnswerBasis.Deployment && assessment.System.Coverage.Share == 1 ? "no error and no warning"
+        : "none found in what is known";
 
-    private IEnumerable<string> FindingRows() => _rows.Length == 0 ? [] : Lines(Table(["", "what", "", "where"], _rows.Select(change => new[]
-    {
-        (assessment.Changes is null ? "" : Words.Describe(change.Kind) + " ") + SarifText.LevelOf(change.Now?.Level ?? change.Level),
-        $"**{Escape(change.NodeName)}**",
-        Escape(ChangeText.Sentence(change, assessment.Changes ?? new())),
-        change.Now is { } finding ? Code($"{run.PlaceOf(finding)}") : "",
-    })));
+    private IEnumerable<string> FindingRows() =>
+        _rows.Length == 0
+            ? []
+            : Lines(
+                Table(
+                    ["", "what", "", "where"],
+                    _rows.Select(change =>
+                        new[]
+                        {
+                            (assessment.Changes is null ? "" : Words.Describe(change.Kind) + " ")
+                                + SarifText.LevelOf(change.Now?.Level ?? change.Level),
+                            $"**{Escape(change.NodeName)}**",
+                            Escape(ChangeText.Sentence(change, assessment.Changes ?? new())),
+                            change.Now is { } finding ? Code($"{run.PlaceOf(finding)}") : "",
+                        }
+                    )
+                )
+            );
 
-    private IEnumerable<string> DowntimeRows() => assessment.Changes is not { Downtimes.IsEmpty: false } changes ? []
-        : Lines(Table(["estimated downtime of", "before", "now"], ChangeText.Downtimes(changes).Select(d => new[] { Escape(d.EntryPoints), d.Before, d.Now })));
+    private IEnumerable<string> DowntimeRows() =>
+        assessment.Changes is not { Downtimes.IsEmpty: false } changes
+            ? []
+            : Lines(
+                Table(
+                    ["estimated downtime of", "before", "now"],
+                    ChangeText.Downtimes(changes).Select(d => new[] { Escape(d.EntryPoints), d.Before, d.Now })
+                )
+            );
 
     /// <summary>The parts that have changed with their neighbours, where that stays small enough to read.</summary>
     private IEnumerable<string> Graphs() =>
         from target in assessment.Changes is null ? [] : assessment.System.JudgedTargets
         let map = new ComponentMap(target)
-        let changed = _rows.Where(c => c.Kind != ChangeKind.Moved && (c.Now?.TargetId ?? c.Before?.TargetId) == target.Id).Select(c => c.NodeId).Concat(assessment.Changes!.Parts.Select(p => p.Id))
+        let changed = _rows
+            .Where(c => c.Kind != ChangeKind.Moved && (c.Now?.TargetId ?? c.Before?.TargetId) == target.Id)
+            .Select(c => c.NodeId)
+            .Concat(assessment.Changes!.Parts.Select(p => p.Id))
         let graph = new GraphSlice(assessment, target, map, map.Around(changed.Select(map.PositionOf).OfType<int>(), 1))
         where graph.Edges.Length is > 0 and <= MostEdges
         select $"<details><summary>The changed part of the system</summary>\n\n```mermaid\n{GraphExport.Text(graph, GraphFormat.Mermaid)}```\n\n</details>\n\n";
 
     private string Details(Finding finding) =>
         $"<details><summary>Why, and what to do: <code>{WebUtility.HtmlEncode(SafeText.MakeSafe(finding.NodeName))}</code></summary>\n\n"
-        + string.Concat(finding.Chain.Take(8).Select(hop => $"- {Code($"{hop.At.FromRoot(run.PathPrefix)}")} {(hop.Text.Length > 0 ? Code(hop.Text) : "")}{(hop.How == Certainty.Inferred ? " (inferred)" : "")}\n"))
+        + string.Concat(
+            finding
+                .Chain.Take(8)
+                .Select(hop =>
+                    $"- {Code($"{hop.At.FromRoot(run.PathPrefix)}")} {(hop.Text.Length > 0 ? Code(hop.Text) : "")}{(hop.How == Certainty.Inferred ? " (inferred)" : "")}\n"
+                )
+        )
         + $"\n**Fix.** {Escape(finding.Fix)}\n\n**Or accept it.** {Code(Words.HowToAccept(finding, assessment.System))} · [{finding.RuleId}]({RuleBook.HelpLink(finding.RuleId)})\n\n</details>\n\n";
 }

@@ -21,8 +21,12 @@ internal static class DeploymentCures
     };
 
     /// <param name="format">Name of the format, as a gap gives it.</param>
-    public static string CureForFormat(string format) => Renderers.GetValueOrDefault(format) is { } command
-        ? (format == "Helm" ? "give a chart the values that it lacks with --values or --set, or under 'inputs.manifests.helm' in spof.yml; else " : "")
-            + $"write what '{command}' gives into the scanned folder, and list the source under 'exclude' in spof.yml"
-        : "state what it runs under 'nodes' and 'links' in spof.yml, and list the source under 'exclude'";
+    public static string CureForFormat(string format) =>
+        Renderers.GetValueOrDefault(format) is { } command
+            ? (
+                format == "Helm"
+                    ? "give a chart the values that it lacks with --values or --set, or under 'inputs.manifests.helm' in spof.yml; else "
+                    : ""
+            ) + $"write what '{command}' gives into the scanned folder, and list the source under 'exclude' in spof.yml"
+            : "state what it runs under 'nodes' and 'links' in spof.yml, and list the source under 'exclude'";
 }

@@ -7,9 +7,13 @@ namespace Spof.Reporting;
 /// <summary>The checks of a scan for programs. The members are told in <c>docs/commands.md</c>.</summary>
 public static partial class DoctorJson
 {
-    private static readonly JsonSerializerOptions Options = JsonReports.Options(Types.Default, new JsonStringEnumConverter<CheckState>(JsonNamingPolicy.CamelCase));
+    private static readonly JsonSerializerOptions Options = JsonReports.Options(
+        Types.Default,
+        new JsonStringEnumConverter<CheckState>(JsonNamingPolicy.CamelCase)
+    );
 
-    public static string Text(ImmutableArray<SystemCheck> checks) => JsonSerializer.Serialize(new Document("1.0", checks), Options.TypeInfo<Document>());
+    public static string Text(ImmutableArray<SystemCheck> checks) =>
+        JsonSerializer.Serialize(new Document("1.0", checks), Options.TypeInfo<Document>());
 
     private sealed record Document(string SchemaVersion, ImmutableArray<SystemCheck> Checks);
 

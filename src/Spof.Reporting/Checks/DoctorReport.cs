@@ -13,7 +13,9 @@ public static class DoctorReport
         var width = checks.Max(c => c.Name.Length);
         foreach (var check in checks)
         {
-            output.WriteLine($"{Word(check.State),-5}  {SafeText.MakeSafe(check.Name).PadRight(width)}  {SafeText.MakeSafe(check.Text, 500)}");
+            output.WriteLine(
+                $"{Word(check.State), -5}  {SafeText.MakeSafe(check.Name).PadRight(width)}  {SafeText.MakeSafe(check.Text, 500)}"
+            );
             var shown = isWhole ? check.Details.Length : MostDetails;
             foreach (var detail in check.Details.Take(shown))
             {
@@ -32,10 +34,11 @@ public static class DoctorReport
         }
     }
 
-    private static string Word(CheckState state) => state switch
-    {
-        CheckState.Ok => "OK",
-        CheckState.Warning => "WARN",
-        _ => "ERROR",
-    };
+    private static string Word(CheckState state) =>
+        state switch
+        {
+            CheckState.Ok => "OK",
+            CheckState.Warning => "WARN",
+            _ => "ERROR",
+        };
 }

@@ -23,8 +23,17 @@ public sealed class SystemChecks
         var checks = new SystemChecks(system, commands);
         return
         [
-            checks.Code(), .. checks.ProjectStatements(), .. checks.Packages(), .. checks.Calls(), checks.Manifests(), .. checks.Deployments(), .. checks.Inputs(),
-            .. checks.EntryPoints(), .. checks.Endpoints(), .. checks.Values(), .. checks.Statements(),
+            checks.Code(),
+            .. checks.ProjectStatements(),
+            .. checks.Packages(),
+            .. checks.Calls(),
+            checks.Manifests(),
+            .. checks.Deployments(),
+            .. checks.Inputs(),
+            .. checks.EntryPoints(),
+            .. checks.Endpoints(),
+            .. checks.Values(),
+            .. checks.Statements(),
         ];
     }
 
@@ -36,7 +45,11 @@ public sealed class SystemChecks
         }
 
         var isAsWished = _load.ReadFromSourceBecause.IsEmpty;
-        return new("C#", isAsWished ? CheckState.Ok : CheckState.Warning, $"{Words.Projects(_load)}, {Words.Count(_load.Files, "file", "files")}")
+        return new(
+            "C#",
+            isAsWished ? CheckState.Ok : CheckState.Warning,
+            $"{Words.Projects(_load)}, {Words.Count(_load.Files, "file", "files")}"
+        )
         {
             Details = [.. _load.ReadFromSourceBecause.Select(r => $"{r.Value} from source because {r.Key}")],
         };
@@ -48,7 +61,11 @@ public sealed class SystemChecks
         var statements = Unread(g => g.Subject == GapSubject.ProjectStatement);
         if (statements.Length > 0)
         {
-            yield return new("project files", CheckState.Warning, $"{Words.Count(statements.Length, "statement", "statements")} that only MSBuild can evaluate")
+            yield return new(
+                "project files",
+                CheckState.Warning,
+                $"{Words.Count(statements.Length, "statement", "statements")} that only MSBuild can evaluate"
+            )
             {
                 Details = statements,
                 Repair = _commands.Scan("--exact"),
@@ -61,7 +78,11 @@ public sealed class SystemChecks
         var missing = Names(l => l.PackagesMissing);
         if (missing.Length > 0)
         {
-            yield return new("packages", CheckState.Warning, $"{missing.Length} not found: calls into them are told by their names at most")
+            yield return new(
+                "packages",
+                CheckState.Warning,
+                $"{missing.Length} not found: calls into them are told by their names at most"
+            )
             {
                 Details = missing,
                 Repair = _commands.Scan("--restore"),
@@ -70,11 +91,20 @@ public sealed class SystemChecks
         else if (!_system.Projects.IsEmpty)
         {
             var stubbed = Names(l => l.PackagesStubbed).Length;
-            yield return new("packages", CheckState.Ok, stubbed == 0 ? "all at hand" : $"{stubbed} not restored, read by assemblies that spof brings");
+            yield return new(
+                "packages",
+                CheckState.Ok,
+                stubbed == 0 ? "all at hand" : $"{stubbed} not restored, read by assemblies that spof brings"
+            );
         }
 
         ImmutableArray<string> Names(Func<LoadQuality, ImmutableArray<string>> packages) =>
-            [.. _system.Projects.SelectMany(p => packages(p.Load)).Distinct(StringComparer.OrdinalIgnoreCase).Order(StringComparer.OrdinalIgnoreCase)];
+            [
+                .. _system
+                    .Projects.SelectMany(p => packages(p.Load))
+                    .Distinct(StringComparer.OrdinalIgnoreCase)
+                    .Order(StringComparer.OrdinalIgnoreCase),
+            ];
     }
 
     private IEnumerable<SystemCheck> Calls()
@@ -83,20 +113,31 @@ public sealed class SystemChecks
         if (_load.Calls > 0)
         {
             yield return new(
-                "calls", unknown > 0 ? CheckState.Warning : CheckState.Ok,
-                $"{_load.Calls} that may reach another service: {_load.CallsBound} bound, {_load.CallsMatchedByName} told by name, {unknown} not understood");
+                "calls",
+                unknown > 0 ? CheckState.Warning : CheckState.Ok,
+                $"{_load.Calls} that may reach another service: {_load.CallsBound} bound, {_load.CallsMatchedByName} told by name, {unknown} not understood"
+            );
         }
     }
 
-    private SystemCheck Manifests() => _system.Manifests.Any()
-        ? new("manifests", CheckState.Ok, Words.Formats(_system))
-        : new("manifests", CheckState.Error, $"{(_system.Gaps.Any(g => g.Deploys is not null) ? "none of those found is read" : "none was found")}: nothing shows what runs, and how often");
+    private SystemCheck Manifests() =>
+        _system.Manifests.Any()
+            ? new("manifests", CheckState.Ok, Words.Formats(_system))
+            : new(
+                "manifests",
+                CheckState.Error,
+                $"{(_system.Gaps.Any(g => g.Deploys is not null) ? "none of those found is read" : "none was found")}: nothing shows what runs, and how often"
+            );
 
     /// <summary>What deploys the system, or a part of it, and is not read: each format with its own cure.</summary>
     private IEnumerable<SystemCheck> Deployments() =>
         from unread in _system.Gaps.Where(g => g.Deploys is not null)
         group unread by unread.Deploys into format
-        select new SystemCheck("infrastructure", CheckState.Warning, $"{format.Key} deploys the system or a part of it, and {Words.Count(format.Sum(g => g.Files), "file is", "files are")} not read")
+        select new SystemCheck(
+            "infrastructure",
+            CheckState.Warning,
+            $"{format.Key} deploys the system or a part of it, and {Words.Count(format.Sum(g => g.Files), "file is", "files are")} not read"
+        )
         {
             Details = [.. format.Select(Text)],
             Repair = DeploymentCures.CureForFormat(format.Key!),
@@ -108,13 +149,24 @@ public sealed class SystemChecks
         var broken = _system.Gaps.Where(g => g.IsError).Select(Text).ToImmutableArray();
         if (!broken.IsEmpty)
         {
-            yield return new("broken inputs", CheckState.Warning, $"{broken.Length}, not or not wholly read") { Details = broken, Repair = $"mend them, or leave them out {(_system.Gaps.Any(g => g.Subject == GapSubject.Repository) ? "of the list of repositories, or " : "")}under 'exclude' in spof.yml" };
+            yield return new("broken inputs", CheckState.Warning, $"{broken.Length}, not or not wholly read")
+            {
+                Details = broken,
+                Repair =
+                    $"mend them, or leave them out {(_system.Gaps.Any(g => g.Subject == GapSubject.Repository) ? "of the list of repositories, or " : "")}under 'exclude' in spof.yml",
+            };
         }
 
-        var skipped = Unread(g => g.Deploys is null && g.Subject is GapSubject.Input or GapSubject.Rendering or GapSubject.Repository or GapSubject.ScaleTarget);
+        var skipped = Unread(g =>
+            g.Deploys is null
+            && g.Subject is GapSubject.Input or GapSubject.Rendering or GapSubject.Repository or GapSubject.ScaleTarget
+        );
         if (!skipped.IsEmpty)
         {
-            yield return new("other inputs", CheckState.Warning, $"{skipped.Length}, not or not wholly understood") { Details = skipped };
+            yield return new("other inputs", CheckState.Warning, $"{skipped.Length}, not or not wholly understood")
+            {
+                Details = skipped,
+            };
         }
     }
 
@@ -124,15 +176,23 @@ public sealed class SystemChecks
         {
             if (target.EntryPoints.IsEmpty)
             {
-                yield return new("target", CheckState.Error, $"{target.Id}: no entry point was found, so nothing is judged") { Repair = "name what must not stop under 'entryPoints' in spof.yml" };
+                yield return new("target", CheckState.Error, $"{target.Id}: no entry point was found, so nothing is judged")
+                {
+                    Repair = "name what must not stop under 'entryPoints' in spof.yml",
+                };
                 continue;
             }
 
             var names = target.Components.ToDictionary(c => c.Id, c => c.Name, StringComparer.Ordinal);
-            var text = $"{target.Id}: {Words.Count(target.EntryPoints.Length, "entry point", "entry points")}, {Words.Count(target.Components.Length, "component", "components")}";
+            var text =
+                $"{target.Id}: {Words.Count(target.EntryPoints.Length, "entry point", "entry points")}, {Words.Count(target.Components.Length, "component", "components")}";
             yield return target.Unreached.IsEmpty
                 ? new("target", CheckState.Ok, text)
-                : new("target", CheckState.Warning, $"{text}, of which {target.Unreached.Length} are out of the verdict: what leads to them was not found")
+                : new(
+                    "target",
+                    CheckState.Warning,
+                    $"{text}, of which {target.Unreached.Length} are out of the verdict: what leads to them was not found"
+                )
                 {
                     Details = [.. target.Unreached.Select(id => names.GetValueOrDefault(id, id))],
                     Repair = "say what needs them under 'links' in spof.yml",
@@ -145,29 +205,53 @@ public sealed class SystemChecks
         var unlinked = _judged.SelectMany(t => t.Unlinked).ToLookup(u => u.IsProject);
         if (unlinked[false].Any())
         {
-            yield return new("endpoints", CheckState.Warning, $"{Words.Count(unlinked[false].Count(), "leads", "lead")} to nothing that is known")
+            yield return new(
+                "endpoints",
+                CheckState.Warning,
+                $"{Words.Count(unlinked[false].Count(), "leads", "lead")} to nothing that is known"
+            )
             {
                 Details = [.. unlinked[false].Select(Words.Describe)],
-                Repair = _system.Repositories.IsEmpty ? "say where they lead under 'links' in spof.yml" : "add the repositories that provide them, or say in org.yml which are meant",
+                Repair = _system.Repositories.IsEmpty
+                    ? "say where they lead under 'links' in spof.yml"
+                    : "add the repositories that provide them, or say in org.yml which are meant",
             };
         }
         else if (_system.Coverage.Endpoints > 0)
         {
-            yield return new("endpoints", CheckState.Ok, $"{_system.Coverage.EndpointsResolved} of {_system.Coverage.Endpoints} linked");
+            yield return new(
+                "endpoints",
+                CheckState.Ok,
+                $"{_system.Coverage.EndpointsResolved} of {_system.Coverage.Endpoints} linked"
+            );
         }
 
         if (unlinked[true].Any())
         {
-            yield return new("deployment", CheckState.Warning, $"{Words.Count(unlinked[true].Count(), "project", "projects")} that no manifest runs") { Details = [.. unlinked[true].Select(Words.Describe)] };
+            yield return new(
+                "deployment",
+                CheckState.Warning,
+                $"{Words.Count(unlinked[true].Count(), "project", "projects")} that no manifest runs"
+            )
+            {
+                Details = [.. unlinked[true].Select(Words.Describe)],
+            };
         }
     }
 
     private IEnumerable<SystemCheck> Values()
     {
-        var unknown = _judged.SelectMany(t => t.Unknowns.Concat(DecidingValues.Of(t.Components, t.Dependencies).OfType<Unknown>())).Select(Words.Describe).ToImmutableArray();
+        var unknown = _judged
+            .SelectMany(t => t.Unknowns.Concat(DecidingValues.Of(t.Components, t.Dependencies).OfType<Unknown>()))
+            .Select(Words.Describe)
+            .ToImmutableArray();
         if (!unknown.IsEmpty)
         {
-            yield return new("values", CheckState.Warning, $"{unknown.Length} that decide something are unknown") { Details = unknown, Repair = "state them under 'nodes' in spof.yml; a need under 'links', from the whole program" };
+            yield return new("values", CheckState.Warning, $"{unknown.Length} that decide something are unknown")
+            {
+                Details = unknown,
+                Repair = "state them under 'nodes' in spof.yml; a need under 'links', from the whole program",
+            };
         }
     }
 
@@ -176,11 +260,19 @@ public sealed class SystemChecks
     {
         if (!_system.Remarks.IsEmpty)
         {
-            yield return new("settings", CheckState.Warning, $"{Words.Count(_system.Remarks.Length, "statement does", "statements do")} not apply") { Details = [.. _system.Remarks.Select(r => $"{r.At}: {r.Text}")] };
+            yield return new(
+                "settings",
+                CheckState.Warning,
+                $"{Words.Count(_system.Remarks.Length, "statement does", "statements do")} not apply"
+            )
+            {
+                Details = [.. _system.Remarks.Select(r => $"{r.At}: {r.Text}")],
+            };
         }
     }
 
-    private ImmutableArray<string> Unread(Func<Gap, bool> isMeant) => [.. _system.Gaps.Where(g => g.Kind == GapKind.Unread && isMeant(g)).Select(Text)];
+    private ImmutableArray<string> Unread(Func<Gap, bool> isMeant) =>
+        [.. _system.Gaps.Where(g => g.Kind == GapKind.Unread && isMeant(g)).Select(Text)];
 
     private static string Text(Gap gap) => $"{gap.At}: {gap.Reason}";
 }

@@ -9,13 +9,34 @@ public static partial class EntryJson
 {
     private static readonly JsonSerializerOptions Options = JsonReports.Options(EntryTypes.Default);
 
-    public static string Text(ImmutableArray<EntryRow> rows) => JsonSerializer.Serialize(
-        new Document("1.0", [.. rows.Select(r => new Row(r.Program, r.Entry, r.Dependency, r.Answer, r.Reason, [.. r.Way.Select(at => $"{at.Path}:{at.Line}")]))]),
-        Options.TypeInfo<Document>());
+    public static string Text(ImmutableArray<EntryRow> rows) =>
+        JsonSerializer.Serialize(
+            new Document(
+                "1.0",
+                [
+                    .. rows.Select(r => new Row(
+                        r.Program,
+                        r.Entry,
+                        r.Dependency,
+                        r.Answer,
+                        r.Reason,
+                        [.. r.Way.Select(at => $"{at.Path}:{at.Line}")]
+                    )),
+                ]
+            ),
+            Options.TypeInfo<Document>()
+        );
 
     private sealed record Document(string SchemaVersion, ImmutableArray<Row> Entries);
 
-    private sealed record Row(string Program, string Entry, string Dependency, string Answer, string? Reason, ImmutableArray<string> Way);
+    private sealed record Row(
+        string Program,
+        string Entry,
+        string Dependency,
+        string Answer,
+        string? Reason,
+        ImmutableArray<string> Way
+    );
 
     [JsonSerializable(typeof(Document))]
     private sealed partial class EntryTypes : JsonSerializerContext;

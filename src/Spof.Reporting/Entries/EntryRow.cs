@@ -7,7 +7,14 @@ namespace Spof.Reporting;
 /// <param name="Answer"><c>hard</c>, <c>soft</c>, <c>start</c>, <c>unknown</c>, or <c>none</c> where the entry asks nobody.</param>
 /// <param name="Reason">Why it is not hard; null for what is.</param>
 /// <param name="Way">The places that the call passes, the last one where it leaves the process.</param>
-public sealed record EntryRow(string Program, string Entry, string Dependency, string Answer, string? Reason, ImmutableArray<SourcePosition> Way)
+public sealed record EntryRow(
+    string Program,
+    string Entry,
+    string Dependency,
+    string Answer,
+    string? Reason,
+    ImmutableArray<SourcePosition> Way
+)
 {
     /// <summary>Stands for the dependency where the entry asks nobody.</summary>
     public const string None = "-";
@@ -23,20 +30,37 @@ public sealed record EntryRow(string Program, string Entry, string Dependency, s
         return
         [
             .. from project in projects
-               where program is null || project.AssemblyName.Equals(program, StringComparison.OrdinalIgnoreCase)
-               let dependencies = project.Dependencies.GroupBy(d => d.Id).ToDictionary(g => g.Key, g => g.First())
-               from entry in project.Entries
-               let open = entry.Unknowns.Select(u => new EntryRow(project.AssemblyName, entry.Name, Any, "unknown", u.Reason, entry.At is { At: var at } ? [at] : []))
-               from row in entry.Needs.GroupBy(n => n.Dependency).Select(g => g.MaxBy(n => n.Level)!)
-                   .Select(n => new EntryRow(
-                       project.AssemblyName, entry.Name, dependencies.TryGetValue(n.Dependency, out var d) ? NameOf(d) : n.Dependency, n.Level.ToString().ToLowerInvariant(), n.Reason,
-                       [.. n.Chain.Select(e => e.At)]))
-                   .Concat(open).DefaultIfEmpty(new(project.AssemblyName, entry.Name, None, "none", null, entry.At is { At: var at } ? [at] : []))
-               select row,
+            where program is null || project.AssemblyName.Equals(program, StringComparison.OrdinalIgnoreCase)
+            let dependencies = project.Dependencies.GroupBy(d => d.Id).ToDictionary(g => g.Key, g => g.First())
+            from entry in project.Entries
+            let open = entry.Unknowns.Select(u => new EntryRow(
+                project.AssemblyName,
+                entry.Name,
+                Any,
+                "unknown",
+                u.Reason,
+                entry.At is { At: var at } ? [at] : []
+            ))
+            from row in entry
+                .Needs.GroupBy(n => n.Dependency)
+                .Select(g => g.MaxBy(n => n.Level)!)
+                .Select(n => new EntryRow(
+                    project.AssemblyName,
+                    entry.Name,
+                    dependencies.TryGetValue(n.Dependency, out var d) ? NameOf(d) : n.Dependency,
+                    n.Level.ToString().ToLowerInvariant(),
+                    n.Reason,
+                    [.. n.Chain.Select(e => e.At)]
+                ))
+                .Concat(open)
+                .DefaultIfEmpty(new(project.AssemblyName, entry.Name, None, "none", null, entry.At is { At: var at } ? [at] : []))
+            select row,
         ];
     }
 
     private static string NameOf(CodeDependency dependency) =>
-        char.ToUpperInvariant(dependency.Technology[0]) + dependency.Technology[1..] + ":"
+        char.ToUpperInvariant(dependency.Technology[0])
+        + dependency.Technology[1..]
+        + ":"
         + (dependency.Address.Key ?? dependency.Address.Endpoints.FirstOrDefault()?.Host ?? dependency.Name);
 }

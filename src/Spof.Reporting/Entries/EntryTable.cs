@@ -8,7 +8,11 @@ public static class EntryTable
 
     private static readonly (string Answer, string Words)[] Answers =
     [
-        ("hard", "needs "), ("unknown", "perhaps needs "), ("soft", "goes on without "), ("start", "asked once, then kept: "), ("none", "asks nobody"),
+        ("hard", "needs "),
+        ("unknown", "perhaps needs "),
+        ("soft", "goes on without "),
+        ("start", "asked once, then kept: "),
+        ("none", "asks nobody"),
     ];
 
     public static void Write(TextWriter output, ImmutableArray<EntryRow> rows)
@@ -22,7 +26,10 @@ public static class EntryTable
                 var name = "  " + SafeText.MakeSafe(entry.Key, width).PadRight(width) + "  ";
                 foreach (var (answer, words) in Answers.Where(a => entry.Any(r => r.Answer == a.Answer)))
                 {
-                    var needed = entry.Where(r => r.Answer == answer && r.Dependency != EntryRow.None).Select(r => r.Dependency == EntryRow.Any ? $"anything: {r.Reason}" : r.Dependency).Distinct();
+                    var needed = entry
+                        .Where(r => r.Answer == answer && r.Dependency != EntryRow.None)
+                        .Select(r => r.Dependency == EntryRow.Any ? $"anything: {r.Reason}" : r.Dependency)
+                        .Distinct();
                     output.WriteFilled(name, words + string.Join(", ", needed), Width);
                     name = new string(' ', name.Length);
                 }

@@ -93,7 +93,8 @@ public static class FaultTreeJson
     }
 
     // Text, for a count may have more digits than a number of JSON is read with.
-    private static void WriteCount(Utf8JsonWriter json, string name, BigInteger count) => json.WriteString(name, count.ToString(System.Globalization.CultureInfo.InvariantCulture));
+    private static void WriteCount(Utf8JsonWriter json, string name, BigInteger count) =>
+        json.WriteString(name, count.ToString(System.Globalization.CultureInfo.InvariantCulture));
 
     private static void WriteNumber(Utf8JsonWriter json, string name, double? value)
     {

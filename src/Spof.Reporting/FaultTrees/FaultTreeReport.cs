@@ -16,11 +16,17 @@ public sealed class FaultTreeReport(TextWriter output, FaultTreeSolution solutio
     public void Write()
     {
         output.WriteLine($"Fault tree {SafeText.MakeSafe(_tree.Name)}, top event {SafeText.MakeSafe(_tree.TopName)}");
-        output.WriteLine($"{Words.Count(_tree.Gates.Length, "gate", "gates")}, {Words.Count(_tree.Events.Length, "basic event", "basic events")}");
+        output.WriteLine(
+            $"{Words.Count(_tree.Gates.Length, "gate", "gates")}, {Words.Count(_tree.Events.Length, "basic event", "basic events")}"
+        );
         output.WriteLine();
         WriteCutSets();
         output.WriteLine();
-        output.WriteLine(solution.Probability is { } p ? $"Probability of the top event  {Exact(p)}" : $"Probability of the top event: none, {SafeText.MakeSafe(solution.WhyNoProbability!)}");
+        output.WriteLine(
+            solution.Probability is { } p
+                ? $"Probability of the top event  {Exact(p)}"
+                : $"Probability of the top event: none, {SafeText.MakeSafe(solution.WhyNoProbability!)}"
+        );
         if (!solution.Importances.IsEmpty && limit > 0)
         {
             output.WriteLine();
@@ -42,7 +48,7 @@ public sealed class FaultTreeReport(TextWriter output, FaultTreeSolution solutio
         {
             if (!sets.CountByOrder[i].IsZero)
             {
-                output.WriteLine($"  order {i,-3} {Number(sets.CountByOrder[i]),20}");
+                output.WriteLine($"  order {i, -3} {Number(sets.CountByOrder[i]), 20}");
             }
         }
 
@@ -56,23 +62,38 @@ public sealed class FaultTreeReport(TextWriter output, FaultTreeSolution solutio
         output.WriteLine(listed.Length == sets.Total ? "All of them" : $"The first {listed.Length}");
         foreach (var set in listed)
         {
-            output.WriteLine($"  {set.Length,-3} {Text(set)}");
+            output.WriteLine($"  {set.Length, -3} {Text(set)}");
         }
     }
 
-    private string Text(ImmutableArray<int> set) => set.IsEmpty ? "(nothing: the top event always happens)" : string.Join(", ", set.Select(e => SafeText.MakeSafe(_tree.Events[e].Name)));
+    private string Text(ImmutableArray<int> set) =>
+        set.IsEmpty
+            ? "(nothing: the top event always happens)"
+            : string.Join(", ", set.Select(e => SafeText.MakeSafe(_tree.Events[e].Name)));
 
     private void WriteImportances()
     {
-        var listed = solution.Importances.OrderByDescending(i => i.Criticality).ThenByDescending(i => i.Birnbaum).ThenBy(i => i.Event).Take(limit).ToArray();
+        var listed = solution
+            .Importances.OrderByDescending(i => i.Criticality)
+            .ThenByDescending(i => i.Birnbaum)
+            .ThenBy(i => i.Event)
+            .Take(limit)
+            .ToArray();
         var width = Math.Clamp(listed.Max(i => SafeText.MakeSafe(_tree.Events[i.Event].Name).Length), 5, 40);
-        output.WriteLine(listed.Length == solution.Importances.Length ? "Importance" : $"Importance, the first {listed.Length} of {solution.Importances.Length}");
-        output.WriteLine($"  {"event".PadRight(width)}  probability   Birnbaum  criticality  Fussell-Vesely        RAW        RRW");
+        output.WriteLine(
+            listed.Length == solution.Importances.Length
+                ? "Importance"
+                : $"Importance, the first {listed.Length} of {solution.Importances.Length}"
+        );
+        output.WriteLine(
+            $"  {"event".PadRight(width)}  probability   Birnbaum  criticality  Fussell-Vesely        RAW        RRW"
+        );
         foreach (var i in listed)
         {
             var e = _tree.Events[i.Event];
             output.WriteLine(
-                $"  {SafeText.MakeSafe(e.Name).PadRight(width)}  {Short(e.Probability!.Value),11} {Short(i.Birnbaum),10} {Short(i.Criticality),12} {Short(i.FussellVesely),15} {Short(i.RiskAchievementWorth),10} {Short(i.RiskReductionWorth),10}");
+                $"  {SafeText.MakeSafe(e.Name).PadRight(width)}  {Short(e.Probability!.Value), 11} {Short(i.Birnbaum), 10} {Short(i.Criticality), 12} {Short(i.FussellVesely), 15} {Short(i.RiskAchievementWorth), 10} {Short(i.RiskReductionWorth), 10}"
+            );
         }
     }
 
@@ -80,5 +101,8 @@ public sealed class FaultTreeReport(TextWriter output, FaultTreeSolution solutio
 
     private static string Exact(double p) => p.ToString("G15", CultureInfo.InvariantCulture);
 
-    private static string Short(double value) => double.IsFinite(value) ? value.ToString("G4", CultureInfo.InvariantCulture) : double.IsPositiveInfinity(value) ? "∞" : "-";
+    private static string Short(double value) =>
+        double.IsFinite(value) ? value.ToString("G4", CultureInfo.InvariantCulture)
+        : double.IsPositiveInfinity(value) ? "∞"
+        : "-";
 }

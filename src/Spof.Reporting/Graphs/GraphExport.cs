@@ -31,55 +31,99 @@ public static class GraphExport
     /// <param name="focus">Ids of the components to begin with; empty for all.</param>
     /// <param name="depth">How many links from them are followed.</param>
     /// <returns>Null for Mermaid with more than <see cref="MostMermaidEdges"/> links.</returns>
-    public static string? Text(Assessment assessment, DeploymentTarget target, GraphFormat format, IReadOnlyCollection<string> focus, int depth)
+    public static string? Text(
+        Assessment assessment,
+        DeploymentTarget target,
+        GraphFormat format,
+        IReadOnlyCollection<string> focus,
+        int depth
+    )
     {
         var map = new ComponentMap(target);
-        var graph = new GraphSlice(assessment, target, map, focus.Count == 0 ? Enumerable.Range(0, map.Parts.Length) : map.Around(focus.Select(map.PositionOf).OfType<int>(), depth));
+        var graph = new GraphSlice(
+            assessment,
+            target,
+            map,
+            focus.Count == 0
+                ? Enumerable.Range(0, map.Parts.Length)
+                : map.Around(focus.Select(map.PositionOf).OfType<int>(), depth)
+        );
         return format == GraphFormat.Mermaid && graph.Edges.Length > MostMermaidEdges ? null : Text(graph, format);
     }
 
-    internal static string Text(GraphSlice graph, GraphFormat format) => string.Concat((format switch
-    {
-        GraphFormat.Mermaid => Mermaid(graph),
-        GraphFormat.Dot => Dot(graph),
-        GraphFormat.GraphMl => GraphMl(graph),
-        GraphFormat.Structurizr => Structurizr(graph),
-        _ => Backstage(graph),
-    }).Select(line => line + "\n"));
+    internal static string Text(GraphSlice graph, GraphFormat format) =>
+        string.Concat(
+            (
+                format switch
+                {
+                    GraphFormat.Mermaid => Mermaid(graph),
+                    GraphFormat.Dot => Dot(graph),
+                    GraphFormat.GraphMl => GraphMl(graph),
+                    GraphFormat.Structurizr => Structurizr(graph),
+                    _ => Backstage(graph),
+                }
+            ).Select(line => line + "\n")
+        );
 
     private static string What(GraphNode node) => Words.Describe(node.Component) + (node.IsSinglePoint ? ", " + SinglePoint : "");
 
-    private static string Need(Strength strength) => strength switch { Strength.Hard => "needs", Strength.Soft => "runs on without", _ => "may need" };
+    private static string Need(Strength strength) =>
+        strength switch
+        {
+            Strength.Hard => "needs",
+            Strength.Soft => "runs on without",
+            _ => "may need",
+        };
 
     /// <summary>No word of any of these languages, and without hyphens.</summary>
-    private static string Identifier(GraphNode node) => "n_" + node.Key.Replace("_", "__", StringComparison.Ordinal).Replace('-', '_');
+    private static string Identifier(GraphNode node) =>
+        "n_" + node.Key.Replace("_", "__", StringComparison.Ordinal).Replace('-', '_');
 
     /// <summary>For a text in double quotes, as DOT and YAML read it.</summary>
-    private static string Escape(string text) => SafeText.ForXml(text).Replace("\\", @"\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal);
+    private static string Escape(string text) =>
+        SafeText.ForXml(text).Replace("\\", @"\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal);
 
     private static string[] Mermaid(GraphSlice graph)
     {
         return
         [
             "flowchart LR",
-            .. graph.Nodes.Select(node => $"  {Identifier(node)}[\"{Label(node.Component.Name)}<br>{Label(What(node))}\"]{(node.IsSinglePoint ? ":::spof" : "")}"),
-            .. graph.Edges.Select(edge => $"  {Identifier(edge.From)} {edge.Strength switch { Strength.Hard => "-->", Strength.Soft => "-.->", _ => "-. may need .->" }} {Identifier(edge.To)}"),
+            .. graph.Nodes.Select(node =>
+                $"  {Identifier(node)}[\"{Label(node.Component.Name)}<br>{Label(What(node))}\"]{(node.IsSinglePoint ? ":::spof" : "")}"
+            ),
+            .. graph.Edges.Select(edge =>
+                $"  {Identifier(edge.From)} {edge.Strength switch { Strength.Hard => "-->", Strength.Soft => "-.->", _ => "-. may need .->" }} {Identifier(edge.To)}"
+            ),
             "  classDef spof stroke:#b81d35,stroke-width:3px",
         ];
 
         // A label is HTML and Markdown at once: every sign with a meaning in either goes by its number.
-        static string Label(string text) => string.Concat(SafeText.MakeSafe(text).EnumerateRunes().Select(c => !c.IsAscii || char.IsAsciiLetterOrDigit((char)c.Value) || c.Value is ' ' or ',' or '.' or '-' ? $"{c}" : $"#{c.Value};"));
+        static string Label(string text) =>
+            string.Concat(
+                SafeText
+                    .MakeSafe(text)
+                    .EnumerateRunes()
+                    .Select(c =>
+                        !c.IsAscii || char.IsAsciiLetterOrDigit((char)c.Value) || c.Value is ' ' or ',' or '.' or '-'
+                            ? $"{c}"
+                            : $"#{c.Value};"
+                    )
+            );
     }
 
     private static string[] Dot(GraphSlice graph) =>
-    [
-        $"digraph \"{Escape(graph.Name)}\" {{",
-        "  rankdir=LR",
-        "  node [shape=box, style=rounded, fontname=\"sans-serif\"]",
-        .. graph.Nodes.Select(node => $"  {Identifier(node)} [label=\"{Escape(node.Component.Name)}\\n{Escape(What(node))}\"{(node.IsSinglePoint ? ", color=\"#b81d35\", penwidth=2" : "")}]"),
-        .. graph.Edges.Select(edge => $"  {Identifier(edge.From)} -> {Identifier(edge.To)}{edge.Strength switch { Strength.Hard => "", Strength.Soft => " [style=dashed]", _ => " [style=dotted]" }}"),
-        "}",
-    ];
+        [
+            $"digraph \"{Escape(graph.Name)}\" {{",
+            "  rankdir=LR",
+            "  node [shape=box, style=rounded, fontname=\"sans-serif\"]",
+            .. graph.Nodes.Select(node =>
+                $"  {Identifier(node)} [label=\"{Escape(node.Component.Name)}\\n{Escape(What(node))}\"{(node.IsSinglePoint ? ", color=\"#b81d35\", penwidth=2" : "")}]"
+            ),
+            .. graph.Edges.Select(edge =>
+                $"  {Identifier(edge.From)} -> {Identifier(edge.To)}{edge.Strength switch { Strength.Hard => "", Strength.Soft => " [style=dashed]", _ => " [style=dotted]" }}"
+            ),
+            "}",
+        ];
 
     private static string[] GraphMl(GraphSlice graph)
     {
@@ -93,12 +137,33 @@ public static class GraphExport
                 space + "graph",
                 new XAttribute("edgedefault", "directed"),
                 graph.Nodes.Select(node => new XElement(
-                    space + "node", new XAttribute("id", node.Key), Data("label", node.Component.Name), Data("id", node.Component.Id), Data("kind", Words.Describe(node.Component.Kind)),
-                    Data("technology", node.Component.Technology ?? ""), Data("instances", $"{node.Component.Instances}"), Data("singlePoint", node.IsSinglePoint ? "true" : "false"))),
-                graph.Edges.Select(edge => new XElement(space + "edge", new XAttribute("source", edge.From.Key), new XAttribute("target", edge.To.Key), Data("strength", Words.Describe(edge.Strength))))));
+                    space + "node",
+                    new XAttribute("id", node.Key),
+                    Data("label", node.Component.Name),
+                    Data("id", node.Component.Id),
+                    Data("kind", Words.Describe(node.Component.Kind)),
+                    Data("technology", node.Component.Technology ?? ""),
+                    Data("instances", $"{node.Component.Instances}"),
+                    Data("singlePoint", node.IsSinglePoint ? "true" : "false")
+                )),
+                graph.Edges.Select(edge => new XElement(
+                    space + "edge",
+                    new XAttribute("source", edge.From.Key),
+                    new XAttribute("target", edge.To.Key),
+                    Data("strength", Words.Describe(edge.Strength))
+                ))
+            )
+        );
         return ["""<?xml version="1.0" encoding="utf-8"?>""", document.ToString().ReplaceLineEndings("\n")];
 
-        XElement Key(string name, string owner, string type) => new(space + "key", new XAttribute("id", name), new XAttribute("for", owner), new XAttribute("attr.name", name), new XAttribute("attr.type", type));
+        XElement Key(string name, string owner, string type) =>
+            new(
+                space + "key",
+                new XAttribute("id", name),
+                new XAttribute("for", owner),
+                new XAttribute("attr.name", name),
+                new XAttribute("attr.type", type)
+            );
         XElement Data(string key, string value) => new(space + "data", new XAttribute("key", key), SafeText.ForXml(value));
     }
 
@@ -111,9 +176,13 @@ public static class GraphExport
             $"workspace {Quoted(graph.Name)} {{",
             "  model {",
             $"    system = softwareSystem {Quoted(graph.Name)} {{",
-            .. isOutside[false].Select(node => $"      {Identifier(node)} = container {Name(node)} {Quoted(What(node))} {Quoted(node.Component.Technology ?? "")} {Tags(node)}"),
+            .. isOutside[false]
+                .Select(node =>
+                    $"      {Identifier(node)} = container {Name(node)} {Quoted(What(node))} {Quoted(node.Component.Technology ?? "")} {Tags(node)}"
+                ),
             "    }",
-            .. isOutside[true].Select(node => $"    {Identifier(node)} = softwareSystem {Name(node)} {Quoted(What(node))} {Tags(node)}"),
+            .. isOutside[true]
+                .Select(node => $"    {Identifier(node)} = softwareSystem {Name(node)} {Quoted(What(node))} {Tags(node)}"),
             .. graph.Edges.Select(edge => $"    {Identifier(edge.From)} -> {Identifier(edge.To)} \"{Need(edge.Strength)}\""),
             "  }",
             "  views {",
@@ -132,8 +201,10 @@ public static class GraphExport
 
         // Names must differ, and "${…}" would be filled from the environment.
         string Name(GraphNode node) => Quoted(names[Quoted(node.Component.Name)].Count() > 1 ? node.Key : node.Component.Name);
-        static string Tags(GraphNode node) => $"\"{Words.Describe(node.Component.Kind)}{(node.IsSinglePoint ? "," + SinglePoint : "")}\"";
-        static string Quoted(string text) => $"\"{SafeText.MakeSafe(text).Replace('"', '\'').Replace('\\', '/').Replace("${", "$ {", StringComparison.Ordinal)}\"";
+        static string Tags(GraphNode node) =>
+            $"\"{Words.Describe(node.Component.Kind)}{(node.IsSinglePoint ? "," + SinglePoint : "")}\"";
+        static string Quoted(string text) =>
+            $"\"{SafeText.MakeSafe(text).Replace('"', '\'').Replace('\\', '/').Replace("${", "$ {", StringComparison.Ordinal)}\"";
     }
 
     private static string[] Backstage(GraphSlice graph)
@@ -146,21 +217,27 @@ public static class GraphExport
             "kind: System",
             $"metadata: {{ name: \"{system}\" }}",
             "spec: { owner: unknown }",
-            .. graph.Nodes.Select(node => $$"""
-                ---
-                apiVersion: backstage.io/v1alpha1
-                kind: {{KindOf(node)}}
-                metadata:
-                  name: "{{node.Key}}"
-                  title: "{{Escape(node.Component.Name)}}"
-                  description: "{{Escape(What(node))}}"
-                  tags: [{{(node.IsSinglePoint ? "single-point-of-failure" : "")}}]
-                spec:
-                  type: {{(node.Component.Kind == ComponentKind.Workload ? "service\n  lifecycle: production" : Words.Describe(node.Component.Kind))}}
-                  owner: unknown
-                  system: "{{system}}"
-                  dependsOn: [{{string.Join(", ", needs[node].Select(name => $"\"{name}\""))}}]
-                """.ReplaceLineEndings("\n")),
+            .. graph.Nodes.Select(node =>
+                $$"""
+                    ---
+                    apiVersion: backstage.io/v1alpha1
+                    kind: {{KindOf(node)}}
+                    metadata:
+                      name: "{{node.Key}}"
+                      title: "{{Escape(node.Component.Name)}}"
+                      description: "{{Escape(What(node))}}"
+                      tags: [{{(node.IsSinglePoint ? "single-point-of-failure" : "")}}]
+                    spec:
+                      type: {{(
+                        node.Component.Kind == ComponentKind.Workload
+                            ? "service\n  lifecycle: production"
+                            : Words.Describe(node.Component.Kind)
+                    )}}
+                      owner: unknown
+                      system: "{{system}}"
+                      dependsOn: [{{string.Join(", ", needs[node].Select(name => $"\"{name}\""))}}]
+                    """.ReplaceLineEndings("\n")
+            ),
         ];
 
         static string KindOf(GraphNode node) => node.Component.Kind == ComponentKind.Workload ? "Component" : "Resource";

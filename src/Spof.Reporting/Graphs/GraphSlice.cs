@@ -14,13 +14,35 @@ internal sealed class GraphSlice
 
     public GraphSlice(Assessment assessment, DeploymentTarget target, ComponentMap map, IEnumerable<int> positions)
     {
-        var points = assessment.Findings.Where(f => f.TargetId == target.Id && f.StopsAlone).Select(f => f.NodeId).ToHashSet(StringComparer.Ordinal);
-        var nodes = positions.Order().GroupBy(position => KeyOf(map.Parts[position].Name))
-            .SelectMany(same => same.Select((position, i) => (position, Node: new GraphNode(i == 0 ? same.Key : $"{same.Key}_{i + 1}", map.Parts[position], points.Contains(map.Parts[position].Id)))))
+        var points = assessment
+            .Findings.Where(f => f.TargetId == target.Id && f.StopsAlone)
+            .Select(f => f.NodeId)
+            .ToHashSet(StringComparer.Ordinal);
+        var nodes = positions
+            .Order()
+            .GroupBy(position => KeyOf(map.Parts[position].Name))
+            .SelectMany(same =>
+                same.Select(
+                    (position, i) =>
+                        (
+                            position,
+                            Node: new GraphNode(
+                                i == 0 ? same.Key : $"{same.Key}_{i + 1}",
+                                map.Parts[position],
+                                points.Contains(map.Parts[position].Id)
+                            )
+                        )
+                )
+            )
             .ToDictionary();
         Name = assessment.System.Name;
         Nodes = [.. nodes.Values];
-        Edges = [.. map.Edges.Where(e => nodes.ContainsKey(e.From) && nodes.ContainsKey(e.To)).Select(e => (nodes[e.From], nodes[e.To], e.Strength))];
+        Edges =
+        [
+            .. map
+                .Edges.Where(e => nodes.ContainsKey(e.From) && nodes.ContainsKey(e.To))
+                .Select(e => (nodes[e.From], nodes[e.To], e.Strength)),
+        ];
     }
 
     /// <summary>Of the system.</summary>
@@ -31,5 +53,12 @@ internal sealed class GraphSlice
     public (GraphNode From, GraphNode To, Strength Strength)[] Edges { get; }
 
     public static string KeyOf(string name) =>
-        string.Join('-', string.Concat(name.Take(LongestKey).Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : ' ')).Split(' ', StringSplitOptions.RemoveEmptyEntries)) is { Length: > 0 } key ? key : "part";
+        string.Join(
+            '-',
+            string.Concat(name.Take(LongestKey).Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : ' '))
+                .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+        )
+            is { Length: > 0 } key
+            ? key
+            : "part";
 }

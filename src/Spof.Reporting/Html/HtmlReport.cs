@@ -17,16 +17,23 @@ public static partial class HtmlReport
     public static void Write(TextWriter output, Assessment assessment, string version)
     {
         var content = new PageContent(assessment, version);
-        var (script, style) = (Resource("simulation.js") + Resource("elements.js") + Resource("map.js") + Resource("page.js"), Resource("page.css"));
-        output.Write(Slot().Replace(Resource("page.html"), slot => slot.Groups[1].Value switch
-        {
-            "policy" => $"default-src 'none'; script-src '{Hash(script)}'; style-src '{Hash(style)}'; img-src data:; base-uri 'none'; form-action 'none'",
-            "name" => WebUtility.HtmlEncode(SafeText.MakeSafe(assessment.System.Name)),
-            "style" => style,
-            "script" => script,
-            "overview" => Pack(content.Overview(), PageJson.Default.PageTargetArray),
-            _ => Pack(content.Details(), PageJson.Default.PageDetailsArray),
-        }));
+        var (script, style) = (
+            Resource("simulation.js") + Resource("elements.js") + Resource("map.js") + Resource("page.js"),
+            Resource("page.css")
+        );
+        output.Write(
+            Slot()
+                .Replace(Resource("page.html"), slot => slot.Groups[1].Value switch
+                    {
+                        "policy" =>
+                            $"default-src 'none'; script-src '{Hash(script)}'; style-src '{Hash(style)}'; img-src data:; base-uri 'none'; form-action 'none'",
+                        "name" => WebUtility.HtmlEncode(SafeText.MakeSafe(assessment.System.Name)),
+                        "style" => style,
+                        "script" => script,
+                        "overview" => Pack(content.Overview(), PageJson.Default.PageTargetArray),
+                        _ => Pack(content.Details(), PageJson.Default.PageDetailsArray),
+                    })
+        );
     }
 
     /// <summary>A file of the page, with the line ends that a browser hashes.</summary>

@@ -17,7 +17,15 @@ public static class CodeQualityReport
             json.WriteString("description", SafeText.MakeSafe(finding.Message, 1000));
             json.WriteString("check_name", finding.RuleId);
             json.WriteString("fingerprint", finding.Fingerprint);
-            json.WriteString("severity", finding.Level switch { FindingLevel.Error => names.StopsTierZero(finding) ? "blocker" : "critical", FindingLevel.Warning => "major", _ => "minor" });
+            json.WriteString(
+                "severity",
+                finding.Level switch
+                {
+                    FindingLevel.Error => names.StopsTierZero(finding) ? "blocker" : "critical",
+                    FindingLevel.Warning => "major",
+                    _ => "minor",
+                }
+            );
             json.WriteStartObject("location");
             json.WriteString("path", at.Path);
             json.WriteStartObject("lines");

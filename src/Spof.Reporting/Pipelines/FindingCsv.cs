@@ -6,13 +6,39 @@ public static class FindingCsv
     public static void Write(TextWriter output, Assessment assessment, RunContext run)
     {
         var names = new EntryPointNames(assessment.System);
-        output.WriteRow("level", "rule", "name", "stops", "message", "fix", "path", "line", "target", "state", "owner", "until", "fingerprint");
+        output.WriteRow(
+            "level",
+            "rule",
+            "name",
+            "stops",
+            "message",
+            "fix",
+            "path",
+            "line",
+            "target",
+            "state",
+            "owner",
+            "until",
+            "fingerprint"
+        );
         foreach (var finding in assessment.JudgedFindings)
         {
             var (at, taken) = (run.PlaceOf(finding), finding.Acceptance);
             output.WriteRow(
-                SarifText.LevelOf(finding.Level), finding.RuleId, finding.NodeName, string.Join("; ", names.StoppedBy(finding)), finding.Message, finding.Fix, at.Path, $"{at.Line}", finding.TargetId,
-                Words.StateOf(finding, assessment) ?? "open", taken?.Owner, $"{taken?.Until:O}", finding.Fingerprint);
+                SarifText.LevelOf(finding.Level),
+                finding.RuleId,
+                finding.NodeName,
+                string.Join("; ", names.StoppedBy(finding)),
+                finding.Message,
+                finding.Fix,
+                at.Path,
+                $"{at.Line}",
+                finding.TargetId,
+                Words.StateOf(finding, assessment) ?? "open",
+                taken?.Owner,
+                $"{taken?.Until:O}",
+                finding.Fingerprint
+            );
         }
     }
 }

@@ -14,24 +14,45 @@ public static class JUnitReport
         var names = new EntryPointNames(assessment.System);
         XElement[] cases =
         [
-            Case("spof", "gate", run.ExitCode == 0 ? null : new XElement("failure", new XAttribute("message", ForXml(run.Gate ?? "")))),
+            Case(
+                "spof",
+                "gate",
+                run.ExitCode == 0 ? null : new XElement("failure", new XAttribute("message", ForXml(run.Gate ?? "")))
+            ),
             .. from finding in assessment.JudgedFindings.OrderBy(f => f.IsAccepted || f.IsInBaseline)
-               from subject in names.StoppedBy(finding).DefaultIfEmpty(finding.NodeName)
-               group finding by (finding.RuleId, finding.TargetId, subject) into same
-               let fails = run.FailOn > FindingLevel.None && same.Any(f => f is { IsAccepted: false, IsInBaseline: false } && f.Level >= run.FailOn)
-               select Case($"{same.Key.RuleId}.{same.Key.TargetId ?? "code"}", same.Key.subject, new XElement(
-                   fails ? "failure" : "skipped", new XAttribute("message", ForXml(same.First().Message)), string.Join('\n', same.Take(20).Select(f => ForXml($"{run.PlaceOf(f)}: {f.Message} {f.Fix}"))))),
+            from subject in names.StoppedBy(finding).DefaultIfEmpty(finding.NodeName)
+            group finding by (finding.RuleId, finding.TargetId, subject) into same
+            let fails = run.FailOn > FindingLevel.None
+                && same.Any(f => f is { IsAccepted: false, IsInBaseline: false } && f.Level >= run.FailOn)
+            select Case(
+                $"{same.Key.RuleId}.{same.Key.TargetId ?? "code"}",
+                same.Key.subject,
+                new XElement(
+                    fails ? "failure" : "skipped",
+                    new XAttribute("message", ForXml(same.First().Message)),
+                    string.Join('\n', same.Take(20).Select(f => ForXml($"{run.PlaceOf(f)}: {f.Message} {f.Fix}")))
+                )
+            ),
         ];
         output.WriteLine("""<?xml version="1.0" encoding="utf-8"?>""");
-        output.WriteLine(new XElement("testsuites", new XElement(
-            "testsuite",
-            new XAttribute("name", ForXml(assessment.System.Name)),
-            new XAttribute("tests", cases.Length),
-            new XAttribute("failures", cases.Elements("failure").Count()),
-            new XAttribute("errors", 0),
-            new XAttribute("skipped", cases.Elements("skipped").Count()),
-            cases)).ToString().ReplaceLineEndings("\n"));
+        output.WriteLine(
+            new XElement(
+                "testsuites",
+                new XElement(
+                    "testsuite",
+                    new XAttribute("name", ForXml(assessment.System.Name)),
+                    new XAttribute("tests", cases.Length),
+                    new XAttribute("failures", cases.Elements("failure").Count()),
+                    new XAttribute("errors", 0),
+                    new XAttribute("skipped", cases.Elements("skipped").Count()),
+                    cases
+                )
+            )
+                .ToString()
+                .ReplaceLineEndings("\n")
+        );
     }
 
-    private static XElement Case(string group, string name, XElement? outcome) => new("testcase", new XAttribute("classname", ForXml(group)), new XAttribute("name", ForXml(name)), outcome);
+    private static XElement Case(string group, string name, XElement? outcome) =>
+        new("testcase", new XAttribute("classname", ForXml(group)), new XAttribute("name", ForXml(name)), outcome);
 }

@@ -14,7 +14,9 @@ public static class LogLines
         {
             var at = run.PlaceOf(finding);
             var level = finding.Level == FindingLevel.Note ? "info" : SarifText.LevelOf(finding.Level);
-            output.WriteLine($"{SafeText.MakeSafe(at.Path, 1000)}({at.Line},{at.Column}): {level} {finding.RuleId}: {SafeText.MakeSafe(finding.Message, 1000).Replace('[', '(').Replace(']', ')')} [{system}]");
+            output.WriteLine(
+                $"{SafeText.MakeSafe(at.Path, 1000)}({at.Line},{at.Column}): {level} {finding.RuleId}: {SafeText.MakeSafe(finding.Message, 1000).Replace('[', '(').Replace(']', ')')} [{system}]"
+            );
         }
     }
 
@@ -22,13 +24,17 @@ public static class LogLines
     public static void WriteGitHub(TextWriter output, Assessment assessment, RunContext run)
     {
         var names = new EntryPointNames(assessment.System);
-        foreach (var same in Counting(assessment).Where(f => f.Level >= FindingLevel.Warning).GroupBy(f => SarifText.LevelOf(f.Level)))
+        foreach (
+            var same in Counting(assessment).Where(f => f.Level >= FindingLevel.Warning).GroupBy(f => SarifText.LevelOf(f.Level))
+        )
         {
             var shown = same.Count() > MostOfLevel ? MostOfLevel - 1 : MostOfLevel;
             foreach (var finding in same.Take(shown))
             {
                 var at = run.PlaceOf(finding);
-                output.WriteLine($"::{same.Key} file={Property(at.Path)},line={at.Line},col={at.Column},title={Property(names.TitleOf(finding))}::{Data($"{finding.Message} {finding.Fix}")}");
+                output.WriteLine(
+                    $"::{same.Key} file={Property(at.Path)},line={at.Line},col={at.Column},title={Property(names.TitleOf(finding))}::{Data($"{finding.Message} {finding.Fix}")}"
+                );
             }
 
             if (same.Count() > shown)
@@ -38,7 +44,8 @@ public static class LogLines
         }
 
         static string Data(string text) => SafeText.MakeSafe(text, 2000).Replace("%", "%25", StringComparison.Ordinal);
-        static string Property(string text) => Data(text).Replace(":", "%3A", StringComparison.Ordinal).Replace(",", "%2C", StringComparison.Ordinal);
+        static string Property(string text) =>
+            Data(text).Replace(":", "%3A", StringComparison.Ordinal).Replace(",", "%2C", StringComparison.Ordinal);
     }
 
     /// <summary>Logging commands of Azure Pipelines, for errors and warnings.</summary>
@@ -48,7 +55,9 @@ public static class LogLines
         foreach (var finding in findings)
         {
             var at = run.PlaceOf(finding);
-            output.WriteLine($"##vso[task.logissue type={SarifText.LevelOf(finding.Level)};sourcepath={Property(at.Path)};linenumber={at.Line};columnnumber={at.Column};code={finding.RuleId}]{Data(finding.Message)}");
+            output.WriteLine(
+                $"##vso[task.logissue type={SarifText.LevelOf(finding.Level)};sourcepath={Property(at.Path)};linenumber={at.Line};columnnumber={at.Column};code={finding.RuleId}]{Data(finding.Message)}"
+            );
         }
 
         if (findings.Length > 0 && run.ExitCode == 0)
@@ -57,7 +66,8 @@ public static class LogLines
         }
 
         static string Data(string text) => SafeText.MakeSafe(text, 2000).Replace("%", "%AZP25", StringComparison.Ordinal);
-        static string Property(string text) => Data(text).Replace(";", "%3B", StringComparison.Ordinal).Replace("]", "%5D", StringComparison.Ordinal);
+        static string Property(string text) =>
+            Data(text).Replace(";", "%3B", StringComparison.Ordinal).Replace("]", "%5D", StringComparison.Ordinal);
     }
 
     private static IEnumerable<Finding> Counting(Assessment assessment) => assessment.OpenFindings.Where(f => !f.IsInBaseline);

@@ -8,7 +8,8 @@ namespace Spof.Reporting;
 public sealed record RulePage(string Id, string Title, string Markdown, ImmutableDictionary<string, string> Sections)
 {
     /// <summary>First paragraph of "What stops": what the rule reports.</summary>
-    public string Summary => Sections.TryGetValue("What stops", out var text) ? text.Split("\n\n", 2)[0].ReplaceLineEndings(" ").Trim() : Title;
+    public string Summary =>
+        Sections.TryGetValue("What stops", out var text) ? text.Split("\n\n", 2)[0].ReplaceLineEndings(" ").Trim() : Title;
 
     public static RulePage Parse(string id, string markdown)
     {

@@ -38,7 +38,9 @@ internal sealed class SarifPlaces(Utf8JsonWriter json, SarifOptions options)
     /// <summary>The fingerprint of the line for code scanning; null when the file cannot be read.</summary>
     public string? LineHash(SourcePosition at)
     {
-        var hashes = _lineHashes.GetOrAdd(at.Path, _ => options.ReadFile?.Invoke(at.Path) is { } text ? LineHashes.HashLines(text) : []);
+        var hashes = _lineHashes.GetOrAdd(at.Path, _ =>
+            options.ReadFile?.Invoke(at.Path) is { } text ? LineHashes.HashLines(text) : []
+        );
         return at.Line <= hashes.Count ? hashes[at.Line - 1] : null;
     }
 }

@@ -57,7 +57,14 @@ public sealed class SarifReport
         foreach (var finding in _results.Take(_options.MaxResults))
         {
             var rule = RuleOf(finding);
-            writer.Write(finding, rule, Array.FindIndex(_rules, r => r.Key == rule), _assessment.Changes is null ? null : finding.IsInBaseline ? "unchanged" : "new");
+            writer.Write(
+                finding,
+                rule,
+                Array.FindIndex(_rules, r => r.Key == rule),
+                _assessment.Changes is null ? null
+                    : finding.IsInBaseline ? "unchanged"
+                    : "new"
+            );
         }
 
         _json.WriteEndArray();
@@ -67,7 +74,10 @@ public sealed class SarifReport
         _json.Flush();
     }
 
-    private string RuleOf(Finding finding) => _options.TitlesByFinding && finding.StopsAlone ? $"{finding.RuleId}/{GraphSlice.KeyOf(finding.NodeName)}" : finding.RuleId;
+    private string RuleOf(Finding finding) =>
+        _options.TitlesByFinding && finding.StopsAlone
+            ? $"{finding.RuleId}/{GraphSlice.KeyOf(finding.NodeName)}"
+            : finding.RuleId;
 
     private void WriteTool()
     {
@@ -129,7 +139,11 @@ public sealed class SarifReport
         _json.WriteStartArray("toolExecutionNotifications");
         if (_results.Length > _options.MaxResults)
         {
-            WriteNotification("warning", $"{Words.Count(_results.Length - _options.MaxResults, "result", "results")} of the lowest rank left out; the limit is {_options.MaxResults}.", null);
+            WriteNotification(
+                "warning",
+                $"{Words.Count(_results.Length - _options.MaxResults, "result", "results")} of the lowest rank left out; the limit is {_options.MaxResults}.",
+                null
+            );
         }
 
         foreach (var gap in _assessment.System.Gaps.Take(_options.MaxResults))
@@ -198,5 +212,9 @@ public sealed class SarifReport
     private static string Cut(string text) => text.Length <= 1024 ? text : text[..1023] + "…";
 
     private static string PascalCase(string title) =>
-        string.Concat(title.Split([' ', '-', ',', '(', ')', ':', '\'', '/', '.'], StringSplitOptions.RemoveEmptyEntries).Select(w => char.ToUpperInvariant(w[0]) + w[1..]));
+        string.Concat(
+            title
+                .Split([' ', '-', ',', '(', ')', ':', '\'', '/', '.'], StringSplitOptions.RemoveEmptyEntries)
+                .Select(w => char.ToUpperInvariant(w[0]) + w[1..])
+        );
 }

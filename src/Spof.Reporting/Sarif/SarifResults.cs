@@ -124,5 +124,7 @@ internal sealed class SarifResults(Utf8JsonWriter json, SarifPlaces places)
     }
 
     private static string Step(Evidence hop) =>
-        Escape($"{hop.Layer}: {(hop.Text.Length == 0 ? hop.At.ToString() : hop.Text)}{(hop.How == Certainty.Inferred ? " (inferred)" : "")}.");
+        Escape(
+            $"{hop.Layer}: {(hop.Text.Length == 0 ? hop.At.ToString() : hop.Text)}{(hop.How == Certainty.Inferred ? " (inferred)" : "")}."
+        );
 }

@@ -9,7 +9,10 @@ namespace Spof.Reporting;
 /// <param name="commands">The commands that it names.</param>
 public sealed class AdviceReport(TextWriter output, DeploymentTarget target, string unit, NextCommands commands)
 {
-    private readonly Dictionary<string, string> _names = NamedNode.AllInTarget(target).DistinctBy(n => n.Id).ToDictionary(n => n.Id, n => n.Name, StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _names = NamedNode
+        .AllInTarget(target)
+        .DistinctBy(n => n.Id)
+        .ToDictionary(n => n.Id, n => n.Name, StringComparer.Ordinal);
     private readonly EffectText _effects = new(target);
 
     /// <param name="advice">All changes, best first.</param>
@@ -19,17 +22,21 @@ public sealed class AdviceReport(TextWriter output, DeploymentTarget target, str
     {
         if (advice.Count == 0)
         {
-            output.WriteLine($"Target {SafeText.MakeSafe(target.Id)}: no single point of failure that a change known here removes.");
+            output.WriteLine(
+                $"Target {SafeText.MakeSafe(target.Id)}: no single point of failure that a change known here removes."
+            );
             output.WriteLine();
             return;
         }
 
-        output.WriteLine($"Target {SafeText.MakeSafe(target.Id)}: {Words.Count(advice.Count, "change removes", "changes remove")} single points of failure. Cost in {SafeText.MakeSafe(unit)}.");
+        output.WriteLine(
+            $"Target {SafeText.MakeSafe(target.Id)}: {Words.Count(advice.Count, "change removes", "changes remove")} single points of failure. Cost in {SafeText.MakeSafe(unit)}."
+        );
         output.WriteLine();
         var place = 0;
         foreach (var one in advice.Take(most))
         {
-            output.WriteLine($"{++place,2}. {SafeText.MakeSafe(one.Text, 500)}");
+            output.WriteLine($"{++place, 2}. {SafeText.MakeSafe(one.Text, 500)}");
             if (_effects.Keeps(one) is { Length: > 0 } keeps)
             {
                 output.WriteWrapped("cures     ", keeps);
@@ -53,9 +60,11 @@ public sealed class AdviceReport(TextWriter output, DeploymentTarget target, str
 
     private void Write(AdvicePlan plan)
     {
-        output.WriteLine(plan.Chosen.IsEmpty
-            ? $"With a budget of {Number(plan.Budget)}: no change is possible."
-            : $"With a budget of {Number(plan.Budget)}: {Words.Count(plan.Chosen.Length, "change", "changes")}.");
+        output.WriteLine(
+            plan.Chosen.IsEmpty
+                ? $"With a budget of {Number(plan.Budget)}: no change is possible."
+                : $"With a budget of {Number(plan.Budget)}: {Words.Count(plan.Chosen.Length, "change", "changes")}."
+        );
         foreach (var id in plan.Chosen)
         {
             output.WriteWrapped("make      ", id);
@@ -80,11 +89,15 @@ public sealed class AdviceReport(TextWriter output, DeploymentTarget target, str
         output.WriteWrapped("costs     ", Number(effect.Cost));
         if (!effect.LeavesPairs.IsEmpty)
         {
-            output.WriteWrapped("leaves    ", $"{Words.Count(effect.LeavesPairs.Length, "weak pair", "weak pairs")}: {Words.List(effect.LeavesPairs.Select(p => Pair(p)), 3)}");
+            output.WriteWrapped(
+                "leaves    ",
+                $"{Words.Count(effect.LeavesPairs.Length, "weak pair", "weak pairs")}: {Words.List(effect.LeavesPairs.Select(p => Pair(p)), 3)}"
+            );
         }
     }
 
-    private static string Pair(IReadOnlyList<string> pair) => pair[0] == pair[1] ? $"two of '{pair[0]}'" : $"'{pair[0]}' with '{pair[1]}'";
+    private static string Pair(IReadOnlyList<string> pair) =>
+        pair[0] == pair[1] ? $"two of '{pair[0]}'" : $"'{pair[0]}' with '{pair[1]}'";
 
     private static string Number(double number) => number.ToString("0.##", CultureInfo.InvariantCulture);
 }

@@ -5,10 +5,16 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
 {
     private const int EntryPointsShown = 10;
     private const int NameWidth = 24;
+
     public void Write()
     {
-        var targets = assessment.System.JudgedTargets
-            .Join(assessment.Targets, t => t.Id, a => a.TargetId, (t, a) => (Target: t, Answer: a.Availability))
+        var targets = assessment
+            .System.JudgedTargets.Join(
+                assessment.Targets,
+                t => t.Id,
+                a => a.TargetId,
+                (t, a) => (Target: t, Answer: a.Availability)
+            )
             .Where(t => t.Answer?.EntryPoints.Any(e => e.Percent is not null || e.HighestPercent is not null) == true)
             .ToArray();
         foreach (var (target, answer) in targets)
@@ -20,7 +26,9 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
     private void Write(DeploymentTarget target, AvailabilityAssessment answer, bool isNamed)
     {
         var isDetailed = detail >= TextDetail.Detailed;
-        output.WriteLine($"Availability{(isNamed ? " in " + SafeText.MakeSafe(target.Id) : "")}, estimated: failures of parts, no bad deployments, no overload");
+        output.WriteLine(
+            $"Availability{(isNamed ? " in " + SafeText.MakeSafe(target.Id) : "")}, estimated: failures of parts, no bad deployments, no overload"
+        );
         foreach (var entryPoint in target.EntryPoints.Take(isDetailed ? int.MaxValue : EntryPointsShown))
         {
             foreach (var estimate in Rows([.. answer.EntryPoints.Where(a => a.EntryPointId == entryPoint.Id)], isDetailed))
@@ -39,7 +47,10 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
     }
 
     /// <summary>In detail reading and writing, where they differ; else the one that is worse.</summary>
-    private static IEnumerable<(EntryPointAvailability Estimate, bool IsOneOfTwo)> Rows(EntryPointAvailability[] modes, bool isDetailed)
+    private static IEnumerable<(EntryPointAvailability Estimate, bool IsOneOfTwo)> Rows(
+        EntryPointAvailability[] modes,
+        bool isDetailed
+    )
     {
         var differ = modes.Select(m => (m.Percent, m.LowestPercent, m.HighestPercent)).Distinct().Count() > 1;
         return (differ && isDetailed ? modes : modes.OrderBy(m => m.Percent ?? 0).Take(1)).Select(m => (m, differ));
@@ -53,31 +64,41 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
         if (estimate.Percent is not { } percent)
         {
             var bound = estimate.HighestPercent is { } highest ? $"at most {Words.Percent(highest)} %" : "not computed";
-            output.WriteLine($"  {name,-NameWidth} {bound}: {SafeText.MakeSafe(estimate.WhyNotExact ?? "", 200)}");
+            output.WriteLine($"  {name, -NameWidth} {bound}: {SafeText.MakeSafe(estimate.WhyNotExact ?? "", 200)}");
             return;
         }
 
         if (percent >= 100)
         {
             // Nothing is always up: then what answers was not found.
-            output.WriteLine($"  {name,-NameWidth} no figure: nothing is known that it needs");
+            output.WriteLine($"  {name, -NameWidth} no figure: nothing is known that it needs");
             return;
         }
 
         var isDetailed = detail >= TextDetail.Detailed;
         var percents = isDetailed || estimate.IsStated ? $"{Words.Percent(percent)} %" : "";
-        var range = isDetailed ? $"({Words.Percent(estimate.LowestPercent ?? 0)} to {Words.Percent(estimate.HighestPercent ?? 100)})" : "";
+        var range = isDetailed
+            ? $"({Words.Percent(estimate.LowestPercent ?? 0)} to {Words.Percent(estimate.HighestPercent ?? 100)})"
+            : "";
         var downtime = $"down {Downtime.Text(EntryPointAvailability.MinutesPerYear(percent), estimate.IsStated)} a year";
-        var goal = entryPoint.TargetOf(estimate.Mode) is { } wanted ? $"; target {Words.Percent(wanted)} %{(percent < wanted ? " missed" : "")}" : "";
+        var goal = entryPoint.TargetOf(estimate.Mode) is { } wanted
+            ? $"; target {Words.Percent(wanted)} %{(percent < wanted ? " missed" : "")}"
+            : "";
         var largest = !isDetailed && !estimate.Shares.IsEmpty ? $", mostly {NameOf(target, estimate.Shares[0])}" : "";
-        var numbers = isDetailed ? $"{percents,9}  {range,-18}  " : percents.Length > 0 ? percents + ", " : "";
-        output.WriteLine($"  {name,-NameWidth} {numbers}{downtime}{largest}{goal}");
+        var numbers =
+            isDetailed ? $"{percents, 9}  {range, -18}  "
+            : percents.Length > 0 ? percents + ", "
+            : "";
+        output.WriteLine($"  {name, -NameWidth} {numbers}{downtime}{largest}{goal}");
         if (!isDetailed)
         {
             return;
         }
 
-        var shares = estimate.Shares.Take(SharesNamed).Select(s => $"{NameOf(target, s)} {Downtime.Text(s.MinutesPerYear, estimate.IsStated)}").ToArray();
+        var shares = estimate
+            .Shares.Take(SharesNamed)
+            .Select(s => $"{NameOf(target, s)} {Downtime.Text(s.MinutesPerYear, estimate.IsStated)}")
+            .ToArray();
         if (shares.Length > 0)
         {
             output.WriteWrapped("mostly ", string.Join(", ", shares));
@@ -94,7 +115,9 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
     {
         var component = target.Components.FirstOrDefault(c => c.Id == share.NodeId)?.Name;
         var name = component ?? target.Domains.FirstOrDefault(d => d.Id == share.NodeId)?.Name ?? share.NodeId;
-        return share.Class is FailureClass.Instance or FailureClass.ThirdParty ? name : $"{Words.Describe(share.Class)} {(component is null ? "" : "of ")}{name}";
+        return share.Class is FailureClass.Instance or FailureClass.ThirdParty
+            ? name
+            : $"{Words.Describe(share.Class)} {(component is null ? "" : "of ")}{name}";
     }
 
     private void WriteFigures(AvailabilityAssessment answer)
@@ -103,16 +126,26 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
         {
             var stated = answer.Figures.Count(f => f.Grade == FigureGrade.Stated);
             var assumed = answer.Figures.Count(f => f.Grade == FigureGrade.Assumed);
-            output.WriteLine($"  Figures: {stated} of yours, {answer.Figures.Length - stated - assumed} published, {assumed} assumed: {SafeText.MakeSafe(commands.Scan("-v", "detailed"))}");
+            output.WriteLine(
+                $"  Figures: {stated} of yours, {answer.Figures.Length - stated - assumed} published, {assumed} assumed: {SafeText.MakeSafe(commands.Scan("-v", "detailed"))}"
+            );
             return;
         }
 
-        output.WriteLine("  Published figures are thresholds for refunds and no measurements; state yours under 'nodes' in spof.yml.");
+        output.WriteLine(
+            "  Published figures are thresholds for refunds and no measurements; state yours under 'nodes' in spof.yml."
+        );
         foreach (var figure in answer.Figures)
         {
-            var range = figure.LowestPercent < figure.HighestPercent ? $" ({Words.Percent(figure.LowestPercent)} to {Words.Percent(figure.HighestPercent)})" : "";
-            output.WriteWrapped($"{Words.Describe(figure.Grade),-10}", $"{figure.What}: {Words.Percent(figure.Percent)} %{range}; {figure.Source}"
-                + (figure.NodeIds.IsEmpty ? "" : $"; for {Words.List(figure.NodeIds, 4)}"));
+            var range =
+                figure.LowestPercent < figure.HighestPercent
+                    ? $" ({Words.Percent(figure.LowestPercent)} to {Words.Percent(figure.HighestPercent)})"
+                    : "";
+            output.WriteWrapped(
+                $"{Words.Describe(figure.Grade), -10}",
+                $"{figure.What}: {Words.Percent(figure.Percent)} %{range}; {figure.Source}"
+                    + (figure.NodeIds.IsEmpty ? "" : $"; for {Words.List(figure.NodeIds, 4)}")
+            );
         }
     }
 }

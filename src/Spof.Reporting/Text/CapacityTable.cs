@@ -5,7 +5,11 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
 {
     private const int NameWidth = 20;
 
-    private readonly Dictionary<string, string> _names = target.Components.ToDictionary(c => c.Id, c => c.Name, StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _names = target.Components.ToDictionary(
+        c => c.Id,
+        c => c.Name,
+        StringComparer.Ordinal
+    );
 
     /// <param name="withUnknown">True to list the groups whose load is not known, and the reason behind each unknown verdict.</param>
     public void Write(bool withUnknown)
@@ -14,8 +18,10 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
         var known = capacity.Groups.Where(g => g.Verdict is not null and not LoadVerdict.NoneLeft).ToArray();
         if (known.Length > 0)
         {
-            output.WriteLine($"How full the rest is after one loss{(capacity.LoadFactor == 1 ? "" : $", at {Percent(capacity.LoadFactor)} of the load")}");
-            output.WriteLine($"  {"",-NameWidth} {"n",5} {"before",7} {"instance",9} {"host",6} {"zone",6} {"spare",7}");
+            output.WriteLine(
+                $"How full the rest is after one loss{(capacity.LoadFactor == 1 ? "" : $", at {Percent(capacity.LoadFactor)} of the load")}"
+            );
+            output.WriteLine($"  {"", -NameWidth} {"n", 5} {"before", 7} {"instance", 9} {"host", 6} {"zone", 6} {"spare", 7}");
             foreach (var group in known)
             {
                 Write(group, withUnknown);
@@ -40,14 +46,17 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
     {
         var name = Name(group);
         var shown = name.Length <= NameWidth ? name : name[..(NameWidth - 1)] + "…";
-        output.WriteLine($"  {shown,-NameWidth} {group.Instances,5} {Percent(group.Utilisation!.Value),7} {After(FailureClass.Instance),9} "
-            + $"{After(FailureClass.Host),6} {After(FailureClass.Zone),6} {(group.Margin is { } margin ? Signed(margin) : ""),7}  {Word(group.Verdict!.Value)}");
+        output.WriteLine(
+            $"  {shown, -NameWidth} {group.Instances, 5} {Percent(group.Utilisation!.Value), 7} {After(FailureClass.Instance), 9} "
+                + $"{After(FailureClass.Host), 6} {After(FailureClass.Zone), 6} {(group.Margin is { } margin ? Signed(margin) : ""), 7}  {Word(group.Verdict!.Value)}"
+        );
         foreach (var loss in withReasons ? group.Losses.Where(l => l.Reason is not null) : [])
         {
             output.WriteWrapped("", $"{name}, one {Words.Describe(loss.Class)}: {loss.Reason}");
         }
 
-        string After(FailureClass lost) => group.Losses.FirstOrDefault(l => l.Class == lost) is not { } loss ? "?"
+        string After(FailureClass lost) =>
+            group.Losses.FirstOrDefault(l => l.Class == lost) is not { } loss ? "?"
             : loss.Utilisation is { } utilisation ? Percent(utilisation)
             : "none";
     }
@@ -59,11 +68,12 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
 
     private static string Signed(decimal share) => $"{Math.Floor(share * 100):+0;-0;0} %";
 
-    private static string Word(LoadVerdict verdict) => verdict switch
-    {
-        LoadVerdict.Carried => "carries",
-        LoadVerdict.Overloaded => "overloaded",
-        LoadVerdict.NoneLeft => "none left",
-        _ => "not known",
-    };
+    private static string Word(LoadVerdict verdict) =>
+        verdict switch
+        {
+            LoadVerdict.Carried => "carries",
+            LoadVerdict.Overloaded => "overloaded",
+            LoadVerdict.NoneLeft => "none left",
+            _ => "not known",
+        };
 }

@@ -4,7 +4,11 @@ namespace Spof.Reporting;
 /// <param name="Name">Name of the entry point, or of several that stop with the same.</param>
 /// <param name="Parts">Words before the names, and the names, such as "stops without" and "edge", "orders-db"; empty where nothing alone stops it.</param>
 /// <param name="IsJudged">False where its losses were not tried out, as of a system that is too large.</param>
-internal sealed record EntryPointLine(string Name, IReadOnlyList<(string Words, IReadOnlyList<string> Names)> Parts, bool IsJudged)
+internal sealed record EntryPointLine(
+    string Name,
+    IReadOnlyList<(string Words, IReadOnlyList<string> Names)> Parts,
+    bool IsJudged
+)
 {
     /// <summary>True when something is known to stop it alone.</summary>
     public bool Stops => Parts.Any(p => p.Words != NotKnown);
@@ -30,11 +34,20 @@ internal sealed record EntryPointLine(string Name, IReadOnlyList<(string Words, 
     {
         if (Parts.Count == 0)
         {
-            return !IsJudged ? "was not judged" : "survives the loss of any one part" + (MayNeedMore ? " that it is known to need" : "");
+            return !IsJudged
+                ? "was not judged"
+                : "survives the loss of any one part" + (MayNeedMore ? " that it is known to need" : "");
         }
 
         var open = Parts.Where(p => p.Words == NotKnown).SelectMany(p => p.Names).ToArray();
-        string[] forms = open.Length == 0 ? [""] : [.. Enumerable.Range(1, open.Length).Reverse().Select(most => $"{NotKnown}: {Words.List(open, most)}"), $"{open.Length} {NotKnown}"];
+        string[] forms =
+            open.Length == 0
+                ? [""]
+                :
+                [
+                    .. Enumerable.Range(1, open.Length).Reverse().Select(most => $"{NotKnown}: {Words.List(open, most)}"),
+                    $"{open.Length} {NotKnown}",
+                ];
         var sure = Parts.Where(p => p.Words != NotKnown).ToArray();
         for (var most = sure.Select(p => p.Names.Count).DefaultIfEmpty(1).Max(); ; most--)
         {
@@ -48,5 +61,9 @@ internal sealed record EntryPointLine(string Name, IReadOnlyList<(string Words, 
     }
 
     /// <summary>The same for all entry points that stop with the same.</summary>
-    public string Losses => string.Join('\n', Parts.Select(p => $"{p.Words}\t{string.Join('\t', p.Names)}").Prepend(IsJudged ? "judged" : "not judged"));
+    public string Losses =>
+        string.Join(
+            '\n',
+            Parts.Select(p => $"{p.Words}\t{string.Join('\t', p.Names)}").Prepend(IsJudged ? "judged" : "not judged")
+        );
 }

@@ -7,7 +7,8 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
 {
     private readonly ILookup<string, Component> _components = target.Components.ToLookup(c => c.Id, StringComparer.Ordinal);
 
-    private readonly Dictionary<string, string> _names = target.Components.Select(c => (c.Id, c.Name))
+    private readonly Dictionary<string, string> _names = target
+        .Components.Select(c => (c.Id, c.Name))
         .Concat(target.Domains.Select(d => (d.Id, d.Name)))
         .DistinctBy(n => n.Id)
         .ToDictionary(n => n.Id, n => n.Name, StringComparer.Ordinal);
@@ -21,14 +22,20 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
         output.WriteLine();
         foreach (var entry in entries)
         {
-            output.WriteLine($"  {Mark(entry.Now)} {Word(entry.Now),-17} {entry.Name}{entry.Detail}{Words.Whose(ownership?.At(entry.At))}");
+            output.WriteLine(
+                $"  {Mark(entry.Now)} {Word(entry.Now), -17} {entry.Name}{entry.Detail}{Words.Whose(ownership?.At(entry.At))}"
+            );
         }
 
         WriteNotKnown();
         WriteLeft();
         WriteOverloads();
         // Routes are listed above, as entry points.
-        var routes = target.Components.Where(c => c.PartOf is not null).Select(c => c.Id).Concat(target.EntryPoints.Where(e => !e.Routes.IsEmpty).Select(e => e.ComponentId)).ToHashSet();
+        var routes = target
+            .Components.Where(c => c.PartOf is not null)
+            .Select(c => c.Id)
+            .Concat(target.EntryPoints.Where(e => !e.Routes.IsEmpty).Select(e => e.ComponentId))
+            .ToHashSet();
         var fallen = result.Steps.Where(s => s.Round > 0 && !routes.Contains(s.ComponentId)).ToArray();
         if (fallen.Length > 0)
         {
@@ -37,7 +44,9 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
             foreach (var step in fallen)
             {
                 var cause = step.BecauseOf is { } id ? $"needs {Name(id)}" : "";
-                output.WriteLine($"  {step.Round}  {Name(step.ComponentId),-28} {Word(step.State),-17} {cause}{Whose(step.ComponentId)}");
+                output.WriteLine(
+                    $"  {step.Round}  {Name(step.ComponentId), -28} {Word(step.State), -17} {cause}{Whose(step.ComponentId)}"
+                );
             }
         }
 
@@ -59,11 +68,24 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
         static Entry Of(EntryPoint entryPoint, EntryPointOutcome[] outcomes)
         {
             var now = outcomes.Where(o => o.Mode != Mode.Start).Max(o => o.State);
-            var entry = new Entry(SafeText.MakeSafe(entryPoint.Name), now, outcomes.Where(o => o.Mode == Mode.Start).Select(o => o.State).DefaultIfEmpty().Max(), "", entryPoint.Evidence.FirstOrDefault()?.At);
-            string[] modes = [.. outcomes.Where(o => o.State == now && now is not (EntryPointState.Up or EntryPointState.NotKnown)).Select(o => Words.Describe(o.Mode))];
+            var entry = new Entry(
+                SafeText.MakeSafe(entryPoint.Name),
+                now,
+                outcomes.Where(o => o.Mode == Mode.Start).Select(o => o.State).DefaultIfEmpty().Max(),
+                "",
+                entryPoint.Evidence.FirstOrDefault()?.At
+            );
+            string[] modes =
+            [
+                .. outcomes
+                    .Where(o => o.State == now && now is not (EntryPointState.Up or EntryPointState.NotKnown))
+                    .Select(o => Words.Describe(o.Mode)),
+            ];
             return entry with
             {
-                Detail = entry.IsOnlyHitAtStart ? $"  (but {(entry.AtStart == EntryPointState.Stopped ? "could" : "might")} not start again)"
+                Detail =
+                    entry.IsOnlyHitAtStart
+                        ? $"  (but {(entry.AtStart == EntryPointState.Stopped ? "could" : "might")} not start again)"
                     : modes.Length > 0 ? $"  ({string.Join(", ", modes)})"
                     : "",
             };
@@ -77,14 +99,21 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
         var possibly = entries.Count(e => e.Now == EntryPointState.PossiblyStopped);
         var open = entries.Count(e => e.Now == EntryPointState.NotKnown);
         var on = entries.Length - stopped - possibly - open;
-        var verdict = stopped > 0 ? $"{stopped} of {Words.Count(entries.Length, "entry point", "entry points")} {(stopped == 1 ? "stops" : "stop")}"
+        var verdict =
+            stopped > 0
+                ? $"{stopped} of {Words.Count(entries.Length, "entry point", "entry points")} {(stopped == 1 ? "stops" : "stop")}"
             : possibly + open > 0 ? "No entry point certainly stops"
             : "No entry point stops";
         string[] others =
         [
             .. possibly > 0 ? new[] { $"{possibly} possibly" } : [],
             .. open > 0 ? new[] { $"{open} not known" } : [],
-            .. on > 0 ? new[] { $"{on}{(stopped + possibly + open == 0 ? $" of {entries.Length}" : "")} {(on == 1 ? "goes" : "go")} on" } : [],
+            .. on > 0
+                ? new[]
+                {
+                    $"{on}{(stopped + possibly + open == 0 ? $" of {entries.Length}" : "")} {(on == 1 ? "goes" : "go")} on",
+                }
+                : [],
         ];
         return verdict + (others.Length == 0 ? "" : $" ({string.Join(", ", others)})") + AtStart(entries) + ".";
     }
@@ -94,7 +123,8 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
     {
         var hit = entries.Where(e => e.IsOnlyHitAtStart).ToLookup(e => e.AtStart == EntryPointState.Stopped, e => $"'{e.Name}'");
         var isCertain = hit[true].Any();
-        return !isCertain && !hit[false].Any() ? ""
+        return !isCertain && !hit[false].Any()
+            ? ""
             : $", but {Words.List(hit[isCertain], 3)} {(isCertain ? "could" : "might")} not start again without it";
     }
 
@@ -105,7 +135,10 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
         if (unseen.Length > 0)
         {
             output.WriteLine();
-            output.WriteWrapped("", $"Nothing that was read leads to {Words.List(unseen)}, so nobody can say who needs {(unseen.Length == 1 ? "it" : "them")}.");
+            output.WriteWrapped(
+                "",
+                $"Nothing that was read leads to {Words.List(unseen)}, so nobody can say who needs {(unseen.Length == 1 ? "it" : "them")}."
+            );
         }
 
         if (result.NotKnown.IsEmpty)
@@ -133,9 +166,14 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
         output.WriteLine("What carries the load of the lost instances");
         foreach (var part in result.Partly)
         {
-            var left = part.Instances.Min is { } instances ? Words.Count(instances - part.Lost, "instance", "instances") : "the others";
+            var left = part.Instances.Min is { } instances
+                ? Words.Count(instances - part.Lost, "instance", "instances")
+                : "the others";
             var full = part.Load?.Utilisation is { } utilisation ? $", {CapacityTable.Percent(utilisation)} full" : "";
-            output.WriteWrapped($"{Name(part.ComponentId)}  ", $"{left}{full}{(part.UnknownReason is { } reason ? $"; whether that is enough is not known: {reason}" : "")}");
+            output.WriteWrapped(
+                $"{Name(part.ComponentId)}  ",
+                $"{left}{full}{(part.UnknownReason is { } reason ? $"; whether that is enough is not known: {reason}" : "")}"
+            );
         }
     }
 
@@ -151,33 +189,39 @@ public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatI
         foreach (var (overload, verdict) in result.Overloads)
         {
             var from = overload.From.IsEmpty ? "" : $", with that of {string.Join(", ", overload.From.Select(Name))}";
-            output.WriteLine($"  {overload.Round}  {Name(overload.ComponentId),-28} {CapacityTable.Percent(overload.Utilisation)} on {Words.Count(overload.Instances, "instance", "instances")}{from}"
-                + (verdict == Verdict.Certain ? "" : "  (when the autoscaler has it at its target)"));
+            output.WriteLine(
+                $"  {overload.Round}  {Name(overload.ComponentId), -28} {CapacityTable.Percent(overload.Utilisation)} on {Words.Count(overload.Instances, "instance", "instances")}{from}"
+                    + (verdict == Verdict.Certain ? "" : "  (when the autoscaler has it at its target)")
+            );
         }
     }
 
-    private string Gone(string id) => result.Partly.FirstOrDefault(p => p.ComponentId == id) is { } part
-        ? $"{part.Lost} of {(part.Instances.IsUnknown ? "the" : part.Instances)} instances of {Name(id)}"
-        : Name(id);
+    private string Gone(string id) =>
+        result.Partly.FirstOrDefault(p => p.ComponentId == id) is { } part
+            ? $"{part.Lost} of {(part.Instances.IsUnknown ? "the" : part.Instances)} instances of {Name(id)}"
+            : Name(id);
 
-    private string Whose(string id) => _components[id].FirstOrDefault() is { } component ? Words.Whose(ownership?.OfComponent(component)) : "";
+    private string Whose(string id) =>
+        _components[id].FirstOrDefault() is { } component ? Words.Whose(ownership?.OfComponent(component)) : "";
 
     private string Name(string id) => SafeText.MakeSafe(_names.GetValueOrDefault(id, id));
 
-    private static char Mark(EntryPointState state) => state switch
-    {
-        EntryPointState.Up => '●',
-        EntryPointState.Stopped => '✖',
-        EntryPointState.NotKnown => '?',
-        _ => '◐',
-    };
+    private static char Mark(EntryPointState state) =>
+        state switch
+        {
+            EntryPointState.Up => '●',
+            EntryPointState.Stopped => '✖',
+            EntryPointState.NotKnown => '?',
+            _ => '◐',
+        };
 
-    private static string Word(EntryPointState state) => state switch
-    {
-        EntryPointState.Up => "goes on",
-        EntryPointState.Degraded => "degraded",
-        EntryPointState.NotKnown => "not known",
-        EntryPointState.PossiblyStopped => "possibly stopped",
-        _ => "stopped",
-    };
+    private static string Word(EntryPointState state) =>
+        state switch
+        {
+            EntryPointState.Up => "goes on",
+            EntryPointState.Degraded => "degraded",
+            EntryPointState.NotKnown => "not known",
+            EntryPointState.PossiblyStopped => "possibly stopped",
+            _ => "stopped",
+        };
 }

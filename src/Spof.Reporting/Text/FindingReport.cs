@@ -7,7 +7,9 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
     {
         var page = RuleBook.Find(finding.RuleId);
         var target = assessment.System.Targets.FirstOrDefault(t => t.Id == finding.TargetId);
-        output.WriteLine($"{Words.Describe(finding.Level)} {finding.RuleId} {finding.Fingerprint}: {page?.Title ?? finding.RuleId}");
+        output.WriteLine(
+            $"{Words.Describe(finding.Level)} {finding.RuleId} {finding.Fingerprint}: {page?.Title ?? finding.RuleId}"
+        );
         output.WriteLine();
         output.WriteLine(SafeText.MakeSafe(finding.Message, 2000));
         output.WriteLine();
@@ -30,11 +32,19 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
 
         WriteList("Stops", finding.Stops.Select(id => Name(target, id)));
         var unnamed = finding.SurvivesCount - finding.Survives.Length;
-        WriteList("Not stopped", [.. finding.Survives.Select(id => Name(target, id)), .. unnamed > 0 ? new[] { $"and {unnamed} more" } : []]);
+        WriteList(
+            "Not stopped",
+            [.. finding.Survives.Select(id => Name(target, id)), .. unnamed > 0 ? new[] { $"and {unnamed} more" } : []]
+        );
         WriteList("Not known whether they go on", finding.NotKnown.Select(id => Name(target, id)));
         WriteList("How the failure travels", finding.Witness.IsEmpty ? [] : [string.Join(" → ", finding.Witness)]);
         var ownership = new Ownership(assessment.System);
-        WriteList("Evidence", finding.Chain.Select(e => $"{Words.Describe(e.Layer),-8} {e.At}  {e.Text}{(e.How == Certainty.Declared ? "" : $"  ({Words.Describe(e.How)})")}{Words.Whose(ownership.At(e.At))}"));
+        WriteList(
+            "Evidence",
+            finding.Chain.Select(e =>
+                $"{Words.Describe(e.Layer), -8} {e.At}  {e.Text}{(e.How == Certainty.Declared ? "" : $"  ({Words.Describe(e.How)})")}{Words.Whose(ownership.At(e.At))}"
+            )
+        );
         WriteList("Unknown", finding.Unknowns.Select(Words.Describe));
         WriteList("Fix", [finding.Fix]);
         WriteList("What it wins", new FixEffects(assessment).EffectOfFix(finding) is { } effect ? [effect] : []);
@@ -49,20 +59,23 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
         output.WriteLine($"More: spof explain {finding.RuleId}");
     }
 
-    private IEnumerable<string> HowToAccept() => finding.Acceptance is { State: AcceptanceState.Accepted } taken
-        ? ["Accepted " + Words.Describe(taken)]
-        :
-        [
-            Words.HowToAccept(finding, assessment.System),
-            "That writes into .spof/risks.yml, with a last day within a year:",
-            $"- finding: {finding.Fingerprint}",
-            "  owner: WHO ANSWERS FOR IT",
-            "  reason: WHY IT IS TAKEN",
-            "  until: YYYY-MM-DD",
-        ];
+    private IEnumerable<string> HowToAccept() =>
+        finding.Acceptance is { State: AcceptanceState.Accepted } taken
+            ? ["Accepted " + Words.Describe(taken)]
+            :
+            [
+                Words.HowToAccept(finding, assessment.System),
+                "That writes into .spof/risks.yml, with a last day within a year:",
+                $"- finding: {finding.Fingerprint}",
+                "  owner: WHO ANSWERS FOR IT",
+                "  reason: WHY IT IS TAKEN",
+                "  until: YYYY-MM-DD",
+            ];
 
     private static string Name(DeploymentTarget? target, string entryId) =>
-        target?.EntryPoints.FirstOrDefault(e => e.Id == entryId) is { } entry && entry.Name != entryId ? $"{entry.Name} ({entryId})" : entryId;
+        target?.EntryPoints.FirstOrDefault(e => e.Id == entryId) is { } entry && entry.Name != entryId
+            ? $"{entry.Name} ({entryId})"
+            : entryId;
 
     private void WriteList(string heading, IEnumerable<string> lines)
     {

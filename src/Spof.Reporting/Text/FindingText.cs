@@ -8,8 +8,8 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
     /// <summary>Lines shown of what lies in a domain, deciding ones first; <c>spof.json</c> and <c>spof explain</c> hold all.</summary>
     private const int LinesOfDomain = 5;
 
-    private readonly Dictionary<(string? Target, string Id), Component> _components = assessment.System.Targets
-        .SelectMany(t => t.Components.Select(c => (Key: ((string?)t.Id, c.Id), Component: c)))
+    private readonly Dictionary<(string? Target, string Id), Component> _components = assessment
+        .System.Targets.SelectMany(t => t.Components.Select(c => (Key: ((string?)t.Id, c.Id), Component: c)))
         .DistinctBy(c => c.Key)
         .ToDictionary(c => c.Key, c => c.Component);
 
@@ -25,8 +25,12 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
     public void Write(Finding finding)
     {
         var component = _components.GetValueOrDefault((finding.TargetId, finding.NodeId));
-        var what = component is not null ? Words.Describe(component) : finding.Class is { } failureClass ? Words.Describe(failureClass) : "";
-        var head = $"{Words.Describe(finding.Level),-5}  {SafeText.MakeSafe(finding.NodeName)}{(what.Length > 0 ? $"  ({what})" : "")}{Where(finding)}";
+        var what =
+            component is not null ? Words.Describe(component)
+            : finding.Class is { } failureClass ? Words.Describe(failureClass)
+            : "";
+        var head =
+            $"{Words.Describe(finding.Level), -5}  {SafeText.MakeSafe(finding.NodeName)}{(what.Length > 0 ? $"  ({what})" : "")}{Where(finding)}";
         output.WriteLine(head + new string(' ', Math.Max(2, HeadWidth - head.Length - finding.RuleId.Length)) + finding.RuleId);
         if (finding.Class is null || finding.Modes.IsEmpty)
         {
@@ -34,7 +38,9 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
         }
         else
         {
-            var modes = finding.Modes is [Mode.Read, Mode.Write] ? "" : $" ({string.Join(", ", finding.Modes.Select(Words.Describe))})";
+            var modes = finding.Modes is [Mode.Read, Mode.Write]
+                ? ""
+                : $" ({string.Join(", ", finding.Modes.Select(Words.Describe))})";
             output.WriteWrapped("stops: ", Names(finding, finding.Stops) + modes);
             if (!finding.Survives.IsEmpty)
             {
@@ -53,7 +59,9 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
         foreach (var (hop, place) in shown.Zip(places))
         {
             var how = hop.How == Certainty.Inferred ? "  (inferred)" : "";
-            output.WriteLine($"{WrappedText.Indent}{Words.Describe(hop.Layer),-8}  {SafeText.MakeSafe(place).PadRight(width)}  {SafeText.MakeSafe(hop.Text, 100)}{how}{Words.Whose(_ownership.At(hop.At))}");
+            output.WriteLine(
+                $"{WrappedText.Indent}{Words.Describe(hop.Layer), -8}  {SafeText.MakeSafe(place).PadRight(width)}  {SafeText.MakeSafe(hop.Text, 100)}{how}{Words.Whose(_ownership.At(hop.At))}"
+            );
         }
 
         if (shown.Length < finding.Chain.Length)
@@ -82,7 +90,9 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
             output.WriteWrapped("accepted  ", Words.Describe(elsewhere));
         }
 
-        output.WriteLine($"{WrappedText.Indent}accept    .spof/risks.yml: - {{ finding: {finding.Fingerprint[..8]}, owner: …, reason: …, until: … }}");
+        output.WriteLine(
+            $"{WrappedText.Indent}accept    .spof/risks.yml: - {{ finding: {finding.Fingerprint[..8]}, owner: …, reason: …, until: … }}"
+        );
         output.WriteLine($"{WrappedText.Indent}          {SafeText.MakeSafe(commands.Explain(finding.Fingerprint[..8]))}");
         output.WriteLine();
     }

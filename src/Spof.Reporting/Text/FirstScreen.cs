@@ -48,7 +48,8 @@ public sealed class FirstScreen(TextWriter output, Assessment assessment, Screen
             text.WriteFilled("Best change: ", best, screen.Width);
         }
 
-        var first = open.FirstOrDefault(f => f.Class is FailureClass.Instance or FailureClass.ThirdParty) ?? open.FirstOrDefault();
+        var first = open.FirstOrDefault(f => f.Class is FailureClass.Instance or FailureClass.ThirdParty)
+            ?? open.FirstOrDefault();
         string[] next =
         [
             .. commands.KeepResult is { } keep ? new[] { keep } : [],
@@ -61,7 +62,11 @@ public sealed class FirstScreen(TextWriter output, Assessment assessment, Screen
             return text.ToString();
         }
 
-        text.WriteLine(next.Sum(n => n.Length + 3) - 3 <= screen.Width ? SafeText.MakeSafe(string.Join(" · ", next)) : string.Join('\n', next.Select(n => SafeText.MakeSafe(n))));
+        text.WriteLine(
+            next.Sum(n => n.Length + 3) - 3 <= screen.Width
+                ? SafeText.MakeSafe(string.Join(" · ", next))
+                : string.Join('\n', next.Select(n => SafeText.MakeSafe(n)))
+        );
         return text.ToString();
     }
 }

@@ -3,12 +3,14 @@ namespace Spof.Reporting;
 /// <summary>What the best change that removes a finding does, as it was tried out on the model.</summary>
 internal sealed class FixEffects(Assessment assessment)
 {
-    private readonly Dictionary<(string? Target, string Id), Advice> _advice = assessment.Targets
-        .SelectMany(t => t.Advice, (t, advice) => (Key: ((string?)t.TargetId, advice.Id), Advice: advice))
+    private readonly Dictionary<(string? Target, string Id), Advice> _advice = assessment
+        .Targets.SelectMany(t => t.Advice, (t, advice) => (Key: ((string?)t.TargetId, advice.Id), Advice: advice))
         .DistinctBy(a => a.Key)
         .ToDictionary(a => a.Key, a => a.Advice);
 
-    private readonly Dictionary<string, EffectText> _words = assessment.System.Targets.DistinctBy(t => t.Id).ToDictionary(t => t.Id, t => new EffectText(t), StringComparer.Ordinal);
+    private readonly Dictionary<string, EffectText> _words = assessment
+        .System.Targets.DistinctBy(t => t.Id)
+        .ToDictionary(t => t.Id, t => new EffectText(t), StringComparer.Ordinal);
 
     /// <summary>
     /// Such as "about 40 minutes a year for checkout, by standby:orders-db"; null where no change was tried out.

@@ -8,8 +8,14 @@ internal sealed class HigherOrderTable(TextWriter output, Assessment assessment)
 
     public void Write()
     {
-        foreach (var (target, answers) in assessment.System.JudgedTargets
-            .Join(assessment.Targets, t => t.Id, a => a.TargetId, (t, a) => (t, a.HigherOrders)))
+        foreach (
+            var (target, answers) in assessment.System.JudgedTargets.Join(
+                assessment.Targets,
+                t => t.Id,
+                a => a.TargetId,
+                (t, a) => (t, a.HigherOrders)
+            )
+        )
         {
             if (!answers.IsEmpty)
             {
@@ -24,13 +30,17 @@ internal sealed class HigherOrderTable(TextWriter output, Assessment assessment)
         var counted = answers.ToArray();
         var orders = counted.Max(a => a.Counts.Length);
         output.WriteLine("Smallest sets of instances and third parties whose loss stops an entry point, by size");
-        output.WriteLine("  " + "".PadRight(NameWidth) + string.Concat(Enumerable.Range(1, orders).Select(o => $"{o,CountWidth}")));
+        output.WriteLine(
+            "  " + "".PadRight(NameWidth) + string.Concat(Enumerable.Range(1, orders).Select(o => $"{o, CountWidth}"))
+        );
         foreach (var answer in counted)
         {
             var name = $"{SafeText.MakeSafe(names[answer.EntryPointId])} ({Words.Describe(answer.Mode)})".PadRight(NameWidth);
-            output.WriteLine(answer.WhyNotComputed is { } reason
-                ? $"  {name} not computed: {SafeText.MakeSafe(reason)}"
-                : $"  {name}{string.Concat(answer.Counts.Select(c => $"{c.Sets,CountWidth}"))}");
+            output.WriteLine(
+                answer.WhyNotComputed is { } reason
+                    ? $"  {name} not computed: {SafeText.MakeSafe(reason)}"
+                    : $"  {name}{string.Concat(answer.Counts.Select(c => $"{c.Sets, CountWidth}"))}"
+            );
         }
 
         output.WriteLine();

@@ -4,7 +4,11 @@ namespace Spof.Reporting;
 internal sealed class JointLossReport(TextWriter output, DeploymentTarget target)
 {
     private const int RowsOfCause = 8;
-    private readonly Dictionary<string, string> _entryPoints = target.EntryPoints.ToDictionary(e => e.Id, e => e.Name, StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _entryPoints = target.EntryPoints.ToDictionary(
+        e => e.Id,
+        e => e.Name,
+        StringComparer.Ordinal
+    );
 
     public void Write(IEnumerable<JointLoss> losses)
     {
@@ -17,7 +21,7 @@ internal sealed class JointLossReport(TextWriter output, DeploymentTarget target
         output.WriteLine("What goes with one of these");
         foreach (var (cause, text) in rows)
         {
-            output.WriteWrapped($"{Word(cause),-15}", text);
+            output.WriteWrapped($"{Word(cause), -15}", text);
         }
 
         output.WriteLine();
@@ -26,7 +30,11 @@ internal sealed class JointLossReport(TextWriter output, DeploymentTarget target
     private IEnumerable<(JointCause Cause, string Text)> RowsOf(IGrouping<JointCause, JointLoss> cause)
     {
         // A bad image that only one component runs is that component's own affair.
-        var harmful = cause.Where(l => (!l.Stops.IsEmpty || !l.MayStop.IsEmpty) && (cause.Key != JointCause.BadDeployment || l.TakesDown.Length > 1)).ToArray();
+        var harmful = cause
+            .Where(l =>
+                (!l.Stops.IsEmpty || !l.MayStop.IsEmpty) && (cause.Key != JointCause.BadDeployment || l.TakesDown.Length > 1)
+            )
+            .ToArray();
         foreach (var loss in harmful.Take(RowsOfCause))
         {
             yield return (cause.Key, $"{loss.Name}: {Effect(loss)}");
@@ -38,7 +46,10 @@ internal sealed class JointLossReport(TextWriter output, DeploymentTarget target
         }
         else if (harmful.Length == 0 && cause.Key <= JointCause.ThirdParty)
         {
-            yield return (cause.Key, cause.Count() == 1 ? $"{cause.First().Name}: stops nothing" : $"none of {cause.Count()} stops anything");
+            yield return (
+                cause.Key,
+                cause.Count() == 1 ? $"{cause.First().Name}: stops nothing" : $"none of {cause.Count()} stops anything"
+            );
         }
     }
 
@@ -54,16 +65,19 @@ internal sealed class JointLossReport(TextWriter output, DeploymentTarget target
         {
             if (entryPoints.Count > 0)
             {
-                parts.Add($"{verb} {(entryPoints.Count == target.EntryPoints.Length && entryPoints.Count > 1 ? "all entry points" : Words.List(entryPoints.Select(e => _entryPoints.GetValueOrDefault(e, e))))}");
+                parts.Add(
+                    $"{verb} {(entryPoints.Count == target.EntryPoints.Length && entryPoints.Count > 1 ? "all entry points" : Words.List(entryPoints.Select(e => _entryPoints.GetValueOrDefault(e, e))))}"
+                );
             }
         }
     }
 
-    private static string Word(JointCause cause) => cause switch
-    {
-        JointCause.ThirdParty => "third party",
-        JointCause.BadDeployment => "bad change of",
-        JointCause.DataLoss => "data of",
-        _ => Words.Describe<JointCause>(cause),
-    };
+    private static string Word(JointCause cause) =>
+        cause switch
+        {
+            JointCause.ThirdParty => "third party",
+            JointCause.BadDeployment => "bad change of",
+            JointCause.DataLoss => "data of",
+            _ => Words.Describe<JointCause>(cause),
+        };
 }

@@ -39,21 +39,33 @@ public sealed record NextCommands(string? Path, string? ResultFile, ImmutableArr
     /// <summary>The same scan with one more flag.</summary>
     public string Scan(string flag) => Join([.. Same(), .. Carried(flag), flag]);
 
-    private string[] Same() => Merge is { } arguments ? ["spof", "merge", .. arguments] : Path is null ? ["spof", "scan"] : ["spof", "scan", Path];
+    private string[] Same() =>
+        Merge is { } arguments ? ["spof", "merge", .. arguments]
+        : Path is null ? ["spof", "scan"]
+        : ["spof", "scan", Path];
 
     /// <summary>The result file where there is one, else the same scan.</summary>
-    private IEnumerable<string> Source() => (ResultFile ?? (Merge is null ? null : UsualResult)) is { } file ? ["--from", file] : [.. Path is null ? [] : new[] { "--path", Path }, .. Carried(null)];
+    private IEnumerable<string> Source() =>
+        (ResultFile ?? (Merge is null ? null : UsualResult)) is { } file
+            ? ["--from", file]
+            : [.. Path is null ? [] : new[] { "--path", Path }, .. Carried(null)];
 
-    private IEnumerable<string> Carried(string? replaced) => Options
-        .Where(o => o.Name != replaced)
-        .SelectMany(o => o.Value is null ? new[] { o.Name } : [o.Name, o.Value]);
+    private IEnumerable<string> Carried(string? replaced) =>
+        Options.Where(o => o.Name != replaced).SelectMany(o => o.Value is null ? new[] { o.Name } : [o.Name, o.Value]);
 
     private static string Join(IEnumerable<string> words) => string.Join(' ', words.Select(Quoted));
 
     /// <summary>As the shell of this system needs it: single quotes keep everything but themselves on Unix; Windows has no such quotes.</summary>
     private static string Quoted(string word)
     {
-        if (word.Length > 0 && word.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.' or '/' or ':' or '@' or '=' or '+' or ',' || (c == '\\' && OperatingSystem.IsWindows())))
+        if (
+            word.Length > 0
+            && word.All(c =>
+                char.IsAsciiLetterOrDigit(c)
+                || c is '-' or '_' or '.' or '/' or ':' or '@' or '=' or '+' or ','
+                || (c == '\\' && OperatingSystem.IsWindows())
+            )
+        )
         {
             return word;
         }

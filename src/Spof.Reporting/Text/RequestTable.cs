@@ -17,7 +17,9 @@ internal sealed class RequestTable(TextWriter output, Assessment assessment)
         {
             var requests = assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id)?.Requests ?? [];
             var names = target.Components.DistinctBy(c => c.Id).ToDictionary(c => c.Id, c => c.Name, StringComparer.Ordinal);
-            var entryNames = target.EntryPoints.DistinctBy(e => e.Id).ToDictionary(e => e.Id, e => e.Name, StringComparer.Ordinal);
+            var entryNames = target
+                .EntryPoints.DistinctBy(e => e.Id)
+                .ToDictionary(e => e.Id, e => e.Name, StringComparer.Ordinal);
             foreach (var request in requests.Where(r => IsNotable(r) || (isFull && (r.HopsTimed > 0 || r.Most is not null))))
             {
                 if (isFirst)
@@ -27,7 +29,12 @@ internal sealed class RequestTable(TextWriter output, Assessment assessment)
                     isFirst = false;
                 }
 
-                Line(entryNames.GetValueOrDefault(request.EntryPointId, request.EntryPointId), CallsOf(request, names), LimitsOf(request), BreakersOf(request));
+                Line(
+                    entryNames.GetValueOrDefault(request.EntryPointId, request.EntryPointId),
+                    CallsOf(request, names),
+                    LimitsOf(request),
+                    BreakersOf(request)
+                );
             }
         }
 
@@ -40,9 +47,10 @@ internal sealed class RequestTable(TextWriter output, Assessment assessment)
     private static bool IsNotable(RequestAssessment request) =>
         !request.Late.IsEmpty || !request.Unlimited.IsEmpty || request.Most?.Path.Count(h => h.Attempts > 1) > 1;
 
-    private static string CallsOf(RequestAssessment request, Dictionary<string, string> names) => request.Most is { } most
-        ? $"{most.Calls.ToString("0", CultureInfo.InvariantCulture)} of {names.GetValueOrDefault(most.ComponentId, most.ComponentId)}"
-        : "1 each";
+    private static string CallsOf(RequestAssessment request, Dictionary<string, string> names) =>
+        request.Most is { } most
+            ? $"{most.Calls.ToString("0", CultureInfo.InvariantCulture)} of {names.GetValueOrDefault(most.ComponentId, most.ComponentId)}"
+            : "1 each";
 
     private static string LimitsOf(RequestAssessment request) =>
         !request.Unlimited.IsEmpty ? $"{request.Unlimited.Length} missing"
@@ -50,10 +58,13 @@ internal sealed class RequestTable(TextWriter output, Assessment assessment)
         : request.HopsTimed == request.Hops ? "in order"
         : $"{request.HopsTimed} of {request.Hops} known";
 
-    private static string BreakersOf(RequestAssessment request) => request.HopsRepeated == 0 ? "no retries" : $"{request.HopsBroken} of {request.HopsRepeated}";
+    private static string BreakersOf(RequestAssessment request) =>
+        request.HopsRepeated == 0 ? "no retries" : $"{request.HopsBroken} of {request.HopsRepeated}";
 
     private void Line(string entryPoint, string calls, string limits, string breakers) =>
-        output.WriteLine($"{WrappedText.Indent}{Cell(entryPoint, NameWidth)}  {Cell(calls, CallsWidth)}  {Cell(limits, LimitsWidth)}  {breakers}".TrimEnd());
+        output.WriteLine(
+            $"{WrappedText.Indent}{Cell(entryPoint, NameWidth)}  {Cell(calls, CallsWidth)}  {Cell(limits, LimitsWidth)}  {breakers}".TrimEnd()
+        );
 
     /// <summary>Of a long name the end, which is where routes of one proxy differ.</summary>
     private static string Cell(string text, int width)

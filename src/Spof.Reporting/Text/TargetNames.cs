@@ -9,7 +9,11 @@ internal sealed class TargetNames
     {
         string[] ids = [.. system.JudgedTargets.Select(t => t.Id).Distinct()];
         AreSeveral = ids.Length > 1;
-        _names = ids.ToDictionary(id => id, id => ids.Count(other => NodeNames.Tail(other) == NodeNames.Tail(id)) == 1 ? NodeNames.Tail(id) : id, StringComparer.Ordinal);
+        _names = ids.ToDictionary(
+            id => id,
+            id => ids.Count(other => NodeNames.Tail(other) == NodeNames.Tail(id)) == 1 ? NodeNames.Tail(id) : id,
+            StringComparer.Ordinal
+        );
     }
 
     public bool AreSeveral { get; }

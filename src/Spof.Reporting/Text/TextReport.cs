@@ -1,7 +1,13 @@
 namespace Spof.Reporting;
 
 /// <summary>The answer as a person reads it in a terminal: what was read, verdict, ranked list, coverage, next command.</summary>
-public sealed class TextReport(TextWriter output, Assessment assessment, TextDetail detail, NextCommands? commands = null, Screen? screen = null)
+public sealed class TextReport(
+    TextWriter output,
+    Assessment assessment,
+    TextDetail detail,
+    NextCommands? commands = null,
+    Screen? screen = null
+)
 {
     private readonly NextCommands _commands = commands ?? NextCommands.Default;
     private readonly Screen _screen = screen ?? Screen.None;
@@ -55,15 +61,24 @@ public sealed class TextReport(TextWriter output, Assessment assessment, TextDet
         var notes = open.Where(f => f.Level == FindingLevel.Note).ToArray();
         if (notes.Length > 0)
         {
-            var byRule = notes.GroupBy(f => f.RuleId, StringComparer.Ordinal).OrderBy(g => g.Key, StringComparer.Ordinal).Select(g => $"{g.Key} {g.Count()}");
-            output.WriteLine($"{Words.Count(notes.Length, "note", "notes")} more ({string.Join(", ", byRule)}): {SafeText.MakeSafe(_commands.Scan("-v", "detailed"))}");
+            var byRule = notes
+                .GroupBy(f => f.RuleId, StringComparer.Ordinal)
+                .OrderBy(g => g.Key, StringComparer.Ordinal)
+                .Select(g => $"{g.Key} {g.Count()}");
+            output.WriteLine(
+                $"{Words.Count(notes.Length, "note", "notes")} more ({string.Join(", ", byRule)}): {SafeText.MakeSafe(_commands.Scan("-v", "detailed"))}"
+            );
             output.WriteLine();
         }
     }
 
     /// <summary>An instance without which the others cannot carry the load is one too; a domain is none.</summary>
-    private static bool IsSinglePoint(Finding finding) => finding.RuleId is "SPOF7001" or "SPOF7006"
-        || (finding is { RuleId: "SPOF7010" or "SPOF7011", Stops.IsEmpty: false } && !finding.NodeId.StartsWith("domain:", StringComparison.Ordinal));
+    private static bool IsSinglePoint(Finding finding) =>
+        finding.RuleId is "SPOF7001" or "SPOF7006"
+        || (
+            finding is { RuleId: "SPOF7010" or "SPOF7011", Stops.IsEmpty: false }
+            && !finding.NodeId.StartsWith("domain:", StringComparison.Ordinal)
+        );
 
     private void WriteAccepted(Finding[] judged)
     {
@@ -85,7 +100,9 @@ public sealed class TextReport(TextWriter output, Assessment assessment, TextDet
     {
         foreach (var remark in _system.Remarks)
         {
-            output.WriteLine($"{(remark.IsError ? "WARN" : "NOTE"),-5}  {SafeText.MakeSafe(remark.At.ToString())}  {SafeText.MakeSafe(remark.Text, 500)}");
+            output.WriteLine(
+                $"{(remark.IsError ? "WARN" : "NOTE"), -5}  {SafeText.MakeSafe(remark.At.ToString())}  {SafeText.MakeSafe(remark.Text, 500)}"
+            );
         }
 
         if (!_system.Remarks.IsEmpty)
@@ -110,10 +127,16 @@ public sealed class TextReport(TextWriter output, Assessment assessment, TextDet
             {
                 var needed = link.Targets.Length > link.Needed ? $"{link.Needed} of " : "";
                 var words = $"{Words.Describe(link.Strength)}, {Words.Describe(link.Access)}, {Words.Describe(link.Phase)}";
-                output.WriteWrapped("link        ", $"{target.Id}: {link.From} → {needed}{string.Join(", ", link.Targets)} ({words})");
+                output.WriteWrapped(
+                    "link        ",
+                    $"{target.Id}: {link.From} → {needed}{string.Join(", ", link.Targets)} ({words})"
+                );
                 foreach (var hop in link.Evidence)
                 {
-                    output.WriteWrapped("              ", $"{Words.Describe(hop.Layer)} {hop.At} {hop.Text} ({Words.Describe(hop.How)})");
+                    output.WriteWrapped(
+                        "              ",
+                        $"{Words.Describe(hop.Layer)} {hop.At} {hop.Text} ({Words.Describe(hop.How)})"
+                    );
                 }
             }
         }
@@ -124,9 +147,14 @@ public sealed class TextReport(TextWriter output, Assessment assessment, TextDet
         foreach (var target in _system.Targets.Where(t => t.Role == TargetRole.Development))
         {
             var points = assessment.Findings.Count(f =>
-                f.TargetId == target.Id && IsSinglePoint(f) && f is { IsAccepted: false, Level: > FindingLevel.None, Verdict: Verdict.Certain });
-            output.WriteLine($"Development target {SafeText.MakeSafe(target.Id)}, not judged: {Words.Count(points, "single point of failure", "single points of failure")}.   "
-                + SafeText.MakeSafe(_commands.Scan("--target", target.Id)));
+                f.TargetId == target.Id
+                && IsSinglePoint(f)
+                && f is { IsAccepted: false, Level: > FindingLevel.None, Verdict: Verdict.Certain }
+            );
+            output.WriteLine(
+                $"Development target {SafeText.MakeSafe(target.Id)}, not judged: {Words.Count(points, "single point of failure", "single points of failure")}.   "
+                    + SafeText.MakeSafe(_commands.Scan("--target", target.Id))
+            );
             if (detail >= TextDetail.Detailed && Words.Unreached(target) is { } unreached)
             {
                 output.WriteWrapped("", unreached);
@@ -143,11 +171,14 @@ public sealed class TextReport(TextWriter output, Assessment assessment, TextDet
 
         var load = LoadSummary.FromProjects(_system.Projects);
         var reasons = load.ReadFromSourceBecause.Select(r => $"{r.Value} because {r.Key}").ToArray();
-        output.WriteWrapped("C#          ", $"{Words.Projects(load)}{(reasons.Length == 0 ? "" : $" ({string.Join(", ", reasons)})")}, "
-            + $"{Words.Count(load.Files, "file", "files")}; {Words.Count(load.Calls, "call", "calls")} that may reach another service: {load.CallsBound} bound, "
-            + $"{load.CallsMatchedByName} told by name, {load.Calls - load.CallsBound - load.CallsMatchedByName} not understood; "
-            + $"{_system.Coverage.EndpointsResolved} of {Words.Count(_system.Coverage.Endpoints, "endpoint", "endpoints")} resolved; "
-            + $"packages: {load.PackagesStubbed} by assemblies that spof brings, {load.PackagesMissing} not found");
+        output.WriteWrapped(
+            "C#          ",
+            $"{Words.Projects(load)}{(reasons.Length == 0 ? "" : $" ({string.Join(", ", reasons)})")}, "
+                + $"{Words.Count(load.Files, "file", "files")}; {Words.Count(load.Calls, "call", "calls")} that may reach another service: {load.CallsBound} bound, "
+                + $"{load.CallsMatchedByName} told by name, {load.Calls - load.CallsBound - load.CallsMatchedByName} not understood; "
+                + $"{_system.Coverage.EndpointsResolved} of {Words.Count(_system.Coverage.Endpoints, "endpoint", "endpoints")} resolved; "
+                + $"packages: {load.PackagesStubbed} by assemblies that spof brings, {load.PackagesMissing} not found"
+        );
     }
 
     private void WriteCoverage()
@@ -155,8 +186,10 @@ public sealed class TextReport(TextWriter output, Assessment assessment, TextDet
         var judged = _system.JudgedTargets.ToArray();
         var coverage = _system.Coverage;
         var share = coverage.Share is { } s ? $"{Math.Floor(s * 100):0} %" : "nothing to know";
-        output.WriteLine($"Coverage {share}: {Words.Count(coverage.Endpoints - coverage.EndpointsResolved, "endpoint", "endpoints")} not linked, "
-            + $"{Words.Count(coverage.Values - coverage.ValuesKnown, "value", "values")} unknown, {Words.Count(coverage.InputsNotRead, "input", "inputs")} not read");
+        output.WriteLine(
+            $"Coverage {share}: {Words.Count(coverage.Endpoints - coverage.EndpointsResolved, "endpoint", "endpoints")} not linked, "
+                + $"{Words.Count(coverage.Values - coverage.ValuesKnown, "value", "values")} unknown, {Words.Count(coverage.InputsNotRead, "input", "inputs")} not read"
+        );
         if (detail < TextDetail.Detailed)
         {
             return;
@@ -177,7 +210,10 @@ public sealed class TextReport(TextWriter output, Assessment assessment, TextDet
         {
             var places = same.Select(g => g.At.ToString()).ToArray();
             var (isNote, reason) = same.Key;
-            output.WriteWrapped(isNote ? "noted       " : "not read    ", places.Length == 1 ? $"{places[0]}: {reason}" : $"{reason}, {places.Length} times: {string.Join(", ", places)}");
+            output.WriteWrapped(
+                isNote ? "noted       " : "not read    ",
+                places.Length == 1 ? $"{places[0]}: {reason}" : $"{reason}, {places.Length} times: {string.Join(", ", places)}"
+            );
         }
 
         foreach (var assumption in _system.Assumptions)

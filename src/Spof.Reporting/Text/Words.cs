@@ -5,26 +5,30 @@ namespace Spof.Reporting;
 /// <summary>The words of the model as people read them.</summary>
 internal static class Words
 {
-    public static string Describe(FindingLevel level) => level switch
-    {
-        FindingLevel.Error => "ERROR",
-        FindingLevel.Warning => "WARN",
-        FindingLevel.Note => "NOTE",
-        _ => "off",
-    };
+    public static string Describe(FindingLevel level) =>
+        level switch
+        {
+            FindingLevel.Error => "ERROR",
+            FindingLevel.Warning => "WARN",
+            FindingLevel.Note => "NOTE",
+            _ => "off",
+        };
 
     public static string Describe(Access access) => access == Access.Both ? "read and write" : Describe<Access>(access);
 
-    public static string Describe(FailureClass failure) => failure == FailureClass.ThirdParty ? "third party" : Describe<FailureClass>(failure);
+    public static string Describe(FailureClass failure) =>
+        failure == FailureClass.ThirdParty ? "third party" : Describe<FailureClass>(failure);
 
     /// <summary>A value whose name is its word.</summary>
-    public static string Describe<T>(T value) where T : struct, Enum => value.ToString().ToLowerInvariant();
+    public static string Describe<T>(T value)
+        where T : struct, Enum => value.ToString().ToLowerInvariant();
 
     /// <summary>Behind the name of a target that does not count for the gate.</summary>
     public static string Describe(TargetRole role) => role == TargetRole.Development ? " (development, not judged)" : "";
 
     /// <summary>Such as "replicas: variable 'n' has no default (main.tf:4)".</summary>
-    public static string Describe(Unknown unknown) => $"{unknown.What}: {unknown.Reason}{(unknown.At is { } at ? $" ({at})" : "")}";
+    public static string Describe(Unknown unknown) =>
+        $"{unknown.What}: {unknown.Reason}{(unknown.At is { } at ? $" ({at})" : "")}";
 
     /// <summary>Such as "billing (code:Shop.Web): no component is named so; similar: k8s:shop/Service/bills (src/Web/Program.cs:12)".</summary>
     public static string Describe(UnlinkedEndpoint endpoint)
@@ -35,24 +39,41 @@ internal static class Words
 
     /// <summary>Such as "11 projects from source, 1 project by --exact".</summary>
     public static string Projects(LoadSummary load) =>
-        string.Join(", ", load.ProjectsByLoader.Select(l => $"{Count(l.Value, "project", "projects")} {(l.Key == "source" ? "from source" : "by --" + l.Key)}"));
+        string.Join(
+            ", ",
+            load.ProjectsByLoader.Select(l =>
+                $"{Count(l.Value, "project", "projects")} {(l.Key == "source" ? "from source" : "by --" + l.Key)}"
+            )
+        );
 
     /// <summary>Manifests by their format, the commonest first, such as "Kubernetes 12, Compose 1"; empty where there are none.</summary>
-    public static string Formats(SystemModel system) => string.Join(
-        ", ", system.Manifests.GroupBy(i => i.Format, StringComparer.Ordinal).OrderByDescending(g => g.Count()).ThenBy(g => g.Key, StringComparer.Ordinal).Select(g => $"{g.Key} {g.Count()}"));
+    public static string Formats(SystemModel system) =>
+        string.Join(
+            ", ",
+            system
+                .Manifests.GroupBy(i => i.Format, StringComparer.Ordinal)
+                .OrderByDescending(g => g.Count())
+                .ThenBy(g => g.Key, StringComparer.Ordinal)
+                .Select(g => $"{g.Key} {g.Count()}")
+        );
 
     /// <summary>Such as "by team until 2027-03-31: planned (.spof/risks.yml:1)"; of one that ended, "by team, ended 2026-11-20: …".</summary>
     public static string Describe(Acceptance acceptance) =>
         $"by {acceptance.Owner}{(acceptance.State == AcceptanceState.Accepted ? " until" : ", ended")} {acceptance.Until:yyyy-MM-dd}: {acceptance.Reason} ({acceptance.At})";
 
     /// <summary>Such as "elsewhere, as checkov:CKV_AWS_157 (main.tf:12); that does not count here".</summary>
-    public static string Describe(SkippedCheck skipped) => $"elsewhere, as {skipped.Check} ({skipped.At}); that does not count here";
+    public static string Describe(SkippedCheck skipped) =>
+        $"elsewhere, as {skipped.Check} ({skipped.At}); that does not count here";
 
     /// <summary>"accepted", "expired", and beside a baseline "known" or "new"; else null.</summary>
     public static string? StateOf(Finding finding, Assessment assessment) =>
-        finding.Acceptance is not null ? (finding.IsAccepted ? "accepted" : "expired") : finding.IsInBaseline ? "known" : assessment.Changes is null ? null : "new";
+        finding.Acceptance is not null ? (finding.IsAccepted ? "accepted" : "expired")
+        : finding.IsInBaseline ? "known"
+        : assessment.Changes is null ? null
+        : "new";
 
-    public static string HowToAccept(Finding finding, SystemModel system) => $"spof risk accept {finding.Fingerprint[..8]}{(system.Repositories.IsEmpty ? "" : " --from RESULT")} --owner WHO --reason WHY --until DATE";
+    public static string HowToAccept(Finding finding, SystemModel system) =>
+        $"spof risk accept {finding.Fingerprint[..8]}{(system.Repositories.IsEmpty ? "" : " --from RESULT")} --owner WHO --reason WHY --until DATE";
 
     /// <summary>A share from 0 to 1, never rounded up: "91 %".</summary>
     public static string Known(double? share) => $"{Math.Floor((share ?? 0) * 100)} %";
@@ -72,9 +93,17 @@ internal static class Words
     /// <param name="name">What is remedied.</param>
     public static string FirstStep(string remedy, string name)
     {
-        var fix = remedy.Replace($" of '{name}'", "", StringComparison.Ordinal).Replace($" to '{name}'", "", StringComparison.Ordinal)
-            .Replace($"zone '{name}'", "it", StringComparison.Ordinal).Replace($"region '{name}'", "it", StringComparison.Ordinal).Replace($"'{name}'", "it", StringComparison.Ordinal);
-        var end = Pauses.Select(p => fix.IndexOf(p, StringComparison.Ordinal)).Where(at => at > 0).DefaultIfEmpty(fix.TrimEnd('.').Length).Min();
+        var fix = remedy
+            .Replace($" of '{name}'", "", StringComparison.Ordinal)
+            .Replace($" to '{name}'", "", StringComparison.Ordinal)
+            .Replace($"zone '{name}'", "it", StringComparison.Ordinal)
+            .Replace($"region '{name}'", "it", StringComparison.Ordinal)
+            .Replace($"'{name}'", "it", StringComparison.Ordinal);
+        var end = Pauses
+            .Select(p => fix.IndexOf(p, StringComparison.Ordinal))
+            .Where(at => at > 0)
+            .DefaultIfEmpty(fix.TrimEnd('.').Length)
+            .Min();
         return char.ToLowerInvariant(fix[0]) + fix[1..end];
     }
 
@@ -83,9 +112,11 @@ internal static class Words
     {
         string[] names =
         [
-            .. targets.Where(t => !t.EntryPoints.IsEmpty)
+            .. targets
+                .Where(t => !t.EntryPoints.IsEmpty)
                 .SelectMany(t => t.Components.IntersectBy(t.Unreached, c => c.Id, StringComparer.Ordinal))
-                .Select(c => c.Name).Distinct(),
+                .Select(c => c.Name)
+                .Distinct(),
         ];
         return names.Length == 0 ? null : $"No entry point is known to need {List(names, 8)}: what leads there was not found.";
     }
@@ -102,7 +133,9 @@ internal static class Words
     {
         var all = names.ToArray();
         count = Math.Max(count, all.Length);
-        return count <= most ? string.Join(", ", all) : string.Join(", ", all.Take(most)) + $" and {count - Math.Min(most, all.Length)} more";
+        return count <= most
+            ? string.Join(", ", all)
+            : string.Join(", ", all.Take(most)) + $" and {count - Math.Min(most, all.Length)} more";
     }
 
     /// <summary>What a node is, in brackets behind its name.</summary>
@@ -120,7 +153,11 @@ internal static class Words
         }
         else if (component.CanFail)
         {
-            parts.Add(component.Instances.IsUnknown ? "instances unknown" : component.Instances is { IsExact: true, Min: 1 } ? "1 instance" : $"{component.Instances} instances");
+            parts.Add(
+                component.Instances.IsUnknown ? "instances unknown"
+                : component.Instances is { IsExact: true, Min: 1 } ? "1 instance"
+                : $"{component.Instances} instances"
+            );
         }
 
         return string.Join(", ", parts);

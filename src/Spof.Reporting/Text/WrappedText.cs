@@ -10,7 +10,8 @@ internal static class WrappedText
     private const int Width = 100;
 
     /// <summary>Writes text in lines of the width, indented by the label and in the first line with it.</summary>
-    public static void WriteWrapped(this TextWriter output, string label, string text) => output.WriteFilled(Indent + label, text, Width);
+    public static void WriteWrapped(this TextWriter output, string label, string text) =>
+        output.WriteFilled(Indent + label, text, Width);
 
     /// <summary>Writes text in lines of so many columns, the first one behind its head and the others indented by it; no word is broken.</summary>
     public static void WriteFilled(this TextWriter output, string head, string text, int width)

@@ -9,7 +9,13 @@ namespace Spof.Tool.Assistants;
 /// <param name="Description">For the assistant.</param>
 /// <param name="Type">Of JSON Schema; an array holds texts.</param>
 /// <param name="Default">What counts where it is not given.</param>
-internal sealed record QuestionInput(string Name, string? Option, string Description, string Type = "string", string? Default = null)
+internal sealed record QuestionInput(
+    string Name,
+    string? Option,
+    string Description,
+    string Type = "string",
+    string? Default = null
+)
 {
     public bool IsRequired => Option is null;
 }
@@ -19,14 +25,31 @@ internal sealed record Question(string Name, string Description, string[] Comman
 {
     public static QuestionInput Cursor { get; } = new("cursor", "", "Where a long answer goes on, as its end says.", "integer");
 
-    public JsonElement InputSchema => JsonElement.Parse(new JsonObject
-    {
-        ["type"] = "object",
-        ["properties"] = new JsonObject(Inputs.Append(Cursor).Select(input => KeyValuePair.Create<string, JsonNode?>(input.Name, input.Type == "array"
-            ? new JsonObject { ["type"] = input.Type, ["description"] = input.Description, ["items"] = new JsonObject { ["type"] = "string" } }
-            : new JsonObject { ["type"] = input.Type, ["description"] = input.Description }))),
-        ["required"] = new JsonArray([.. Inputs.Where(input => input.IsRequired).Select(input => (JsonNode)input.Name)]),
-    }.ToJsonString());
+    public JsonElement InputSchema =>
+        JsonElement.Parse(
+            new JsonObject
+            {
+                ["type"] = "object",
+                ["properties"] = new JsonObject(
+                    Inputs
+                        .Append(Cursor)
+                        .Select(input =>
+                            KeyValuePair.Create<string, JsonNode?>(
+                                input.Name,
+                                input.Type == "array"
+                                    ? new JsonObject
+                                    {
+                                        ["type"] = input.Type,
+                                        ["description"] = input.Description,
+                                        ["items"] = new JsonObject { ["type"] = "string" },
+                                    }
+                                    : new JsonObject { ["type"] = input.Type, ["description"] = input.Description }
+                            )
+                        )
+                ),
+                ["required"] = new JsonArray([.. Inputs.Where(input => input.IsRequired).Select(input => (JsonNode)input.Name)]),
+            }.ToJsonString()
+        );
 }
 
 /// <summary>What a coding assistant may ask about one system.</summary>
@@ -38,24 +61,68 @@ internal sealed class AssistantQuestions(string path)
 
     public static Question[] All { get; } =
     [
-        new("spof_summary", "Which entry point stops without what, how much is known, and the best change. Start here.", ["scan"]),
-        new("spof_findings", "All errors and warnings, each with its chain of file and line, its fix and its fingerprint.", ["scan", "--verbosity", "normal"]),
-        new("spof_what_if", "What stops if these disappear together, what goes on, and what is not known.", ["fail"],
-            new("nodes", null, "Names of services, stores, third parties, hosts or zones; 'web=1' for one instance of web.", "array"),
-            new("fixes", "--with-fix", "Ids of changes from spof_fixes that are made first.", "array")),
-        new("spof_changes", "What did my change do? New, worse and gone findings of the files beside a commit. Ask after editing code or manifests.", ["scan"],
-            new QuestionInput("since", "--since", "A git ref; HEAD by default.", Default: "HEAD")),
-        new("spof_explain", "How to fix a finding: why it stops the system, the lines to change, the fix and what it wins. Also explains a rule.", ["explain"],
-            new QuestionInput("id", null, "A fingerprint, the name of a part or of an entry point, or a rule id such as SPOF7001.")),
-        new("spof_fixes", "All changes that were tried out on the model, the best first, with what each cures, costs and leaves.", ["advise"]),
-        new("spof_graph", "Who needs whom.", ["graph"],
-            new("focus", "--focus", "Only this part and its neighbours."), new("depth", "--depth", "How many links from the focus are followed.", "integer"),
-            new("format", "--format", "mermaid (default), dot, graphml, structurizr or backstage.")),
+        new(
+            "spof_summary",
+            "Which entry point stops without what, how much is known, and the best change. Start here.",
+            ["scan"]
+        ),
+        new(
+            "spof_findings",
+            "All errors and warnings, each with its chain of file and line, its fix and its fingerprint.",
+            ["scan", "--verbosity", "normal"]
+        ),
+        new(
+            "spof_what_if",
+            "What stops if these disappear together, what goes on, and what is not known.",
+            ["fail"],
+            new(
+                "nodes",
+                null,
+                "Names of services, stores, third parties, hosts or zones; 'web=1' for one instance of web.",
+                "array"
+            ),
+            new("fixes", "--with-fix", "Ids of changes from spof_fixes that are made first.", "array")
+        ),
+        new(
+            "spof_changes",
+            "What did my change do? New, worse and gone findings of the files beside a commit. Ask after editing code or manifests.",
+            ["scan"],
+            new QuestionInput("since", "--since", "A git ref; HEAD by default.", Default: "HEAD")
+        ),
+        new(
+            "spof_explain",
+            "How to fix a finding: why it stops the system, the lines to change, the fix and what it wins. Also explains a rule.",
+            ["explain"],
+            new QuestionInput(
+                "id",
+                null,
+                "A fingerprint, the name of a part or of an entry point, or a rule id such as SPOF7001."
+            )
+        ),
+        new(
+            "spof_fixes",
+            "All changes that were tried out on the model, the best first, with what each cures, costs and leaves.",
+            ["advise"]
+        ),
+        new(
+            "spof_graph",
+            "Who needs whom.",
+            ["graph"],
+            new("focus", "--focus", "Only this part and its neighbours."),
+            new("depth", "--depth", "How many links from the focus are followed.", "integer"),
+            new("format", "--format", "mermaid (default), dot, graphml, structurizr or backstage.")
+        ),
     ];
 
-    public async Task<(string Text, bool IsError)> AskAsync(Question question, IDictionary<string, JsonElement>? given, CancellationToken cancellationToken)
+    public async Task<(string Text, bool IsError)> AskAsync(
+        Question question,
+        IDictionary<string, JsonElement>? given,
+        CancellationToken cancellationToken
+    )
     {
-        string[] ValuesOf(QuestionInput input) => given is null || !given.TryGetValue(input.Name, out var value) || value.ValueKind == JsonValueKind.Null ? [.. new[] { input.Default }.OfType<string>()]
+        string[] ValuesOf(QuestionInput input) =>
+            given is null || !given.TryGetValue(input.Name, out var value) || value.ValueKind == JsonValueKind.Null
+                ? [.. new[] { input.Default }.OfType<string>()]
             : value.ValueKind == JsonValueKind.Array ? [.. value.EnumerateArray().Select(item => item.ToString())]
             : [value.ToString()];
 
@@ -67,11 +134,34 @@ internal sealed class AssistantQuestions(string path)
 
         using var answer = new StringWriter { NewLine = "\n" };
         string[] place = question.Command[0] == "scan" ? [path] : ["--path", path];
-        var values = question.Inputs.SelectMany(ValuesOf, (input, value) => input.Option is null ? value : $"{input.Option}={value}");
-        var code = await CommandLine.RunAsync([.. question.Command, "--nologo", .. place, .. values], answer, answer, cancellationToken);
+        var values = question.Inputs.SelectMany(ValuesOf, (input, value) =>
+            input.Option is null ? value : $"{input.Option}={value}"
+        );
+        var code = await CommandLine.RunAsync(
+            [.. question.Command, "--nologo", .. place, .. values],
+            answer,
+            answer,
+            cancellationToken
+        );
         var text = answer.ToString();
-        var start = Math.Min(int.TryParse(ValuesOf(Question.Cursor).FirstOrDefault(), NumberStyles.None, CultureInfo.InvariantCulture, out var cursor) ? cursor : 0, text.Length);
-        var end = text.Length - start <= PageSize ? text.Length : text.LastIndexOf('\n', start + PageSize) is var line && line > start ? line + 1 : start + PageSize;
-        return (text[start..end] + (end < text.Length ? $"More follows: ask again with cursor {end}." : ""), (ExitCode)code is ExitCode.Failure or ExitCode.Nothing or ExitCode.Cancelled);
+        var start = Math.Min(
+            int.TryParse(
+                ValuesOf(Question.Cursor).FirstOrDefault(),
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var cursor
+            )
+                ? cursor
+                : 0,
+            text.Length
+        );
+        var end =
+            text.Length - start <= PageSize ? text.Length
+            : text.LastIndexOf('\n', start + PageSize) is var line && line > start ? line + 1
+            : start + PageSize;
+        return (
+            text[start..end] + (end < text.Length ? $"More follows: ask again with cursor {end}." : ""),
+            (ExitCode)code is ExitCode.Failure or ExitCode.Nothing or ExitCode.Cancelled
+        );
     }
 }

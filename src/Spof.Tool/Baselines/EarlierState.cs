@@ -18,7 +18,9 @@ internal sealed class EarlierState(string root, Func<string, ScanRequest> reques
     {
         try
         {
-            var text = File.Exists(path) ? File.ReadAllBytes(path) : throw new UserError($"'{path}' does not exist; 'spof baseline create' writes a baseline");
+            var text = File.Exists(path)
+                ? File.ReadAllBytes(path)
+                : throw new UserError($"'{path}' does not exist; 'spof baseline create' writes a baseline");
             return BaselineJson.Read(text) ?? Baseline.FromAssessment(SpofJson.Read(new MemoryStream(text)));
         }
         catch (JsonException problem)
@@ -28,7 +30,9 @@ internal sealed class EarlierState(string root, Func<string, ScanRequest> reques
     }
 
     public async Task<Baseline> FromFileOrCommitAsync(string name) =>
-        File.Exists(name) || name.EndsWith(".json", StringComparison.OrdinalIgnoreCase) ? FromFile(name) : await FromCommitAsync(name, fromMergeBase: false);
+        File.Exists(name) || name.EndsWith(".json", StringComparison.OrdinalIgnoreCase)
+            ? FromFile(name)
+            : await FromCommitAsync(name, fromMergeBase: false);
 
     /// <inheritdoc cref="GitCopy.Create"/>
     public async Task<Baseline> FromCommitAsync(string reference, bool fromMergeBase)
@@ -37,7 +41,9 @@ internal sealed class EarlierState(string root, Func<string, ScanRequest> reques
         try
         {
             var request = requestIn(copy.Root);
-            return Directory.Exists(request.Folder) ? Baseline.FromAssessment(await Scan.RunAsync(request, null, cancellationToken)) : Baseline.Empty;
+            return Directory.Exists(request.Folder)
+                ? Baseline.FromAssessment(await Scan.RunAsync(request, null, cancellationToken))
+                : Baseline.Empty;
         }
         catch (Exception problem) when (problem is UserError or SettingsException)
         {

@@ -19,7 +19,8 @@ internal sealed class GitCopy : IDisposable
     private readonly List<(string Path, string Target)> _links = [];
     private readonly CancellationToken _cancellationToken;
 
-    private GitCopy(string root, CancellationToken cancellationToken) => (Root, _cancellationToken) = (Path.Join(_temporary.FullName, Path.GetFileName(root)), cancellationToken);
+    private GitCopy(string root, CancellationToken cancellationToken) =>
+        (Root, _cancellationToken) = (Path.Join(_temporary.FullName, Path.GetFileName(root)), cancellationToken);
 
     /// <summary>It is called like the original, for systems and Compose projects take their names from folders.</summary>
     public string Root { get; }
@@ -105,12 +106,19 @@ internal sealed class GitCopy : IDisposable
 
     private void CopyCommit(string repository, string commit, string folder)
     {
-        var entries = Ask(repository, "ls-tree", "-r", "-z", commit) ?? throw new UserError($"git cannot list {commit} in '{repository}'; a shallow clone needs more history (fetch-depth: 0)");
+        var entries = Ask(repository, "ls-tree", "-r", "-z", commit)
+            ?? throw new UserError(
+                $"git cannot list {commit} in '{repository}'; a shallow clone needs more history (fetch-depth: 0)"
+            );
         using var objects = Start(repository, "cat-file", "--batch");
         using var input = objects.StandardInput;
         foreach (var entry in entries.Split('\0').Select(line => line.Split('\t', 2)))
         {
-            if (entry is not [var head, var relative] || head.Split(' ') is not [var mode, var type, var name] || PlaceFor(folder, relative) is not { } path)
+            if (
+                entry is not [var head, var relative]
+                || head.Split(' ') is not [var mode, var type, var name]
+                || PlaceFor(folder, relative) is not { } path
+            )
             {
                 continue;
             }
@@ -126,7 +134,8 @@ internal sealed class GitCopy : IDisposable
                 continue;
             }
 
-            var content = ReadObject(objects, name) ?? throw new UserError($"git lacks '{relative}' of {commit}; clone without a filter");
+            var content = ReadObject(objects, name)
+                ?? throw new UserError($"git lacks '{relative}' of {commit}; clone without a filter");
             if (mode == "120000")
             {
                 _links.Add((path, Encoding.UTF8.GetString(content)));
@@ -145,11 +154,32 @@ internal sealed class GitCopy : IDisposable
     private void CopyIgnored(string root)
     {
         var inside = new ScanRoot(root);
-        var listed = Ask(root, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--", ":(glob)**/obj/**", ":(glob)**/charts/*.tgz", ":(glob)**/*.env", ":(glob)**/*.tfvars") ?? "";
-        foreach (var relative in listed.Split('\0', StringSplitOptions.RemoveEmptyEntries).Where(path => !path.Split('/').Any(ToolFolders.IsOne)))
+        var listed = Ask(
+            root,
+            "ls-files",
+            "-z",
+            "--others",
+            "--ignored",
+            "--exclude-standard",
+            "--",
+            ":(glob)**/obj/**",
+            ":(glob)**/charts/*.tgz",
+            ":(glob)**/*.env",
+            ":(glob)**/*.tfvars"
+        ) ?? "";
+        foreach (
+            var relative in listed
+                .Split('\0', StringSplitOptions.RemoveEmptyEntries)
+                .Where(path => !path.Split('/').Any(ToolFolders.IsOne))
+        )
         {
-            if (new FileInfo(Path.Join(root, relative)) is { Exists: true, LinkTarget: null, Length: > 0 and <= LargestIgnored } file && inside.Contains(file.FullName)
-                && PlaceFor(Root, relative) is { } path && !Path.Exists(path))
+            if (
+                new FileInfo(Path.Join(root, relative))
+                    is { Exists: true, LinkTarget: null, Length: > 0 and <= LargestIgnored } file
+                && inside.Contains(file.FullName)
+                && PlaceFor(Root, relative) is { } path
+                && !Path.Exists(path)
+            )
             {
                 file.CopyTo(path);
             }

@@ -9,7 +9,11 @@ namespace Spof.Tool.Commands;
 /// <summary>Where a question about a system takes its answer from: the result of an earlier scan, or a new one.</summary>
 internal sealed class AssessmentSource
 {
-    private readonly Option<string> _path = new("--path") { Description = "Folder, solution or project to scan.", DefaultValueFactory = _ => "." };
+    private readonly Option<string> _path = new("--path")
+    {
+        Description = "Folder, solution or project to scan.",
+        DefaultValueFactory = _ => ".",
+    };
 
     private readonly Option<string?> _from = new("--from") { Description = "Answer from a spof.json instead of a new scan." };
 
@@ -53,8 +57,12 @@ internal sealed class AssessmentSource
     {
         var (assessment, asked) = await ReadAsync(parsed, stderr, cancellationToken);
         var named = parsed.GetValue(Scan.Target);
-        var judged = assessment.System.Targets.Where(t => named is null ? t.Role == TargetRole.Judged : t.Id == named || t.Name == named).ToArray();
-        return NothingToAnalyse.BecauseNothingRuns(assessment.System, judged, asked) is { } reason ? throw new NothingToAnalyse(reason) : assessment;
+        var judged = assessment
+            .System.Targets.Where(t => named is null ? t.Role == TargetRole.Judged : t.Id == named || t.Name == named)
+            .ToArray();
+        return NothingToAnalyse.BecauseNothingRuns(assessment.System, judged, asked) is { } reason
+            ? throw new NothingToAnalyse(reason)
+            : assessment;
     }
 
     /// <summary>A new answer, for a command that removes what that lacks.</summary>
@@ -62,18 +70,33 @@ internal sealed class AssessmentSource
     public async Task<Assessment> LoadWholeAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken)
     {
         string[] harmless = [Scan.Root.Name, Scan.Config.Name, Scan.Now.Name, Scan.Exact.Name, Scan.BinaryLog.Name];
-        if ((parsed.GetValue(_from) is not null ? _from.Name : Next(parsed).Options.Select(o => o.Name).Except(harmless).FirstOrDefault()) is { } option)
+        if (
+            (
+                parsed.GetValue(_from) is not null
+                    ? _from.Name
+                    : Next(parsed).Options.Select(o => o.Name).Except(harmless).FirstOrDefault()
+            ) is
+            { } option
+        )
         {
             throw new UserError($"this removes what the usual scan does not find; leave out {option}, or say it in spof.yml");
         }
 
         var assessment = await LoadAsync(parsed, stderr, cancellationToken);
-        return assessment.Basis == AnswerBasis.TooLittle || assessment.System.Inputs.IsEmpty || assessment.System.Gaps.Any(g => g.IsError)
-            ? throw new UserError($"nothing is removed while inputs are broken or not read: {Next(parsed).Doctor()}") : assessment;
+        return
+            assessment.Basis == AnswerBasis.TooLittle
+            || assessment.System.Inputs.IsEmpty
+            || assessment.System.Gaps.Any(g => g.IsError)
+            ? throw new UserError($"nothing is removed while inputs are broken or not read: {Next(parsed).Doctor()}")
+            : assessment;
     }
 
     /// <summary>The answer, and the solution or project that the user asked about; null for a folder or an earlier result.</summary>
-    private async Task<(Assessment Assessment, string? Asked)> ReadAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken)
+    private async Task<(Assessment Assessment, string? Asked)> ReadAsync(
+        ParseResult parsed,
+        TextWriter stderr,
+        CancellationToken cancellationToken
+    )
     {
         if (parsed.GetValue(_from) is { } from)
         {

@@ -12,7 +12,10 @@ internal static class BaselineCommand
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
         var (created, pruned) = (new AssessmentSource(), new AssessmentSource());
-        var create = new Command("create", $"Write all findings of today into {EarlierState.UsualFile}, or the file that spof.yml names");
+        var create = new Command(
+            "create",
+            $"Write all findings of today into {EarlierState.UsualFile}, or the file that spof.yml names"
+        );
         created.AddTo(create);
         create.SetAnswer(created.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
@@ -20,7 +23,11 @@ internal static class BaselineCommand
             var baseline = Baseline.FromAssessment(await created.LoadAsync(parsed, stderr, cancellationToken));
             Write(request.BaselineFile, baseline);
             stdout.WriteLine($"{RepositoryFile.Shown(request.BaselineFile)}: {baseline.Findings.Length} known. Commit it.");
-            stdout.Write(request.Settings.Baseline is null ? $"Scans use it with --new-only, or with 'gate: {{ baseline: {EarlierState.UsualFile} }}' in spof.yml.{stdout.NewLine}" : "");
+            stdout.Write(
+                request.Settings.Baseline is null
+                    ? $"Scans use it with --new-only, or with 'gate: {{ baseline: {EarlierState.UsualFile} }}' in spof.yml.{stdout.NewLine}"
+                    : ""
+            );
             return (int)ExitCode.Passed;
         });
 
@@ -33,11 +40,14 @@ internal static class BaselineCommand
             var changes = Comparison.Compare(await pruned.LoadWholeAsync(parsed, stderr, cancellationToken), baseline).Changes!;
             KnownFinding[] gone = [.. changes.Findings.Where(c => c.Kind == ChangeKind.Gone).Select(c => c.Before!)];
             Write(file, baseline with { Findings = [.. baseline.Findings.Except(gone)] });
-            stdout.WriteLine($"{RepositoryFile.Shown(file)}: {gone.Length} removed, {baseline.Findings.Length - gone.Length} left.");
+            stdout.WriteLine(
+                $"{RepositoryFile.Shown(file)}: {gone.Length} removed, {baseline.Findings.Length - gone.Length} left."
+            );
             return (int)ExitCode.Passed;
         });
         return new("baseline", "Keep today's findings in a file, so that only new ones fail") { create, prune };
     }
 
-    public static void Write(string file, Baseline baseline) => OutputFile.Write(file, stream => BaselineJson.Write(stream, baseline));
+    public static void Write(string file, Baseline baseline) =>
+        OutputFile.Write(file, stream => BaselineJson.Write(stream, baseline));
 }

@@ -7,9 +7,20 @@ namespace Spof.Tool.Commands;
 /// <summary>The options of a scan that say what is known already, and does not trip the gate.</summary>
 internal sealed class BaselineOptions(ScanOptions scan)
 {
-    private readonly Option<string?> _baseline = new("--baseline") { HelpName = "file|ref", Description = "Only what is new or worse beside this baseline, result or commit trips the gate." };
-    private readonly Option<bool> _newOnly = new("--new-only") { Description = $"The text shows only what differs from the baseline; default for that: {EarlierState.UsualFile}." };
-    private readonly Option<string?> _since = new("--since") { HelpName = "ref", Description = "Both, with the last commit that this branch shares with the one named." };
+    private readonly Option<string?> _baseline = new("--baseline")
+    {
+        HelpName = "file|ref",
+        Description = "Only what is new or worse beside this baseline, result or commit trips the gate.",
+    };
+    private readonly Option<bool> _newOnly = new("--new-only")
+    {
+        Description = $"The text shows only what differs from the baseline; default for that: {EarlierState.UsualFile}.",
+    };
+    private readonly Option<string?> _since = new("--since")
+    {
+        HelpName = "ref",
+        Description = "Both, with the last commit that this branch shares with the one named.",
+    };
     private readonly Option<bool> _ignore = new("--ignore-baseline") { Description = "Use no baseline, whatever spof.yml says." };
 
     public Option[] All => [_baseline, _newOnly, _since, _ignore];
@@ -17,11 +28,17 @@ internal sealed class BaselineOptions(ScanOptions scan)
     /// <summary>True where the answer may depend on more than the files below the root.</summary>
     public bool IsNamed(ParseResult parsed) => (parsed.GetValue(_baseline) ?? parsed.GetValue(_since)) is not null;
 
-    public bool ShowsNewOnly(ParseResult parsed, SpofSettings settings) => !parsed.GetValue(_ignore) && (parsed.GetValue(_newOnly) || parsed.GetValue(_since) is not null || settings.NewOnly);
+    public bool ShowsNewOnly(ParseResult parsed, SpofSettings settings) =>
+        !parsed.GetValue(_ignore) && (parsed.GetValue(_newOnly) || parsed.GetValue(_since) is not null || settings.NewOnly);
 
     /// <summary>Null where none is wanted.</summary>
     /// <exception cref="UserError">It cannot be had.</exception>
-    public async Task<Baseline?> LoadAsync(ParseResult parsed, string path, ScanRequest request, CancellationToken cancellationToken)
+    public async Task<Baseline?> LoadAsync(
+        ParseResult parsed,
+        string path,
+        ScanRequest request,
+        CancellationToken cancellationToken
+    )
     {
         var earlier = scan.Earlier(parsed, path, cancellationToken);
         return (parsed.GetValue(_baseline), parsed.GetValue(_since)) switch
@@ -30,7 +47,9 @@ internal sealed class BaselineOptions(ScanOptions scan)
             (not null, not null) => throw new UserError("give --baseline or --since, not both"),
             ({ } named, _) => await earlier.FromFileOrCommitAsync(named),
             (_, { } since) => await earlier.FromCommitAsync(since, fromMergeBase: true),
-            _ => request.Settings.Baseline is not null || ShowsNewOnly(parsed, request.Settings) ? EarlierState.FromFile(request.BaselineFile) : null,
+            _ => request.Settings.Baseline is not null || ShowsNewOnly(parsed, request.Settings)
+                ? EarlierState.FromFile(request.BaselineFile)
+                : null,
         };
     }
 }

@@ -26,16 +26,40 @@ internal static class CommandHelp
             ("spof fail web=1 zone-a", "one instance of web, and a zone"),
             ("spof fail orders-db --expect survive", "end in exit code 1 when an entry point stops"),
         ],
-        ["advise"] = [("spof advise", "all changes, the best first"), ("spof advise --budget 5", "which ones to make together for so much")],
-        ["routes"] = [("spof routes", "what each route, consumer and job needs"), ("spof routes Shop --format csv", "one program, a row a need")],
-        ["explain"] = [("spof explain orders-db", "what was found about it"), ("spof explain SPOF7001", "what a rule says, and why")],
+        ["advise"] =
+        [
+            ("spof advise", "all changes, the best first"),
+            ("spof advise --budget 5", "which ones to make together for so much"),
+        ],
+        ["routes"] =
+        [
+            ("spof routes", "what each route, consumer and job needs"),
+            ("spof routes Shop --format csv", "one program, a row a need"),
+        ],
+        ["explain"] =
+        [
+            ("spof explain orders-db", "what was found about it"),
+            ("spof explain SPOF7001", "what a rule says, and why"),
+        ],
         ["doctor"] = [("spof doctor", "what a scan lacks, and what mends it")],
-        ["graph"] = [("spof graph --format dot", "the whole system, for Graphviz"), ("spof graph --focus orders --depth 2", "one part of it, as Mermaid")],
+        ["graph"] =
+        [
+            ("spof graph --format dot", "the whole system, for Graphviz"),
+            ("spof graph --focus orders --depth 2", "one part of it, as Mermaid"),
+        ],
         ["report"] = [("spof report spof.json -o report.html", "the page of an earlier scan")],
-        ["diff"] = [("spof diff HEAD", "what the files do that are not committed"), ("spof diff v1.2 v1.3 --format md", "between two commits, as a comment")],
+        ["diff"] =
+        [
+            ("spof diff HEAD", "what the files do that are not committed"),
+            ("spof diff v1.2 v1.3 --format md", "between two commits, as a comment"),
+        ],
         ["watch"] = [("spof watch", "beside the editor")],
         ["baseline"] = [("spof baseline create", "from now on, 'spof scan --new-only' fails only on what is new")],
-        ["risk"] = [("spof risk accept orders-db --owner shop --reason \"moves in May\" --until 2027-05-31", ""), ("spof risk list --expiring 30", "")],
+        ["risk"] =
+        [
+            ("spof risk accept orders-db --owner shop --reason \"moves in May\" --until 2027-05-31", ""),
+            ("spof risk list --expiring 30", ""),
+        ],
         ["init"] = [("spof init --ci github", "a gate that is green today, and red for what gets worse")],
         ["config"] = [("spof config show --origin", "each setting, and who says so")],
         ["completions"] = [("spof completions bash", "its first line says where it goes")],
@@ -76,7 +100,12 @@ internal static class CommandHelp
             usual.MaxWidth = Width;
             var result = usual.Invoke(parseResult);
             var output = parseResult.InvocationConfiguration.Output;
-            if (Examples.TryGetValue(Misspelled.FullName(parseResult.CommandResult.Command).Split(' ').ElementAtOrDefault(1) ?? "", out var examples))
+            if (
+                Examples.TryGetValue(
+                    Misspelled.FullName(parseResult.CommandResult.Command).Split(' ').ElementAtOrDefault(1) ?? "",
+                    out var examples
+                )
+            )
             {
                 Write(output, "Examples:", examples);
             }

@@ -7,9 +7,16 @@ internal static class CompletionsCommand
 {
     public static Command Create(TextWriter stdout)
     {
-        var shell = new Argument<string>("shell") { Description = "The shell that reads the script." }.AcceptOnlyFromAmong("bash", "zsh", "fish", "pwsh");
+        var shell = new Argument<string>("shell") { Description = "The shell that reads the script." }.AcceptOnlyFromAmong(
+            "bash",
+            "zsh",
+            "fish",
+            "pwsh"
+        );
         var command = new Command("completions", "A script that completes commands and options in a shell") { shell };
-        command.SetAction(parsed => stdout.Write(Templates.Read("completions/spof." + (parsed.GetValue(shell) is var name and not "pwsh" ? name : "ps1"))));
+        command.SetAction(parsed =>
+            stdout.Write(Templates.Read("completions/spof." + (parsed.GetValue(shell) is var name and not "pwsh" ? name : "ps1")))
+        );
         return command;
     }
 }

@@ -9,31 +9,62 @@ namespace Spof.Tool.Commands;
 internal static class ConfigCommand
 {
     private static readonly (string Key, string Value)[] Defaults =
-        [("inputs.environment", "Production"), ("gate.failOn", "error"), ("gate.coverage", $"{Assessment.UsualLeastCoverage}"), ("gate.budget", "false"), ("gate.newOnly", "false")];
+    [
+        ("inputs.environment", "Production"),
+        ("gate.failOn", "error"),
+        ("gate.coverage", $"{Assessment.UsualLeastCoverage}"),
+        ("gate.budget", "false"),
+        ("gate.newOnly", "false"),
+    ];
 
     public static Command Create(TextWriter stdout)
     {
         var (options, pathArgument, failOn) = (new ScanOptions(), ScanOptions.PathArgument(), ScanCommand.FailOnOption());
         var baselines = new BaselineOptions(options);
         var origin = new Option<bool>("--origin") { Description = "With the line, variable or option that each comes from." };
-        var show = new Command("show", "Check spof.yml, and list the settings that a scan with these options has") { pathArgument, origin, failOn };
+        var show = new Command("show", "Check spof.yml, and list the settings that a scan with these options has")
+        {
+            pathArgument,
+            origin,
+            failOn,
+        };
         Array.ForEach(baselines.All, show.Options.Add);
         options.AddTo(show);
         show.SetAction(parsed =>
         {
             var request = options.Request(parsed, parsed.GetValue(pathArgument)!);
-            var file = parsed.GetValue(options.NoConfig) ? null : SettingsFile.Locate(parsed.GetValue(options.Config), request.Folder, request.Root);
-            var given = from option in show.Options
-                        let result = parsed.GetResult(option)
-                        where option != origin && result is { Implicit: false }
-                        let value = result.Tokens.Count == 0 ? "true" : string.Join(", ", result.Tokens.Select(token => ScanOptions.WithoutSecrets(token.Value)))
-                        let variable = EnvironmentOptions.VariableOf(option)
-                        select (Key: KeyOf(option), Value: value, Origin: Environment.GetEnvironmentVariable(variable) is { } set && (ScanOptions.WithoutSecrets(set) == value || option is Option<bool>) ? variable : "command line");
-            var stated = Leaves(file is null ? null : YamlValues.ReadOne(RepositoryFile.Shown(file), SettingsFile.Read(file, request.Root)), "");
-            foreach (var (key, value, from) in given.Concat(stated).Concat(Defaults.Select(d => (d.Key, d.Value, Origin: "default"))).DistinctBy(row => row.Key))
+            var file = parsed.GetValue(options.NoConfig)
+                ? null
+                : SettingsFile.Locate(parsed.GetValue(options.Config), request.Folder, request.Root);
+            var given =
+                from option in show.Options
+                let result = parsed.GetResult(option)
+                where option != origin && result is { Implicit: false }
+                let value = result.Tokens.Count == 0
+                    ? "true"
+                    : string.Join(", ", result.Tokens.Select(token => ScanOptions.WithoutSecrets(token.Value)))
+                let variable = EnvironmentOptions.VariableOf(option)
+                select (
+                    Key: KeyOf(option),
+                    Value: value,
+                    Origin: Environment.GetEnvironmentVariable(variable) is { } set
+                    && (ScanOptions.WithoutSecrets(set) == value || option is Option<bool>)
+                        ? variable
+                        : "command line"
+                );
+            var stated = Leaves(
+                file is null ? null : YamlValues.ReadOne(RepositoryFile.Shown(file), SettingsFile.Read(file, request.Root)),
+                ""
+            );
+            foreach (
+                var (key, value, from) in given
+                    .Concat(stated)
+                    .Concat(Defaults.Select(d => (d.Key, d.Value, Origin: "default")))
+                    .DistinctBy(row => row.Key)
+            )
             {
                 var line = SafeText.MakeSafe($"{key}: {value}");
-                stdout.WriteLine(parsed.GetValue(origin) ? $"{line,-60}  {from}" : line);
+                stdout.WriteLine(parsed.GetValue(origin) ? $"{line, -60}  {from}" : line);
             }
         });
 
@@ -43,20 +74,24 @@ internal static class ConfigCommand
     }
 
     /// <summary>The key of the file that an option overrides; else its own name.</summary>
-    private static string KeyOf(Option option) => option.Name switch
-    {
-        "--environment" => "inputs.environment",
-        "--fail-on" => "gate.failOn",
-        "--baseline" => "gate.baseline",
-        "--new-only" => "gate.newOnly",
-        var other => other,
-    };
+    private static string KeyOf(Option option) =>
+        option.Name switch
+        {
+            "--environment" => "inputs.environment",
+            "--fail-on" => "gate.failOn",
+            "--baseline" => "gate.baseline",
+            "--new-only" => "gate.newOnly",
+            var other => other,
+        };
 
-    private static IEnumerable<(string Key, string Value, string Origin)> Leaves(YamlNode? node, string key) => node switch
-    {
-        YamlMapping => node.Entries.SelectMany(entry => Leaves(entry.Value, key.Length == 0 ? entry.Key : $"{key}.{entry.Key}")),
-        YamlSequence => node.Items.SelectMany((item, i) => Leaves(item, $"{key}[{i}]")),
-        { IsNull: false, Text: { } text } => [(key, ScanOptions.WithoutSecrets(text), $"{node.At}")],
-        _ => [],
-    };
+    private static IEnumerable<(string Key, string Value, string Origin)> Leaves(YamlNode? node, string key) =>
+        node switch
+        {
+            YamlMapping => node.Entries.SelectMany(entry =>
+                Leaves(entry.Value, key.Length == 0 ? entry.Key : $"{key}.{entry.Key}")
+            ),
+            YamlSequence => node.Items.SelectMany((item, i) => Leaves(item, $"{key}[{i}]")),
+            { IsNull: false, Text: { } text } => [(key, ScanOptions.WithoutSecrets(text), $"{node.At}")],
+            _ => [],
+        };
 }

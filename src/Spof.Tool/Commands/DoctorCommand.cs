@@ -8,7 +8,11 @@ internal static class DoctorCommand
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
         var source = new AssessmentSource();
-        var format = new Option<string>("--format") { Description = "What stdout carries: text (default) or json.", DefaultValueFactory = _ => "text" };
+        var format = new Option<string>("--format")
+        {
+            Description = "What stdout carries: text (default) or json.",
+            DefaultValueFactory = _ => "text",
+        };
         format.AcceptOnlyFromAmong("text", "json");
         var command = new Command("doctor", "What was found, read, skipped and not linked, and what mends it") { format };
         source.AddTo(command);

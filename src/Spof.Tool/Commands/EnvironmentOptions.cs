@@ -11,10 +11,14 @@ internal static class EnvironmentOptions
     public static string[] AddTo(string[] args, ParseResult parsed)
     {
         var end = Array.IndexOf(args, "--") is >= 0 and var escape ? escape : args.Length;
-        var added = from option in parsed.CommandResult.Command.Options
-                    let value = Environment.GetEnvironmentVariable(VariableOf(option))
-                    where !string.IsNullOrEmpty(value) && parsed.CommandResult.Command is not RootCommand && parsed.GetResult(option) is null or { Implicit: true }
-                    select $"{option.Name}={(option is Option<bool> && value is "1" or "0" ? value == "1" : value)}";
+        var added =
+            from option in parsed.CommandResult.Command.Options
+            let value = Environment.GetEnvironmentVariable(VariableOf(option))
+            where
+                !string.IsNullOrEmpty(value)
+                && parsed.CommandResult.Command is not RootCommand
+                && parsed.GetResult(option) is null or { Implicit: true }
+            select $"{option.Name}={(option is Option<bool> && value is "1" or "0" ? value == "1" : value)}";
         return [.. args[..end], .. added, .. args[end..]];
     }
 }

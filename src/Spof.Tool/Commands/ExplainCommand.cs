@@ -8,7 +8,10 @@ internal static class ExplainCommand
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
         var source = new AssessmentSource();
-        var what = new Argument<string>("id") { Description = "Rule id (SPOF7001), 8 or more characters of a finding's fingerprint, or a name such as orders-db." };
+        var what = new Argument<string>("id")
+        {
+            Description = "Rule id (SPOF7001), 8 or more characters of a finding's fingerprint, or a name such as orders-db.",
+        };
         var command = new Command("explain", "A rule, a finding, or all that was found about a part") { what };
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>

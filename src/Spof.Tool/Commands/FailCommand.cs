@@ -9,10 +9,21 @@ internal static class FailCommand
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
         var source = new AssessmentSource();
-        var nodes = new Argument<string[]>("node") { Description = "Ids, aliases, names or unique tails of what disappears together; web=1 for one instance of web.", Arity = ArgumentArity.OneOrMore };
-        var expect = new Option<string?>("--expect") { Description = "survive: exit code 1 when an entry point stops, 4 when nobody can say." };
+        var nodes = new Argument<string[]>("node")
+        {
+            Description = "Ids, aliases, names or unique tails of what disappears together; web=1 for one instance of web.",
+            Arity = ArgumentArity.OneOrMore,
+        };
+        var expect = new Option<string?>("--expect")
+        {
+            Description = "survive: exit code 1 when an entry point stops, 4 when nobody can say.",
+        };
         expect.AcceptOnlyFromAmong("survive");
-        var fixes = new Option<string[]>("--with-fix") { Description = "A change that spof advise names, made first; repeatable.", DefaultValueFactory = _ => [] };
+        var fixes = new Option<string[]>("--with-fix")
+        {
+            Description = "A change that spof advise names, made first; repeatable.",
+            DefaultValueFactory = _ => [],
+        };
         var command = new Command("fail", "If this disappears, what stops?") { nodes };
         source.AddTo(command);
         command.Options.Add(fixes);
@@ -37,7 +48,10 @@ internal static class FailCommand
                 }
 
                 found = true;
-                if (tried.Length > 0 && tried.Except(WhatIf.FixesFor(system, target, NamedNode.AllInTarget(target).Select(n => n.Id))).Any())
+                if (
+                    tried.Length > 0
+                    && tried.Except(WhatIf.FixesFor(system, target, NamedNode.AllInTarget(target).Select(n => n.Id))).Any()
+                )
                 {
                     continue;
                 }
@@ -80,8 +94,18 @@ internal static class FailCommand
                 stderr.WriteLine($"spof: not asked of {SafeText.MakeSafe(target.Id)}: {SafeText.MakeSafe(problem)}");
             }
 
-            var worst = answers.Where(a => a.Target.Role == TargetRole.Judged).SelectMany(a => a.Result.Outcomes).Where(o => o.Mode != Mode.Start).Select(o => o.State).DefaultIfEmpty().Max();
-            return (int)(parsed.GetValue(expect) is null || worst < EntryPointState.NotKnown ? ExitCode.Passed : worst == EntryPointState.Stopped ? ExitCode.Gate : ExitCode.Incomplete);
+            var worst = answers
+                .Where(a => a.Target.Role == TargetRole.Judged)
+                .SelectMany(a => a.Result.Outcomes)
+                .Where(o => o.Mode != Mode.Start)
+                .Select(o => o.State)
+                .DefaultIfEmpty()
+                .Max();
+            return (int)(
+                parsed.GetValue(expect) is null || worst < EntryPointState.NotKnown ? ExitCode.Passed
+                : worst == EntryPointState.Stopped ? ExitCode.Gate
+                : ExitCode.Incomplete
+            );
         });
         return command;
     }

@@ -10,18 +10,49 @@ internal static class FaultTreeCommand
 {
     public static Command Create(TextWriter stdout)
     {
-        var files = new Argument<string[]>("file") { Description = "Open-PSA files that together are one model.", Arity = ArgumentArity.OneOrMore };
-        var order = new Option<int?>("--order") { Description = "Largest number of events in a minimal cut set; all when left out." };
-        var top = new Option<string?>("--top") { Description = "The gate to judge; the only one that no other gate uses when left out." };
-        var limit = new Option<int>("--limit") { Description = "How many cut sets and events are listed.", DefaultValueFactory = _ => 20 };
-        var noProbability = new Option<bool>("--no-probability") { Description = "Leave out the probability and the importances." };
+        var files = new Argument<string[]>("file")
+        {
+            Description = "Open-PSA files that together are one model.",
+            Arity = ArgumentArity.OneOrMore,
+        };
+        var order = new Option<int?>("--order")
+        {
+            Description = "Largest number of events in a minimal cut set; all when left out.",
+        };
+        var top = new Option<string?>("--top")
+        {
+            Description = "The gate to judge; the only one that no other gate uses when left out.",
+        };
+        var limit = new Option<int>("--limit")
+        {
+            Description = "How many cut sets and events are listed.",
+            DefaultValueFactory = _ => 20,
+        };
+        var noProbability = new Option<bool>("--no-probability")
+        {
+            Description = "Leave out the probability and the importances.",
+        };
         var noCutSets = new Option<bool>("--no-cut-sets") { Description = "Leave out the minimal cut sets." };
-        var format = new Option<string>("--format") { Description = "What stdout carries: text (default) or json.", DefaultValueFactory = _ => "text" };
+        var format = new Option<string>("--format")
+        {
+            Description = "What stdout carries: text (default) or json.",
+            DefaultValueFactory = _ => "text",
+        };
         format.AcceptOnlyFromAmong("text", "json");
         var timeLimit = TimeLimitOption.Create();
         order.AtLeast(1);
         limit.AtLeast(0);
-        var command = new Command("faulttree", "Minimal cut sets, probability and importances of an Open-PSA fault tree") { files, order, top, limit, noProbability, noCutSets, format, timeLimit };
+        var command = new Command("faulttree", "Minimal cut sets, probability and importances of an Open-PSA fault tree")
+        {
+            files,
+            order,
+            top,
+            limit,
+            noProbability,
+            noCutSets,
+            format,
+            timeLimit,
+        };
         command.SetAnswer(timeLimit, stdout, (parsed, stdout, cancellationToken) =>
         {
             var tree = Read(parsed.GetValue(files)!, parsed.GetValue(top));
@@ -43,7 +74,9 @@ internal static class FaultTreeCommand
                 new FaultTreeReport(stdout, solution, options.MaxOrder, parsed.GetValue(limit)).Write();
             }
 
-            var isWhole = (solution.CutSets is not null || !options.CutSets) && (solution.Probability is not null || !options.Probability || tree.Events.Any(e => e.Probability is null));
+            var isWhole =
+                (solution.CutSets is not null || !options.CutSets)
+                && (solution.Probability is not null || !options.Probability || tree.Events.Any(e => e.Probability is null));
             return Task.FromResult((int)(isWhole ? ExitCode.Passed : ExitCode.Incomplete));
         });
         return command;
@@ -64,7 +97,9 @@ internal static class FaultTreeCommand
         catch (FaultTreeException problem)
         {
             var (source, line) = (files[problem.Place.Source], problem.Place.Line);
-            throw new UserError(line > 0 ? $"{source}:{line}: {problem.Message}" : $"{(files.Length == 1 ? source + ": " : "")}{problem.Message}");
+            throw new UserError(
+                line > 0 ? $"{source}:{line}: {problem.Message}" : $"{(files.Length == 1 ? source + ": " : "")}{problem.Message}"
+            );
         }
         finally
         {

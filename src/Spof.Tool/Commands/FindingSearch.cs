@@ -11,13 +11,20 @@ internal static class FindingSearch
     /// <exception cref="UserError">There is none, or the digits fit several.</exception>
     public static Finding[] Find(Assessment assessment, string id, NextCommands commands)
     {
-        Finding[] found = id.Length >= ShortestFingerprint && id.All(Uri.IsHexDigit) ? [.. assessment.Findings.Where(f => f.Fingerprint.StartsWith(id, StringComparison.OrdinalIgnoreCase))] : [];
-        return found.Length > 1 ? throw new UserError($"'{id}' fits {found.Length} findings; give more digits") : found.Length == 1 ? found : About(assessment, id, commands);
+        Finding[] found =
+            id.Length >= ShortestFingerprint && id.All(Uri.IsHexDigit)
+                ? [.. assessment.Findings.Where(f => f.Fingerprint.StartsWith(id, StringComparison.OrdinalIgnoreCase))]
+                : [];
+        return found.Length > 1 ? throw new UserError($"'{id}' fits {found.Length} findings; give more digits")
+            : found.Length == 1 ? found
+            : About(assessment, id, commands);
     }
 
     /// <summary>A route is called "shop shop.example.com/orders"; one of its words, or the path that a scan shows of it, is enough.</summary>
     private static bool IsCalled(string entryPoint, string name) =>
-        entryPoint == name || entryPoint.Split(' ').Contains(name) || (name.StartsWith('/') && entryPoint.EndsWith(name, StringComparison.Ordinal));
+        entryPoint == name
+        || entryPoint.Split(' ').Contains(name)
+        || (name.StartsWith('/') && entryPoint.EndsWith(name, StringComparison.Ordinal));
 
     /// <summary>What is open about a node, or stops an entry point; of the judged targets where there is any.</summary>
     /// <exception cref="UserError">Nothing is called so, or nothing was found about it.</exception>
@@ -25,17 +32,29 @@ internal static class FindingSearch
     {
         var targets = assessment.System.Targets;
         var ids = targets.SelectMany(t => WhatIf.Find(t, name), (t, id) => (Target: (string?)t.Id, Id: id)).ToHashSet();
-        var entryPoints = targets.SelectMany(t => t.EntryPoints.Where(e => e.Id == name || IsCalled(e.Name, name)), (t, e) => (Target: (string?)t.Id, e.Id)).ToHashSet();
+        var entryPoints = targets
+            .SelectMany(
+                t => t.EntryPoints.Where(e => e.Id == name || IsCalled(e.Name, name)),
+                (t, e) => (Target: (string?)t.Id, e.Id)
+            )
+            .ToHashSet();
         Finding[] found =
         [
-            .. assessment.Findings.Where(f => f.Level > FindingLevel.None
-                && (ids.Contains((f.TargetId, f.NodeId)) || f.NodeName == name || f.Stops.Any(e => entryPoints.Contains((f.TargetId, e))))),
+            .. assessment.Findings.Where(f =>
+                f.Level > FindingLevel.None
+                && (
+                    ids.Contains((f.TargetId, f.NodeId))
+                    || f.NodeName == name
+                    || f.Stops.Any(e => entryPoints.Contains((f.TargetId, e)))
+                )
+            ),
         ];
         Finding[] judged = [.. found.Where(f => f.TargetRole == TargetRole.Judged)];
         return judged.Length > 0 ? judged
             : found.Length > 0 ? found
             : entryPoints.Count > 0 ? throw new UserError($"nothing was found that stops '{name}' alone")
-            : ids.Count > 0 ? throw new UserError($"nothing was found about '{name}'; what stops without it: {commands.Fail(name)}")
+            : ids.Count > 0
+                ? throw new UserError($"nothing was found about '{name}'; what stops without it: {commands.Fail(name)}")
             : throw NodeSearch.NotFound(targets, [name]);
     }
 }

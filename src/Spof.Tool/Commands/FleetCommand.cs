@@ -10,40 +10,94 @@ internal static class FleetCommand
     private const int UsualSeconds = 1800;
     private const int Slowest = 5;
 
-    public static Command Create(TextWriter stdout, TextWriter stderr) => new("fleet", "Make the fragments of many repositories, in shards") { Scan(stdout, stderr), Status(stdout) };
+    public static Command Create(TextWriter stdout, TextWriter stderr) =>
+        new("fleet", "Make the fragments of many repositories, in shards") { Scan(stdout, stderr), Status(stdout) };
 
     private static Command Scan(TextWriter stdout, TextWriter stderr)
     {
-        var list = new Option<string>("--repos") { Required = true, HelpName = "file", Description = "One repository a line, as source[,name[,size]]: a folder, or an address that git clones." };
-        var folder = new Option<string>("--work") { Required = true, HelpName = "folder", Description = "Where the fragments go; all shards may share it." };
-        var shard = new Option<string?>("--shard") { HelpName = "i/n|auto", Description = "Take only this part of the list; auto asks Slurm, Kubernetes, GitLab, Azure or AWS Batch." };
-        var shards = new Option<int?>("--shards") { HelpName = "n", Description = "How many shards there are, where the engine does not say." };
-        var jobs = new Option<int>("--jobs") { HelpName = "n", Description = "Repositories at a time; default: one for each core." };
-        var resume = new Option<bool>("--resume") { Description = "Leave what was scanned with the same files, options and tool." };
+        var list = new Option<string>("--repos")
+        {
+            Required = true,
+            HelpName = "file",
+            Description = "One repository a line, as source[,name[,size]]: a folder, or an address that git clones.",
+        };
+        var folder = new Option<string>("--work")
+        {
+            Required = true,
+            HelpName = "folder",
+            Description = "Where the fragments go; all shards may share it.",
+        };
+        var shard = new Option<string?>("--shard")
+        {
+            HelpName = "i/n|auto",
+            Description = "Take only this part of the list; auto asks Slurm, Kubernetes, GitLab, Azure or AWS Batch.",
+        };
+        var shards = new Option<int?>("--shards")
+        {
+            HelpName = "n",
+            Description = "How many shards there are, where the engine does not say.",
+        };
+        var jobs = new Option<int>("--jobs")
+        {
+            HelpName = "n",
+            Description = "Repositories at a time; default: one for each core.",
+        };
+        var resume = new Option<bool>("--resume")
+        {
+            Description = "Leave what was scanned with the same files, options and tool.",
+        };
         var (scan, limit) = (new ScanOptions(), TimeLimitOption.Create());
         limit.Description = $"Seconds after which one repository counts as failed; default: {UsualSeconds}.";
-        var command = new Command("scan", "Make the fragment of each repository of a list") { list, folder, shard, shards, jobs, resume, scan.Environment, limit };
-        command.SetAction(async (parsed, cancellationToken) =>
+        var command = new Command("scan", "Make the fragment of each repository of a list")
         {
-            var part = Shard.Parse(parsed.GetValue(shard), parsed.GetValue(shards), Environment.GetEnvironmentVariable);
-            var atOnce = parsed.GetResult(jobs) is null ? Environment.ProcessorCount : parsed.GetValue(jobs) is > 0 and var count ? count : throw new UserError("--jobs takes a positive number");
-            var (all, work) = (RepositoryList.Read(parsed.GetValue(list)!), new WorkFolder(parsed.GetValue(folder)!));
-            work.WriteNames(all.Select(r => r.Name));
-            var worker = new FleetWorker(work, parsed.GetValue(scan.Environment) is { } name ? [scan.Environment.Name, name] : [], parsed.GetValue(limit) ?? UsualSeconds, parsed.GetValue(resume));
-            var outcomes = new List<Outcome>();
-            await Parallel.ForEachAsync(part.PartOf(all), new ParallelOptions { MaxDegreeOfParallelism = atOnce, CancellationToken = cancellationToken }, async (repository, stop) =>
+            list,
+            folder,
+            shard,
+            shards,
+            jobs,
+            resume,
+            scan.Environment,
+            limit,
+        };
+        command.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                var (outcome, detail) = await worker.RunAsync(repository, stop);
-                lock (outcomes)
-                {
-                    outcomes.Add(outcome);
-                    stdout.WriteLine($"{Word(outcome),-9}  {repository.Name}  {SafeText.MakeSafe(detail)}".TrimEnd());
-                }
-            });
-            var counts = outcomes.CountBy(o => o).OrderBy(o => o.Key).Select(o => $"{o.Value} {Word(o.Key)}").DefaultIfEmpty("nothing to do");
-            await stderr.WriteLineAsync($"spof: shard {part.Number}/{part.Count}: {string.Join(", ", counts)}");
-            return (int)(outcomes.Contains(Outcome.Lost) ? ExitCode.Failure : ExitCode.Passed);
-        });
+                var part = Shard.Parse(parsed.GetValue(shard), parsed.GetValue(shards), Environment.GetEnvironmentVariable);
+                var atOnce =
+                    parsed.GetResult(jobs) is null ? Environment.ProcessorCount
+                    : parsed.GetValue(jobs) is > 0 and var count ? count
+                    : throw new UserError("--jobs takes a positive number");
+                var (all, work) = (RepositoryList.Read(parsed.GetValue(list)!), new WorkFolder(parsed.GetValue(folder)!));
+                work.WriteNames(all.Select(r => r.Name));
+                var worker = new FleetWorker(
+                    work,
+                    parsed.GetValue(scan.Environment) is { } name ? [scan.Environment.Name, name] : [],
+                    parsed.GetValue(limit) ?? UsualSeconds,
+                    parsed.GetValue(resume)
+                );
+                var outcomes = new List<Outcome>();
+                await Parallel.ForEachAsync(
+                    part.PartOf(all),
+                    new ParallelOptions { MaxDegreeOfParallelism = atOnce, CancellationToken = cancellationToken },
+                    async (repository, stop) =>
+                    {
+                        var (outcome, detail) = await worker.RunAsync(repository, stop);
+                        lock (outcomes)
+                        {
+                            outcomes.Add(outcome);
+                            stdout.WriteLine($"{Word(outcome), -9}  {repository.Name}  {SafeText.MakeSafe(detail)}".TrimEnd());
+                        }
+                    }
+                );
+                var counts = outcomes
+                    .CountBy(o => o)
+                    .OrderBy(o => o.Key)
+                    .Select(o => $"{o.Value} {Word(o.Key)}")
+                    .DefaultIfEmpty("nothing to do");
+                await stderr.WriteLineAsync($"spof: shard {part.Number}/{part.Count}: {string.Join(", ", counts)}");
+                return (int)(outcomes.Contains(Outcome.Lost) ? ExitCode.Failure : ExitCode.Passed);
+            }
+        );
         return command;
 
         static string Word(Outcome outcome) => outcome.ToString().ToLowerInvariant();
@@ -56,13 +110,19 @@ internal static class FleetCommand
         command.SetAction(parsed =>
         {
             var work = new WorkFolder(parsed.GetValue(folder)!);
-            var all = (work.Names() ?? throw new UserError($"no fleet has written to '{parsed.GetValue(folder)}'")).Select(name => (Name: name, Status: work.StatusOf(name))).ToArray();
+            var all = (work.Names() ?? throw new UserError($"no fleet has written to '{parsed.GetValue(folder)}'"))
+                .Select(name => (Name: name, Status: work.StatusOf(name)))
+                .ToArray();
             var done = all.Where(r => r.Status is { Error: null }).OrderByDescending(r => r.Status!.Seconds).ToArray();
             var waiting = all.Count(r => r.Status is null);
-            stdout.WriteLine($"{done.Length} of {all.Length} done, {all.Length - done.Length - waiting} failed, {waiting} not scanned");
+            stdout.WriteLine(
+                $"{done.Length} of {all.Length} done, {all.Length - done.Length - waiting} failed, {waiting} not scanned"
+            );
             foreach (var (name, status) in all.Where(r => r.Status is not { Error: null }))
             {
-                stdout.WriteLine($"{(status is null ? "unscanned" : "failed"),-9}  {name}  {SafeText.MakeSafe(status?.Error ?? "")}".TrimEnd());
+                stdout.WriteLine(
+                    $"{(status is null ? "unscanned" : "failed"), -9}  {name}  {SafeText.MakeSafe(status?.Error ?? "")}".TrimEnd()
+                );
             }
 
             foreach (var (name, status) in done.Take(Slowest))

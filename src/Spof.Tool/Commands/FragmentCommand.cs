@@ -12,34 +12,63 @@ internal static class FragmentCommand
     public static Command Create(TextWriter stderr)
     {
         var (options, pathArgument) = (new ScanOptions(), ScanOptions.PathArgument());
-        var output = new Option<string?>("--output", "-o") { HelpName = "file", Description = $"Where it goes; default: NAME{FragmentFile.Extension}." };
-        var name = new Option<string?>("--name") { HelpName = "name", Description = "What the repository is called among the others; default: the name of the scanned folder." };
-        var command = new Command("fragment", "What one repository provides and needs, for a merge") { pathArgument, output, name };
-        options.AddTo(command);
-        command.SetAction(async (parsed, cancellationToken) =>
+        var output = new Option<string?>("--output", "-o")
         {
-            var path = parsed.GetValue(pathArgument)!;
-            var request = options.Request(parsed, path);
-            var repository = parsed.GetValue(name) ?? Path.GetFileName(request.Folder);
-            if (!FragmentHead.IsRepositoryName(repository))
+            HelpName = "file",
+            Description = $"Where it goes; default: NAME{FragmentFile.Extension}.",
+        };
+        var name = new Option<string?>("--name")
+        {
+            HelpName = "name",
+            Description = "What the repository is called among the others; default: the name of the scanned folder.",
+        };
+        var command = new Command("fragment", "What one repository provides and needs, for a merge")
+        {
+            pathArgument,
+            output,
+            name,
+        };
+        options.AddTo(command);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                throw new UserError($"'{repository}' cannot be the name of a repository, which holds letters, digits, '.', '-', '_' and '/'; give one with --name");
-            }
+                var path = parsed.GetValue(pathArgument)!;
+                var request = options.Request(parsed, path);
+                var repository = parsed.GetValue(name) ?? Path.GetFileName(request.Folder);
+                if (!FragmentHead.IsRepositoryName(repository))
+                {
+                    throw new UserError(
+                        $"'{repository}' cannot be the name of a repository, which holds letters, digits, '.', '-', '_' and '/'; give one with --name"
+                    );
+                }
 
-            var deciding = options.Next(parsed, path, null).Options.Where(o => o.Name != options.Root.Name).SelectMany(o => new[] { o.Name, o.Value ?? "" });
-            StoredFragment fragment;
-            using (var progress = new ProgressLine(stderr, enabled: !options.IsSilent(parsed)))
-            {
-                fragment = await TimeLimit.RunAsync(parsed.GetValue(options.TimeLimit), limited => FragmentScan.RunAsync(request, repository, deciding, progress, limited), cancellationToken);
-            }
+                var deciding = options
+                    .Next(parsed, path, null)
+                    .Options.Where(o => o.Name != options.Root.Name)
+                    .SelectMany(o => new[] { o.Name, o.Value ?? "" });
+                StoredFragment fragment;
+                using (var progress = new ProgressLine(stderr, enabled: !options.IsSilent(parsed)))
+                {
+                    fragment = await TimeLimit.RunAsync(
+                        parsed.GetValue(options.TimeLimit),
+                        limited => FragmentScan.RunAsync(request, repository, deciding, progress, limited),
+                        cancellationToken
+                    );
+                }
 
-            var file = parsed.GetValue(output) ?? repository.Replace('/', '-') + FragmentFile.Extension;
-            OutputFile.Write(file == OutputTarget.Stdout ? throw new UserError("a fragment is no text; name a file") : file, stream => FragmentFile.Write(stream, [fragment]));
-            if (!options.IsSilent(parsed))
-            {
-                await stderr.WriteLineAsync($"spof: {repository} provides {Count(fragment.Head.Provides)} and needs {Count(fragment.Head.Needs)}: {SafeText.MakeSafe(file)}");
+                var file = parsed.GetValue(output) ?? repository.Replace('/', '-') + FragmentFile.Extension;
+                OutputFile.Write(
+                    file == OutputTarget.Stdout ? throw new UserError("a fragment is no text; name a file") : file,
+                    stream => FragmentFile.Write(stream, [fragment])
+                );
+                if (!options.IsSilent(parsed))
+                {
+                    await stderr.WriteLineAsync(
+                        $"spof: {repository} provides {Count(fragment.Head.Provides)} and needs {Count(fragment.Head.Needs)}: {SafeText.MakeSafe(file)}"
+                    );
+                }
             }
-        });
+        );
         return command;
 
         static string Count(IReadOnlyCollection<BareName> names) => names.Count == 1 ? "1 name" : $"{names.Count} names";

@@ -9,25 +9,59 @@ internal static class GraphCommand
     {
         var source = new AssessmentSource();
         var names = Array.ConvertAll(Enum.GetNames<GraphFormat>(), name => name.ToLowerInvariant());
-        var format = new Option<GraphFormat>("--format") { HelpName = "format", Description = $"One of {string.Join(", ", names)}; default: mermaid." }.AcceptOnlyFromAmong(names);
-        var focus = new Option<string[]>("--focus") { HelpName = "node", Description = "Only this part and its neighbours; repeatable." };
-        var depth = new Option<int>("--depth") { Description = "How many links from the focus are followed.", DefaultValueFactory = _ => 1 };
+        var format = new Option<GraphFormat>("--format")
+        {
+            HelpName = "format",
+            Description = $"One of {string.Join(", ", names)}; default: mermaid.",
+        }.AcceptOnlyFromAmong(names);
+        var focus = new Option<string[]>("--focus")
+        {
+            HelpName = "node",
+            Description = "Only this part and its neighbours; repeatable.",
+        };
+        var depth = new Option<int>("--depth")
+        {
+            Description = "How many links from the focus are followed.",
+            DefaultValueFactory = _ => 1,
+        };
         depth.AtLeast(0);
-        var command = new Command("graph", "Who needs whom, as Mermaid, DOT, GraphML, Structurizr or Backstage") { format, focus, depth };
+        var command = new Command("graph", "Who needs whom, as Mermaid, DOT, GraphML, Structurizr or Backstage")
+        {
+            format,
+            focus,
+            depth,
+        };
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
             var assessment = await source.LoadRunningAsync(parsed, stderr, cancellationToken);
             var (wanted, named) = (parsed.GetValue(focus) ?? [], parsed.GetValue(source.Scan.Target));
-            DeploymentTarget[] targets = [.. named is null ? assessment.System.JudgedTargets : assessment.System.Targets.Where(t => t.Id == named || t.Name == named)];
+            DeploymentTarget[] targets =
+            [
+                .. named is null
+                    ? assessment.System.JudgedTargets
+                    : assessment.System.Targets.Where(t => t.Id == named || t.Name == named),
+            ];
             var target = Array.FindAll(targets, t => wanted.Length == 0 || !NodeSearch.FindAll(t, wanted).IsEmpty) switch
             {
                 [] => throw NodeSearch.NotFound(targets, wanted),
                 [var only] => only,
-                var several => throw new UserError($"a graph shows one target: choose with --target {string.Join(" or ", several.Select(t => t.Id))}"),
+                var several => throw new UserError(
+                    $"a graph shows one target: choose with --target {string.Join(" or ", several.Select(t => t.Id))}"
+                ),
             };
-            stdout.Write(GraphExport.Text(assessment, target, parsed.GetValue(format), [.. NodeSearch.FindAll(target, wanted).Select(node => node.Id)], parsed.GetValue(depth))
-                ?? throw new UserError($"more than {GraphExport.MostMermaidEdges} links are too many for Mermaid; take a part with --focus NODE --depth N, or --format dot"));
+            stdout.Write(
+                GraphExport.Text(
+                    assessment,
+                    target,
+                    parsed.GetValue(format),
+                    [.. NodeSearch.FindAll(target, wanted).Select(node => node.Id)],
+                    parsed.GetValue(depth)
+                )
+                    ?? throw new UserError(
+                        $"more than {GraphExport.MostMermaidEdges} links are too many for Mermaid; take a part with --focus NODE --depth N, or --format dot"
+                    )
+            );
             return (int)ExitCode.Passed;
         });
         return command;

@@ -33,18 +33,30 @@ internal static class NodeSearch
     /// <summary>What is wrong when no target has all wanted nodes: some are in none, or each is in another one.</summary>
     public static UserError NotFound(IReadOnlyList<DeploymentTarget> targets, IReadOnlyList<string> wanted)
     {
-        var unknown = wanted.Where(w => targets.All(t => WhatIf.Find(t, w).IsEmpty)).Select(w => Split(w)?.Name ?? w)
-            .Where(name => targets.All(t => WhatIf.Find(t, name).IsEmpty)).ToArray();
+        var unknown = wanted
+            .Where(w => targets.All(t => WhatIf.Find(t, w).IsEmpty))
+            .Select(w => Split(w)?.Name ?? w)
+            .Where(name => targets.All(t => WhatIf.Find(t, name).IsEmpty))
+            .ToArray();
         return unknown.Length == 0
             ? new UserError($"no target has all of {Quoted(wanted)}")
-            : new UserError($"nothing is called {Quoted(unknown)}{NodeNames.DidYouMean([.. targets.SelectMany(NamedNode.AllInTarget)], unknown)}");
+            : new UserError(
+                $"nothing is called {Quoted(unknown)}{NodeNames.DidYouMean([.. targets.SelectMany(NamedNode.AllInTarget)], unknown)}"
+            );
     }
 
     /// <summary>What is wrong when no target that has the nodes knows all wanted fixes.</summary>
-    public static UserError NoFix(SystemModel system, IReadOnlyList<DeploymentTarget> targets, IReadOnlyList<string> lost, IReadOnlyList<string> wanted)
+    public static UserError NoFix(
+        SystemModel system,
+        IReadOnlyList<DeploymentTarget> targets,
+        IReadOnlyList<string> lost,
+        IReadOnlyList<string> wanted
+    )
     {
         var known = targets.SelectMany(t => WhatIf.FixesFor(system, t, FindAll(t, lost).Select(n => n.Id))).Distinct().ToArray();
-        return new UserError($"no target knows all of {Quoted(wanted)}; for what is lost there is {(known.Length == 0 ? "none" : string.Join(", ", known))}");
+        return new UserError(
+            $"no target knows all of {Quoted(wanted)}; for what is lost there is {(known.Length == 0 ? "none" : string.Join(", ", known))}"
+        );
     }
 
     /// <summary>Splits <c>web=1</c>; null for a text without a number of instances.</summary>

@@ -7,11 +7,18 @@ namespace Spof.Tool.Commands;
 internal static class OptionBounds
 {
     /// <summary>Makes anything but a number from <paramref name="least"/> on an error of the command line.</summary>
-    public static void AtLeast<T>(this Option<T> option, int least) => option.Validators.Add(result =>
-    {
-        if (result.Tokens is [var written] && !(double.TryParse(written.Value, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number) && number >= least))
+    public static void AtLeast<T>(this Option<T> option, int least) =>
+        option.Validators.Add(result =>
         {
-            result.AddError($"{option.Name} takes a number from {least}");
-        }
-    });
+            if (
+                result.Tokens is [var written]
+                && !(
+                    double.TryParse(written.Value, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
+                    && number >= least
+                )
+            )
+            {
+                result.AddError($"{option.Name} takes a number from {least}");
+            }
+        });
 }

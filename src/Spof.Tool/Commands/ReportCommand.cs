@@ -16,7 +16,13 @@ internal static class ReportCommand
         {
             var file = parsed.GetValue(result)!;
             var style = outputs.Style(parsed, TextDetail.Minimal, NextCommands.Default with { ResultFile = file });
-            using var reports = new Reports(AssessmentSource.ReadResult(file), new(CommandLine.Version), style, outputs.Targets(parsed), target => outputs.ScreenOf(parsed, target, stdout, stderr));
+            using var reports = new Reports(
+                AssessmentSource.ReadResult(file),
+                new(CommandLine.Version),
+                style,
+                outputs.Targets(parsed),
+                target => outputs.ScreenOf(parsed, target, stdout, stderr)
+            );
             reports.Write(stdout, stderr);
         });
         return command;

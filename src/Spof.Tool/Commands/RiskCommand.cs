@@ -11,11 +11,24 @@ namespace Spof.Tool.Commands;
 internal static class RiskCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr) =>
-        new("risk", "Accept a finding with owner, reason and end; list, renew, prune") { Accept(stdout, stderr), List(stdout, stderr), Renew(stdout, stderr), Prune(stdout, stderr) };
+        new("risk", "Accept a finding with owner, reason and end; list, renew, prune")
+        {
+            Accept(stdout, stderr),
+            List(stdout, stderr),
+            Renew(stdout, stderr),
+            Prune(stdout, stderr),
+        };
 
-    private static Argument<string> FindingArgument() => new("finding") { Description = "8 or more characters of its fingerprint, or a name such as orders-db." };
+    private static Argument<string> FindingArgument() =>
+        new("finding") { Description = "8 or more characters of its fingerprint, or a name such as orders-db." };
 
-    private static Option<string> UntilOption() => new("--until") { HelpName = "date", Required = true, Description = "Last day, such as 2027-03-31; within a year." };
+    private static Option<string> UntilOption() =>
+        new("--until")
+        {
+            HelpName = "date",
+            Required = true,
+            Description = "Last day, such as 2027-03-31; within a year.",
+        };
 
     private static Command Accept(TextWriter stdout, TextWriter stderr)
     {
@@ -23,14 +36,36 @@ internal static class RiskCommand
         var owner = new Option<string>("--owner") { Required = true, Description = "Who answers for it." };
         var reason = new Option<string>("--reason") { Required = true, Description = "Why it is taken." };
         var ticket = new Option<string?>("--ticket") { Description = "Where the repair is planned." };
-        var entryPoints = new Option<string[]>("--entry-point") { HelpName = "name", Description = "It holds only while nothing but these stop; repeatable." };
-        var where = new Option<string>("--where") { Description = "Into .spof/risks.yml, or as a comment into the manifest.", DefaultValueFactory = _ => "file" }.AcceptOnlyFromAmong("file", "inline");
+        var entryPoints = new Option<string[]>("--entry-point")
+        {
+            HelpName = "name",
+            Description = "It holds only while nothing but these stop; repeatable.",
+        };
+        var where = new Option<string>("--where")
+        {
+            Description = "Into .spof/risks.yml, or as a comment into the manifest.",
+            DefaultValueFactory = _ => "file",
+        }.AcceptOnlyFromAmong("file", "inline");
         var dryRun = new Option<bool>("--dry-run", "-n") { Description = "Show what would be written." };
-        var command = new Command("accept", "Take the risk of one finding") { id, owner, reason, until, ticket, entryPoints, where, dryRun };
+        var command = new Command("accept", "Take the risk of one finding")
+        {
+            id,
+            owner,
+            reason,
+            until,
+            ticket,
+            entryPoints,
+            where,
+            dryRun,
+        };
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            var (request, isInline, scope) = (source.Request(parsed), parsed.GetValue(where) == "inline", parsed.GetValue(entryPoints) ?? []);
+            var (request, isInline, scope) = (
+                source.Request(parsed),
+                parsed.GetValue(where) == "inline",
+                parsed.GetValue(entryPoints) ?? []
+            );
             var day = LastDay(parsed.GetValue(until)!, request);
             var assessment = await source.LoadAsync(parsed, stderr, cancellationToken);
             var finding = One(FindingSearch.Find(assessment, parsed.GetValue(id)!, source.Next(parsed)), parsed.GetValue(id)!);
@@ -42,28 +77,52 @@ internal static class RiskCommand
 
             if (finding.Acceptance is { } earlier)
             {
-                throw new UserError($"{earlier.Owner} has accepted it until {earlier.Until:O} ({earlier.At}); 'spof risk renew' moves that day");
+                throw new UserError(
+                    $"{earlier.Owner} has accepted it until {earlier.Until:O} ({earlier.At}); 'spof risk renew' moves that day"
+                );
             }
 
-            var taken = new StatedAcceptance(Said(owner), Said(reason), $"{day:O}", new("", 1)) { Ticket = parsed.GetValue(ticket) };
-            var added = !isInline ? RiskEdits.Entry(finding, taken, scope) : scope.Length == 0 ? RiskEdits.Comment(finding, taken) : throw new UserError("a comment accepts it for all entry points; leave out --where");
-            var file = isInline ? Path.GetFullPath(finding.Place!.At.Path, request.Folder) : RisksFile.Locate(parsed.GetValue(source.Scan.Config), request.Folder, isMerged ? request.Folder : request.Root);
+            var taken = new StatedAcceptance(Said(owner), Said(reason), $"{day:O}", new("", 1))
+            {
+                Ticket = parsed.GetValue(ticket),
+            };
+            var added =
+                !isInline ? RiskEdits.Entry(finding, taken, scope)
+                : scope.Length == 0 ? RiskEdits.Comment(finding, taken)
+                : throw new UserError("a comment accepts it for all entry points; leave out --where");
+            var file = isInline
+                ? Path.GetFullPath(finding.Place!.At.Path, request.Folder)
+                : RisksFile.Locate(parsed.GetValue(source.Scan.Config), request.Folder, isMerged ? request.Folder : request.Root);
             if (!parsed.GetValue(dryRun))
             {
                 await TryOutAsync(
-                    request.Root, file, text => isInline ? LineEdits.Insert(text, finding.Place!.At.Line, added) : LineEdits.Append(text, added),
+                    request.Root,
+                    file,
+                    text => isInline ? LineEdits.Insert(text, finding.Place!.At.Line, added) : LineEdits.Append(text, added),
                     async () => (await AgainAsync()).Findings.Any(f => f.Fingerprint == finding.Fingerprint && f.IsAccepted),
-                    scope.Length > 0 ? "it stops other entry points than those named" : "a scan would not take that for an acceptance of it");
+                    scope.Length > 0
+                        ? "it stops other entry points than those named"
+                        : "a scan would not take that for an acceptance of it"
+                );
             }
 
-            stdout.WriteLine($"{(parsed.GetValue(dryRun) ? "Would add" : "Added")} to {RepositoryFile.Shown(file)}:\n{added.TrimEnd()}");
+            stdout.WriteLine(
+                $"{(parsed.GetValue(dryRun) ? "Would add" : "Added")} to {RepositoryFile.Shown(file)}:\n{added.TrimEnd()}"
+            );
             return (int)ExitCode.Passed;
 
-            async Task<Assessment> AgainAsync() => isMerged
-                ? SystemAnalyzer.JudgeByRepositories(assessment, [], RisksFile.Load(parsed.GetValue(source.Scan.Config), request.Folder, request.Folder, request.Today), request.Today)
-                : await Scan.RunAsync(source.Request(parsed), null, cancellationToken);
+            async Task<Assessment> AgainAsync() =>
+                isMerged
+                    ? SystemAnalyzer.JudgeByRepositories(
+                        assessment,
+                        [],
+                        RisksFile.Load(parsed.GetValue(source.Scan.Config), request.Folder, request.Folder, request.Today),
+                        request.Today
+                    )
+                    : await Scan.RunAsync(source.Request(parsed), null, cancellationToken);
 
-            string Said(Option<string> option) => parsed.GetValue(option)!.Trim() is { Length: > 0 } text ? text : throw new UserError($"{option.Name} is empty");
+            string Said(Option<string> option) =>
+                parsed.GetValue(option)!.Trim() is { Length: > 0 } text ? text : throw new UserError($"{option.Name} is empty");
         });
         return command;
     }
@@ -71,18 +130,37 @@ internal static class RiskCommand
     private static Command List(TextWriter stdout, TextWriter stderr)
     {
         var source = new AssessmentSource();
-        var expiring = new Option<int?>("--expiring") { HelpName = "days", Description = "Only those that have ended, or end within so many days." };
+        var expiring = new Option<int?>("--expiring")
+        {
+            HelpName = "days",
+            Description = "Only those that have ended, or end within so many days.",
+        };
         var owner = new Option<string?>("--owner") { Description = "Only those of this owner." };
-        var format = new Option<string>("--format") { Description = "What stdout carries.", DefaultValueFactory = _ => "text" }.AcceptOnlyFromAmong("text", "md", "csv");
+        var format = new Option<string>("--format")
+        {
+            Description = "What stdout carries.",
+            DefaultValueFactory = _ => "text",
+        }.AcceptOnlyFromAmong("text", "md", "csv");
         var command = new Command("list", "All accepted risks, those that end first at the top") { expiring, owner, format };
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
             var today = source.Scan.Today(parsed);
-            var list = new RiskList((await source.LoadAsync(parsed, stderr, cancellationToken)).Findings
-                .Where(f => parsed.GetValue(owner) is not { } name || f.Acceptance?.Owner == name)
-                .Where(f => parsed.GetValue(expiring) is not { } days || f.Acceptance?.Until.DayNumber - today.DayNumber <= days));
-            (parsed.GetValue(format) switch { "md" => list.WriteMarkdown, "csv" => list.WriteCsv, _ => (Action<TextWriter>)list.WriteText })(stdout);
+            var list = new RiskList(
+                (await source.LoadAsync(parsed, stderr, cancellationToken))
+                    .Findings.Where(f => parsed.GetValue(owner) is not { } name || f.Acceptance?.Owner == name)
+                    .Where(f =>
+                        parsed.GetValue(expiring) is not { } days || f.Acceptance?.Until.DayNumber - today.DayNumber <= days
+                    )
+            );
+            (
+                parsed.GetValue(format) switch
+                {
+                    "md" => list.WriteMarkdown,
+                    "csv" => list.WriteCsv,
+                    _ => (Action<TextWriter>)list.WriteText,
+                }
+            )(stdout);
             return (int)ExitCode.Passed;
         });
         return command;
@@ -97,8 +175,16 @@ internal static class RiskCommand
         {
             var request = source.Request(parsed);
             var day = LastDay(parsed.GetValue(until)!, request);
-            var found = FindingSearch.Find(await source.LoadAsync(parsed, stderr, cancellationToken), parsed.GetValue(id)!, source.Next(parsed));
-            var taken = (Array.FindAll(found, f => f.Acceptance is not null) is [_, ..] accepted ? One(accepted, parsed.GetValue(id)!) : throw new UserError("nobody has accepted it; 'spof risk accept' does")).Acceptance!;
+            var found = FindingSearch.Find(
+                await source.LoadAsync(parsed, stderr, cancellationToken),
+                parsed.GetValue(id)!,
+                source.Next(parsed)
+            );
+            var taken = (
+                Array.FindAll(found, f => f.Acceptance is not null) is [_, ..] accepted
+                    ? One(accepted, parsed.GetValue(id)!)
+                    : throw new UserError("nobody has accepted it; 'spof risk accept' does")
+            ).Acceptance!;
             var file = Path.GetFullPath(taken.At.Path, request.Folder);
             RepositoryFile.Write(request.Root, file, RiskEdits.Renew(RepositoryFile.Read(request.Root, file), taken, day));
             stdout.WriteLine($"{RepositoryFile.Shown(file)}:{taken.At.Line}: until {day:O}");
@@ -115,17 +201,28 @@ internal static class RiskCommand
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
             var request = source.Request(parsed);
-            Remark[] stale = [.. (await source.LoadWholeAsync(parsed, stderr, cancellationToken)).System.Remarks.Where(r => r.IsStale).OrderByDescending(r => r.At)];
+            Remark[] stale =
+            [
+                .. (await source.LoadWholeAsync(parsed, stderr, cancellationToken))
+                    .System.Remarks.Where(r => r.IsStale)
+                    .OrderByDescending(r => r.At),
+            ];
             foreach (var at in stale.Select(remark => remark.At))
             {
                 var file = Path.GetFullPath(at.Path, request.Folder);
-                var rest = RiskEdits.Remove(RepositoryFile.Read(request.Root, file), at.Line, file == RisksFile.Locate(parsed.GetValue(source.Scan.Config), request.Folder, request.Root));
+                var rest = RiskEdits.Remove(
+                    RepositoryFile.Read(request.Root, file),
+                    at.Line,
+                    file == RisksFile.Locate(parsed.GetValue(source.Scan.Config), request.Folder, request.Root)
+                );
                 if (rest is not null)
                 {
                     RepositoryFile.Write(request.Root, file, rest);
                 }
 
-                stdout.WriteLine($"{RepositoryFile.Shown(file)}:{at.Line}: {(rest is null ? "stale, and not on a line of its own: remove it by hand" : "removed")}");
+                stdout.WriteLine(
+                    $"{RepositoryFile.Shown(file)}:{at.Line}: {(rest is null ? "stale, and not on a line of its own: remove it by hand" : "removed")}"
+                );
             }
 
             stdout.Write(stale.Length == 0 ? "No acceptance is stale." + stdout.NewLine : "");
@@ -138,7 +235,9 @@ internal static class RiskCommand
     {
         try
         {
-            return RiskEntry.LastDay(text, new("", 1), request.Today) is var day && day >= request.Today ? day : throw new UserError("'until' is a day that has passed");
+            return RiskEntry.LastDay(text, new("", 1), request.Today) is var day && day >= request.Today
+                ? day
+                : throw new UserError("'until' is a day that has passed");
         }
         catch (SettingsException problem)
         {
@@ -147,14 +246,23 @@ internal static class RiskCommand
     }
 
     /// <summary>What is about a part of that name comes before what stops an entry point of that name, and notes count only where there is nothing else.</summary>
-    private static Finding One(Finding[] found, string name) => found.GroupBy(f => (f.NodeName == name, f.Level >= FindingLevel.Warning)).MaxBy(same => same.Key)!.ToArray() switch
-    {
-        [var only] => only,
-        var several => throw new UserError($"that fits {several.Length} findings; name one: {string.Join(", ", several.Take(8).Select(f => $"{f.Fingerprint[..8]} ({f.RuleId} {f.NodeName})"))}"),
-    };
+    private static Finding One(Finding[] found, string name) =>
+        found.GroupBy(f => (f.NodeName == name, f.Level >= FindingLevel.Warning)).MaxBy(same => same.Key)!.ToArray() switch
+        {
+            [var only] => only,
+            var several => throw new UserError(
+                $"that fits {several.Length} findings; name one: {string.Join(", ", several.Take(8).Select(f => $"{f.Fingerprint[..8]} ({f.RuleId} {f.NodeName})"))}"
+            ),
+        };
 
     /// <summary>Changes a file, and puts it back unless the change has done what it is for.</summary>
-    private static async Task TryOutAsync(string root, string file, Func<string, string> change, Func<Task<bool>> works, string otherwise)
+    private static async Task TryOutAsync(
+        string root,
+        string file,
+        Func<string, string> change,
+        Func<Task<bool>> works,
+        string otherwise
+    )
     {
         var (existed, before, isKept) = (File.Exists(file), RepositoryFile.Read(root, file), false);
         RepositoryFile.Write(root, file, change(before));

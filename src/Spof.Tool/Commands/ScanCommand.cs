@@ -11,18 +11,35 @@ namespace Spof.Tool.Commands;
 internal static class ScanCommand
 {
     public static Option<string?> FailOnOption() =>
-        new Option<string?>("--fail-on") { Description = "Level from which a finding ends in exit code 1; default: error." }.AcceptOnlyFromAmong("error", "warning", "note", "none");
+        new Option<string?>("--fail-on")
+        {
+            Description = "Level from which a finding ends in exit code 1; default: error.",
+        }.AcceptOnlyFromAmong("error", "warning", "note", "none");
 
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
         var options = new ScanOptions();
         var (outputs, baselines, pathArgument) = (new OutputOptions(), new BaselineOptions(options), ScanOptions.PathArgument());
         var failOn = FailOnOption();
-        var strict = new Option<bool>("--strict") { Description = "An input that is not wholly read, or a statement of spof.yml or .spof/risks.yml that does not apply, ends in exit code 4." };
-        var order = new Option<int?>("--order") { HelpName = "2-10", Description = "Also count and list cut sets of up to so many instances and third parties (3 to 10); default: 2." };
+        var strict = new Option<bool>("--strict")
+        {
+            Description =
+                "An input that is not wholly read, or a statement of spof.yml or .spof/risks.yml that does not apply, ends in exit code 4.",
+        };
+        var order = new Option<int?>("--order")
+        {
+            HelpName = "2-10",
+            Description = "Also count and list cut sets of up to so many instances and third parties (3 to 10); default: 2.",
+        };
         order.Validators.Add(result =>
         {
-            if (result.Tokens is [var written] && !(int.TryParse(written.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var losses) && losses is >= 2 and <= 10))
+            if (
+                result.Tokens is [var written]
+                && !(
+                    int.TryParse(written.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var losses)
+                    && losses is >= 2 and <= 10
+                )
+            )
             {
                 result.AddError("--order takes a number from 2 to 10");
             }
@@ -34,74 +51,117 @@ internal static class ScanCommand
             command.Options.Add(option);
         }
 
-        command.SetAction(async (parsed, cancellationToken) =>
-        {
-            var watch = Stopwatch.StartNew();
-            var path = parsed.GetValue(pathArgument)!;
-            var targets = outputs.Targets(parsed);
-            var detail = options.Detail(parsed);
-            var isSilent = options.IsSilent(parsed);
-            var kept = KeptBefore();
-            if (kept?.Show(stdout, stderr) is { } exitCode)
+        command.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                return exitCode;
-            }
-
-            using var progress = new ProgressLine(stderr, enabled: !isSilent, everyStep: detail == TextDetail.Diagnostic);
-            var scanned = TimeSpan.Zero;
-            var (drawn, gate) = await TimeLimit.RunAsync(parsed.GetValue(options.TimeLimit), AnswerAsync, cancellationToken);
-            using var reports = drawn;
-            progress.Clear();
-            if (kept is null)
-            {
-                WriteAnswer(stdout, stderr);
-            }
-            else
-            {
-                kept.Write((int)gate.Code, stdout, stderr, WriteAnswer);
-            }
-
-            return (int)gate.Code;
-
-            void WriteAnswer(TextWriter toOutput, TextWriter toError)
-            {
-                reports.Write(toOutput, toError);
-                if (detail == TextDetail.Diagnostic)
+                var watch = Stopwatch.StartNew();
+                var path = parsed.GetValue(pathArgument)!;
+                var targets = outputs.Targets(parsed);
+                var detail = options.Detail(parsed);
+                var isSilent = options.IsSilent(parsed);
+                var kept = KeptBefore();
+                if (kept?.Show(stdout, stderr) is { } exitCode)
                 {
-                    toError.WriteLine($"time: {scanned.TotalSeconds:0.0} s to scan, {(watch.Elapsed - scanned).TotalSeconds:0.0} s to write {targets.Count} {(targets.Count == 1 ? "output" : "outputs")}");
+                    return exitCode;
                 }
 
-                if (!isSilent || gate.Code != ExitCode.Passed)
+                using var progress = new ProgressLine(stderr, enabled: !isSilent, everyStep: detail == TextDetail.Diagnostic);
+                var scanned = TimeSpan.Zero;
+                var (drawn, gate) = await TimeLimit.RunAsync(parsed.GetValue(options.TimeLimit), AnswerAsync, cancellationToken);
+                using var reports = drawn;
+                progress.Clear();
+                if (kept is null)
                 {
-                    toError.WriteLine($"{(gate.Code == ExitCode.Nothing ? "spof" : "gate")}: {gate.Reason}");
+                    WriteAnswer(stdout, stderr);
                 }
+                else
+                {
+                    kept.Write((int)gate.Code, stdout, stderr, WriteAnswer);
+                }
+
+                return (int)gate.Code;
+
+                void WriteAnswer(TextWriter toOutput, TextWriter toError)
+                {
+                    reports.Write(toOutput, toError);
+                    if (detail == TextDetail.Diagnostic)
+                    {
+                        toError.WriteLine(
+                            $"time: {scanned.TotalSeconds:0.0} s to scan, {(watch.Elapsed - scanned).TotalSeconds:0.0} s to write {targets.Count} {(targets.Count == 1 ? "output" : "outputs")}"
+                        );
+                    }
+
+                    if (!isSilent || gate.Code != ExitCode.Passed)
+                    {
+                        toError.WriteLine($"{(gate.Code == ExitCode.Nothing ? "spof" : "gate")}: {gate.Reason}");
+                    }
+                }
+
+                async Task<(Reports, GateResult)> AnswerAsync(CancellationToken limited)
+                {
+                    var request = options.Request(parsed, path) with
+                    {
+                        MaxOrder = parsed.GetValue(order) ?? AnalysisOptions.Default.MaxOrder,
+                    };
+                    var level = parsed.GetValue(failOn) is { } text
+                        ? Enum.Parse<FindingLevel>(text, ignoreCase: true)
+                        : request.Settings.FailOn ?? FindingLevel.Error;
+                    var baseline = await baselines.LoadAsync(parsed, path, request, limited);
+                    var assessment = await Scan.RunAsync(request, progress, limited);
+                    assessment = baseline is null ? assessment : Comparison.Compare(assessment, baseline);
+                    scanned = watch.Elapsed;
+                    var judged = Gate.JudgeAssessment(
+                        assessment,
+                        level,
+                        parsed.GetValue(strict),
+                        request.Settings.BudgetGate,
+                        Path.GetFileName(request.ProjectFile)
+                    );
+                    var next = options.Next(parsed, path, targets.FirstOrDefault(t => t.IsResultFile)?.Path);
+                    var style = outputs.Style(parsed, detail, next) with
+                    {
+                        IsNewOnly = baselines.ShowsNewOnly(parsed, request.Settings),
+                        ReadFile = request.ReadFile,
+                    };
+                    return (
+                        new Reports(
+                            assessment,
+                            new(CommandLine.Version, (int)judged.Code, judged.Reason, level, request.Prefix),
+                            style,
+                            targets,
+                            ScreenOf
+                        ),
+                        judged
+                    );
+                }
+
+                // Only where nothing but the screen is written, and where no input lies outside of the root.
+                KeptScreen? KeptBefore() =>
+                    !parsed.GetValue(options.NoCache)
+                    && CacheLocation.Folder() is { } folder
+                    && detail != TextDetail.Diagnostic
+                    && targets.All(t => t.Path is OutputTarget.Stdout or OutputTarget.Stderr && t.Format != OutputFormat.Opsa)
+                    && !parsed.GetValue(options.Exact)
+                    && !parsed.GetValue(options.Restore)
+                    && parsed.GetValue(options.BinaryLog) is null
+                    && parsed.GetValue(options.Config) is null
+                    && parsed.GetValue(options.TimeLimit) is null
+                    && !baselines.IsNamed(parsed)
+                        ? new KeptScreen(
+                            folder,
+                            options.Place(parsed, path),
+                            [
+                                .. parsed.Tokens.Select(t => t.Value),
+                                $"{options.Today(parsed):O}",
+                                .. targets.Select(t => $"{ScreenOf(t)}"),
+                            ],
+                            cancellationToken
+                        )
+                        : null;
+
+                Screen ScreenOf(OutputTarget target) => outputs.ScreenOf(parsed, target, stdout, stderr);
             }
-
-            async Task<(Reports, GateResult)> AnswerAsync(CancellationToken limited)
-            {
-                var request = options.Request(parsed, path) with { MaxOrder = parsed.GetValue(order) ?? AnalysisOptions.Default.MaxOrder };
-                var level = parsed.GetValue(failOn) is { } text ? Enum.Parse<FindingLevel>(text, ignoreCase: true) : request.Settings.FailOn ?? FindingLevel.Error;
-                var baseline = await baselines.LoadAsync(parsed, path, request, limited);
-                var assessment = await Scan.RunAsync(request, progress, limited);
-                assessment = baseline is null ? assessment : Comparison.Compare(assessment, baseline);
-                scanned = watch.Elapsed;
-                var judged = Gate.JudgeAssessment(assessment, level, parsed.GetValue(strict), request.Settings.BudgetGate, Path.GetFileName(request.ProjectFile));
-                var next = options.Next(parsed, path, targets.FirstOrDefault(t => t.IsResultFile)?.Path);
-                var style = outputs.Style(parsed, detail, next) with { IsNewOnly = baselines.ShowsNewOnly(parsed, request.Settings), ReadFile = request.ReadFile };
-                return (new Reports(assessment, new(CommandLine.Version, (int)judged.Code, judged.Reason, level, request.Prefix), style, targets, ScreenOf), judged);
-            }
-
-            // Only where nothing but the screen is written, and where no input lies outside of the root.
-            KeptScreen? KeptBefore() =>
-                !parsed.GetValue(options.NoCache) && CacheLocation.Folder() is { } folder && detail != TextDetail.Diagnostic
-                && targets.All(t => t.Path is OutputTarget.Stdout or OutputTarget.Stderr && t.Format != OutputFormat.Opsa)
-                && !parsed.GetValue(options.Exact) && !parsed.GetValue(options.Restore) && parsed.GetValue(options.BinaryLog) is null
-                && parsed.GetValue(options.Config) is null && parsed.GetValue(options.TimeLimit) is null && !baselines.IsNamed(parsed)
-                    ? new KeptScreen(folder, options.Place(parsed, path), [.. parsed.Tokens.Select(t => t.Value), $"{options.Today(parsed):O}", .. targets.Select(t => $"{ScreenOf(t)}")], cancellationToken)
-                    : null;
-
-            Screen ScreenOf(OutputTarget target) => outputs.ScreenOf(parsed, target, stdout, stderr);
-        });
+        );
         return command;
     }
 }

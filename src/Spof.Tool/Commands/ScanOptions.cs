@@ -16,64 +16,138 @@ internal sealed class ScanOptions
     private const string VerbosityName = "--verbosity";
     private const string Diagnostic = "diagnostic";
 
-    public static Argument<string> PathArgument() => new("path") { Description = "Folder, solution or project; the current folder when left out.", DefaultValueFactory = _ => "." };
+    public static Argument<string> PathArgument() =>
+        new("path")
+        {
+            Description = "Folder, solution or project; the current folder when left out.",
+            DefaultValueFactory = _ => ".",
+        };
 
-    public Option<string?> Root { get; } = new("--root") { HelpName = "folder", Description = "Root of the repository: build files up to it are read, and paths in SARIF start there; default: nearest parent with .git, else the scanned folder." };
+    public Option<string?> Root { get; } =
+        new("--root")
+        {
+            HelpName = "folder",
+            Description =
+                "Root of the repository: build files up to it are read, and paths in SARIF start there; default: nearest parent with .git, else the scanned folder.",
+        };
 
-    public Option<string?> Config { get; } = new("--config") { HelpName = "file", Description = "Configuration file; default: spof.yml in the scanned folder or a parent up to the root." };
+    public Option<string?> Config { get; } =
+        new("--config")
+        {
+            HelpName = "file",
+            Description = "Configuration file; default: spof.yml in the scanned folder or a parent up to the root.",
+        };
 
     public Option<bool> NoConfig { get; } = new("--no-config") { Description = "Read no configuration file." };
 
-    public Option<string?> Environment { get; } = new("--environment") { HelpName = "name", Description = "Environment that chooses overlays; default: each workload's own, else Production." };
+    public Option<string?> Environment { get; } =
+        new("--environment")
+        {
+            HelpName = "name",
+            Description = "Environment that chooses overlays; default: each workload's own, else Production.",
+        };
 
-    public Option<string?> Target { get; } = new("--target") { HelpName = "target", Description = "Id or name of the deployment target to judge." };
+    public Option<string?> Target { get; } =
+        new("--target") { HelpName = "target", Description = "Id or name of the deployment target to judge." };
 
-    public Option<string[]> Values { get; } = new("--values") { HelpName = "file", Description = "Values for the Helm chart that the file lies in, else for all charts; repeatable." };
+    public Option<string[]> Values { get; } =
+        new("--values")
+        {
+            HelpName = "file",
+            Description = "Values for the Helm chart that the file lies in, else for all charts; repeatable.",
+        };
 
-    public Option<string[]> Set { get; } = new("--set") { HelpName = "key=value", Description = "A value for all Helm charts; repeatable." };
+    public Option<string[]> Set { get; } =
+        new("--set") { HelpName = "key=value", Description = "A value for all Helm charts; repeatable." };
 
-    public Option<string[]> SetString { get; } = new("--set-string") { HelpName = "key=value", Description = "The same, always as a text." };
+    public Option<string[]> SetString { get; } =
+        new("--set-string") { HelpName = "key=value", Description = "The same, always as a text." };
 
     public Option<string[]> SetJson { get; } = new("--set-json") { HelpName = "key=json", Description = "The same, as JSON." };
 
-    public Option<string[]> SetFile { get; } = new("--set-file") { HelpName = "key=file", Description = "The same, as the text of a file in the scanned folder." };
+    public Option<string[]> SetFile { get; } =
+        new("--set-file") { HelpName = "key=file", Description = "The same, as the text of a file in the scanned folder." };
 
-    public Option<string[]> SetLiteral { get; } = new("--set-literal") { HelpName = "key=value", Description = "The same, as one text with its commas and backslashes." };
+    public Option<string[]> SetLiteral { get; } =
+        new("--set-literal") { HelpName = "key=value", Description = "The same, as one text with its commas and backslashes." };
 
-    public Option<string[]> VariableFiles { get; } = new("--var-file") { HelpName = "file", Description = "Variables for the Terraform module that the file lies in, else for all; repeatable." };
+    public Option<string[]> VariableFiles { get; } =
+        new("--var-file")
+        {
+            HelpName = "file",
+            Description = "Variables for the Terraform module that the file lies in, else for all; repeatable.",
+        };
 
-    public Option<string[]> Variables { get; } = new("--var") { HelpName = "name=value", Description = "A variable for all root modules of Terraform; repeatable." };
+    public Option<string[]> Variables { get; } =
+        new("--var") { HelpName = "name=value", Description = "A variable for all root modules of Terraform; repeatable." };
 
-    public Option<string[]> Parameters { get; } = new("--parameters") { HelpName = "file", Description = "For Bicep, ARM, CloudFormation or Aspire: a file, or name=value; repeatable." };
+    public Option<string[]> Parameters { get; } =
+        new("--parameters")
+        {
+            HelpName = "file",
+            Description = "For Bicep, ARM, CloudFormation or Aspire: a file, or name=value; repeatable.",
+        };
 
-    public Option<string> Verbosity { get; } = new(VerbosityName, "-v")
-    {
-        HelpName = "level",
-        Description = "quiet, minimal, normal (with chains of evidence), detailed or diagnostic; q, m, n, d and diag for short.",
-        Arity = ArgumentArity.ZeroOrOne,
-        DefaultValueFactory = result => result.Parent is OptionResult { Implicit: false } ? Diagnostic : "minimal",
-    };
+    public Option<string> Verbosity { get; } =
+        new(VerbosityName, "-v")
+        {
+            HelpName = "level",
+            Description =
+                "quiet, minimal, normal (with chains of evidence), detailed or diagnostic; q, m, n, d and diag for short.",
+            Arity = ArgumentArity.ZeroOrOne,
+            DefaultValueFactory = result => result.Parent is OptionResult { Implicit: false } ? Diagnostic : "minimal",
+        };
 
     public Option<bool> Quiet { get; } = new("--quiet", "-q") { Description = "The same as -v quiet." };
 
     public Option<bool> NoLogo { get; } = new("--nologo") { Description = "No progress and no closing line on stderr." };
 
-    public Option<bool> Exact { get; } = new("--exact") { Description = "Let the installed SDK evaluate the projects; this runs MSBuild code of the repository, but neither builds nor restores." };
+    public Option<bool> Exact { get; } =
+        new("--exact")
+        {
+            Description =
+                "Let the installed SDK evaluate the projects; this runs MSBuild code of the repository, but neither builds nor restores.",
+        };
 
-    public Option<bool> Restore { get; } = new("--restore") { Description = "Restore the packages of the scanned projects first; this uses the network, writes obj folders and runs MSBuild code of the repository." };
+    public Option<bool> Restore { get; } =
+        new("--restore")
+        {
+            Description =
+                "Restore the packages of the scanned projects first; this uses the network, writes obj folders and runs MSBuild code of the repository.",
+        };
 
-    public Option<string?> BinaryLog { get; } = new("--binlog") { HelpName = "file", Description = "Binary log of a full build of this folder (dotnet build -bl --no-incremental): take the compiler calls from it." };
+    public Option<string?> BinaryLog { get; } =
+        new("--binlog")
+        {
+            HelpName = "file",
+            Description =
+                "Binary log of a full build of this folder (dotnet build -bl --no-incremental): take the compiler calls from it.",
+        };
 
-    public Option<bool> NoCache { get; } = new("--no-cache") { Description = "Neither use nor keep what an earlier scan of the same inputs read." };
+    public Option<bool> NoCache { get; } =
+        new("--no-cache") { Description = "Neither use nor keep what an earlier scan of the same inputs read." };
 
     /// <summary>For measuring what following the routes costs.</summary>
     public Option<bool> NoRoutes { get; } = new("--no-routes") { Hidden = true };
 
-    public Option<bool> IgnoreAcceptances { get; } = new("--ignore-acceptances") { Description = "Show and judge findings whose risk was accepted like all others." };
+    public Option<bool> IgnoreAcceptances { get; } =
+        new("--ignore-acceptances") { Description = "Show and judge findings whose risk was accepted like all others." };
 
-    public Option<string?> Now { get; } = new("--now") { HelpName = "date", Description = "Day of the scan for the end of acceptances, such as 2027-03-31; default: SOURCE_DATE_EPOCH, else today." };
+    public Option<string?> Now { get; } =
+        new("--now")
+        {
+            HelpName = "date",
+            Description =
+                "Day of the scan for the end of acceptances, such as 2027-03-31; default: SOURCE_DATE_EPOCH, else today.",
+        };
 
-    public Option<decimal> Load { get; } = new("--load") { HelpName = "factor", Description = "What every declared or derived load is multiplied by, such as 0.8 for 80 %; default: 1.", DefaultValueFactory = _ => 1 };
+    public Option<decimal> Load { get; } =
+        new("--load")
+        {
+            HelpName = "factor",
+            Description = "What every declared or derived load is multiplied by, such as 0.8 for 80 %; default: 1.",
+            DefaultValueFactory = _ => 1,
+        };
 
     public Option<int?> TimeLimit { get; } = TimeLimitOption.Create();
 
@@ -82,8 +156,13 @@ internal sealed class ScanOptions
         Verbosity.AcceptOnlyFromAmong("q", "quiet", "m", "minimal", "n", "normal", "d", "detailed", "diag", "diagnostic");
         Load.Validators.Add(result =>
         {
-            if (result.Tokens is [var written]
-                && !(decimal.TryParse(written.Value, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var factor) && factor <= 1000))
+            if (
+                result.Tokens is [var written]
+                && !(
+                    decimal.TryParse(written.Value, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var factor)
+                    && factor <= 1000
+                )
+            )
             {
                 result.AddError("--load takes a factor from 0 to 1000, such as 0.8 for 80 % of the load");
             }
@@ -92,27 +171,61 @@ internal sealed class ScanOptions
 
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { Root, Config, NoConfig, Environment, Target, Values, Set, SetString, SetJson, SetFile, SetLiteral, VariableFiles, Variables, Parameters, Exact, Restore, BinaryLog, NoCache, NoRoutes, IgnoreAcceptances, Now, Load, TimeLimit, Verbosity, Quiet, NoLogo })
+        foreach (
+            var option in new Option[]
+            {
+                Root,
+                Config,
+                NoConfig,
+                Environment,
+                Target,
+                Values,
+                Set,
+                SetString,
+                SetJson,
+                SetFile,
+                SetLiteral,
+                VariableFiles,
+                Variables,
+                Parameters,
+                Exact,
+                Restore,
+                BinaryLog,
+                NoCache,
+                NoRoutes,
+                IgnoreAcceptances,
+                Now,
+                Load,
+                TimeLimit,
+                Verbosity,
+                Quiet,
+                NoLogo,
+            }
+        )
         {
             command.Options.Add(option);
         }
     }
 
-    public TextDetail Detail(ParseResult parsed) => parsed.GetValue(Quiet) ? TextDetail.Quiet : parsed.GetValue(Verbosity) switch
-    {
-        "q" or "quiet" => TextDetail.Quiet,
-        "n" or "normal" => TextDetail.Normal,
-        "d" or "detailed" => TextDetail.Detailed,
-        Diagnostic or "diag" => TextDetail.Diagnostic,
-        _ => TextDetail.Minimal,
-    };
+    public TextDetail Detail(ParseResult parsed) =>
+        parsed.GetValue(Quiet)
+            ? TextDetail.Quiet
+            : parsed.GetValue(Verbosity) switch
+            {
+                "q" or "quiet" => TextDetail.Quiet,
+                "n" or "normal" => TextDetail.Normal,
+                "d" or "detailed" => TextDetail.Detailed,
+                Diagnostic or "diag" => TextDetail.Diagnostic,
+                _ => TextDetail.Minimal,
+            };
 
     /// <summary>True when nothing but the answer is wanted: no progress and no closing line.</summary>
     public bool IsSilent(ParseResult parsed) => parsed.GetValue(NoLogo) || Detail(parsed) == TextDetail.Quiet;
 
     /// <summary>True when the command asks for what a maintainer needs, such as a stack trace.</summary>
     public static bool IsDiagnostic(ParseResult parsed) =>
-        parsed.CommandResult.Command.Options.OfType<Option<string>>().FirstOrDefault(o => o.Name == VerbosityName) is { } verbosity
+        parsed.CommandResult.Command.Options.OfType<Option<string>>().FirstOrDefault(o => o.Name == VerbosityName)
+            is { } verbosity
         && parsed.GetValue(verbosity) is Diagnostic or "diag";
 
     /// <summary>The commands that lead on from this scan, with the options that decided its answer.</summary>
@@ -124,15 +237,24 @@ internal sealed class ScanOptions
         var options = new[] { Root, Config, Environment, Target, BinaryLog, Now }
             .Where(o => parsed.GetValue(o) is not null)
             .Select(o => (o.Name, parsed.GetValue(o)))
-            .Concat(new[] { Values, Set, SetString, SetJson, SetFile, SetLiteral, VariableFiles, Variables, Parameters }
-                .SelectMany(o => parsed.GetValue(o) ?? [], (o, given) => (o.Name, (string?)WithoutSecrets(given))))
-            .Concat(new[] { NoConfig, Exact, IgnoreAcceptances }.Where(o => parsed.GetValue(o)).Select(o => (o.Name, (string?)null)))
-            .Concat(parsed.GetValue(Load) is var load and not 1m ? [(Load.Name, load.ToString(CultureInfo.InvariantCulture))] : []);
+            .Concat(
+                new[] { Values, Set, SetString, SetJson, SetFile, SetLiteral, VariableFiles, Variables, Parameters }.SelectMany(
+                    o => parsed.GetValue(o) ?? [],
+                    (o, given) => (o.Name, (string?)WithoutSecrets(given))
+                )
+            )
+            .Concat(
+                new[] { NoConfig, Exact, IgnoreAcceptances }.Where(o => parsed.GetValue(o)).Select(o => (o.Name, (string?)null))
+            )
+            .Concat(
+                parsed.GetValue(Load) is var load and not 1m ? [(Load.Name, load.ToString(CultureInfo.InvariantCulture))] : []
+            );
         return new NextCommands(path == "." ? null : path, resultFile, [.. options]);
     }
 
     /// <summary>The same scan of what the system was before.</summary>
-    public EarlierState Earlier(ParseResult parsed, string path, CancellationToken cancellationToken) => new(Place(parsed, path).Root, copy => Request(parsed, path, copy), cancellationToken);
+    public EarlierState Earlier(ParseResult parsed, string path, CancellationToken cancellationToken) =>
+        new(Place(parsed, path).Root, copy => Request(parsed, path, copy), cancellationToken);
 
     /// <param name="parsed">The command line.</param>
     /// <param name="path">Scanned path as the user wrote it.</param>
@@ -141,8 +263,17 @@ internal sealed class ScanOptions
     public ScanRequest Request(ParseResult parsed, string path, string? copy = null)
     {
         var (folder, projectFile, root) = Place(parsed, path);
-        string InCopy(string original) => copy is not null && ScanRoot.IsBelow(root, original) ? Path.GetFullPath(Path.GetRelativePath(root, original), copy) : original;
-        var config = parsed.GetValue(Config) is { } named && copy is not null && InCopy(Path.GetFullPath(named)) is var earlier && File.Exists(earlier) ? earlier : parsed.GetValue(Config);
+        string InCopy(string original) =>
+            copy is not null && ScanRoot.IsBelow(root, original)
+                ? Path.GetFullPath(Path.GetRelativePath(root, original), copy)
+                : original;
+        var config =
+            parsed.GetValue(Config) is { } named
+            && copy is not null
+            && InCopy(Path.GetFullPath(named)) is var earlier
+            && File.Exists(earlier)
+                ? earlier
+                : parsed.GetValue(Config);
         var noConfig = parsed.GetValue(NoConfig);
         var today = Today(parsed);
         var settings = noConfig ? SpofSettings.Default : ReadStatements(SettingsFile.Load);
@@ -152,12 +283,31 @@ internal sealed class ScanOptions
             Set = [.. parsed.GetValue(Set) ?? []],
             SetString = [.. parsed.GetValue(SetString) ?? []],
             SetJson = [.. parsed.GetValue(SetJson) ?? []],
-            SetFile = [.. (parsed.GetValue(SetFile) ?? []).SelectMany(list => list.Split(','))
-                .Select(given => given.Split('=', 2) is [var key, var file] ? $"{key}={ScannedFile(SetFile, file, folder)}" : throw new UserError($"{SetFile.Name} takes key=file"))],
+            SetFile =
+            [
+                .. (parsed.GetValue(SetFile) ?? [])
+                    .SelectMany(list => list.Split(','))
+                    .Select(given =>
+                        given.Split('=', 2) is [var key, var file]
+                            ? $"{key}={ScannedFile(SetFile, file, folder)}"
+                            : throw new UserError($"{SetFile.Name} takes key=file")
+                    ),
+            ],
             SetLiteral = [.. parsed.GetValue(SetLiteral) ?? []],
             VariableFiles = [.. (parsed.GetValue(VariableFiles) ?? []).Select(file => ScannedFile(VariableFiles, file, folder))],
-            Variables = [.. (parsed.GetValue(Variables) ?? []).Select(given => given.Contains('=') ? given : throw new UserError($"{Variables.Name} takes name=value"))],
-            Parameters = [.. settings.Deployments.Parameters, .. (parsed.GetValue(Parameters) ?? []).Select(given => given.Contains('=') ? given : ScannedFile(Parameters, given, folder))],
+            Variables =
+            [
+                .. (parsed.GetValue(Variables) ?? []).Select(given =>
+                    given.Contains('=') ? given : throw new UserError($"{Variables.Name} takes name=value")
+                ),
+            ],
+            Parameters =
+            [
+                .. settings.Deployments.Parameters,
+                .. (parsed.GetValue(Parameters) ?? []).Select(given =>
+                    given.Contains('=') ? given : ScannedFile(Parameters, given, folder)
+                ),
+            ],
         };
         return new ScanRequest
         {
@@ -165,7 +315,10 @@ internal sealed class ScanOptions
             ProjectFile = projectFile is not null && File.Exists(InCopy(projectFile)) ? InCopy(projectFile) : null,
             Root = InCopy(root),
             Settings = settings with { Deployments = deployments },
-            Risks = parsed.GetValue(IgnoreAcceptances) ? AcceptedRisks.None with { IsIgnored = true } : noConfig ? AcceptedRisks.None : ReadStatements((file, from, upTo) => RisksFile.Load(file, from, upTo, today)),
+            Risks =
+                parsed.GetValue(IgnoreAcceptances) ? AcceptedRisks.None with { IsIgnored = true }
+                : noConfig ? AcceptedRisks.None
+                : ReadStatements((file, from, upTo) => RisksFile.Load(file, from, upTo, today)),
             Today = today,
             Environment = parsed.GetValue(Environment),
             Target = parsed.GetValue(Target),
@@ -203,13 +356,19 @@ internal sealed class ScanOptions
         }
 
         // A project of another language passes: what lies around it is read, and the reader of C# says what it does not read.
-        if (isFile && Path.GetExtension(full).ToLowerInvariant() is not (".sln" or ".slnx" or ".slnf" or ".csproj" or ".fsproj" or ".vbproj"))
+        if (
+            isFile
+            && Path.GetExtension(full).ToLowerInvariant()
+                is not (".sln" or ".slnx" or ".slnf" or ".csproj" or ".fsproj" or ".vbproj")
+        )
         {
             throw new UserError($"'{path}' is neither a folder nor a solution or C# project");
         }
 
         var folder = isFile ? Path.GetDirectoryName(full)! : full;
-        var root = parsed.GetValue(Root) is { } named ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(named)) : RepositoryRoot(folder);
+        var root = parsed.GetValue(Root) is { } named
+            ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(named))
+            : RepositoryRoot(folder);
         if (!Directory.Exists(root) || !ScanRoot.IsBelow(root, folder))
         {
             throw new UserError($"the root '{root}' does not hold '{path}'");
@@ -219,11 +378,19 @@ internal sealed class ScanOptions
     }
 
     /// <summary>Of what is handed to a chart or a template, only files, counts and switches are shown again.</summary>
-    public static string WithoutSecrets(string assignments) => assignments.StartsWith('{') ? "…" : !assignments.Contains('=') ? assignments
-        : assignments.Split(',').All(a => a.Split('=') is [_, var value] && (bool.TryParse(value, out _) || byte.TryParse(value, out _))) ? assignments : assignments.Split('=')[0] + "=…";
+    public static string WithoutSecrets(string assignments) =>
+        assignments.StartsWith('{') ? "…"
+        : !assignments.Contains('=') ? assignments
+        : assignments
+            .Split(',')
+            .All(a => a.Split('=') is [_, var value] && (bool.TryParse(value, out _) || byte.TryParse(value, out _)))
+            ? assignments
+        : assignments.Split('=')[0] + "=…";
 
-    private static string ScannedFile(Option option, string path, string folder) => ExistingFile(path, option.Name) is var full && ScanRoot.IsBelow(folder, full)
-        ? Path.GetRelativePath(folder, full).Replace('\\', '/') : throw new UserError($"{option.Name}: '{path}' is not in the scanned folder");
+    private static string ScannedFile(Option option, string path, string folder) =>
+        ExistingFile(path, option.Name) is var full && ScanRoot.IsBelow(folder, full)
+            ? Path.GetRelativePath(folder, full).Replace('\\', '/')
+            : throw new UserError($"{option.Name}: '{path}' is not in the scanned folder");
 
     private static string ExistingFile(string path, string option) =>
         File.Exists(path) ? System.IO.Path.GetFullPath(path) : throw new UserError($"{option}: '{path}' does not exist");
@@ -238,10 +405,16 @@ internal sealed class ScanOptions
                 : throw new UserError($"'--now {now}' is no date; write it as 2027-03-31");
         }
 
-        var utc = long.TryParse(System.Environment.GetEnvironmentVariable("SOURCE_DATE_EPOCH"), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
+        var utc =
+            long.TryParse(
+                System.Environment.GetEnvironmentVariable("SOURCE_DATE_EPOCH"),
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var seconds
+            )
             && seconds <= DateTimeOffset.MaxValue.ToUnixTimeSeconds()
-            ? DateTimeOffset.FromUnixTimeSeconds(seconds).UtcDateTime
-            : DateTime.UtcNow;
+                ? DateTimeOffset.FromUnixTimeSeconds(seconds).UtcDateTime
+                : DateTime.UtcNow;
         return DateOnly.FromDateTime(utc);
     }
 

@@ -9,10 +9,19 @@ internal static class TimeLimitOption
 {
     public static Option<int?> Create()
     {
-        var option = new Option<int?>("--time-limit") { Description = "Seconds after which the work is given up, with exit code 130." };
+        var option = new Option<int?>("--time-limit")
+        {
+            Description = "Seconds after which the work is given up, with exit code 130.",
+        };
         option.Validators.Add(result =>
         {
-            if (result.Tokens is [var written] && !(int.TryParse(written.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds) && seconds is > 0 and <= Longest))
+            if (
+                result.Tokens is [var written]
+                && !(
+                    int.TryParse(written.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
+                    && seconds is > 0 and <= Longest
+                )
+            )
             {
                 result.AddError($"--time-limit takes a positive number of seconds, at most {Longest}");
             }
@@ -28,12 +37,23 @@ internal static class TimeLimitOption
     /// <param name="limit">Its option.</param>
     /// <param name="stdout">Where the answer goes.</param>
     /// <param name="answer">Writes the answer and gives the exit code.</param>
-    public static void SetAnswer(this Command command, Option<int?> limit, TextWriter stdout, Func<ParseResult, TextWriter, CancellationToken, Task<int>> answer) =>
-        command.SetAction(async (parsed, cancellationToken) =>
-        {
-            using var text = new StringWriter { NewLine = stdout.NewLine };
-            var code = await TimeLimit.RunAsync(parsed.GetValue(limit), limited => answer(parsed, text, limited), cancellationToken);
-            stdout.Write(text.ToString());
-            return code;
-        });
+    public static void SetAnswer(
+        this Command command,
+        Option<int?> limit,
+        TextWriter stdout,
+        Func<ParseResult, TextWriter, CancellationToken, Task<int>> answer
+    ) =>
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                using var text = new StringWriter { NewLine = stdout.NewLine };
+                var code = await TimeLimit.RunAsync(
+                    parsed.GetValue(limit),
+                    limited => answer(parsed, text, limited),
+                    cancellationToken
+                );
+                stdout.Write(text.ToString());
+                return code;
+            }
+        );
 }

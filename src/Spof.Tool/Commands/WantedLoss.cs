@@ -40,20 +40,25 @@ internal sealed record WantedLoss(string Id, string Name, string? Instances = nu
             return $"'{Name}' has {Counted(component.Instances)}: none is there to lose";
         }
 
-        var range = most is null ? " or more" : most > 1 ? $" to {Name}={most}" : "";
+        var range =
+            most is null ? " or more"
+            : most > 1 ? $" to {Name}={most}"
+            : "";
         return $"'{Name}' has {Counted(component.Instances)}; write {Name}=1{range}";
     }
 
     /// <summary>The loss, where there is no problem with it.</summary>
     public LostNode ToLostNode() => new(Id, Number);
 
-    private int? Number => int.TryParse(Instances, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+    private int? Number =>
+        int.TryParse(Instances, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    private static string Counted(Count instances) => instances switch
-    {
-        { IsUnknown: true } => "an unknown number of instances",
-        { IsExact: true } => instances.Min == 1 ? "1 instance" : $"{instances} instances",
-        { Min: { } sure } => $"{instances} instances, {sure} of them for sure",
-        _ => $"{instances} instances",
-    };
+    private static string Counted(Count instances) =>
+        instances switch
+        {
+            { IsUnknown: true } => "an unknown number of instances",
+            { IsExact: true } => instances.Min == 1 ? "1 instance" : $"{instances} instances",
+            { Min: { } sure } => $"{instances} instances, {sure} of them for sure",
+            _ => $"{instances} instances",
+        };
 }

@@ -19,46 +19,63 @@ internal static class WatchCommand
         var (options, pathArgument) = (new ScanOptions(), ScanOptions.PathArgument());
         var command = new Command("watch", "Scan after each save, and show only what has changed") { pathArgument };
         options.AddTo(command);
-        command.SetAction(async (parsed, cancellationToken) =>
-        {
-            var path = parsed.GetValue(pathArgument)!;
-            var saves = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
-            using var watcher = Watch(options.Place(parsed, path).Root, () => saves.Writer.TryWrite(true));
-            var before = await ScanAsync();
-            new TextReport(stdout, before, options.Detail(parsed), options.Next(parsed, path, null), Terminal.Behind(stdout, "auto")).Write();
-            await stderr.WriteLineAsync("spof: watching; Ctrl+C ends it");
-            while (await saves.Reader.WaitToReadAsync(cancellationToken))
+        command.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                var time = Stopwatch.StartNew();
-                await Task.Delay(Settling, cancellationToken);
-                saves.Reader.TryRead(out _);
-                try
+                var path = parsed.GetValue(pathArgument)!;
+                var saves = Channel.CreateBounded<bool>(
+                    new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
+                );
+                using var watcher = Watch(options.Place(parsed, path).Root, () => saves.Writer.TryWrite(true));
+                var before = await ScanAsync();
+                new TextReport(
+                    stdout,
+                    before,
+                    options.Detail(parsed),
+                    options.Next(parsed, path, null),
+                    Terminal.Behind(stdout, "auto")
+                ).Write();
+                await stderr.WriteLineAsync("spof: watching; Ctrl+C ends it");
+                while (await saves.Reader.WaitToReadAsync(cancellationToken))
                 {
-                    var now = await ScanAsync();
-                    var compared = Comparison.Compare(now, Baseline.FromAssessment(before));
-                    if (compared.Changes!.Broken is [var broken, ..])
+                    var time = Stopwatch.StartNew();
+                    await Task.Delay(Settling, cancellationToken);
+                    saves.Reader.TryRead(out _);
+                    try
                     {
-                        // A file that is half written hides findings; it does not cure them.
-                        throw new UserError($"{broken.At}: {broken.Reason}");
-                    }
+                        var now = await ScanAsync();
+                        var compared = Comparison.Compare(now, Baseline.FromAssessment(before));
+                        if (compared.Changes!.Broken is [var broken, ..])
+                        {
+                            // A file that is half written hides findings; it does not cure them.
+                            throw new UserError($"{broken.At}: {broken.Reason}");
+                        }
 
-                    before = now;
-                    if (!compared.Changes.IsSilent)
+                        before = now;
+                        if (!compared.Changes.IsSilent)
+                        {
+                            await stdout.WriteLineAsync();
+                            ChangeReport.WriteText(stdout, compared, Terminal.Behind(stdout, "auto"), options.Detail(parsed));
+                        }
+
+                        await stderr.WriteLineAsync(
+                            $"spof: {(compared.Changes.IsSilent ? "no change" : "scanned")} ({time.Elapsed.TotalSeconds:0.0} s)"
+                        );
+                    }
+                    catch (Exception problem) when (problem is UserError or SettingsException or IOException)
                     {
-                        await stdout.WriteLineAsync();
-                        ChangeReport.WriteText(stdout, compared, Terminal.Behind(stdout, "auto"), options.Detail(parsed));
+                        await stderr.WriteLineAsync("spof: " + SafeText.MakeSafe(problem.Message, 2000));
                     }
+                }
 
-                    await stderr.WriteLineAsync($"spof: {(compared.Changes.IsSilent ? "no change" : "scanned")} ({time.Elapsed.TotalSeconds:0.0} s)");
-                }
-                catch (Exception problem) when (problem is UserError or SettingsException or IOException)
-                {
-                    await stderr.WriteLineAsync("spof: " + SafeText.MakeSafe(problem.Message, 2000));
-                }
+                Task<Assessment> ScanAsync() =>
+                    TimeLimit.RunAsync(
+                        parsed.GetValue(options.TimeLimit),
+                        limited => Scan.RunAsync(options.Request(parsed, path), null, limited),
+                        cancellationToken
+                    );
             }
-
-            Task<Assessment> ScanAsync() => TimeLimit.RunAsync(parsed.GetValue(options.TimeLimit), limited => Scan.RunAsync(options.Request(parsed, path), null, limited), cancellationToken);
-        });
+        );
         return command;
     }
 
@@ -68,8 +85,12 @@ internal static class WatchCommand
         var cache = CacheLocation.Folder();
         void OnChange(object sender, FileSystemEventArgs change)
         {
-            var isOfTools = Path.GetRelativePath(root, change.FullPath).Split(Path.DirectorySeparatorChar).Any(name => name is "bin" or "obj" || ToolFolders.IsOne(name))
-                || Path.GetExtension(change.FullPath) is ".log" or ".txt" || (cache is not null && ScanRoot.IsBelow(cache, change.FullPath));
+            var isOfTools =
+                Path.GetRelativePath(root, change.FullPath)
+                    .Split(Path.DirectorySeparatorChar)
+                    .Any(name => name is "bin" or "obj" || ToolFolders.IsOne(name))
+                || Path.GetExtension(change.FullPath) is ".log" or ".txt"
+                || (cache is not null && ScanRoot.IsBelow(cache, change.FullPath));
             if (!isOfTools)
             {
                 saved();

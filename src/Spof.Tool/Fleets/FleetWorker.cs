@@ -31,8 +31,12 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
     private const int LeastSpace = 1024 * 1024;
 
     /// <summary>This tool. The portable package has no executable of its own.</summary>
-    private static readonly string[] Tool = Path.Join(AppContext.BaseDirectory, OperatingSystem.IsWindows() ? "spof.exe" : "spof") is var own && File.Exists(own) ? [own]
-        : Path.Join(AppContext.BaseDirectory, "spof.dll") is var assembly && File.Exists(assembly) ? [Environment.ProcessPath!, assembly] : [Environment.ProcessPath!];
+    private static readonly string[] Tool =
+        Path.Join(AppContext.BaseDirectory, OperatingSystem.IsWindows() ? "spof.exe" : "spof") is var own && File.Exists(own)
+            ? [own]
+        : Path.Join(AppContext.BaseDirectory, "spof.dll") is var assembly && File.Exists(assembly)
+            ? [Environment.ProcessPath!, assembly]
+        : [Environment.ProcessPath!];
 
     /// <returns>What became of it, and the time or the reason.</returns>
     public async Task<(Outcome Outcome, string Detail)> RunAsync(ListedRepository repository, CancellationToken cancellationToken)
@@ -40,7 +44,8 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
         var (time, log) = (Stopwatch.StartNew(), new StringWriter { NewLine = "\n" });
         try
         {
-            string? key = null, error = null;
+            string? key = null,
+                error = null;
             using var fragment = new MemoryStream();
             try
             {
@@ -57,11 +62,21 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
             {
                 (key, error) = (null, problem.Message);
                 work.Clear(repository.Name);
-                FragmentFile.Write(fragment, [FragmentFile.Store(Fragment.OfFailure(repository.Name, CommandLine.Version, error))]);
+                FragmentFile.Write(
+                    fragment,
+                    [FragmentFile.Store(Fragment.OfFailure(repository.Name, CommandLine.Version, error))]
+                );
             }
 
-            work.Keep(repository.Name, fragment.ToArray(), log.ToString(), new(key, Math.Round(time.Elapsed.TotalSeconds, 2), error));
-            return error is null ? (Outcome.Scanned, string.Create(CultureInfo.InvariantCulture, $"{time.Elapsed.TotalSeconds:0.0} s")) : (Outcome.Failed, error);
+            work.Keep(
+                repository.Name,
+                fragment.ToArray(),
+                log.ToString(),
+                new(key, Math.Round(time.Elapsed.TotalSeconds, 2), error)
+            );
+            return error is null
+                ? (Outcome.Scanned, string.Create(CultureInfo.InvariantCulture, $"{time.Elapsed.TotalSeconds:0.0} s"))
+                : (Outcome.Failed, error);
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {
@@ -71,7 +86,18 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
 
     /// <summary>Of an address its commit, which is asked for without a clone; of a folder all its files, for they need not be committed.</summary>
     private async Task<string> KeyAsync(ListedRepository repository, TextWriter log, CancellationToken cancellationToken) =>
-        repository.IsRemote ? RepositoryContent.KeyOf(options, [await RunAsync(["git", "ls-remote", "--", repository.Source, "HEAD"], "git cannot reach it", log, cancellationToken)])
+        repository.IsRemote
+            ? RepositoryContent.KeyOf(
+                options,
+                [
+                    await RunAsync(
+                        ["git", "ls-remote", "--", repository.Source, "HEAD"],
+                        "git cannot reach it",
+                        log,
+                        cancellationToken
+                    ),
+                ]
+            )
         : CanList(repository.Source) ? new RepositoryContent(repository.Source, cancellationToken).KeyOf(options)
         : throw new UserError("it is no folder that can be read");
 
@@ -96,11 +122,34 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
             var folder = repository.IsRemote ? Path.Join(temporary.FullName, "clone", repository.Name) : repository.Source;
             if (repository.IsRemote)
             {
-                await RunAsync(["git", "clone", "--quiet", "--depth=1", "--", repository.Source, folder], "git cannot clone it", log, cancellationToken);
+                await RunAsync(
+                    ["git", "clone", "--quiet", "--depth=1", "--", repository.Source, folder],
+                    "git cannot clone it",
+                    log,
+                    cancellationToken
+                );
             }
 
             var file = Path.Join(temporary.FullName, "fragment" + FragmentFile.Extension);
-            await RunAsync([.. Tool, "fragment", folder, "--root", folder, "--name", repository.Name, "--output", file, "--no-cache", "--nologo", .. options], "its scan failed", log, cancellationToken);
+            await RunAsync(
+                [
+                    .. Tool,
+                    "fragment",
+                    folder,
+                    "--root",
+                    folder,
+                    "--name",
+                    repository.Name,
+                    "--output",
+                    file,
+                    "--no-cache",
+                    "--nologo",
+                    .. options,
+                ],
+                "its scan failed",
+                log,
+                cancellationToken
+            );
             return await File.ReadAllBytesAsync(file, cancellationToken);
         }
         catch (UserError problem) when (new DriveInfo(temporary.FullName).AvailableFreeSpace < LeastSpace)
@@ -130,11 +179,16 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
         try
         {
             process.StandardInput.Close();
-            var (said, answer) = (process.StandardError.ReadToEndAsync(limited.Token), process.StandardOutput.ReadToEndAsync(limited.Token));
+            var (said, answer) = (
+                process.StandardError.ReadToEndAsync(limited.Token),
+                process.StandardOutput.ReadToEndAsync(limited.Token)
+            );
             await process.WaitForExitAsync(limited.Token);
             await log.WriteAsync(await said);
             cancellationToken.ThrowIfCancellationRequested();
-            return process.ExitCode == 0 ? await answer : throw new UserError($"{failure} (exit code {process.ExitCode}; its log says more)");
+            return process.ExitCode == 0
+                ? await answer
+                : throw new UserError($"{failure} (exit code {process.ExitCode}; its log says more)");
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -155,11 +209,18 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-            Environment = { ["GIT_TERMINAL_PROMPT"] = "0", ["GIT_ALLOW_PROTOCOL"] = "https:http:ssh:git:file", ["GIT_LFS_SKIP_SMUDGE"] = "1" },
+            Environment =
+            {
+                ["GIT_TERMINAL_PROMPT"] = "0",
+                ["GIT_ALLOW_PROTOCOL"] = "https:http:ssh:git:file",
+                ["GIT_LFS_SKIP_SMUDGE"] = "1",
+            },
         };
 
         // What decides the answer stands in the options, and so in the key.
-        foreach (var variable in start.Environment.Keys.Where(name => name.StartsWith("SPOF_", StringComparison.Ordinal)).ToArray())
+        foreach (
+            var variable in start.Environment.Keys.Where(name => name.StartsWith("SPOF_", StringComparison.Ordinal)).ToArray()
+        )
         {
             start.Environment.Remove(variable);
         }

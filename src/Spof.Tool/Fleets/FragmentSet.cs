@@ -13,9 +13,14 @@ internal static class FragmentSet
         {
             // An attempt that failed gives way to one that did not.
             var read = same.Where(f => f.Head.Error is null).ToArray();
-            all.Add(same.Key, read.Length == 0 ? same.MinBy(f => f.Head.Error, StringComparer.Ordinal)!
-                : read.Skip(1).All(f => f.Lines.Span.SequenceEqual(read[0].Lines.Span)) ? read[0]
-                : throw new UserError($"two different fragments are called '{same.Key}': name one of them with --changed, or give each repository a name of its own"));
+            all.Add(
+                same.Key,
+                read.Length == 0 ? same.MinBy(f => f.Head.Error, StringComparer.Ordinal)!
+                    : read.Skip(1).All(f => f.Lines.Span.SequenceEqual(read[0].Lines.Span)) ? read[0]
+                    : throw new UserError(
+                        $"two different fragments are called '{same.Key}': name one of them with --changed, or give each repository a name of its own"
+                    )
+            );
         }
 
         return all;
@@ -44,9 +49,20 @@ internal static class FragmentSet
         // The folder of a fleet says which repositories there are to be, also where a worker has died before it came to them.
         var work = new WorkFolder(path);
         return work.Names() is { } names
-            ? names.SelectMany(name => File.Exists(work.FragmentOf(name)) ? InFile(work.FragmentOf(name), name) : [Failed(name, "no scan of it has ended")])
-            : Directory.EnumerateFiles(path, "*" + FragmentFile.Extension).SelectMany(file => InFile(file, null))
-                .Concat(Directory.EnumerateDirectories(path).Where(folder => new DirectoryInfo(folder).LinkTarget is null).SelectMany(InPath));
+            ? names.SelectMany(name =>
+                File.Exists(work.FragmentOf(name))
+                    ? InFile(work.FragmentOf(name), name)
+                    : [Failed(name, "no scan of it has ended")]
+            )
+            : Directory
+                .EnumerateFiles(path, "*" + FragmentFile.Extension)
+                .SelectMany(file => InFile(file, null))
+                .Concat(
+                    Directory
+                        .EnumerateDirectories(path)
+                        .Where(folder => new DirectoryInfo(folder).LinkTarget is null)
+                        .SelectMany(InPath)
+                );
     }
 
     /// <param name="path">The file.</param>
@@ -60,11 +76,24 @@ internal static class FragmentSet
         }
         catch (Exception problem) when (problem is InvalidDataException or IOException or UnauthorizedAccessException)
         {
-            name ??= Path.GetFileName(path) is var file && file.EndsWith(FragmentFile.Extension, StringComparison.Ordinal) ? file[..^FragmentFile.Extension.Length] : "";
-            return FragmentHead.IsRepositoryName(name) ? [Failed(name, problem is InvalidDataException ? $"its fragment is broken. {problem.Message}" : "its fragment cannot be opened")]
+            name ??=
+                Path.GetFileName(path) is var file && file.EndsWith(FragmentFile.Extension, StringComparison.Ordinal)
+                    ? file[..^FragmentFile.Extension.Length]
+                    : "";
+            return FragmentHead.IsRepositoryName(name)
+                ?
+                [
+                    Failed(
+                        name,
+                        problem is InvalidDataException
+                            ? $"its fragment is broken. {problem.Message}"
+                            : "its fragment cannot be opened"
+                    ),
+                ]
                 : throw new UserError($"'{path}' is no fragment: {problem.Message}");
         }
     }
 
-    private static StoredFragment Failed(string name, string reason) => FragmentFile.Store(Fragment.OfFailure(name, CommandLine.Version, reason));
+    private static StoredFragment Failed(string name, string reason) =>
+        FragmentFile.Store(Fragment.OfFailure(name, CommandLine.Version, reason));
 }

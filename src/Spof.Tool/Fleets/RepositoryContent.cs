@@ -24,7 +24,13 @@ internal sealed class RepositoryContent
             OnLink = (link, target) => _passed.Add($"{scanned.Relative(link)} {scanned.Relative(target)}"),
             OnFilled = (folder, entries) => synthesised.AddRange(ToolFolders.Synthesised(folder, entries)),
         };
-        Files = [.. walk.Files(root, cancellationToken).ToList().Concat(synthesised).Where(file => !file.EndsWith(Model.Json.FragmentFile.Extension, StringComparison.Ordinal))];
+        Files =
+        [
+            .. walk.Files(root, cancellationToken)
+                .ToList()
+                .Concat(synthesised)
+                .Where(file => !file.EndsWith(Model.Json.FragmentFile.Extension, StringComparison.Ordinal)),
+        ];
         _passed.AddRange(gaps.Select(gap => gap.At.Path));
         Commit = Git.CommitOf(root);
     }
@@ -37,13 +43,28 @@ internal sealed class RepositoryContent
     /// <summary>The key of a fragment: a hash of this build of the tool, of the options that decide the answer, and of what was read.</summary>
     public static string KeyOf(IEnumerable<string> options, IEnumerable<string?> content)
     {
-        var tool = new[] { typeof(RepositoryContent), typeof(Code.CodeReader), typeof(Manifests.ManifestReader), typeof(Linking.Linker), typeof(Analysis.SystemAnalyzer) }
-            .Select(type => type.Assembly.ManifestModule.ModuleVersionId.ToString());
-        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', [.. tool, .. options, "", .. content]))));
+        var tool = new[]
+        {
+            typeof(RepositoryContent),
+            typeof(Code.CodeReader),
+            typeof(Manifests.ManifestReader),
+            typeof(Linking.Linker),
+            typeof(Analysis.SystemAnalyzer),
+        }.Select(type => type.Assembly.ManifestModule.ModuleVersionId.ToString());
+        return Convert.ToHexStringLower(
+            SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', [.. tool, .. options, "", .. content])))
+        );
     }
 
     /// <summary>The same for these files, wherever they lie and whenever they were written.</summary>
-    public string KeyOf(IEnumerable<string> options) => KeyOf(options, Files.Select(file => $"{Path.GetRelativePath(_root, file).Replace('\\', '/')} {HashOf(file)}").Concat(_passed).Prepend(Commit));
+    public string KeyOf(IEnumerable<string> options) =>
+        KeyOf(
+            options,
+            Files
+                .Select(file => $"{Path.GetRelativePath(_root, file).Replace('\\', '/')} {HashOf(file)}")
+                .Concat(_passed)
+                .Prepend(Commit)
+        );
 
     /// <summary>Empty for a file that cannot be opened, of which a scan makes a gap.</summary>
     private static string HashOf(string file)

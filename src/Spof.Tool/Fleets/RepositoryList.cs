@@ -11,7 +11,9 @@ internal sealed record ListedRepository(string Name, string Source, long Size)
     /// <summary>True for a URL, and for <c>user@host:path</c>.</summary>
     public bool IsRemote => IsAddress(Source);
 
-    public static bool IsAddress(string source) => source.Contains("://", StringComparison.Ordinal) || source.Split('/')[0].Split(':') is [var host, _, ..] && host.Contains('@');
+    public static bool IsAddress(string source) =>
+        source.Contains("://", StringComparison.Ordinal)
+        || source.Split('/')[0].Split(':') is [var host, _, ..] && host.Contains('@');
 }
 
 /// <summary>Reads a list of repositories: one a line, as <c>source[,name[,size]]</c>.</summary>
@@ -26,28 +28,45 @@ internal static class RepositoryList
         var (all, names) = (new List<ListedRepository>(), new HashSet<string>(StringComparer.OrdinalIgnoreCase));
         foreach (var (number, line) in lines.Index().Where(l => l.Item.Trim() is not ("" or ['#', ..])))
         {
-            var (at, cells) = (new SourcePosition(path, number + 1), Array.ConvertAll(line.Split(','), cell => cell.Trim().Trim('"')));
+            var (at, cells) = (
+                new SourcePosition(path, number + 1),
+                Array.ConvertAll(line.Split(','), cell => cell.Trim().Trim('"'))
+            );
             if (all.Count == 0 && cells is ["source", "name", ..])
             {
                 continue;
             }
 
-            var source = ListedRepository.IsAddress(cells[0]) ? cells[0] : Path.TrimEndingDirectorySeparator(Path.GetFullPath(cells[0], Path.GetDirectoryName(Path.GetFullPath(path))!));
+            var source = ListedRepository.IsAddress(cells[0])
+                ? cells[0]
+                : Path.TrimEndingDirectorySeparator(Path.GetFullPath(cells[0], Path.GetDirectoryName(Path.GetFullPath(path))!));
             var name = cells is [_, { Length: > 0 } given, ..] ? given : NameOf(source);
             var size = 1L;
-            var problem = cells.Length > 3 || (cells is [_, _, { Length: > 0 } written] && !long.TryParse(written, NumberStyles.None, CultureInfo.InvariantCulture, out size))
+            var problem =
+                cells.Length > 3
+                || (
+                    cells is [_, _, { Length: > 0 } written]
+                    && !long.TryParse(written, NumberStyles.None, CultureInfo.InvariantCulture, out size)
+                )
                     ? "a line is 'source', 'source,name' or 'source,name,size', with a whole number as the size"
-                : Uri.TryCreate(source, UriKind.Absolute, out var address) && address is { Scheme: "http" or "https", UserInfo.Length: > 0 }
+                : Uri.TryCreate(source, UriKind.Absolute, out var address)
+                && address is { Scheme: "http" or "https", UserInfo.Length: > 0 }
                     ? "an address may hold no user, password or token, which others could read in the list of processes; give git a credential helper"
-                : !FragmentHead.IsRepositoryName(name) ? "the name may hold letters, digits, '.', '-', '_' and '/'; give one after a comma"
+                : !FragmentHead.IsRepositoryName(name)
+                    ? "the name may hold letters, digits, '.', '-', '_' and '/'; give one after a comma"
                 : !names.Add(name) ? $"another repository is called '{name}' too; give a name after a comma"
                 : null;
-            all.Add(problem is null ? new(name, source, Math.Clamp(size, 1, int.MaxValue)) : throw new SettingsException(at, problem));
+            all.Add(
+                problem is null ? new(name, source, Math.Clamp(size, 1, int.MaxValue)) : throw new SettingsException(at, problem)
+            );
         }
 
         return all.Count > 0 ? all : throw new UserError($"--repos: '{path}' names no repository");
     }
 
     /// <summary>The last part of a path or an address.</summary>
-    public static string NameOf(string source) => source.TrimEnd('/', '\\').Split('/', '\\', ':')[^1] is var last && last.EndsWith(".git", StringComparison.Ordinal) ? last[..^".git".Length] : last;
+    public static string NameOf(string source) =>
+        source.TrimEnd('/', '\\').Split('/', '\\', ':')[^1] is var last && last.EndsWith(".git", StringComparison.Ordinal)
+            ? last[..^".git".Length]
+            : last;
 }

@@ -29,19 +29,32 @@ internal sealed record Shard(int Number, int Count)
         var (number, of) = text switch
         {
             null => (1, 1),
-            "auto" when engine.Index is null => throw new UserError($"--shard auto: no engine says which shard this is; none of {string.Join(", ", Engines.Select(e => e.Index))} is set"),
-            "auto" => (Whole(variable(engine.Index)) - (Whole(engine.First) ?? Whole(variable(engine.First))) + 1,
-                count ?? Whole(engine.Count is null ? null : variable(engine.Count)) ?? throw new UserError($"--shard auto: {engine.Index} does not say how many shards there are; add --shards")),
+            "auto" when engine.Index is null => throw new UserError(
+                $"--shard auto: no engine says which shard this is; none of {string.Join(", ", Engines.Select(e => e.Index))} is set"
+            ),
+            "auto" => (
+                Whole(variable(engine.Index)) - (Whole(engine.First) ?? Whole(variable(engine.First))) + 1,
+                count
+                    ?? Whole(engine.Count is null ? null : variable(engine.Count))
+                    ?? throw new UserError($"--shard auto: {engine.Index} does not say how many shards there are; add --shards")
+            ),
             _ => text.Split('/') is [var i, var n] ? (Whole(i), Whole(n) ?? 0) : (null, 0),
         };
-        return number >= 1 && number <= of && of <= Most && (count ?? of) == of ? new(number.Value, of)
-            : throw new UserError(text == "auto" ? $"--shard auto: {engine.Index} gives none of {of} shards" : $"--shard takes auto, or i/n with i from 1 to n and n at most {Most}, such as 2/8; --shards goes with auto");
+        return number >= 1 && number <= of && of <= Most && (count ?? of) == of
+            ? new(number.Value, of)
+            : throw new UserError(
+                text == "auto"
+                    ? $"--shard auto: {engine.Index} gives none of {of} shards"
+                    : $"--shard takes auto, or i/n with i from 1 to n and n at most {Most}, such as 2/8; --shards goes with auto"
+            );
     }
 
     /// <summary>Its repositories, the largest first: each goes to the shard that has least so far, whatever the order of the list.</summary>
     public IEnumerable<ListedRepository> PartOf(IEnumerable<ListedRepository> all)
     {
-        var emptiest = new PriorityQueue<int, (long Load, int Number)>(Enumerable.Range(1, Count).Select(number => (number, (0L, number))));
+        var emptiest = new PriorityQueue<int, (long Load, int Number)>(
+            Enumerable.Range(1, Count).Select(number => (number, (0L, number)))
+        );
         foreach (var repository in all.OrderByDescending(r => r.Size).ThenBy(r => r.Name, StringComparer.Ordinal))
         {
             emptiest.TryDequeue(out var number, out var had);
@@ -53,5 +66,6 @@ internal sealed record Shard(int Number, int Count)
         }
     }
 
-    private static int? Whole(string? text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+    private static int? Whole(string? text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

@@ -12,7 +12,10 @@ namespace Spof.Tool.Fleets;
 /// <param name="Error">Why it failed; null where it did not.</param>
 internal sealed record ScanStatus(string? Key, double Seconds, string? Error);
 
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
 [JsonSerializable(typeof(ScanStatus))]
 internal sealed partial class FleetJson : JsonSerializerContext;
 
@@ -28,8 +31,10 @@ internal sealed class WorkFolder(string path)
 
     /// <summary>Null for a folder that is none of a fleet.</summary>
     /// <exception cref="UserError">The list is not what <see cref="WriteNames"/> wrote.</exception>
-    public string[]? Names() => !File.Exists(NamesFile) ? null
-        : File.ReadAllLines(NamesFile) is var names && Array.TrueForAll(names, FragmentHead.IsRepositoryName) ? names : throw new UserError($"'{NamesFile}' is broken; 'spof fleet scan' writes it anew");
+    public string[]? Names() =>
+        !File.Exists(NamesFile) ? null
+        : File.ReadAllLines(NamesFile) is var names && Array.TrueForAll(names, FragmentHead.IsRepositoryName) ? names
+        : throw new UserError($"'{NamesFile}' is broken; 'spof fleet scan' writes it anew");
 
     /// <summary>Every worker writes the same.</summary>
     public void WriteNames(IEnumerable<string> names)
@@ -47,9 +52,12 @@ internal sealed class WorkFolder(string path)
         try
         {
             using var fragment = File.OpenRead(FragmentOf(name));
-            return FragmentFile.Read(fragment) is [_] ? JsonSerializer.Deserialize(File.ReadAllBytes(StatusFile(name)), FleetJson.Default.ScanStatus) : null;
+            return FragmentFile.Read(fragment) is [_]
+                ? JsonSerializer.Deserialize(File.ReadAllBytes(StatusFile(name)), FleetJson.Default.ScanStatus)
+                : null;
         }
-        catch (Exception problem) when (problem is IOException or UnauthorizedAccessException or JsonException or InvalidDataException)
+        catch (Exception problem)
+            when (problem is IOException or UnauthorizedAccessException or JsonException or InvalidDataException)
         {
             return null;
         }
@@ -60,7 +68,10 @@ internal sealed class WorkFolder(string path)
     {
         if (Directory.Exists(Path.Join(path, name)))
         {
-            Array.ForEach([StatusFile(name), FragmentOf(name), .. Directory.GetFiles(Path.Join(path, name), "*" + OutputFile.Unfinished)], File.Delete);
+            Array.ForEach(
+                [StatusFile(name), FragmentOf(name), .. Directory.GetFiles(Path.Join(path, name), "*" + OutputFile.Unfinished)],
+                File.Delete
+            );
         }
     }
 

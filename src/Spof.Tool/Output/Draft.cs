@@ -96,7 +96,11 @@ internal sealed class Draft : IDisposable
 
         public override long Length => _target.Length;
 
-        public override long Position { get => _target.Position; set => throw new NotSupportedException(); }
+        public override long Position
+        {
+            get => _target.Position;
+            set => throw new NotSupportedException();
+        }
 
         /// <summary>All that was written; this stream is of no more use then.</summary>
         public Stream Written() => _target;
@@ -113,9 +117,7 @@ internal sealed class Draft : IDisposable
             _target.Write(buffer);
         }
 
-        public override void Flush()
-        {
-        }
+        public override void Flush() { }
 
         public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
@@ -152,7 +154,14 @@ internal sealed class Draft : IDisposable
         /// <summary>Null where its place may be no regular file: those have the length 0.</summary>
         private FileStream? BesideItsPlace()
         {
-            if (place is null || new FileInfo(place) is not ({ Exists: false } or { Length: > 0 }) or { LinkTarget: not null } or { Directory.Exists: false } or { IsReadOnly: true, Exists: true })
+            if (
+                place is null
+                || new FileInfo(place)
+                    is not ({ Exists: false } or { Length: > 0 })
+                        or { LinkTarget: not null }
+                        or { Directory.Exists: false }
+                        or { IsReadOnly: true, Exists: true }
+            )
             {
                 return null;
             }
@@ -175,7 +184,13 @@ internal sealed class Draft : IDisposable
         private static FileStream Unnamed()
         {
             var path = Path.Join(Path.GetTempPath(), $"spof-{Guid.NewGuid():N}");
-            var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.ReadWrite, Options = FileOptions.DeleteOnClose, BufferSize = WrittenAtOnce };
+            var options = new FileStreamOptions
+            {
+                Mode = FileMode.CreateNew,
+                Access = FileAccess.ReadWrite,
+                Options = FileOptions.DeleteOnClose,
+                BufferSize = WrittenAtOnce,
+            };
             if (OperatingSystem.IsWindows())
             {
                 return new FileStream(path, options);

@@ -3,15 +3,20 @@ namespace Spof.Tool.Output;
 /// <summary>Adds lines to a file that people have written, with its line ends.</summary>
 internal static class LineEdits
 {
-    public static string Append(string text, string lines) => text + ((text is "" or [.., '\n'] ? "" : "\n") + lines).ReplaceLineEndings(LineEndOf(text));
+    public static string Append(string text, string lines) =>
+        text + ((text is "" or [.., '\n'] ? "" : "\n") + lines).ReplaceLineEndings(LineEndOf(text));
 
     /// <summary>The text with one more line above the given one, counted from 1, and indented like it.</summary>
     public static string Insert(string text, int line, string added)
     {
         var mark = text.StartsWith('\uFEFF') ? "\uFEFF" : "";
         var lines = text[mark.Length..].Split('\n');
-        return mark + string.Concat(lines.Take(line - 1).Select(l => l + "\n")) + string.Concat(lines.ElementAtOrDefault(line - 1)?.TakeWhile(c => c is ' ' or '\t') ?? "")
-            + added + LineEndOf(text) + string.Join('\n', lines.Skip(line - 1));
+        return mark
+            + string.Concat(lines.Take(line - 1).Select(l => l + "\n"))
+            + string.Concat(lines.ElementAtOrDefault(line - 1)?.TakeWhile(c => c is ' ' or '\t') ?? "")
+            + added
+            + LineEndOf(text)
+            + string.Join('\n', lines.Skip(line - 1));
     }
 
     private static string LineEndOf(string text) => text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";

@@ -44,19 +44,29 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
     public static string FormatNames => string.Join(", ", Enum.GetNames<OutputFormat>()).ToLowerInvariant();
 
     /// <summary>True for a file that later commands can answer from; nothing can be read back from a device.</summary>
-    public bool IsResultFile => Format == OutputFormat.Json && Path is not (Stdout or Stderr) && !System.IO.Path.GetFullPath(Path).StartsWith("/dev/", StringComparison.Ordinal);
+    public bool IsResultFile =>
+        Format == OutputFormat.Json
+        && Path is not (Stdout or Stderr)
+        && !System.IO.Path.GetFullPath(Path).StartsWith("/dev/", StringComparison.Ordinal);
 
     /// <summary>Reads <c>[format=]path</c>; without a format the extension decides.</summary>
     /// <exception cref="UserError">The format or extension is not known, or the path names no file.</exception>
     public static OutputTarget Parse(string text)
     {
         var equals = text.IndexOf('=', StringComparison.Ordinal);
-        var target = equals > 0 && Enum.TryParse<OutputFormat>(text[..equals], ignoreCase: true, out var named)
-            ? new OutputTarget(named, text[(equals + 1)..])
-            : ByExtension(text);
-        return string.IsNullOrWhiteSpace(target.Path) ? throw new UserError($"'-o {text}' names no file; write {target.Format.ToString().ToLowerInvariant()}=PATH, or - for stdout")
+        var target =
+            equals > 0 && Enum.TryParse<OutputFormat>(text[..equals], ignoreCase: true, out var named)
+                ? new OutputTarget(named, text[(equals + 1)..])
+                : ByExtension(text);
+        return string.IsNullOrWhiteSpace(target.Path)
+                ? throw new UserError(
+                    $"'-o {text}' names no file; write {target.Format.ToString().ToLowerInvariant()}=PATH, or - for stdout"
+                )
             : Directory.Exists(target.Path) ? throw new UserError($"'{target.Path}' is a folder; name a file in it")
-            : target.Path != Stdout && !HasPlace(target.Path) ? throw new UserError($"the folder of '{target.Path}' does not exist; only folders below the current one are made")
+            : target.Path != Stdout && !HasPlace(target.Path)
+                ? throw new UserError(
+                    $"the folder of '{target.Path}' does not exist; only folders below the current one are made"
+                )
             : target;
     }
 
@@ -80,19 +90,27 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
             throw new UserError("only one output can go to stdout; give the others a file");
         }
 
-        return targets.Contains(new(OutputFormat.Text, Stdout)) ? targets : [.. targets, new(format ?? OutputFormat.Text, onStdout > 0 ? Stderr : Stdout)];
+        return targets.Contains(new(OutputFormat.Text, Stdout))
+            ? targets
+            : [.. targets, new(format ?? OutputFormat.Text, onStdout > 0 ? Stderr : Stdout)];
     }
 
-    private static OutputTarget ByExtension(string text) => System.IO.Path.GetExtension(text).ToLowerInvariant() switch
-    {
-        ".xml" when text.EndsWith(".opsa.xml", StringComparison.OrdinalIgnoreCase) => new OutputTarget(OutputFormat.Opsa, text),
-        ".sarif" => new OutputTarget(OutputFormat.Sarif, text),
-        ".json" => new OutputTarget(OutputFormat.Json, text),
-        ".html" => new OutputTarget(OutputFormat.Html, text),
-        ".md" => new OutputTarget(OutputFormat.Md, text),
-        ".csv" => new OutputTarget(OutputFormat.Csv, text),
-        ".txt" => new OutputTarget(OutputFormat.Text, text),
-        _ when text.Length == 0 => throw new UserError("'-o' names no file"),
-        var extension => throw new UserError($"cannot tell the format of '{text}' from '{extension}'; write FORMAT=PATH with one of {FormatNames}"),
-    };
+    private static OutputTarget ByExtension(string text) =>
+        System.IO.Path.GetExtension(text).ToLowerInvariant() switch
+        {
+            ".xml" when text.EndsWith(".opsa.xml", StringComparison.OrdinalIgnoreCase) => new OutputTarget(
+                OutputFormat.Opsa,
+                text
+            ),
+            ".sarif" => new OutputTarget(OutputFormat.Sarif, text),
+            ".json" => new OutputTarget(OutputFormat.Json, text),
+            ".html" => new OutputTarget(OutputFormat.Html, text),
+            ".md" => new OutputTarget(OutputFormat.Md, text),
+            ".csv" => new OutputTarget(OutputFormat.Csv, text),
+            ".txt" => new OutputTarget(OutputFormat.Text, text),
+            _ when text.Length == 0 => throw new UserError("'-o' names no file"),
+            var extension => throw new UserError(
+                $"cannot tell the format of '{text}' from '{extension}'; write FORMAT=PATH with one of {FormatNames}"
+            ),
+        };
 }

@@ -8,7 +8,13 @@ namespace Spof.Tool.Output;
 /// <param name="everyStep">True for each step on a line of its own.</param>
 /// <param name="isTerminal">Whether a line can be rewritten; null to ask the console.</param>
 /// <param name="clock">Measures time; null for that of the system.</param>
-internal sealed class ProgressLine(TextWriter stderr, bool enabled, bool everyStep = false, bool? isTerminal = null, TimeProvider? clock = null) : IProgress<CodeProgress>, IDisposable
+internal sealed class ProgressLine(
+    TextWriter stderr,
+    bool enabled,
+    bool everyStep = false,
+    bool? isTerminal = null,
+    TimeProvider? clock = null
+) : IProgress<CodeProgress>, IDisposable
 {
     /// <summary>What a terminal shows at least.</summary>
     private const int Width = 80;
@@ -17,7 +23,8 @@ internal sealed class ProgressLine(TextWriter stderr, bool enabled, bool everySt
     private static readonly TimeSpan PlainInterval = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
-    private readonly bool _isTerminal = isTerminal ?? (!Console.IsErrorRedirected && stderr == Console.Error && Environment.GetEnvironmentVariable("TERM") != "dumb");
+    private readonly bool _isTerminal = isTerminal
+        ?? (!Console.IsErrorRedirected && stderr == Console.Error && Environment.GetEnvironmentVariable("TERM") != "dumb");
     private readonly TimeProvider _clock = clock ?? TimeProvider.System;
     private readonly long _start = (clock ?? TimeProvider.System).GetTimestamp();
     private TimeSpan _lastPlain;
@@ -31,7 +38,9 @@ internal sealed class ProgressLine(TextWriter stderr, bool enabled, bool everySt
         {
             if (everyStep)
             {
-                stderr.WriteLine($"{Elapsed.TotalSeconds,6:0.0} s  C# {value.Done} of {value.Total}  {SafeText.MakeSafe(value.Project)}");
+                stderr.WriteLine(
+                    $"{Elapsed.TotalSeconds, 6:0.0} s  C# {value.Done} of {value.Total}  {SafeText.MakeSafe(value.Project)}"
+                );
                 return;
             }
 

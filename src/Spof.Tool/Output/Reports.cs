@@ -20,7 +20,13 @@ internal sealed class Reports : IDisposable
     private readonly List<(string Path, Draft Content)> _drawn = [];
     private readonly List<string> _faults = [];
 
-    public Reports(Assessment assessment, RunContext run, ReportStyle style, IEnumerable<OutputTarget> targets, Func<OutputTarget, Screen> screenOf)
+    public Reports(
+        Assessment assessment,
+        RunContext run,
+        ReportStyle style,
+        IEnumerable<OutputTarget> targets,
+        Func<OutputTarget, Screen> screenOf
+    )
     {
         (_assessment, _run, _style) = (assessment, run, style);
         foreach (var target in targets)
@@ -31,7 +37,15 @@ internal sealed class Reports : IDisposable
             }
             else
             {
-                _drawn.Add((target.Path, Draft.WriteDraft(stream => Write(target.Format, stream, screenOf(target)), target.Path is OutputTarget.Stdout or OutputTarget.Stderr ? null : target.Path)));
+                _drawn.Add(
+                    (
+                        target.Path,
+                        Draft.WriteDraft(
+                            stream => Write(target.Format, stream, screenOf(target)),
+                            target.Path is OutputTarget.Stdout or OutputTarget.Stderr ? null : target.Path
+                        )
+                    )
+                );
             }
         }
     }
@@ -81,8 +95,15 @@ internal sealed class Reports : IDisposable
         Action write = format switch
         {
             OutputFormat.Json => () => SpofJson.Write(stream, _assessment),
-            OutputFormat.Sarif => () => SarifReport.Write(
-                stream, _assessment, new(_run.ToolVersion, _run.ExitCode, PathPrefix: _run.PathPrefix, ReadFile: _style.ReadFile) { TitlesByFinding = _style.TitlesByFinding }),
+            OutputFormat.Sarif => () =>
+                SarifReport.Write(
+                    stream,
+                    _assessment,
+                    new(_run.ToolVersion, _run.ExitCode, PathPrefix: _run.PathPrefix, ReadFile: _style.ReadFile)
+                    {
+                        TitlesByFinding = _style.TitlesByFinding,
+                    }
+                ),
             OutputFormat.Html => () => HtmlReport.Write(text, _assessment, _run.ToolVersion),
             OutputFormat.Md => () => new MarkdownReport(_assessment, _run).WriteSummary(text),
             OutputFormat.Comment => () => new MarkdownReport(_assessment, _run).WriteComment(text, _style.CommentWhen),
@@ -104,7 +125,9 @@ internal sealed class Reports : IDisposable
         DeploymentTarget[] judged = [.. _assessment.System.JudgedTargets];
         if (judged.Length == 0 || (judged.Length > 1 && path == OutputTarget.Stdout))
         {
-            _faults.Add($"an Open-PSA file holds one target, and {judged.Length} are judged{(judged.Length > 1 ? $": choose one with --target {string.Join(" or ", judged.Select(t => t.Id))}, or name a file" : "")}");
+            _faults.Add(
+                $"an Open-PSA file holds one target, and {judged.Length} are judged{(judged.Length > 1 ? $": choose one with --target {string.Join(" or ", judged.Select(t => t.Id))}, or name a file" : "")}"
+            );
             return;
         }
 
@@ -112,7 +135,12 @@ internal sealed class Reports : IDisposable
         {
             try
             {
-                _drawn.Add((judged.Length == 1 ? path : TargetFile.FileOfTarget(path, target, judged), Draft.WriteDraft(stream => OpenPsaWriter.Write(SystemFaultTree.FromTarget(target), stream))));
+                _drawn.Add(
+                    (
+                        judged.Length == 1 ? path : TargetFile.FileOfTarget(path, target, judged),
+                        Draft.WriteDraft(stream => OpenPsaWriter.Write(SystemFaultTree.FromTarget(target), stream))
+                    )
+                );
             }
             catch (FaultTreeException problem)
             {

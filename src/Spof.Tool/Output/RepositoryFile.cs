@@ -11,7 +11,10 @@ internal static class RepositoryFile
 
     /// <returns>The full path.</returns>
     /// <exception cref="UserError">It leads out of the root, by its name or by a link.</exception>
-    public static string Inside(string root, string path) => Path.GetFullPath(path) is var full && new ScanRoot(root).Contains(full) ? full : throw new UserError($"'{path}' leads out of '{root}'");
+    public static string Inside(string root, string path) =>
+        Path.GetFullPath(path) is var full && new ScanRoot(root).Contains(full)
+            ? full
+            : throw new UserError($"'{path}' leads out of '{root}'");
 
     /// <summary>Empty for a file that is not there.</summary>
     /// <exception cref="UserError">It leads out of the root, or is not in UTF-8.</exception>
@@ -41,5 +44,11 @@ internal static class RepositoryFile
     }
 
     /// <summary>The path as the user would type it here.</summary>
-    public static string Shown(string path) => SafeText.MakeSafe(Path.GetRelativePath(Directory.GetCurrentDirectory(), path) is var relative && relative.StartsWith("..", StringComparison.Ordinal) ? path : relative);
+    public static string Shown(string path) =>
+        SafeText.MakeSafe(
+            Path.GetRelativePath(Directory.GetCurrentDirectory(), path) is var relative
+            && relative.StartsWith("..", StringComparison.Ordinal)
+                ? path
+                : relative
+        );
 }

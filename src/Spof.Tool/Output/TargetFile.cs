@@ -14,8 +14,11 @@ internal static class TargetFile
         var name = NameOf(target);
 
         // File systems may ignore case, and ids may differ in nothing that a name shows.
-        var before = all.TakeWhile(t => t != target).Count(t => string.Equals(NameOf(t), name, StringComparison.OrdinalIgnoreCase));
-        var extension = path.EndsWith(LongExtension, StringComparison.OrdinalIgnoreCase) ? path[^LongExtension.Length..] : Path.GetExtension(path);
+        var before = all.TakeWhile(t => t != target)
+            .Count(t => string.Equals(NameOf(t), name, StringComparison.OrdinalIgnoreCase));
+        var extension = path.EndsWith(LongExtension, StringComparison.OrdinalIgnoreCase)
+            ? path[^LongExtension.Length..]
+            : Path.GetExtension(path);
         return $"{path[..^extension.Length]}.{name}{(before > 0 ? $"-{before + 1}" : "")}{extension}";
     }
 

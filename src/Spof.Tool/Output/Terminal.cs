@@ -12,13 +12,19 @@ internal static class Terminal
     /// <param name="colour">"always", "never", or "auto": where a terminal shows it and the environment does not object.</param>
     public static Screen Behind(TextWriter output, string colour)
     {
-        var isTerminal = (ReferenceEquals(output, Console.Out) && !Console.IsOutputRedirected) || (ReferenceEquals(output, Console.Error) && !Console.IsErrorRedirected);
-        return new Screen(isTerminal ? Width() : Screen.None.Width, colour == "always" || (colour == "auto" && WantsColour(isTerminal)));
+        var isTerminal =
+            (ReferenceEquals(output, Console.Out) && !Console.IsOutputRedirected)
+            || (ReferenceEquals(output, Console.Error) && !Console.IsErrorRedirected);
+        return new Screen(
+            isTerminal ? Width() : Screen.None.Width,
+            colour == "always" || (colour == "auto" && WantsColour(isTerminal))
+        );
     }
 
     // https://no-color.org and https://force-color.org: any text that is not empty counts.
     private static bool WantsColour(bool isTerminal) =>
-        !IsSet("NO_COLOR") && (IsSet("FORCE_COLOR") || (isTerminal && Environment.GetEnvironmentVariable("TERM") != "dumb" && UnderstandsCodes()));
+        !IsSet("NO_COLOR")
+        && (IsSet("FORCE_COLOR") || (isTerminal && Environment.GetEnvironmentVariable("TERM") != "dumb" && UnderstandsCodes()));
 
     private static bool IsSet(string variable) => Environment.GetEnvironmentVariable(variable) is { Length: > 0 };
 
@@ -26,7 +32,9 @@ internal static class Terminal
     {
         try
         {
-            return Console.WindowWidth is > 0 and var width ? Math.Clamp(width, NarrowestScreen, WidestScreen) : Screen.None.Width;
+            return Console.WindowWidth is > 0 and var width
+                ? Math.Clamp(width, NarrowestScreen, WidestScreen)
+                : Screen.None.Width;
         }
         catch (IOException)
         {
@@ -40,7 +48,11 @@ internal static class Terminal
         const int StandardOutput = -11;
         const uint ProcessesCodes = 4;
         return !OperatingSystem.IsWindows()
-            || (GetStdHandle(StandardOutput) is var console && GetConsoleMode(console, out var mode) && SetConsoleMode(console, mode | ProcessesCodes));
+            || (
+                GetStdHandle(StandardOutput) is var console
+                && GetConsoleMode(console, out var mode)
+                && SetConsoleMode(console, mode | ProcessesCodes)
+            );
     }
 
     [DllImport("kernel32.dll")]

@@ -17,16 +17,23 @@ internal static partial class RiskEdits
     /// <exception cref="UserError">That is no line of a manifest that takes comments.</exception>
     public static string Comment(Finding finding, StatedAcceptance taken)
     {
-        var start = finding.Place is not { Layer: EvidenceLayer.Manifest, At: var at } || at != at.OnDisk() ? null : Path.GetExtension(at.Path).ToLowerInvariant() switch
-        {
-            ".bicep" or ".cs" => "//",
-            ".json" or ".template" => null,
-            _ => "#",
-        };
-        return start is null ? throw new UserError($"{finding.Place?.At} takes no comment that accepts it; leave out --where{(finding.TargetId is null ? ", or write [AcceptSpof] there" : "")}")
+        var start =
+            finding.Place is not { Layer: EvidenceLayer.Manifest, At: var at } || at != at.OnDisk()
+                ? null
+                : Path.GetExtension(at.Path).ToLowerInvariant() switch
+                {
+                    ".bicep" or ".cs" => "//",
+                    ".json" or ".template" => null,
+                    _ => "#",
+                };
+        return start is null
+            ? throw new UserError(
+                $"{finding.Place?.At} takes no comment that accepts it; leave out --where{(finding.TargetId is null ? ", or write [AcceptSpof] there" : "")}"
+            )
             : $"{start} spof:accept {finding.RuleId} until={taken.Until} owner={Word(taken.Owner!)}{(taken.Ticket is null ? "" : " ticket=" + Word(taken.Ticket))} -- {SafeText.MakeSafe(taken.Reason!, 1000)}";
 
-        static string Word(string text) => SafeText.MakeSafe(text).Replace('"', '\'') is var safe && safe.Contains(' ') ? $"\"{safe}\"" : safe;
+        static string Word(string text) =>
+            SafeText.MakeSafe(text).Replace('"', '\'') is var safe && safe.Contains(' ') ? $"\"{safe}\"" : safe;
     }
 
     /// <summary>The text with another last day for one acceptance, in whichever form that is written.</summary>
@@ -34,8 +41,10 @@ internal static partial class RiskEdits
     public static string Renew(string text, Acceptance acceptance, DateOnly until)
     {
         var start = text.Split('\n').Take(acceptance.At.Line - 1).Sum(line => line.Length + 1);
-        return LastDay().Match(text, Math.Min(start, text.Length)).Groups["day"] is var day && day.Value == $"{acceptance.Until:O}"
-            ? $"{text[..day.Index]}{until:O}{text[(day.Index + day.Length)..]}" : throw new UserError($"the last day does not stand at {acceptance.At}; change it where it does");
+        return
+            LastDay().Match(text, Math.Min(start, text.Length)).Groups["day"] is var day && day.Value == $"{acceptance.Until:O}"
+            ? $"{text[..day.Index]}{until:O}{text[(day.Index + day.Length)..]}"
+            : throw new UserError($"the last day does not stand at {acceptance.At}; change it where it does");
     }
 
     /// <summary>The text without the acceptance that begins at a line; null where that line holds something else too.</summary>
@@ -47,7 +56,9 @@ internal static partial class RiskEdits
         var lines = text.Split('\n').ToList();
         var first = lines[line - 1].TrimStart();
         var indent = lines[line - 1].Length - first.Length;
-        var count = isList && first.StartsWith("- ", StringComparison.Ordinal) ? 1 + lines.Skip(line).TakeWhile(l => l.Length - l.TrimStart().Length > indent || l.Trim().Length == 0).Count()
+        var count =
+            isList && first.StartsWith("- ", StringComparison.Ordinal)
+                ? 1 + lines.Skip(line).TakeWhile(l => l.Length - l.TrimStart().Length > indent || l.Trim().Length == 0).Count()
             : first.StartsWith('#') || first.StartsWith("//", StringComparison.Ordinal) ? 1
             : 0;
         lines.RemoveRange(line - 1, count);

@@ -34,5 +34,7 @@ internal static class RisksFile
     /// <summary>Where it lies, or would be made.</summary>
     /// <inheritdoc cref="Load" path="/param"/>
     public static string Locate(string? config, string folder, string root) =>
-        config is null ? SettingsFile.Find([Name], folder, root) ?? Path.Combine(folder, Name) : Path.Combine(Path.GetDirectoryName(Path.GetFullPath(config))!, Name);
+        config is null
+            ? SettingsFile.Find([Name], folder, root) ?? Path.Combine(folder, Name)
+            : Path.Combine(Path.GetDirectoryName(Path.GetFullPath(config))!, Name);
 }

@@ -50,7 +50,10 @@ internal static class RisksReader
         };
         if (entry.Finding is { } finding && (finding.Length < LeastFingerprint || !finding.All(char.IsAsciiHexDigit)))
         {
-            throw new SettingsException(node["finding"]!.At, $"'finding' is no fingerprint; {LeastFingerprint} or more hex digits are expected");
+            throw new SettingsException(
+                node["finding"]!.At,
+                $"'finding' is no fingerprint; {LeastFingerprint} or more hex digits are expected"
+            );
         }
 
         if (entry.Finding is null && (entry.Rule is null || entry.Node is null))
@@ -59,7 +62,10 @@ internal static class RisksReader
         }
 
         return entry.Rule is { } rule && RuleBook.Find(rule) is null
-            ? throw new SettingsException(node["rule"]!.At, $"'rule': there is no rule '{rule}'{Suggestion(rule, RuleBook.All.Select(p => p.Id))}")
+            ? throw new SettingsException(
+                node["rule"]!.At,
+                $"'rule': there is no rule '{rule}'{Suggestion(rule, RuleBook.All.Select(p => p.Id))}"
+            )
             : entry;
     }
 }

@@ -14,7 +14,13 @@ internal static class Gate
     /// <param name="strict">True when neither an input that was not wholly read nor a statement that does not apply must pass.</param>
     /// <param name="budget">True when an entry point whose estimated availability misses its target fails, whatever the level of that finding.</param>
     /// <param name="asked">The solution or project that the user asked about; null for a folder.</param>
-    public static GateResult JudgeAssessment(Assessment assessment, FindingLevel failOn, bool strict, bool budget = false, string? asked = null)
+    public static GateResult JudgeAssessment(
+        Assessment assessment,
+        FindingLevel failOn,
+        bool strict,
+        bool budget = false,
+        string? asked = null
+    )
     {
         var judged = assessment.System.JudgedTargets.ToArray();
         if (NothingToAnalyse.Because(assessment.System, judged, asked) is { } reason)
@@ -34,56 +40,94 @@ internal static class Gate
         var coverage = assessment.System.Coverage;
         if (strict && coverage.InputsNotRead > 0)
         {
-            return new GateResult(ExitCode.Incomplete,
-                $"{coverage.InputsNotRead} {(coverage.InputsNotRead == 1 ? "input was" : "inputs were")} not wholly read (--strict; listed with -v d)");
+            return new GateResult(
+                ExitCode.Incomplete,
+                $"{coverage.InputsNotRead} {(coverage.InputsNotRead == 1 ? "input was" : "inputs were")} not wholly read (--strict; listed with -v d)"
+            );
         }
 
         var wrong = assessment.System.Remarks.Count(r => r.IsError);
         if (strict && wrong > 0)
         {
-            return new GateResult(ExitCode.Incomplete, $"{(wrong == 1 ? "1 statement does" : $"{wrong} statements do")} not apply (--strict)");
+            return new GateResult(
+                ExitCode.Incomplete,
+                $"{(wrong == 1 ? "1 statement does" : $"{wrong} statements do")} not apply (--strict)"
+            );
         }
 
         if (Array.Find(judged, t => t.StandsInFor is not null) is { } local)
         {
-            return new GateResult(ExitCode.Incomplete, $"not judged: {local.StandsInFor} is not read (--target takes the {(local.Kind == TargetKind.Aspire ? "app host" : "Compose files")} for production)");
+            return new GateResult(
+                ExitCode.Incomplete,
+                $"not judged: {local.StandsInFor} is not read (--target takes the {(local.Kind == TargetKind.Aspire ? "app host" : "Compose files")} for production)"
+            );
         }
 
         if (assessment.Basis == AnswerBasis.TooLittle)
         {
-            return new GateResult(ExitCode.Incomplete, $"not judged, {Math.Floor((coverage.Share ?? 0) * 100):0} % known (gate.coverage: {assessment.LeastCoverage:0.#} %)");
+            return new GateResult(
+                ExitCode.Incomplete,
+                $"not judged, {Math.Floor((coverage.Share ?? 0) * 100):0} % known (gate.coverage: {assessment.LeastCoverage:0.#} %)"
+            );
         }
 
         if (assessment.Changes?.Broken is [var broken, ..])
         {
-            return new GateResult(ExitCode.Incomplete, $"not judged: {SafeText.MakeSafe(broken.At.ToString())} can no longer be read");
+            return new GateResult(
+                ExitCode.Incomplete,
+                $"not judged: {SafeText.MakeSafe(broken.At.ToString())} can no longer be read"
+            );
         }
 
         if (assessment.Changes?.Dangling is [var dangling, ..])
         {
-            return new GateResult(ExitCode.Incomplete, $"not judged: '{SafeText.MakeSafe(dangling.Text)}' no longer runs, and is still needed");
+            return new GateResult(
+                ExitCode.Incomplete,
+                $"not judged: '{SafeText.MakeSafe(dangling.Text)}' no longer runs, and is still needed"
+            );
         }
 
         var open = assessment.OpenFindings.Where(f => !f.IsInBaseline).ToArray();
         var isNew = assessment.Changes is null ? "" : "new ";
         if (budget && NotEstimated(assessment) is { } unknown)
         {
-            return new GateResult(ExitCode.Incomplete, $"the availability of '{unknown.Name}' could not be estimated (gate.budget)");
+            return new GateResult(
+                ExitCode.Incomplete,
+                $"the availability of '{unknown.Name}' could not be estimated (gate.budget)"
+            );
         }
 
-        var tripped = open.Where(f => f.Level >= failOn).GroupBy(f => f.Level).OrderByDescending(g => g.Key).Select(g => Counted(g.Count(), isNew + g.Key.ToString().ToLowerInvariant())).ToArray();
+        var tripped = open.Where(f => f.Level >= failOn)
+            .GroupBy(f => f.Level)
+            .OrderByDescending(g => g.Key)
+            .Select(g => Counted(g.Count(), isNew + g.Key.ToString().ToLowerInvariant()))
+            .ToArray();
         var missed = budget ? open.Count(f => f.RuleId == MissedTarget) : 0;
         var level = failOn.ToString().ToLowerInvariant();
         string[] reasons =
         [
             .. tripped.Length > 0 ? new[] { $"{string.Join(" and ", tripped)} (fail-on {level})" } : [],
-            .. missed > 0 ? new[] { $"{missed} {(missed == 1 ? "entry point misses its availability target" : "entry points miss their availability targets")} (gate.budget)" } : [],
+            .. missed > 0
+                ? new[]
+                {
+                    $"{missed} {(missed == 1 ? "entry point misses its availability target" : "entry points miss their availability targets")} (gate.budget)",
+                }
+                : [],
         ];
         var alone = assessment.Basis == AnswerBasis.CodeAlone ? ", on the code alone: nothing here deploys it" : "";
-        var failed = assessment.System.Gaps.FirstOrDefault(g => g is { IsError: true, Subject: GapSubject.Rendering } && assessment.LeastCoverage > 0);
+        var failed = assessment.System.Gaps.FirstOrDefault(g =>
+            g is { IsError: true, Subject: GapSubject.Rendering } && assessment.LeastCoverage > 0
+        );
         return reasons.Length > 0 ? new GateResult(ExitCode.Gate, string.Join("; ", reasons) + alone)
-            : failed is not null ? new GateResult(ExitCode.Incomplete, $"not judged: a part of what {failed.Deploys} deploys could not be rendered")
-            : new GateResult(ExitCode.Passed, $"passed (fail-on {level}){(isNew.Length > 0 ? " beside the baseline" : "")}{alone}");
+            : failed is not null
+                ? new GateResult(
+                    ExitCode.Incomplete,
+                    $"not judged: a part of what {failed.Deploys} deploys could not be rendered"
+                )
+            : new GateResult(
+                ExitCode.Passed,
+                $"passed (fail-on {level}){(isNew.Length > 0 ? " beside the baseline" : "")}{alone}"
+            );
 
         static string Counted(int n, string word) => n == 1 ? $"1 {word}" : $"{n} {word}s";
     }
@@ -91,14 +135,18 @@ internal static class Gate
     /// <summary>An entry point with a target and without an estimate: nobody knows whether it keeps to it.</summary>
     private static EntryPoint? NotEstimated(Assessment assessment)
     {
-        var estimated = assessment.Targets
-            .SelectMany(t => t.Availability?.EntryPoints ?? [], (t, e) => (t.TargetId, e.EntryPointId, e.Mode, e.Percent))
+        var estimated = assessment
+            .Targets.SelectMany(t => t.Availability?.EntryPoints ?? [], (t, e) => (t.TargetId, e.EntryPointId, e.Mode, e.Percent))
             .Where(e => e.Percent is not null)
             .Select(e => (e.TargetId, e.EntryPointId, e.Mode))
             .ToHashSet();
-        return assessment.System.JudgedTargets
-            .SelectMany(t => t.EntryPoints, (t, e) => (t.Id, EntryPoint: e))
-            .FirstOrDefault(e => new[] { Mode.Read, Mode.Write }.Any(m => e.EntryPoint.TargetOf(m) is not null && !estimated.Contains((e.Id, e.EntryPoint.Id, m))))
+        return assessment
+            .System.JudgedTargets.SelectMany(t => t.EntryPoints, (t, e) => (t.Id, EntryPoint: e))
+            .FirstOrDefault(e =>
+                new[] { Mode.Read, Mode.Write }.Any(m =>
+                    e.EntryPoint.TargetOf(m) is not null && !estimated.Contains((e.Id, e.EntryPoint.Id, m))
+                )
+            )
             .EntryPoint;
     }
 }

@@ -20,9 +20,20 @@ internal sealed class KeptScreen
     /// <param name="place">What is scanned.</param>
     /// <param name="question">The command line, and whatever else decides what is written.</param>
     /// <param name="cancellationToken">Stops looking.</param>
-    public KeptScreen(string cacheFolder, (string Folder, string? ProjectFile, string Root) place, IEnumerable<string> question, CancellationToken cancellationToken)
+    public KeptScreen(
+        string cacheFolder,
+        (string Folder, string? ProjectFile, string Root) place,
+        IEnumerable<string> question,
+        CancellationToken cancellationToken
+    )
     {
-        var options = new CodeReaderOptions { RootPath = place.Root, FolderPath = place.Folder, TargetPath = place.ProjectFile, CacheFolder = cacheFolder };
+        var options = new CodeReaderOptions
+        {
+            RootPath = place.Root,
+            FolderPath = place.Folder,
+            TargetPath = place.ProjectFile,
+            CacheFolder = cacheFolder,
+        };
         _cache = new AnswerCache(options, string.Join('\0', question.Concat(Parts()).Prepend(place.Root)));
         _cancellationToken = cancellationToken;
     }
@@ -73,5 +84,7 @@ internal sealed class KeptScreen
 
     /// <summary>Each part of the tool that has a say in the answer, as it was built.</summary>
     private static IEnumerable<string> Parts() =>
-        new[] { typeof(KeptScreen), typeof(ManifestReader), typeof(Linker), typeof(SystemAnalyzer), typeof(TextReport) }.Select(t => t.Assembly.ManifestModule.ModuleVersionId.ToString());
+        new[] { typeof(KeptScreen), typeof(ManifestReader), typeof(Linker), typeof(SystemAnalyzer), typeof(TextReport) }.Select(
+            t => t.Assembly.ManifestModule.ModuleVersionId.ToString()
+        );
 }

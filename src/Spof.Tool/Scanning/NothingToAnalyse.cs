@@ -30,8 +30,10 @@ internal sealed class NothingToAnalyse(string reason) : Exception(reason)
     /// <inheritdoc cref="Because"/>
     public static string? BecauseNothingRuns(SystemModel system, IReadOnlyCollection<DeploymentTarget> judged, string? asked) =>
         Because(system, judged, asked)
-        ?? (system.Targets.IsEmpty ? "nothing to analyse: no manifest was found that shows what runs, and how often"
+        ?? (
+            system.Targets.IsEmpty ? "nothing to analyse: no manifest was found that shows what runs, and how often"
             : judged.Count == 0 && system.Targets.All(t => t.Role != TargetRole.Judged)
                 ? "nothing to analyse: all that runs here is for tests, examples or development; --target names one of them"
-            : null);
+            : null
+        );
 }

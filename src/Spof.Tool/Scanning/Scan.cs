@@ -8,20 +8,36 @@ namespace Spof.Tool.Scanning;
 /// <summary>Drives the one flow: read code and manifests side by side, link, analyse, judge.</summary>
 internal static class Scan
 {
-    public static async Task<Assessment> RunAsync(ScanRequest request, IProgress<CodeProgress>? progress, CancellationToken cancellationToken)
+    public static async Task<Assessment> RunAsync(
+        ScanRequest request,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    )
     {
         var system = await ReadAsync(request, progress, Linker.Link, linked => linked, cancellationToken);
-        var assessment = SystemAnalyzer.Analyse(system, new AnalysisOptions { MaxOrder = request.MaxOrder, LoadFactor = request.LoadFactor }, cancellationToken);
+        var assessment = SystemAnalyzer.Analyse(
+            system,
+            new AnalysisOptions { MaxOrder = request.MaxOrder, LoadFactor = request.LoadFactor },
+            cancellationToken
+        );
         return SystemAnalyzer.JudgeBySettings(assessment, request.Settings, request.Risks, request.Today);
     }
 
     /// <summary>Reads a repository, and links it as one part of a larger system.</summary>
-    public static Task<OpenSystem> ReadOpenAsync(ScanRequest request, IProgress<CodeProgress>? progress, CancellationToken cancellationToken) =>
-        ReadAsync(request, progress, Linker.LinkOpen, linked => linked.System, cancellationToken);
+    public static Task<OpenSystem> ReadOpenAsync(
+        ScanRequest request,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    ) => ReadAsync(request, progress, Linker.LinkOpen, linked => linked.System, cancellationToken);
 
     /// <summary>Reads and links. What was read stays behind here: of a large system it would fill the memory beside the answer.</summary>
     private static async Task<T> ReadAsync<T>(
-        ScanRequest request, IProgress<CodeProgress>? progress, Func<CodeModel, ManifestModel, LinkOptions, T> link, Func<T, SystemModel> systemOf, CancellationToken cancellationToken)
+        ScanRequest request,
+        IProgress<CodeProgress>? progress,
+        Func<CodeModel, ManifestModel, LinkOptions, T> link,
+        Func<T, SystemModel> systemOf,
+        CancellationToken cancellationToken
+    )
     {
         var manifests = Task.Run(() => ManifestReader.Read(ManifestOptions(request), cancellationToken), cancellationToken);
         var code = await ReadCodeAsync(request, progress, cancellationToken);
@@ -32,32 +48,59 @@ internal static class Scan
         }
 
         RefuseUnknownEnvironment(request, code, declared);
-        var linked = link(code, declared, new LinkOptions
-        {
-            SystemName = SystemName(request, code),
-            Settings = request.Settings,
-            Environment = request.Environment,
-            JudgedTarget = request.Target,
-        });
+        var linked = link(
+            code,
+            declared,
+            new LinkOptions
+            {
+                SystemName = SystemName(request, code),
+                Settings = request.Settings,
+                Environment = request.Environment,
+                JudgedTarget = request.Target,
+            }
+        );
         var system = systemOf(linked);
         return request.Target is { } target && system.Targets.All(t => t.Role != TargetRole.Judged)
-            ? throw new UserError($"there is no target '{target}'; found: {string.Join(", ", system.Targets.Select(t => t.Id).Concat(system.Variants.Select(v => v.Id)))}")
+            ? throw new UserError(
+                $"there is no target '{target}'; found: {string.Join(", ", system.Targets.Select(t => t.Id).Concat(system.Variants.Select(v => v.Id)))}"
+            )
             : linked;
     }
 
     /// <summary>Where there is a choice, the default would be judged in place of an environment that is misspelt.</summary>
     private static void RefuseUnknownEnvironment(ScanRequest request, CodeModel code, ManifestModel declared)
     {
-        string[] found = [.. declared.Targets.Select(t => t.Variant ?? t.OtherEnvironment).OfType<string>().Distinct().Order(StringComparer.Ordinal)];
-        var names = declared.Inputs.Select(input => input.Path).Concat(found).Concat(code.Projects.SelectMany(p => p.Configuration).Select(file => file.Environment ?? ""));
-        if ((request.Environment ?? request.Settings.Environment) is { } asked && EnvironmentNames.RankOf(asked) < 0 && found.Length > 0
-            && request.Settings.Deployments is { Releases: [], Overlays: [], Values: [], Modules: [], VariableFiles: [] } && !names.Any(name => EnvironmentNames.StandsIn(name, asked)))
+        string[] found =
+        [
+            .. declared
+                .Targets.Select(t => t.Variant ?? t.OtherEnvironment)
+                .OfType<string>()
+                .Distinct()
+                .Order(StringComparer.Ordinal),
+        ];
+        var names = declared
+            .Inputs.Select(input => input.Path)
+            .Concat(found)
+            .Concat(code.Projects.SelectMany(p => p.Configuration).Select(file => file.Environment ?? ""));
+        if (
+            (request.Environment ?? request.Settings.Environment) is { } asked
+            && EnvironmentNames.RankOf(asked) < 0
+            && found.Length > 0
+            && request.Settings.Deployments is { Releases: [], Overlays: [], Values: [], Modules: [], VariableFiles: [] }
+            && !names.Any(name => EnvironmentNames.StandsIn(name, asked))
+        )
         {
-            throw new UserError($"nothing in the scanned files is named after the environment '{asked}'; found: {string.Join(", ", found)}");
+            throw new UserError(
+                $"nothing in the scanned files is named after the environment '{asked}'; found: {string.Join(", ", found)}"
+            );
         }
     }
 
-    private static async Task<CodeModel> ReadCodeAsync(ScanRequest request, IProgress<CodeProgress>? progress, CancellationToken cancellationToken)
+    private static async Task<CodeModel> ReadCodeAsync(
+        ScanRequest request,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
@@ -69,34 +112,40 @@ internal static class Scan
         }
     }
 
-    private static ManifestReaderOptions ManifestOptions(ScanRequest request) => new()
-    {
-        Root = request.Folder,
-        Environment = request.Environment ?? request.Settings.Environment ?? "Production",
-        ChecksWorkloads = request.Settings.Rules.Any(rule => rule.Level > FindingLevel.None && rule.Pattern.Equals(ConceptCheck.WorkloadRule, StringComparison.OrdinalIgnoreCase)),
-        Stated = request.Settings.Deployments,
-        Include = request.Settings.Include,
-        Exclude = request.Settings.Exclude,
-    };
+    private static ManifestReaderOptions ManifestOptions(ScanRequest request) =>
+        new()
+        {
+            Root = request.Folder,
+            Environment = request.Environment ?? request.Settings.Environment ?? "Production",
+            ChecksWorkloads = request.Settings.Rules.Any(rule =>
+                rule.Level > FindingLevel.None
+                && rule.Pattern.Equals(ConceptCheck.WorkloadRule, StringComparison.OrdinalIgnoreCase)
+            ),
+            Stated = request.Settings.Deployments,
+            Include = request.Settings.Include,
+            Exclude = request.Settings.Exclude,
+        };
 
-    private static CodeReaderOptions CodeOptions(ScanRequest request) => new()
-    {
-        RootPath = request.Root,
-        FolderPath = request.Folder,
-        TargetPath = request.ProjectFile,
-        IsExact = request.IsExact,
-        Restores = request.Restores,
-        SkipsEntries = request.SkipsEntries,
-        BinaryLog = request.BinaryLog,
-        CacheFolder = request.CacheFolder,
-        Environment = request.Environment ?? request.Settings.Environment,
-        Exclude = request.Settings.Exclude,
-    };
+    private static CodeReaderOptions CodeOptions(ScanRequest request) =>
+        new()
+        {
+            RootPath = request.Root,
+            FolderPath = request.Folder,
+            TargetPath = request.ProjectFile,
+            IsExact = request.IsExact,
+            Restores = request.Restores,
+            SkipsEntries = request.SkipsEntries,
+            BinaryLog = request.BinaryLog,
+            CacheFolder = request.CacheFolder,
+            Environment = request.Environment ?? request.Settings.Environment,
+            Exclude = request.Settings.Exclude,
+        };
 
     /// <summary>The solution that was asked for or that alone stands at the top, else the folder.</summary>
     private static string SystemName(ScanRequest request, CodeModel code)
     {
         var atTop = code.Solutions.Where(s => !s.Contains('/')).ToArray();
-        return Path.GetFileNameWithoutExtension(request.ProjectFile ?? (atTop.Length == 1 ? atTop[0] : null)) ?? Path.GetFileName(request.Folder);
+        return Path.GetFileNameWithoutExtension(request.ProjectFile ?? (atTop.Length == 1 ? atTop[0] : null))
+            ?? Path.GetFileName(request.Folder);
     }
 }

@@ -59,5 +59,8 @@ internal sealed record ScanRequest
     public string Prefix => Folder == Root ? "" : Path.GetRelativePath(Root, Folder).Replace('\\', '/') + "/";
 
     /// <summary>The text of a scanned file; null for one that is not there.</summary>
-    public string? ReadFile(string relativePath) => Path.GetFullPath(Path.Combine(Folder, relativePath)) is var path && ScanRoot.IsBelow(Root, path) && File.Exists(path) ? File.ReadAllText(path) : null;
+    public string? ReadFile(string relativePath) =>
+        Path.GetFullPath(Path.Combine(Folder, relativePath)) is var path && ScanRoot.IsBelow(Root, path) && File.Exists(path)
+            ? File.ReadAllText(path)
+            : null;
 }

@@ -17,7 +17,12 @@ internal static class TimeLimit
     /// <exception cref="TimeLimitReached">The work was not done in time.</exception>
     /// <exception cref="OperationCanceledException">The user stopped it.</exception>
     public static async Task<T> RunAsync<T>(
-        int? seconds, Func<CancellationToken, Task<T>> work, CancellationToken cancellationToken, Action<TimeLimitReached>? end = null, TimeSpan? grace = null)
+        int? seconds,
+        Func<CancellationToken, Task<T>> work,
+        CancellationToken cancellationToken,
+        Action<TimeLimitReached>? end = null,
+        TimeSpan? grace = null
+    )
     {
         // On a thread of the pool, so that an interrupt is answered while the work computes.
         if (seconds is not { } limit)

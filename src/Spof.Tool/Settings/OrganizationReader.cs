@@ -11,12 +11,14 @@ internal static class OrganizationReader
     {
         var root = ReadOne(path, text);
         CheckKeys(root, "the file", "version", "system", "repositories", "joins");
-        return root?["version"] is { Integer: not 1 } version ? throw new SettingsException(version.At, "this version of the tool reads 'version: 1'") : new()
-        {
-            System = OptionalText(root, "system"),
-            Namespaces = [.. Items(root, "repositories").Select(Repository)],
-            Joins = [.. Items(root, "joins").Select(Join)],
-        };
+        return root?["version"] is { Integer: not 1 } version
+            ? throw new SettingsException(version.At, "this version of the tool reads 'version: 1'")
+            : new()
+            {
+                System = OptionalText(root, "system"),
+                Namespaces = [.. Items(root, "repositories").Select(Repository)],
+                Joins = [.. Items(root, "joins").Select(Join)],
+            };
     }
 
     private static NamespaceRule Repository(YamlNode node)
@@ -28,6 +30,12 @@ internal static class OrganizationReader
     private static JoinRule Join(YamlNode node)
     {
         CheckKeys(node, "each of 'joins'", "need", "in", "provider", "name");
-        return new(Required(node, "need"), OptionalText(node, "in"), Required(node, "provider"), OptionalText(node, "name"), node.At);
+        return new(
+            Required(node, "need"),
+            OptionalText(node, "in"),
+            Required(node, "provider"),
+            OptionalText(node, "name"),
+            node.At
+        );
     }
 }

@@ -25,7 +25,8 @@ internal static class PriceFile
             Store = Number(root, "store", 0, Most) ?? known.Store,
             Provider = Number(root, "provider", 0, Most) ?? known.Provider,
             Change = Number(root, "change", 0, Most) ?? known.Change,
-            Nodes = Entries(root, "nodes").ToDictionary(e => e.Key, e => Number(root["nodes"], e.Key, 0, Most)!.Value, StringComparer.Ordinal),
+            Nodes = Entries(root, "nodes")
+                .ToDictionary(e => e.Key, e => Number(root["nodes"], e.Key, 0, Most)!.Value, StringComparer.Ordinal),
         };
     }
 }

@@ -13,12 +13,16 @@ internal static class SettingsFile
     /// <exception cref="UserError">The named file is missing, or a link leads out of the root.</exception>
     /// <exception cref="SettingsException">The file is wrong.</exception>
     public static SpofSettings Load(string? named, string folder, string root) =>
-        Locate(named, folder, root) is { } file ? SettingsReader.Read(Shown(file, folder), Read(file, root)) : SpofSettings.Default;
+        Locate(named, folder, root) is { } file
+            ? SettingsReader.Read(Shown(file, folder), Read(file, root))
+            : SpofSettings.Default;
 
     /// <summary>Its full path; null where there is none.</summary>
     /// <inheritdoc cref="Load"/>
     public static string? Locate(string? named, string folder, string root) =>
-        named is null ? Find(Names, folder, root) : File.Exists(named) ? Path.GetFullPath(named) : throw new UserError($"the configuration file '{named}' does not exist");
+        named is null ? Find(Names, folder, root)
+        : File.Exists(named) ? Path.GetFullPath(named)
+        : throw new UserError($"the configuration file '{named}' does not exist");
 
     /// <summary>The first of these files in the folder, or in the nearest parent up to the root; null where there is none.</summary>
     public static string? Find(IReadOnlyCollection<string> names, string folder, string root)
@@ -57,7 +61,9 @@ internal static class SettingsFile
         {
             if (!new ScanRoot(root).Contains(file))
             {
-                throw new UserError($"'{file}' is a link that leads out of '{root}' and is not followed; put the file there, or name another one with --config");
+                throw new UserError(
+                    $"'{file}' is a link that leads out of '{root}' and is not followed; put the file there, or name another one with --config"
+                );
             }
 
             RegularFile.Require(file);

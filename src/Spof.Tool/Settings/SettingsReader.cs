@@ -45,18 +45,30 @@ internal static class SettingsReader
             FailOn = OneOf<FindingLevel>(gate, "failOn"),
             LeastCoverage = Number(gate, "coverage", 0, 100) ?? Assessment.UsualLeastCoverage,
             BudgetGate = Boolean(gate, "budget") ?? false,
-            Baseline = OptionalText(gate, "baseline") is { } baseline ? Path.Combine(Path.GetDirectoryName(path) ?? "", baseline) : null,
+            Baseline = OptionalText(gate, "baseline") is { } baseline
+                ? Path.Combine(Path.GetDirectoryName(path) ?? "", baseline)
+                : null,
             NewOnly = Boolean(gate, "newOnly") ?? false,
         };
         return settings.BudgetGate && settings.EntryPoints.All(e => (e.Target ?? e.ReadTarget ?? e.WriteTarget) is null)
-            ? throw new SettingsException(gate!["budget"]!.At, "no entry point has a 'target' that its downtime could be held against")
+            ? throw new SettingsException(
+                gate!["budget"]!.At,
+                "no entry point has a 'target' that its downtime could be held against"
+            )
             : settings;
     }
 
     private static StatedRelease Release(YamlNode node)
     {
         CheckKeys(node, "each of 'helm'", "chart", "release", "namespace", "values", "set");
-        return new(Required(node, "chart"), OptionalText(node, "release"), OptionalText(node, "namespace"), Texts(node, "values"), Texts(node, "set"), node.At);
+        return new(
+            Required(node, "chart"),
+            OptionalText(node, "release"),
+            OptionalText(node, "namespace"),
+            Texts(node, "values"),
+            Texts(node, "set"),
+            node.At
+        );
     }
 
     private static StatedModule Module(YamlNode node)
@@ -77,7 +89,8 @@ internal static class SettingsReader
             Integer(node, "tier", 0, 3),
             OptionalText(node, "owner"),
             Number(node, "target", 0, 100),
-            node.At)
+            node.At
+        )
         {
             ReadTarget = Number(paths, "read", 0, 100),
             WriteTarget = Number(paths, "write", 0, 100),
@@ -86,15 +99,34 @@ internal static class SettingsReader
 
     private static NodeSetting Node(YamlNode node)
     {
-        CheckKeys(node, "each of 'nodes'", "match", "replicas", "failover", "domains", "capacity", "fallback", "availability", "sla", "mttr", "tier", "ignore");
+        CheckKeys(
+            node,
+            "each of 'nodes'",
+            "match",
+            "replicas",
+            "failover",
+            "domains",
+            "capacity",
+            "fallback",
+            "availability",
+            "sla",
+            "mttr",
+            "tier",
+            "ignore"
+        );
         var domains = Mapping(node, "domains", "host", "zone", "region", "provider");
         return new NodeSetting
         {
             Match = Required(node, "match"),
             Replicas = Integer(node, "replicas", 1, 1_000_000),
             Failover = OneOf<FailoverKind>(node, "failover"),
-            Domains = (domains?.Entries ?? []).ToImmutableSortedDictionary(e => Enum.Parse<DomainKind>(e.Key, ignoreCase: true), e => Texts(domains, e.Key)),
-            Capacity = Mapping(node, "capacity", "max", "load", "unit", "maxUtilisation") is { } capacity ? Capacity(capacity) : null,
+            Domains = (domains?.Entries ?? []).ToImmutableSortedDictionary(
+                e => Enum.Parse<DomainKind>(e.Key, ignoreCase: true),
+                e => Texts(domains, e.Key)
+            ),
+            Capacity = Mapping(node, "capacity", "max", "load", "unit", "maxUtilisation") is { } capacity
+                ? Capacity(capacity)
+                : null,
             Fallback = OneOf<FallbackKind>(node, "fallback"),
             Availability = Number(node, "availability", 0, 100),
             Sla = Number(node, "sla", 0, 100),
@@ -115,8 +147,10 @@ internal static class SettingsReader
             throw Wrong(node["max"]!, "max", "a number above 0");
         }
 
-        var max = (decimal?)Number(node, "max", 0, Most) ?? throw new SettingsException(node.At, "'max' is missing: what one instance can take");
-        var load = (decimal?)Number(node, "load", 0, Most) ?? throw new SettingsException(node.At, "'load' is missing: the load at peak of all instances together");
+        var max = (decimal?)Number(node, "max", 0, Most)
+            ?? throw new SettingsException(node.At, "'max' is missing: what one instance can take");
+        var load = (decimal?)Number(node, "load", 0, Most)
+            ?? throw new SettingsException(node.At, "'load' is missing: the load at peak of all instances together");
         return new Capacity
         {
             Source = LoadSource.Declared,
@@ -125,7 +159,14 @@ internal static class SettingsReader
             Assured = max,
             Most = max,
             MaxUtilisation = (decimal)(Number(node, "maxUtilisation", 1, 100) ?? 100) / 100,
-            Evidence = [new Evidence(EvidenceLayer.Config, node.At, $"capacity: max {node["max"]!.Text}, load {node["load"]!.Text} {unit}")],
+            Evidence =
+            [
+                new Evidence(
+                    EvidenceLayer.Config,
+                    node.At,
+                    $"capacity: max {node["max"]!.Text}, load {node["load"]!.Text} {unit}"
+                ),
+            ],
         };
     }
 
@@ -143,28 +184,34 @@ internal static class SettingsReader
                 _ => throw Wrong(node["strength"]!, "strength", "one of hard, soft, none"),
             },
             OptionalText(node, "reason"),
-            node.At);
+            node.At
+        );
     }
 
-    private static ImmutableArray<RuleSetting> Rules(YamlNode? node) => node switch
-    {
-        null or { IsNull: true } => [],
-        YamlMapping => [.. node.Entries.Select(Rule)],
-        _ => throw Wrong(node, "rules", "a mapping from a rule id, or a family such as 'SPOF70*', to 'level'"),
-    };
+    private static ImmutableArray<RuleSetting> Rules(YamlNode? node) =>
+        node switch
+        {
+            null or { IsNull: true } => [],
+            YamlMapping => [.. node.Entries.Select(Rule)],
+            _ => throw Wrong(node, "rules", "a mapping from a rule id, or a family such as 'SPOF70*', to 'level'"),
+        };
 
     private static RuleSetting Rule(YamlEntry entry)
     {
         var setting = new RuleSetting(entry.Key, FindingLevel.None);
         if (!RuleBook.All.Any(p => setting.Covers(p.Id)))
         {
-            throw new SettingsException(entry.KeyAt, $"there is no rule '{entry.Key}'{Suggestion(entry.Key, RuleBook.All.Select(p => p.Id))}");
+            throw new SettingsException(
+                entry.KeyAt,
+                $"there is no rule '{entry.Key}'{Suggestion(entry.Key, RuleBook.All.Select(p => p.Id))}"
+            );
         }
 
         CheckKeys(entry.Value, $"'{entry.Key}'", "level");
         return setting with
         {
-            Level = OneOf<FindingLevel>(entry.Value, "level") ?? throw new SettingsException(entry.KeyAt, $"'{entry.Key}' needs 'level'"),
+            Level = OneOf<FindingLevel>(entry.Value, "level")
+                ?? throw new SettingsException(entry.KeyAt, $"'{entry.Key}' needs 'level'"),
         };
     }
 }

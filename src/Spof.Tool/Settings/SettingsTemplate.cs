@@ -11,10 +11,20 @@ internal static class SettingsTemplate
 
     public static string Text(Assessment assessment)
     {
-        var entryPoints = assessment.System.JudgedTargets.SelectMany(t => t.EntryPoints).DistinctBy(e => e.Id).OrderBy(e => e.Tier).Take(MostRows)
+        var entryPoints = assessment
+            .System.JudgedTargets.SelectMany(t => t.EntryPoints)
+            .DistinctBy(e => e.Id)
+            .OrderBy(e => e.Tier)
+            .Take(MostRows)
             .Select(e => $"#   - {{ name: {Quoted(e.Name)}, match: {{ node: {Quoted(e.Id)} }}, tier: {e.Tier} }}\n");
-        var unlinked = assessment.System.JudgedTargets.SelectMany(t => t.Unlinked).Where(u => !u.IsProject).DistinctBy(u => (u.From, u.Text)).Take(MostRows)
-            .Select(u => $"#   - {{ from: {Quoted(u.From)}, to: {Quoted(u.Candidates.FirstOrDefault() ?? "host:" + u.Text)}, strength: hard }}\n");
+        var unlinked = assessment
+            .System.JudgedTargets.SelectMany(t => t.Unlinked)
+            .Where(u => !u.IsProject)
+            .DistinctBy(u => (u.From, u.Text))
+            .Take(MostRows)
+            .Select(u =>
+                $"#   - {{ from: {Quoted(u.From)}, to: {Quoted(u.Candidates.FirstOrDefault() ?? "host:" + u.Text)}, strength: hard }}\n"
+            );
         return $"# yaml-language-server: $schema={RuleBook.Home}/raw/HEAD/schema/spof.schema.json\nversion: 1\n"
             + Section("What must not stop. Tier 0 is critical, and below tier 1 nothing is an error.", "entryPoints", entryPoints)
             + Section("Addresses that lead to nothing that was read.", "links", unlinked)
@@ -29,11 +39,16 @@ internal static class SettingsTemplate
         var settings = ReadOne("spof.yml", text.TrimStart('\uFEFF'));
         return settings?.Entries.FirstOrDefault(e => e.Key == "gate") switch
         {
-            { Value.Entries: [var first, ..] } gate when first.KeyAt.Line > gate.KeyAt.Line => LineEdits.Insert(text, first.KeyAt.Line, Entry),
+            { Value.Entries: [var first, ..] } gate when first.KeyAt.Line > gate.KeyAt.Line => LineEdits.Insert(
+                text,
+                first.KeyAt.Line,
+                Entry
+            ),
             { Key: "gate" } => throw new UserError($"add '{Entry}' to the 'gate' of spof.yml, and run 'spof baseline create'"),
             _ => LineEdits.Append(text, $"gate:\n  {Entry}\n"),
         };
     }
 
-    private static string Section(string about, string key, IEnumerable<string> rows) => string.Concat(rows) is { Length: > 0 } text ? $"\n# {about}\n# {key}:\n{text}" : "";
+    private static string Section(string about, string key, IEnumerable<string> rows) =>
+        string.Concat(rows) is { Length: > 0 } text ? $"\n# {about}\n# {key}:\n{text}" : "";
 }

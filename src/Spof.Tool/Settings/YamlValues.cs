@@ -39,21 +39,29 @@ internal static class YamlValues
 
         if (node is not YamlMapping)
         {
-            throw new SettingsException(node.At, $"{name} must be a mapping with the {(known.Length == 1 ? "key" : "keys")} {string.Join(", ", known)}");
+            throw new SettingsException(
+                node.At,
+                $"{name} must be a mapping with the {(known.Length == 1 ? "key" : "keys")} {string.Join(", ", known)}"
+            );
         }
 
         foreach (var entry in node.Entries)
         {
             if (!known.Contains(entry.Key, StringComparer.Ordinal))
             {
-                throw new SettingsException(entry.KeyAt, $"unknown key '{entry.Key}'{Suggestion(entry.Key, known) ?? $"; known are {string.Join(", ", known)}"}");
+                throw new SettingsException(
+                    entry.KeyAt,
+                    $"unknown key '{entry.Key}'{Suggestion(entry.Key, known) ?? $"; known are {string.Join(", ", known)}"}"
+                );
             }
         }
     }
 
     /// <summary>The entries of a mapping whose keys are names of the user.</summary>
     public static IReadOnlyList<YamlEntry> Entries(YamlNode? parent, string key) =>
-        parent?[key] is var node && node is null or { IsNull: true } or YamlMapping ? node?.Entries ?? [] : throw Wrong(node, key, "a mapping");
+        parent?[key] is var node && node is null or { IsNull: true } or YamlMapping
+            ? node?.Entries ?? []
+            : throw Wrong(node, key, "a mapping");
 
     /// <summary>Such as "; did you mean 'until'?"; null when nothing is near.</summary>
     public static string? Suggestion(string text, IEnumerable<string> known)
@@ -67,7 +75,9 @@ internal static class YamlValues
     /// <param name="node">What must be a list; null is an empty one.</param>
     /// <param name="name">What messages call it.</param>
     public static IReadOnlyList<YamlNode> ItemsOf(YamlNode? node, string name) =>
-        node is null or { IsNull: true } or YamlSequence ? node?.Items ?? [] : throw new SettingsException(node.At, $"{name} must be a list");
+        node is null or { IsNull: true } or YamlSequence
+            ? node?.Items ?? []
+            : throw new SettingsException(node.At, $"{name} must be a list");
 
     /// <summary>One text, or a list of them.</summary>
     public static ImmutableArray<string> Texts(YamlNode? parent, string key)
@@ -86,11 +96,16 @@ internal static class YamlValues
         parent?[key] is var node && node is null or YamlScalar ? node?.Text : throw Wrong(node, key, "a text");
 
     public static string Required(YamlNode node, string key) =>
-        OptionalText(node, key) is { Length: > 0 } text ? text : throw new SettingsException(node[key]?.At ?? node.At, $"'{key}' is missing");
+        OptionalText(node, key) is { Length: > 0 } text
+            ? text
+            : throw new SettingsException(node[key]?.At ?? node.At, $"'{key}' is missing");
 
     public static double? Number(YamlNode? parent, string key, double min, double max) =>
         parent?[key] is not { } node ? null
-        : double.TryParse(node.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value) && value >= min && value <= max ? value
+        : double.TryParse(node.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
+        && value >= min
+        && value <= max
+            ? value
         : throw Wrong(node, key, $"a number from {min} to {max}");
 
     /// <summary>A number with its unit: 90s, 30m, 4h or 2d.</summary>
@@ -102,15 +117,21 @@ internal static class YamlValues
         }
 
         var text = node.Text ?? "";
-        var unit = text.Length < 2 ? TimeSpan.Zero : text[^1] switch
-        {
-            's' => TimeSpan.FromSeconds(1),
-            'm' => TimeSpan.FromMinutes(1),
-            'h' => TimeSpan.FromHours(1),
-            'd' => TimeSpan.FromDays(1),
-            _ => TimeSpan.Zero,
-        };
-        return unit > TimeSpan.Zero && double.TryParse(text[..^1], NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var count) && count is > 0 and < 10_000
+        var unit =
+            text.Length < 2
+                ? TimeSpan.Zero
+                : text[^1] switch
+                {
+                    's' => TimeSpan.FromSeconds(1),
+                    'm' => TimeSpan.FromMinutes(1),
+                    'h' => TimeSpan.FromHours(1),
+                    'd' => TimeSpan.FromDays(1),
+                    _ => TimeSpan.Zero,
+                };
+        return
+            unit > TimeSpan.Zero
+            && double.TryParse(text[..^1], NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var count)
+            && count is > 0 and < 10_000
             ? unit * count
             : throw Wrong(node, key, "a time such as 90s, 30m, 4h or 2d");
     }
@@ -123,13 +144,16 @@ internal static class YamlValues
     public static bool? Boolean(YamlNode? parent, string key) =>
         parent?[key] is not { } node ? null : node.Boolean ?? throw Wrong(node, key, "true or false");
 
-    public static T? OneOf<T>(YamlNode? parent, string key) where T : struct, Enum =>
+    public static T? OneOf<T>(YamlNode? parent, string key)
+        where T : struct, Enum =>
         parent?[key] is not { } node ? null
-        : Enum.TryParse<T>(node.Text, ignoreCase: true, out var value) && !char.IsDigit(node.Text![0]) && node.Text[0] != '-' ? value
+        : Enum.TryParse<T>(node.Text, ignoreCase: true, out var value) && !char.IsDigit(node.Text![0]) && node.Text[0] != '-'
+            ? value
         : throw Wrong(node, key, $"one of {string.Join(", ", Enum.GetNames<T>().Select(CamelCase))}");
 
     /// <summary>A value that is not what its key asks for.</summary>
-    public static SettingsException Wrong(YamlNode node, string key, string expected) => new(node.At, $"'{key}' must be {expected}");
+    public static SettingsException Wrong(YamlNode node, string key, string expected) =>
+        new(node.At, $"'{key}' must be {expected}");
 
     /// <summary>A text as a file that the tool writes holds it: on one line, and read back as a text whatever it says.</summary>
     public static string Quoted(string text) => $"'{SafeText.MakeSafe(text, 1000).Replace("'", "''", StringComparison.Ordinal)}'";

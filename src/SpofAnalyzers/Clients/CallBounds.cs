@@ -21,13 +21,15 @@ internal sealed record CallBounds(ResilienceFact Resilience, bool IsDefaultLimit
         }
 
         var own = Limit(client);
-        var sum = own == double.PositiveInfinity ? handled
+        var sum =
+            own == double.PositiveInfinity ? handled
             : own is null ? handled with { LimitSeconds = null, TimeoutSeconds = null }
             : ResilienceCombination.TimeLimit(own).And(handled);
         var around = calls.Select(c => c.Around).Distinct().ToList();
         return new(
             around.Count == 0 ? sum : around.Select(a => a is null ? sum : a.And(sum)).Aggregate(Worse),
-            client.TimeoutSeconds is null && own == DefaultSeconds && sum.LimitSeconds == DefaultSeconds);
+            client.TimeoutSeconds is null && own == DefaultSeconds && sum.LimitSeconds == DefaultSeconds
+        );
     }
 
     /// <summary>
@@ -53,14 +55,17 @@ internal sealed record CallBounds(ResilienceFact Resilience, bool IsDefaultLimit
             : DefaultSeconds;
     }
 
-    private static bool LiftsTimeout(HandlerStep handler) => handler.Method is "AddStandardResilienceHandler" or "AddStandardHedgingHandler";
+    private static bool LiftsTimeout(HandlerStep handler) =>
+        handler.Method is "AddStandardResilienceHandler" or "AddStandardHedgingHandler";
 
-    private static ResilienceFact Worse(ResilienceFact a, ResilienceFact b) => a.Or(b) with
-    {
-        Retries = a.Retries is null || b.Retries is null ? a.Retries ?? b.Retries : Math.Max(a.Retries.Value, b.Retries.Value),
-        TimeoutSeconds = Longer(a.TimeoutSeconds, b.TimeoutSeconds),
-        LimitSeconds = Longer(a.LimitSeconds, b.LimitSeconds),
-    };
+    private static ResilienceFact Worse(ResilienceFact a, ResilienceFact b) =>
+        a.Or(b) with
+        {
+            Retries =
+                a.Retries is null || b.Retries is null ? a.Retries ?? b.Retries : Math.Max(a.Retries.Value, b.Retries.Value),
+            TimeoutSeconds = Longer(a.TimeoutSeconds, b.TimeoutSeconds),
+            LimitSeconds = Longer(a.LimitSeconds, b.LimitSeconds),
+        };
 
     private static double? Longer(double? a, double? b) => a is { } first && b is { } second ? Math.Max(first, second) : null;
 }

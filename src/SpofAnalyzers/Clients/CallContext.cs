@@ -7,7 +7,12 @@ namespace SpofAnalyzers.Clients;
 /// <param name="IsPiped">True when something on the way tries again or executes it in a pipeline.</param>
 /// <param name="Attempts">Try statements whose handlers its failure reaches, innermost first.</param>
 /// <param name="Failed">Try statements in whose handlers it is made, innermost first.</param>
-internal sealed record CallContext(CallOutcome Outcome, bool IsPiped, IReadOnlyList<TryUse> Attempts, IReadOnlyList<TryUse> Failed)
+internal sealed record CallContext(
+    CallOutcome Outcome,
+    bool IsPiped,
+    IReadOnlyList<TryUse> Attempts,
+    IReadOnlyList<TryUse> Failed
+)
 {
     /// <summary>The pipelines, policies and loops on the way, outermost first; null when there are none.</summary>
     public ResilienceFact? Around { get; init; }
@@ -18,13 +23,20 @@ internal sealed record CallContext(CallOutcome Outcome, bool IsPiped, IReadOnlyL
     /// <summary>What its method returns in place of the answer, where it goes on without.</summary>
     public Held Answer { get; init; }
 
-    public static CallContext ContextOfCall(IOperation call, Failure failure, FactContext context, CancellationToken cancellationToken)
+    public static CallContext ContextOfCall(
+        IOperation call,
+        Failure failure,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var protection = CallProtection.ProtectionOfCall(call, failure, context, cancellationToken);
         var receiver = ReceiverOf(call);
         return new CallContext(protection.Outcome, protection.IsPiped, Uses(protection.Attempts), Uses(protection.Failed))
         {
-            Around = protection.IsRetried ? ResilienceCombination.Retried.And(protection.Pipeline ?? ResilienceFact.Nothing) : protection.Pipeline,
+            Around = protection.IsRetried
+                ? ResilienceCombination.Retried.And(protection.Pipeline ?? ResilienceFact.Nothing)
+                : protection.Pipeline,
             IsLimited = protection.IsLimited,
             Answer = protection.Answer,
         };
@@ -36,7 +48,10 @@ internal sealed record CallContext(CallOutcome Outcome, bool IsPiped, IReadOnlyL
     /// <summary>This context where a caller is told of the failure by an answer: what the caller does with it decides.</summary>
     public CallContext ToldTo(IInvocationOperation caller, FactContext context, CancellationToken cancellationToken) =>
         Outcome == CallOutcome.Substitutes && Answer is Held.Null or Held.False or Held.Empty
-            ? this with { Outcome = FailurePath.From(caller, Answer, context, cancellationToken).Outcome }
+            ? this with
+            {
+                Outcome = FailurePath.From(caller, Answer, context, cancellationToken).Outcome,
+            }
             : this;
 
     /// <summary>This context inside that of a caller: a failure that has a substitute here goes no further.</summary>
@@ -45,25 +60,31 @@ internal sealed record CallContext(CallOutcome Outcome, bool IsPiped, IReadOnlyL
         var isSettled = Outcome == CallOutcome.Substitutes;
         return new CallContext(
             isSettled || caller.Outcome == CallOutcome.Substitutes ? CallOutcome.Substitutes
-                : caller.Outcome == CallOutcome.Unknown ? CallOutcome.Unknown : Outcome,
+                : caller.Outcome == CallOutcome.Unknown ? CallOutcome.Unknown
+                : Outcome,
             IsPiped || caller.IsPiped,
             isSettled ? Attempts : [.. Attempts, .. caller.Attempts],
-            [.. Failed, .. caller.Failed])
+            [.. Failed, .. caller.Failed]
+        )
         {
-            Around = isSettled || caller.Around is null ? Around : Around is null ? caller.Around : caller.Around.And(Around),
+            Around =
+                isSettled || caller.Around is null ? Around
+                : Around is null ? caller.Around
+                : caller.Around.And(Around),
             IsLimited = IsLimited || caller.IsLimited,
         };
     }
 
     /// <summary>The field, parameter, local or property that is called.</summary>
-    private static ISymbol? ReceiverOf(IOperation call) => (call as IInvocationOperation)?.Receiver()?.Core() switch
-    {
-        IFieldReferenceOperation field => field.Field,
-        IParameterReferenceOperation parameter => parameter.Parameter,
-        ILocalReferenceOperation local => local.Local,
-        IPropertyReferenceOperation property => property.Property,
-        _ => null,
-    };
+    private static ISymbol? ReceiverOf(IOperation call) =>
+        (call as IInvocationOperation)?.Receiver()?.Core() switch
+        {
+            IFieldReferenceOperation field => field.Field,
+            IParameterReferenceOperation parameter => parameter.Parameter,
+            ILocalReferenceOperation local => local.Local,
+            IPropertyReferenceOperation property => property.Property,
+            _ => null,
+        };
 }
 
 /// <param name="Tree">File of a try statement.</param>

@@ -11,7 +11,10 @@ internal sealed class CallSurroundings(FactContext context, CallerSearch callers
     private const int MaxCallerHops = 2;
 
     private readonly Dictionary<IOperation, IReadOnlyList<CallContext>> _contexts = [];
-    private readonly Dictionary<(ISymbol Method, Failure Failure, int Hops), IReadOnlyList<(IInvocationOperation Call, CallContext Context)>> _ofCallers = [];
+    private readonly Dictionary<
+        (ISymbol Method, Failure Failure, int Hops),
+        IReadOnlyList<(IInvocationOperation Call, CallContext Context)>
+    > _ofCallers = [];
     private readonly Dictionary<(SyntaxTree Tree, int Start), List<(Location Call, ISymbol? Receiver)>> _tried = [];
 
     public void AddPlace(IOperation call, CallSite site)
@@ -43,7 +46,9 @@ internal sealed class CallSurroundings(FactContext context, CallerSearch callers
             Outcome = site.Outcome == CallOutcome.Unknown ? site.Outcome : (own.Count > 0 ? own : deciding)[0].Outcome,
             Passes = site.Failure == Failure.Usual ? [] : [.. PassedBy(call, site.Failure)],
             IsPiped = deciding.All(c => c.IsPiped),
-            Around = deciding.All(c => c.Around is null) ? null : deciding.Select(c => c.Around ?? ResilienceFact.Nothing).Aggregate((a, b) => a.Or(b)),
+            Around = deciding.All(c => c.Around is null)
+                ? null
+                : deciding.Select(c => c.Around ?? ResilienceFact.Nothing).Aggregate((a, b) => a.Or(b)),
             IsLimited = site.IsLimited || contexts.All(c => c.IsLimited),
             IsAlternative = own.Count == 0,
             AlternativeOf = own.Count == 0 ? [.. firsts.SelectMany(f => f!).Distinct()] : [],
@@ -59,7 +64,14 @@ internal sealed class CallSurroundings(FactContext context, CallerSearch callers
             if (_tried.TryGetValue((use.Tree, use.Start), out var tried))
             {
                 // Through one interface a call reaches all who implement it, but two fields of it are two of them.
-                return [.. tried.Where(t => t.Call != self || t.Receiver is null || SymbolsAcross.Comparer.Equals(t.Receiver, use.Receiver)).Select(t => t.Call)];
+                return
+                [
+                    .. tried
+                        .Where(t =>
+                            t.Call != self || t.Receiver is null || SymbolsAcross.Comparer.Equals(t.Receiver, use.Receiver)
+                        )
+                        .Select(t => t.Call),
+                ];
             }
         }
 
@@ -75,18 +87,35 @@ internal sealed class CallSurroundings(FactContext context, CallerSearch callers
         }
 
         var outer = OfCallers(method, failure, hops - 1);
-        return outer.Count == 0 ? [own] : [.. outer.Select(o => own.ToldTo(o.Call, context, cancellationToken).Within(o.Context))];
+        return outer.Count == 0
+            ? [own]
+            : [.. outer.Select(o => own.ToldTo(o.Call, context, cancellationToken).Within(o.Context))];
     }
 
-    private IReadOnlyList<(IInvocationOperation Call, CallContext Context)> OfCallers(IMethodSymbol method, Failure failure, int hops)
+    private IReadOnlyList<(IInvocationOperation Call, CallContext Context)> OfCallers(
+        IMethodSymbol method,
+        Failure failure,
+        int hops
+    )
     {
         var key = (method.OriginalDefinition, failure, hops);
-        return _ofCallers.GetOrAdd(key, _ => [.. callers.CallersOfMethod(method, cancellationToken).SelectMany(c => ContextsOfCall(c, failure, hops).Select(o => (c, o)))]);
+        return _ofCallers.GetOrAdd(key, _ =>
+            [
+                .. callers
+                    .CallersOfMethod(method, cancellationToken)
+                    .SelectMany(c => ContextsOfCall(c, failure, hops).Select(o => (c, o))),
+            ]
+        );
     }
 
     /// <summary>Try statements that have a substitute for the usual failure of the call, and let this one through to its caller.</summary>
     public IEnumerable<TryUse> PassedBy(IOperation call, Failure failure) =>
-        ContextsOfCall(call, Failure.Usual, MaxCallerHops).Zip(ContextsOfCall(call, failure, MaxCallerHops), (usual, other) =>
-            usual is { Outcome: CallOutcome.Substitutes, Attempts: [.., var attempt] } && other.Outcome is CallOutcome.Propagates or CallOutcome.Rethrows ? attempt : null)
+        ContextsOfCall(call, Failure.Usual, MaxCallerHops)
+            .Zip(ContextsOfCall(call, failure, MaxCallerHops), (usual, other) =>
+                usual is { Outcome: CallOutcome.Substitutes, Attempts: [.., var attempt] }
+                && other.Outcome is CallOutcome.Propagates or CallOutcome.Rethrows
+                    ? attempt
+                    : null
+            )
             .OfType<TryUse>();
 }

@@ -81,7 +81,10 @@ internal sealed class ClientDraft(string name, ClientKind kind, Location locatio
             Calls = Calls,
             Routes = Routes,
             Handlers = Handlers,
-            Defaults = !IsFromFactory ? ClientDefaults.None : RemovesDefaults ? defaults.WithoutResilience() : defaults,
+            Defaults =
+                !IsFromFactory ? ClientDefaults.None
+                : RemovesDefaults ? defaults.WithoutResilience()
+                : defaults,
             TimeoutsSet = TimeoutsSet,
             TimeoutSeconds = TimeoutSeconds,
             IsDevelopmentOnly = IsDevelopmentOnly,

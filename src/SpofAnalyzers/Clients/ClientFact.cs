@@ -83,7 +83,14 @@ internal sealed record ClientFact
 /// <param name="IsPiped">True when a resilience pipeline or policy executes the call, or a loop around it tries again.</param>
 /// <param name="Address">Address of the call when it is absolute; null when relative to the client's base.</param>
 /// <param name="Location">The call.</param>
-internal sealed record CallSite(string Method, bool IsUnsafe, CallOutcome Outcome, bool IsPiped, AddressFact? Address, Location Location)
+internal sealed record CallSite(
+    string Method,
+    bool IsUnsafe,
+    CallOutcome Outcome,
+    bool IsPiped,
+    AddressFact? Address,
+    Location Location
+)
 {
     /// <summary>True when a pipeline that executes the call limits how long it takes, or may do so.</summary>
     public bool IsLimited { get; init; }
@@ -108,7 +115,12 @@ internal sealed record CallSite(string Method, bool IsUnsafe, CallOutcome Outcom
 
     /// <summary>Where it goes: what another call names in full says nothing about this one.</summary>
     public AddressFact AddressWith(ClientFact client) =>
-        Address ?? (client.IsAddressed ? client.Address : AddressFact.Unknown("neither the call nor its client shows the address", Location));
+        Address
+        ?? (
+            client.IsAddressed
+                ? client.Address
+                : AddressFact.Unknown("neither the call nor its client shows the address", Location)
+        );
 
     /// <summary>What it throws when the server refuses.</summary>
     public Failure Failure { get; init; } = Failure.Usual;

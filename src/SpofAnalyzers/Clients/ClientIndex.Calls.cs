@@ -8,7 +8,10 @@ internal sealed partial class ClientIndex
 {
     private void Set(ISimpleAssignmentOperation assignment)
     {
-        if (assignment.Target is not IPropertyReferenceOperation { Instance: { } client } target || !_context.Is(target.Property.ContainingType, HttpMethods.HttpClient))
+        if (
+            assignment.Target is not IPropertyReferenceOperation { Instance: { } client } target
+            || !_context.Is(target.Property.ContainingType, HttpMethods.HttpClient)
+        )
         {
             return;
         }
@@ -43,12 +46,24 @@ internal sealed partial class ClientIndex
     private List<ClientDraft> OfReceiver(IOperation? receiver)
     {
         var drafts = OfOrigin(ClientOrigin.OriginOfValue(receiver, _context, _cancellationToken)).ToList();
-        if (drafts.Count == 0 && receiver?.Core() is IParameterReferenceOperation
-            { Parameter: { ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Ordinary or MethodKind.LocalFunction } method } parameter })
+        if (
+            drafts.Count == 0
+            && receiver?.Core()
+                is IParameterReferenceOperation
+                {
+                    Parameter:
+                    {
+                        ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.Ordinary or MethodKind.LocalFunction } method
+                    } parameter
+                }
+        )
         {
             foreach (var caller in _callers.CallersOfMethod(method, _cancellationToken))
             {
-                drafts.AddRange(OfOrigin(ClientOrigin.OriginOfValue(caller.Arguments.Argument(parameter.Name), _context, _cancellationToken)).Where(d => !drafts.Contains(d)));
+                drafts.AddRange(
+                    OfOrigin(ClientOrigin.OriginOfValue(caller.Arguments.Argument(parameter.Name), _context, _cancellationToken))
+                        .Where(d => !drafts.Contains(d))
+                );
             }
         }
 
@@ -109,14 +124,24 @@ internal sealed partial class ClientIndex
     {
         foreach (var draft in _drafts.Where(d => d.Kind == ClientKind.Refit))
         {
-            foreach (var method in draft.Types.SelectMany(t => t.GetMembers().OfType<IMethodSymbol>()).Where(m => m.MethodKind == MethodKind.Ordinary))
+            foreach (
+                var method in draft
+                    .Types.SelectMany(t => t.GetMembers().OfType<IMethodSymbol>())
+                    .Where(m => m.MethodKind == MethodKind.Ordinary)
+            )
             {
-                var attributes = method.GetAttributes().Select(a => a.AttributeClass).Where(a => a.IsInNamespace("Refit")).Select(a => a!.Name).ToList();
+                var attributes = method
+                    .GetAttributes()
+                    .Select(a => a.AttributeClass)
+                    .Where(a => a.IsInNamespace("Refit"))
+                    .Select(a => a!.Name)
+                    .ToList();
                 var isUnsafe = !attributes.Exists(a => a is "GetAttribute" or "HeadAttribute" or "OptionsAttribute");
                 var failure = Failure.OfRefit(_context, _cancellationToken);
                 foreach (var call in _callers.CallersOfMethod(method, _cancellationToken))
                 {
-                    var outcome = failure == Failure.Wrapped && ReturnsFailure(call) ? CallOutcome.Unknown : CallOutcome.Propagates;
+                    var outcome =
+                        failure == Failure.Wrapped && ReturnsFailure(call) ? CallOutcome.Unknown : CallOutcome.Propagates;
                     var site = new CallSite(method.Name, isUnsafe, outcome, IsPiped: false, null, call.Syntax.GetLocation());
                     AddCall(draft, site with { Failure = failure, IsLimited = attributes.Contains("TimeoutAttribute") }, call);
                 }
@@ -143,5 +168,8 @@ internal sealed partial class ClientIndex
     /// <summary>True when the failure stands in the answer and nothing throws it: no handler tells what becomes of it.</summary>
     private static bool ReturnsFailure(IInvocationOperation call) =>
         call.Type is INamedTypeSymbol { TypeArguments: [{ Name: "IApiResponse" or "ApiResponse" }] }
-        && !call.Root().Descendants().OfType<IInvocationOperation>().Any(i => i.TargetMethod.Name.StartsWith("EnsureSuccess", StringComparison.Ordinal));
+        && !call.Root()
+            .Descendants()
+            .OfType<IInvocationOperation>()
+            .Any(i => i.TargetMethod.Name.StartsWith("EnsureSuccess", StringComparison.Ordinal));
 }

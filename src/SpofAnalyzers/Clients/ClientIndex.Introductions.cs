@@ -5,7 +5,8 @@ namespace SpofAnalyzers.Clients;
 /// <content>Registrations and constructions: what introduces a client.</content>
 internal sealed partial class ClientIndex
 {
-    private const string FactoryExtensions = "Microsoft.Extensions.DependencyInjection.HttpClientFactoryServiceCollectionExtensions";
+    private const string FactoryExtensions =
+        "Microsoft.Extensions.DependencyInjection.HttpClientFactoryServiceCollectionExtensions";
     private const string GrpcExtensions = "Microsoft.Extensions.DependencyInjection.GrpcClientServiceExtensions";
     private const string GrpcChannel = "Grpc.Net.Client.GrpcChannel";
     private const string RestService = "Refit.RestService";
@@ -17,7 +18,9 @@ internal sealed partial class ClientIndex
         var (call, context) = ((IInvocationOperation)introduction.Call, introduction.Context);
         var method = call.TargetMethod;
         var type = method.DeclaringClass();
-        var first = method.TypeArguments.FirstOrDefault() is { } argument ? context.Arguments.ArgumentOfTypeParameter(argument) : null;
+        var first = method.TypeArguments.FirstOrDefault() is { } argument
+            ? context.Arguments.ArgumentOfTypeParameter(argument)
+            : null;
         var setup = new ClientSetup(context, _callers, _cancellationToken);
         if (method.Name == "AddHttpClient" && _context.Is(type, FactoryExtensions))
         {
@@ -28,8 +31,13 @@ internal sealed partial class ClientIndex
             }
 
             var draft = OfName(
-                name is null ? first!.Name : ClientNames.NameOfClient(name, context, _cancellationToken), first is null ? ClientKind.Named : ClientKind.Typed, introduction);
-            draft.IsUseShown &= first is not ITypeParameterSymbol && (name is null || ClientNames.Constant(name, context, _cancellationToken) is not null);
+                name is null ? first!.Name : ClientNames.NameOfClient(name, context, _cancellationToken),
+                first is null ? ClientKind.Named : ClientKind.Typed,
+                introduction
+            );
+            draft.IsUseShown &=
+                first is not ITypeParameterSymbol
+                && (name is null || ClientNames.Constant(name, context, _cancellationToken) is not null);
             setup.AddTypes(draft, call);
             setup.Read(draft, call);
         }
@@ -94,8 +102,12 @@ internal sealed partial class ClientIndex
             case IInvocationOperation create when FactoryCalls.IsCreateClient(create, _context):
                 CreateFromFactory(create);
                 break;
-            case IInvocationOperation { TargetMethod: { Name: "ForAddress" } method } channel when _context.Is(method.ContainingType, GrpcChannel):
-                var draft = AddClient(new ClientDraft(ContainingTypeName(channel), ClientKind.AdHoc, channel.NameLocation()) { IsGrpc = true }, channel);
+            case IInvocationOperation { TargetMethod: { Name: "ForAddress" } method } channel
+                when _context.Is(method.ContainingType, GrpcChannel):
+                var draft = AddClient(
+                    new ClientDraft(ContainingTypeName(channel), ClientKind.AdHoc, channel.NameLocation()) { IsGrpc = true },
+                    channel
+                );
                 if (channel.Arguments.Argument("address") is { } address)
                 {
                     draft.Addresses.Add(AddressResolver.Resolve(address, _context, _cancellationToken));
@@ -108,7 +120,8 @@ internal sealed partial class ClientIndex
 
                 break;
             case IInvocationOperation { TargetMethod: { Name: "For" } method } rest
-                when _context.Is(method.ContainingType, RestService) && method.TypeArguments.FirstOrDefault() is INamedTypeSymbol contract:
+                when _context.Is(method.ContainingType, RestService)
+                    && method.TypeArguments.FirstOrDefault() is INamedTypeSymbol contract:
                 ConstructRefit(rest, contract);
                 break;
         }
@@ -116,10 +129,15 @@ internal sealed partial class ClientIndex
 
     private void ConstructClient(IObjectCreationOperation creation)
     {
-        var draft = AddClient(new ClientDraft(ContainingTypeName(creation), ClientKind.AdHoc, creation.Syntax.GetLocation()), creation);
+        var draft = AddClient(
+            new ClientDraft(ContainingTypeName(creation), ClientKind.AdHoc, creation.Syntax.GetLocation()),
+            creation
+        );
         _byCreation[new(creation.Syntax.SyntaxTree, creation.Syntax.SpanStart)] = draft;
-        if (creation.User() is IArgumentOperation { Parent: IObjectCreationOperation { Type: INamedTypeSymbol user } }
-            && !user.DeclaringSyntaxReferences.IsEmpty)
+        if (
+            creation.User() is IArgumentOperation { Parent: IObjectCreationOperation { Type: INamedTypeSymbol user } }
+            && !user.DeclaringSyntaxReferences.IsEmpty
+        )
         {
             draft.Types.Add(user.OriginalDefinition);
         }
@@ -138,12 +156,19 @@ internal sealed partial class ClientIndex
         _asksByComputedName |= argument is not null && ClientNames.Constant(argument, _context, _cancellationToken) is null;
         if (name.Length == 0)
         {
-            var draft = AddClient(new ClientDraft(ContainingTypeName(create), ClientKind.AdHoc, create.NameLocation()) { IsFromFactory = true }, create);
+            var draft = AddClient(
+                new ClientDraft(ContainingTypeName(create), ClientKind.AdHoc, create.NameLocation()) { IsFromFactory = true },
+                create
+            );
             _byCreation[new(create.Syntax.SyntaxTree, create.Syntax.SpanStart)] = draft;
         }
         else if (!_byName.ContainsKey(name))
         {
-            var unregistered = new ClientDraft(name, ClientKind.Named, create.NameLocation()) { IsFromFactory = true, IsRegistered = false };
+            var unregistered = new ClientDraft(name, ClientKind.Named, create.NameLocation())
+            {
+                IsFromFactory = true,
+                IsRegistered = false,
+            };
             _byName.Add(name, AddClient(unregistered, create));
         }
     }
@@ -162,8 +187,13 @@ internal sealed partial class ClientIndex
         }
         else
         {
-            draft = rest.Arguments.Argument("client") is { } client ? OfOrigin(ClientOrigin.OriginOfValue(client, _context, _cancellationToken)).FirstOrDefault() : null;
-            draft ??= AddClient(new ClientDraft(contract.Name, ClientKind.Refit, rest.NameLocation()) { IsRegistered = false }, rest);
+            draft = rest.Arguments.Argument("client") is { } client
+                ? OfOrigin(ClientOrigin.OriginOfValue(client, _context, _cancellationToken)).FirstOrDefault()
+                : null;
+            draft ??= AddClient(
+                new ClientDraft(contract.Name, ClientKind.Refit, rest.NameLocation()) { IsRegistered = false },
+                rest
+            );
         }
 
         draft.Types.Add(contract.OriginalDefinition);

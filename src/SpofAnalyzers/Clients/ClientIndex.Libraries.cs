@@ -5,7 +5,11 @@ internal sealed partial class ClientIndex
 {
     private void RegisterThroughCalls()
     {
-        foreach (var (node, path) in _paths.Into(tree => Mentions<InvocationExpressionSyntax>(tree, m => m.Registrations).OfType<SyntaxNode>()))
+        foreach (
+            var (node, path) in _paths.Into(tree =>
+                Mentions<InvocationExpressionSyntax>(tree, m => m.Registrations).OfType<SyntaxNode>()
+            )
+        )
         {
             if (_sources.At(node, _cancellationToken) is IInvocationOperation call)
             {
@@ -18,10 +22,18 @@ internal sealed partial class ClientIndex
     private void VisitLibraries()
     {
         var libraries = _drafts
-            .SelectMany(d => d.Types.SelectMany(WithBases).SelectMany(t => t.DeclaringSyntaxReferences).Select(r => r.SyntaxTree)
-                .Concat(d.Registration?.SourceTree is { } tree ? [tree] : []))
+            .SelectMany(d =>
+                d.Types.SelectMany(WithBases)
+                    .SelectMany(t => t.DeclaringSyntaxReferences)
+                    .Select(r => r.SyntaxTree)
+                    .Concat(d.Registration?.SourceTree is { } tree ? [tree] : [])
+            )
             .Concat(_context.Sources.Referenced.SelectMany(l => l.SyntaxTrees).Where(AsksForRegistered))
-            .Select(_context.Sources.OwnerOf).OfType<Compilation>().Where(c => c != _context.Compilation).Distinct().ToList();
+            .Select(_context.Sources.OwnerOf)
+            .OfType<Compilation>()
+            .Where(c => c != _context.Compilation)
+            .Distinct()
+            .ToList();
         foreach (var tree in libraries.SelectMany(l => l.SyntaxTrees))
         {
             foreach (var assignment in Mentions<AssignmentExpressionSyntax>(tree, m => m.Settings).OfType<SyntaxNode>())
@@ -43,11 +55,19 @@ internal sealed partial class ClientIndex
     }
 
     /// <summary>True for a file that asks the factory for a client that is registered here.</summary>
-    private bool AsksForRegistered(SyntaxTree tree) => _drafts.Exists(d => d is { Kind: ClientKind.Named, IsRegistered: true })
-        && Mentions<InvocationExpressionSyntax>(tree, m => m.Constructions).OfType<InvocationExpressionSyntax>().Any(
-            i => TreeNames.NameOf(i) == "CreateClient" && _sources.At(i, _cancellationToken) is IInvocationOperation create && FactoryCalls.IsCreateClient(create, _context)
-                && create.Arguments.Argument("name") is { } name && ClientNames.Constant(name, _context, _cancellationToken) is { } asked
-                && _byName.TryGetValue(asked, out var draft) && draft.IsRegistered);
+    private bool AsksForRegistered(SyntaxTree tree) =>
+        _drafts.Exists(d => d is { Kind: ClientKind.Named, IsRegistered: true })
+        && Mentions<InvocationExpressionSyntax>(tree, m => m.Constructions)
+            .OfType<InvocationExpressionSyntax>()
+            .Any(i =>
+                TreeNames.NameOf(i) == "CreateClient"
+                && _sources.At(i, _cancellationToken) is IInvocationOperation create
+                && FactoryCalls.IsCreateClient(create, _context)
+                && create.Arguments.Argument("name") is { } name
+                && ClientNames.Constant(name, _context, _cancellationToken) is { } asked
+                && _byName.TryGetValue(asked, out var draft)
+                && draft.IsRegistered
+            );
 
     private static IEnumerable<INamedTypeSymbol> WithBases(INamedTypeSymbol type)
     {

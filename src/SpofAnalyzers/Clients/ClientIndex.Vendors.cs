@@ -15,7 +15,11 @@ internal sealed partial class ClientIndex
                 continue;
             }
 
-            var calls = TreesOf(library).SelectMany(t => TreeNames.NamesInFile(t, _cancellationToken).AllCalls).Select(c => Call(library, vendor, c)).OfType<IOperation>().ToArray();
+            var calls = TreesOf(library)
+                .SelectMany(t => TreeNames.NamesInFile(t, _cancellationToken).AllCalls)
+                .Select(c => Call(library, vendor, c))
+                .OfType<IOperation>()
+                .ToArray();
             if (calls.Length == 0 || IsLeftToIntegration(library))
             {
                 continue;
@@ -26,14 +30,25 @@ internal sealed partial class ClientIndex
             {
                 IsDevelopmentOnly = Array.TrueForAll(calls, DevelopmentOnly.Covers),
                 IsMatchedByName = Array.TrueForAll(calls, c => c is not IInvocationOperation),
-                Resilience = library.Defaults is { } defaults && defaults.HoldIn(_context, _cancellationToken) ? unread with { HasRetry = true, Retries = defaults.Retries } : unread,
+                Resilience =
+                    library.Defaults is { } defaults && defaults.HoldIn(_context, _cancellationToken)
+                        ? unread with
+                        {
+                            HasRetry = true,
+                            Retries = defaults.Retries,
+                        }
+                        : unread,
             };
             draft.Addresses.Add(AddressOf(library, vendor, draft.Location));
             _drafts.Add(draft);
             foreach (var call in calls)
             {
                 var method = TreeNames.NameOf((InvocationExpressionSyntax)call.Syntax)!;
-                AddCall(draft, new(method, Vendor.IsUnsafe(method), CallOutcome.Propagates, IsPiped: false, null, call.Syntax.GetLocation()), call);
+                AddCall(
+                    draft,
+                    new(method, Vendor.IsUnsafe(method), CallOutcome.Propagates, IsPiped: false, null, call.Syntax.GetLocation()),
+                    call
+                );
             }
         }
     }
@@ -41,7 +56,11 @@ internal sealed partial class ClientIndex
     /// <summary>True where an integration of Aspire makes all its clients: that connection says where they call.</summary>
     private bool IsLeftToIntegration(Library library)
     {
-        var integrations = LibraryTable.Rows.Where(row => row.Namespaces.Contains(library.Namespaces[0])).SelectMany(ClientApi.Read).Where(api => api.IsNamed).ToArray();
+        var integrations = LibraryTable
+            .Rows.Where(row => row.Namespaces.Contains(library.Namespaces[0]))
+            .SelectMany(ClientApi.Read)
+            .Where(api => api.IsNamed)
+            .ToArray();
         return integrations.Length > 0
             && Files(integrations.Select(api => api.Name)).Any(file => file.Names.Calls(file.Name).Any())
             && !Files(integrations[0].Library.Services).Any(file => file.Names.Creations(file.Name).Count > 0);
@@ -54,7 +73,9 @@ internal sealed partial class ClientIndex
     }
 
     private IEnumerable<SyntaxTree> TreesOf(Library library) =>
-        _trees.Where(t => FileImports.ImportsInCompilation(_context).MayContainBelow(library.Namespaces[0], t, _cancellationToken));
+        _trees.Where(t =>
+            FileImports.ImportsInCompilation(_context).MayContainBelow(library.Namespaces[0], t, _cancellationToken)
+        );
 
     /// <summary>The call if it is one of the vendor's library; where that is not at hand, if its names say so.</summary>
     private IOperation? Call(Library library, Vendor vendor, InvocationExpressionSyntax invocation)
@@ -94,11 +115,17 @@ internal sealed partial class ClientIndex
         var start = call.Expression;
         while (start is MemberAccessExpressionSyntax { Expression: not ThisExpressionSyntax } or InvocationExpressionSyntax)
         {
-            start = start is MemberAccessExpressionSyntax access ? access.Expression : ((InvocationExpressionSyntax)start).Expression;
+            start = start is MemberAccessExpressionSyntax access
+                ? access.Expression
+                : ((InvocationExpressionSyntax)start).Expression;
         }
 
-        var type = start is BaseObjectCreationExpressionSyntax creation && TreeNames.TypeOf(creation) is { } created ? TreeNames.NameOf(created)
-            : match.TypeOf(start) is { Name: not "" } known ? known is IErrorTypeSymbol ? known.Name : null
+        var type =
+            start is BaseObjectCreationExpressionSyntax creation && TreeNames.TypeOf(creation) is { } created
+                ? TreeNames.NameOf(created)
+            : match.TypeOf(start) is { Name: not "" } known
+                ? known is IErrorTypeSymbol ? known.Name
+                    : null
             : (start as IdentifierNameSyntax)?.Identifier.ValueText;
         return start != call.Expression && type is not null && vendor.IsCaller(type) && match.Names([], library.Namespaces, call);
     }
@@ -109,15 +136,32 @@ internal sealed partial class ClientIndex
         SyntaxTree[] trees =
         [
             .. TreesOf(library),
-            .. _context.Sources.Others.SelectMany(o => o.SyntaxTrees).Where(t => TreeSummary.SummaryOfFile(t, _cancellationToken).MayMention(library.Namespaces[0])),
+            .. _context
+                .Sources.Others.SelectMany(o => o.SyntaxTrees)
+                .Where(t => TreeSummary.SummaryOfFile(t, _cancellationToken).MayMention(library.Namespaces[0])),
         ];
-        var told = EndpointSinks.Extract(_context, trees, _cancellationToken)
-            .Where(s => s.Api.Library == library && !s.IsDevelopmentOnly).Select(s => s.Address).GroupBy(a => (a.Source, a.Key, a.Text)).Select(g => g.First()).ToArray();
+        var told = EndpointSinks
+            .Extract(_context, trees, _cancellationToken)
+            .Where(s => s.Api.Library == library && !s.IsDevelopmentOnly)
+            .Select(s => s.Address)
+            .GroupBy(a => (a.Source, a.Key, a.Text))
+            .Select(g => g.First())
+            .ToArray();
         return told.Length switch
         {
-            0 when vendor.ElsewhereType is { } type && Array.Exists(trees, t => TreeNames.NamesInFile(t, _cancellationToken).Creations(type).Count > 0) =>
-                AddressFact.Unknown($"'{type}' is told an address, and the library that would show which one is not at hand", location),
-            0 => new AddressFact { Source = AddressSource.Literal, Text = "https://" + vendor.Host, Location = location },
+            0
+                when vendor.ElsewhereType is { } type
+                    && Array.Exists(trees, t => TreeNames.NamesInFile(t, _cancellationToken).Creations(type).Count > 0) =>
+                AddressFact.Unknown(
+                    $"'{type}' is told an address, and the library that would show which one is not at hand",
+                    location
+                ),
+            0 => new AddressFact
+            {
+                Source = AddressSource.Literal,
+                Text = "https://" + vendor.Host,
+                Location = location,
+            },
             1 => told[0],
             _ => AddressFact.Unknown($"clients of {vendor.Name} are told different addresses", told[0].Location),
         };

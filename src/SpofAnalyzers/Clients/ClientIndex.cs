@@ -70,13 +70,17 @@ internal sealed partial class ClientIndex
     }
 
     /// <summary>What every client of the factory gets.</summary>
-    public ClientDefaults ReadDefaults() => ResilienceDefaults.DefaultsInCompilation(_context, _trees, _callers, _paths, _cancellationToken);
+    public ClientDefaults ReadDefaults() =>
+        ResilienceDefaults.DefaultsInCompilation(_context, _trees, _callers, _paths, _cancellationToken);
 
     /// <param name="positions">Where names stand that are looked at.</param>
     /// <param name="visit">Reads what is bound there.</param>
     /// <param name="match">Reads what is not bound there; tells whether its name shows what it is.</param>
     private void Visit<TSyntax, TOperation>(
-        Func<HttpMentions, IReadOnlyList<int>> positions, Action<TOperation> visit, Func<ExpressionSyntax, NameMatch, bool> match)
+        Func<HttpMentions, IReadOnlyList<int>> positions,
+        Action<TOperation> visit,
+        Func<ExpressionSyntax, NameMatch, bool> match
+    )
         where TSyntax : ExpressionSyntax
         where TOperation : class, IOperation
     {
@@ -118,5 +122,11 @@ internal sealed partial class ClientIndex
     }
 
     private HttpMentions MentionsOf(SyntaxTree tree) =>
-        _mentions.GetOrAdd(tree, _ => HttpMentions.MentionsInFile(tree, ClientTypeNames.NamesInCompilation(_context, _cancellationToken), _cancellationToken));
+        _mentions.GetOrAdd(tree, _ =>
+            HttpMentions.MentionsInFile(
+                tree,
+                ClientTypeNames.NamesInCompilation(_context, _cancellationToken),
+                _cancellationToken
+            )
+        );
 }

@@ -18,7 +18,12 @@ internal abstract record ClientOrigin
     public static ClientOrigin? OriginOfValue(IOperation? value, FactContext context, CancellationToken cancellationToken) =>
         OriginOfValue(value, context, MaxHops, cancellationToken);
 
-    private static ClientOrigin? OriginOfValue(IOperation? value, FactContext context, int hops, CancellationToken cancellationToken)
+    private static ClientOrigin? OriginOfValue(
+        IOperation? value,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    )
     {
         if (value is null || hops == 0)
         {
@@ -30,13 +35,20 @@ internal abstract record ClientOrigin
         {
             case IObjectCreationOperation creation when context.Is(creation.Type, HttpMethods.HttpClient):
                 return new Creation(creation.Syntax.SyntaxTree, creation.Syntax.SpanStart);
-            case IInvalidOperation { Syntax: BaseObjectCreationExpressionSyntax } creation when context.Is(creation.Type, HttpMethods.HttpClient):
+            case IInvalidOperation { Syntax: BaseObjectCreationExpressionSyntax } creation
+                when context.Is(creation.Type, HttpMethods.HttpClient):
                 return new Creation(creation.Syntax.SyntaxTree, creation.Syntax.SpanStart);
-            case IInvocationOperation { TargetMethod.Name: "CreateClient" } create when FactoryCalls.IsCreateClient(create, context):
+            case IInvocationOperation { TargetMethod.Name: "CreateClient" } create
+                when FactoryCalls.IsCreateClient(create, context):
                 return OfFactory(create, context, cancellationToken);
-            case IInvocationOperation invocation when SourceBodies.BodiesInCompilation(context).BodyOfMethod(invocation.TargetMethod, cancellationToken) is { } body:
+            case IInvocationOperation invocation
+                when SourceBodies.BodiesInCompilation(context).BodyOfMethod(invocation.TargetMethod, cancellationToken)
+                    is { } body:
                 return First(SourceBodies.Returned(body), context, hops, cancellationToken);
-            case IParameterReferenceOperation { Parameter.ContainingSymbol: IMethodSymbol { MethodKind: not MethodKind.LambdaMethod } method }:
+            case IParameterReferenceOperation
+            {
+                Parameter.ContainingSymbol: IMethodSymbol { MethodKind: not MethodKind.LambdaMethod } method
+            }:
                 return new Injected(method.ContainingType.OriginalDefinition);
             case ILocalReferenceOperation local:
                 return OfLocal(local, context, hops, cancellationToken);
@@ -47,9 +59,15 @@ internal abstract record ClientOrigin
             case IConditionalAccessInstanceOperation instance:
                 return OriginOfValue(instance.Accessed(), context, hops - 1, cancellationToken);
             case IInstanceReferenceOperation { ReferenceKind: InstanceReferenceKind.ImplicitReceiver } receiver:
-                return OriginOfValue(receiver.Ancestors().OfType<IObjectCreationOperation>().FirstOrDefault(), context, hops - 1, cancellationToken);
+                return OriginOfValue(
+                    receiver.Ancestors().OfType<IObjectCreationOperation>().FirstOrDefault(),
+                    context,
+                    hops - 1,
+                    cancellationToken
+                );
             case ICoalesceOperation coalesce:
-                return OriginOfValue(coalesce.Value, context, hops - 1, cancellationToken) ?? OriginOfValue(coalesce.WhenNull, context, hops - 1, cancellationToken);
+                return OriginOfValue(coalesce.Value, context, hops - 1, cancellationToken)
+                    ?? OriginOfValue(coalesce.WhenNull, context, hops - 1, cancellationToken);
             case ISimpleAssignmentOperation assignment:
                 return OriginOfValue(assignment.Value, context, hops - 1, cancellationToken);
             default:
@@ -57,21 +75,38 @@ internal abstract record ClientOrigin
         }
     }
 
-    private static ClientOrigin OfFactory(IInvocationOperation create, FactContext context, CancellationToken cancellationToken) =>
-        create.Arguments.Argument("name") is { } name && ClientNames.NameOfClient(name, context, cancellationToken) is { Length: > 0 } known
+    private static ClientOrigin OfFactory(
+        IInvocationOperation create,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        create.Arguments.Argument("name") is { } name
+        && ClientNames.NameOfClient(name, context, cancellationToken) is { Length: > 0 } known
             ? new Named(known)
             : new Creation(create.Syntax.SyntaxTree, create.Syntax.SpanStart);
 
-    private static ClientOrigin? OfLocal(ILocalReferenceOperation local, FactContext context, int hops, CancellationToken cancellationToken)
+    private static ClientOrigin? OfLocal(
+        ILocalReferenceOperation local,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    )
     {
-        if (SourceBodies.BodiesInCompilation(context).Initializer(local.Local, cancellationToken) is { } initializer
-            && OriginOfValue(initializer, context, hops - 1, cancellationToken) is { } origin)
+        if (
+            SourceBodies.BodiesInCompilation(context).Initializer(local.Local, cancellationToken) is { } initializer
+            && OriginOfValue(initializer, context, hops - 1, cancellationToken) is { } origin
+        )
         {
             return origin;
         }
 
-        var assigned = local.Root().Descendants().OfType<ISimpleAssignmentOperation>()
-            .Where(a => a.Target is ILocalReferenceOperation target && SymbolEqualityComparer.Default.Equals(target.Local, local.Local))
+        var assigned = local
+            .Root()
+            .Descendants()
+            .OfType<ISimpleAssignmentOperation>()
+            .Where(a =>
+                a.Target is ILocalReferenceOperation target && SymbolEqualityComparer.Default.Equals(target.Local, local.Local)
+            )
             .Select(a => a.Value);
         return First(assigned, context, hops, cancellationToken);
     }
@@ -79,13 +114,19 @@ internal abstract record ClientOrigin
     private static ClientOrigin? OfMember(ISymbol member, FactContext context, int hops, CancellationToken cancellationToken)
     {
         var sources = SourceBodies.BodiesInCompilation(context);
-        return sources.Initializer(member, cancellationToken) is { } initializer && OriginOfValue(initializer, context, hops - 1, cancellationToken) is { } origin
+        return
+            sources.Initializer(member, cancellationToken) is { } initializer
+            && OriginOfValue(initializer, context, hops - 1, cancellationToken) is { } origin
             ? origin
             : First(sources.Assignments(member, cancellationToken), context, hops, cancellationToken);
     }
 
-    private static ClientOrigin? First(IEnumerable<IOperation> values, FactContext context, int hops, CancellationToken cancellationToken) =>
-        values.Select(v => OriginOfValue(v, context, hops - 1, cancellationToken)).FirstOrDefault(o => o is not null);
+    private static ClientOrigin? First(
+        IEnumerable<IOperation> values,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    ) => values.Select(v => OriginOfValue(v, context, hops - 1, cancellationToken)).FirstOrDefault(o => o is not null);
 }
 
 /// <summary>Calls of the client factory.</summary>
@@ -96,7 +137,10 @@ internal static class FactoryCalls
 
     public static bool IsCreateClient(IInvocationOperation call, FactContext context) =>
         call.TargetMethod.Name == "CreateClient"
-        && (context.IsOrInherits(call.TargetMethod.ContainingType, Factory) || context.Is(call.TargetMethod.ContainingType, FactoryExtensions));
+        && (
+            context.IsOrInherits(call.TargetMethod.ContainingType, Factory)
+            || context.Is(call.TargetMethod.ContainingType, FactoryExtensions)
+        );
 }
 
 /// <summary>Names of clients.</summary>

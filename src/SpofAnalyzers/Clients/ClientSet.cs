@@ -16,7 +16,9 @@ internal sealed class ClientSet
         All = all;
         _readDefaults = readDefaults;
         _byLocation = all.ToLookup(c => c.Location);
-        _byHandler = all.Where(c => !c.IsDevelopmentOnly).SelectMany(c => c.Handlers.Select(h => (Client: c, h.Call.Syntax))).ToLookup(p => p.Syntax, p => p.Client);
+        _byHandler = all.Where(c => !c.IsDevelopmentOnly)
+            .SelectMany(c => c.Handlers.Select(h => (Client: c, h.Call.Syntax)))
+            .ToLookup(p => p.Syntax, p => p.Client);
     }
 
     public IReadOnlyList<ClientFact> All { get; }

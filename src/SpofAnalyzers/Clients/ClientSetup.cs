@@ -54,7 +54,11 @@ internal sealed class ClientSetup(FactContext context, CallerSearch callers, Can
 
     public void AddTypes(ClientDraft draft, IInvocationOperation registration)
     {
-        foreach (var type in registration.TargetMethod.TypeArguments.Select(context.Arguments.ArgumentOfTypeParameter).OfType<INamedTypeSymbol>())
+        foreach (
+            var type in registration
+                .TargetMethod.TypeArguments.Select(context.Arguments.ArgumentOfTypeParameter)
+                .OfType<INamedTypeSymbol>()
+        )
         {
             draft.Types.Add(type.OriginalDefinition);
         }
@@ -75,7 +79,9 @@ internal sealed class ClientSetup(FactContext context, CallerSearch callers, Can
             }
             else
             {
-                draft.Addresses.Add(AddressFact.Unknown("the client is configured by a delegate that is passed in", argument.Syntax.GetLocation()));
+                draft.Addresses.Add(
+                    AddressFact.Unknown("the client is configured by a delegate that is passed in", argument.Syntax.GetLocation())
+                );
             }
         }
     }
@@ -94,8 +100,10 @@ internal sealed class ClientSetup(FactContext context, CallerSearch callers, Can
 
         foreach (var call in body.InThisFunction().OfType<IInvocationOperation>())
         {
-            if (call.Arguments.Any(a => context.Is(a.Value.Core().Type, HttpMethods.HttpClient))
-                && _sources.BodyOfMethod(call.TargetMethod, cancellationToken) is { } configured)
+            if (
+                call.Arguments.Any(a => context.Is(a.Value.Core().Type, HttpMethods.HttpClient))
+                && _sources.BodyOfMethod(call.TargetMethod, cancellationToken) is { } configured
+            )
             {
                 ReadBody(draft, configured, hops - 1);
             }
@@ -105,14 +113,19 @@ internal sealed class ClientSetup(FactContext context, CallerSearch callers, Can
     /// <summary>Takes an assignment to an address or timeout of a client; others do not matter.</summary>
     public void Read(ClientDraft draft, ISimpleAssignmentOperation assignment)
     {
-        if (assignment.Target is not IPropertyReferenceOperation { Property: { } property }
-            || (!draft.IsDevelopmentOnly && DevelopmentOnly.Covers(assignment)))
+        if (
+            assignment.Target is not IPropertyReferenceOperation { Property: { } property }
+            || (!draft.IsDevelopmentOnly && DevelopmentOnly.Covers(assignment))
+        )
         {
             return;
         }
 
         var isClient = context.Is(property.ContainingType, HttpMethods.HttpClient);
-        if ((isClient && property.Name == "BaseAddress") || (property.Name == "Address" && context.Is(property.ContainingType, GrpcOptions)))
+        if (
+            (isClient && property.Name == "BaseAddress")
+            || (property.Name == "Address" && context.Is(property.ContainingType, GrpcOptions))
+        )
         {
             draft.Addresses.Add(AddressResolver.Resolve(assignment.Value, context, cancellationToken));
         }

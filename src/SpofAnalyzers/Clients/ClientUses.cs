@@ -19,16 +19,23 @@ internal sealed record ClientNamesAsked(IReadOnlyCollection<string> Names, bool 
 internal sealed class ClientUses(FactContext context, ClientNamesAsked asked, CancellationToken cancellationToken)
 {
     public ClientUse UseOfClient(ClientDraft draft) =>
-        !draft.IsUseShown || asked.Cover(draft.Name) || TypeMentions.Exist(draft.TypeNames, context.Compilation.SyntaxTrees, cancellationToken) ? ClientUse.Used
+        !draft.IsUseShown
+        || asked.Cover(draft.Name)
+        || TypeMentions.Exist(draft.TypeNames, context.Compilation.SyntaxTrees, cancellationToken)
+            ? ClientUse.Used
         : IsClosed(draft) ? ClientUse.Nowhere
         : ClientUse.NotHere;
 
     /// <summary>True when only this compilation can name what it registers: its types are declared here, and no other assembly sees them.</summary>
-    private bool IsClosed(ClientDraft draft) => draft.Types.Count > 0 && draft.Types.TrueForAll(
-        t => SymbolEqualityComparer.Default.Equals(t.ContainingAssembly, context.Compilation.Assembly)
-            && (context.Compilation.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary || (IsInternal(t) && !HasFriends)));
+    private bool IsClosed(ClientDraft draft) =>
+        draft.Types.Count > 0
+        && draft.Types.TrueForAll(t =>
+            SymbolEqualityComparer.Default.Equals(t.ContainingAssembly, context.Compilation.Assembly)
+            && (context.Compilation.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary || (IsInternal(t) && !HasFriends))
+        );
 
-    private bool HasFriends => context.Compilation.Assembly.GetAttributes().Any(a => a.AttributeClass?.Name == "InternalsVisibleToAttribute");
+    private bool HasFriends =>
+        context.Compilation.Assembly.GetAttributes().Any(a => a.AttributeClass?.Name == "InternalsVisibleToAttribute");
 
     private static bool IsInternal(INamedTypeSymbol type)
     {

@@ -6,13 +6,15 @@ namespace SpofAnalyzers.Clients;
 internal static class HttpCalls
 {
     /// <summary>The call by itself; what surrounds it is known when all calls are.</summary>
-    public static CallSite Read(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) => new(
-        call.TargetMethod.Name,
-        HttpMethods.IsUnsafe(call, context, cancellationToken),
-        CallOutcome.Propagates,
-        IsPiped: false,
-        Absolute(call, context, cancellationToken),
-        call.Syntax.GetLocation());
+    public static CallSite Read(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
+        new(
+            call.TargetMethod.Name,
+            HttpMethods.IsUnsafe(call, context, cancellationToken),
+            CallOutcome.Propagates,
+            IsPiped: false,
+            Absolute(call, context, cancellationToken),
+            call.Syntax.GetLocation()
+        );
 
     private static AddressFact? Absolute(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
@@ -25,7 +27,9 @@ internal static class HttpCalls
         return address.Source switch
         {
             AddressSource.Unknown => null,
-            AddressSource.Literal => address.Text is { } text && text.IndexOf("://", StringComparison.Ordinal) > 0 ? address : null,
+            AddressSource.Literal => address.Text is { } text && text.IndexOf("://", StringComparison.Ordinal) > 0
+                ? address
+                : null,
             _ => address,
         };
     }

@@ -8,7 +8,10 @@ internal static class HttpFacts
     /// <param name="cancellationToken">Stops the search.</param>
     /// <returns>The clients, and the names by which the code asks for clients. Rules that ask later are given the same ones.</returns>
     public static (Extracted<ClientFact> Clients, ClientNamesAsked NamesAsked) Extract(
-        FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
+        FactContext context,
+        IReadOnlyList<SyntaxTree> trees,
+        CancellationToken cancellationToken
+    )
     {
         var index = new ClientIndex(context, trees, cancellationToken);
         var clients = index.Build(withLibraries: true);
@@ -25,12 +28,17 @@ internal static class HttpFacts
     /// The clients that an operation introduces: what a rule asks from an action on one registration or construction. All
     /// written files are searched once per context, because a call or a default may stand in any of them.
     /// </summary>
-    public static IEnumerable<ClientFact> IntroducedBy(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public static IEnumerable<ClientFact> IntroducedBy(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var location = operation switch
         {
             IInvocationOperation call when ClientIndex.Introduces(call.TargetMethod.Name) => call.NameLocation(),
-            IObjectCreationOperation creation when context.Is(creation.Type, HttpMethods.HttpClient) => creation.Syntax.GetLocation(),
+            IObjectCreationOperation creation when context.Is(creation.Type, HttpMethods.HttpClient) =>
+                creation.Syntax.GetLocation(),
             _ => null,
         };
         return location is null ? [] : OfCompilation(context, cancellationToken).IntroducedAt(location);
@@ -45,7 +53,11 @@ internal static class HttpFacts
             if (slot.Clients is null)
             {
                 SyntaxTree[] trees = [.. context.Compilation.SyntaxTrees.Where(IsWritten)];
-                slot.Clients = SetOf(new ClientIndex(context, trees, cancellationToken).Build(withLibraries: false), context, trees);
+                slot.Clients = SetOf(
+                    new ClientIndex(context, trees, cancellationToken).Build(withLibraries: false),
+                    context,
+                    trees
+                );
             }
 
             return slot.Clients;
@@ -58,8 +70,10 @@ internal static class HttpFacts
     private static bool IsWritten(SyntaxTree tree)
     {
         var path = tree.FilePath;
-        return !path.EndsWith(".g.cs", StringComparison.OrdinalIgnoreCase) && !path.EndsWith(".designer.cs", StringComparison.OrdinalIgnoreCase)
-            && !path.EndsWith(".generated.cs", StringComparison.OrdinalIgnoreCase) && !path.EndsWith(".g.i.cs", StringComparison.OrdinalIgnoreCase);
+        return !path.EndsWith(".g.cs", StringComparison.OrdinalIgnoreCase)
+            && !path.EndsWith(".designer.cs", StringComparison.OrdinalIgnoreCase)
+            && !path.EndsWith(".generated.cs", StringComparison.OrdinalIgnoreCase)
+            && !path.EndsWith(".g.i.cs", StringComparison.OrdinalIgnoreCase);
     }
 
     /// <summary>Filled under its lock, so that a cancelled search leaves it empty and the next one starts again.</summary>

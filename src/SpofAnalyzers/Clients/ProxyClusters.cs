@@ -16,7 +16,11 @@ internal static class ProxyClusters
         let cluster = ClusterOf(setting.Key)
         where cluster is not null
         group setting.Value by cluster into destinations
-        select new ProxyCluster(destinations.Key.Substring(destinations.Key.LastIndexOf(':') + 1), destinations.Key, [.. destinations]);
+        select new ProxyCluster(
+            destinations.Key.Substring(destinations.Key.LastIndexOf(':') + 1),
+            destinations.Key,
+            [.. destinations]
+        );
 
     private static string? ClusterOf(string key)
     {

@@ -18,12 +18,19 @@ internal sealed class FactContext
     /// <param name="configuration">What its configuration files say.</param>
     /// <param name="options">Settings of the user.</param>
     /// <param name="users">Compilations that run a library; see <see cref="ProgramSources"/>.</param>
-    public FactContext(Compilation compilation, ConfigurationView configuration, FactOptions options, IReadOnlyCollection<Compilation>? users = null)
+    public FactContext(
+        Compilation compilation,
+        ConfigurationView configuration,
+        FactOptions options,
+        IReadOnlyCollection<Compilation>? users = null
+    )
     {
         Compilation = compilation;
         Configuration = configuration;
         Options = options;
-        _referencedAssemblies = new(() => new(compilation.ReferencedAssemblyNames.Select(a => a.Name), StringComparer.OrdinalIgnoreCase));
+        _referencedAssemblies = new(() =>
+            new(compilation.ReferencedAssemblyNames.Select(a => a.Name), StringComparer.OrdinalIgnoreCase)
+        );
         Sources = new ProgramSources(compilation, users ?? []);
         _whole = this;
     }
@@ -31,8 +38,18 @@ internal sealed class FactContext
     private FactContext(FactContext whole, CallArguments arguments)
     {
         (_types, _caches, _models, _whole) = (whole._types, whole._caches, whole._models, whole._whole);
-        (_referencedAssemblies, PackagesReferenced, MajorsAskedFor) = (whole._referencedAssemblies, whole.PackagesReferenced, whole.MajorsAskedFor);
-        (Compilation, Configuration, Options, Sources, Arguments) = (whole.Compilation, whole.Configuration, whole.Options, whole.Sources, arguments);
+        (_referencedAssemblies, PackagesReferenced, MajorsAskedFor) = (
+            whole._referencedAssemblies,
+            whole.PackagesReferenced,
+            whole.MajorsAskedFor
+        );
+        (Compilation, Configuration, Options, Sources, Arguments) = (
+            whole.Compilation,
+            whole.Configuration,
+            whole.Options,
+            whole.Sources,
+            arguments
+        );
     }
 
     public Compilation Compilation { get; }
@@ -59,22 +76,32 @@ internal sealed class FactContext
 
     /// <summary>The major version of a library that the program runs with: that of its package, or of one of its family (<c>Npgsql.DependencyInjection</c>).</summary>
     public int MajorOf(IAssemblySymbol library) =>
-        MajorsAskedFor.Where(p => (p.Id + ".").StartsWith(library.Name + ".", StringComparison.OrdinalIgnoreCase)).Select(p => p.Major).DefaultIfEmpty(library.Identity.Version.Major).Max();
+        MajorsAskedFor
+            .Where(p => (p.Id + ".").StartsWith(library.Name + ".", StringComparison.OrdinalIgnoreCase))
+            .Select(p => p.Major)
+            .DefaultIfEmpty(library.Identity.Version.Major)
+            .Max();
 
     /// <summary>Simple names of the assemblies that the project references.</summary>
     public HashSet<string> ReferencedAssemblies => _referencedAssemblies.Value;
 
     /// <summary>The type with that metadata name, or null when the compilation does not know it (or knows it twice).</summary>
     public INamedTypeSymbol? Type(string metadataName) =>
-        _types.TryGetValue(metadataName, out var known) ? known : _types.GetOrAdd(metadataName, Compilation.GetTypeByMetadataName(metadataName));
+        _types.TryGetValue(metadataName, out var known)
+            ? known
+            : _types.GetOrAdd(metadataName, Compilation.GetTypeByMetadataName(metadataName));
 
     /// <summary>
     /// True when the symbol's original definition is the type with that metadata name. Names first: to look a type up asks every referenced
     /// assembly, in each compilation anew.
     /// </summary>
     public bool Is(ITypeSymbol? type, string metadataName) =>
-        type is not null && metadataName.EndsWith(type.MetadataName, StringComparison.Ordinal) && ((Type(metadataName) is { } known && SymbolEqualityComparer.Default.Equals(type.OriginalDefinition, known))
-            || IsElsewhere(type, metadataName));
+        type is not null
+        && metadataName.EndsWith(type.MetadataName, StringComparison.Ordinal)
+        && (
+            (Type(metadataName) is { } known && SymbolEqualityComparer.Default.Equals(type.OriginalDefinition, known))
+            || IsElsewhere(type, metadataName)
+        );
 
     /// <summary>One value per compilation, such as an index over all files; made on first use. What is cancelled while it is made leaves nothing behind.</summary>
     public T GetOrCreate<T>(Func<FactContext, T> create)

@@ -14,7 +14,18 @@ internal sealed record FactOptions
 {
     /// <summary>Environments of developers and of tests.</summary>
     internal static readonly string[] DevelopmentEnvironments =
-        ["Development", "Dev", "Local", "Test", "Testing", "IntegrationTest", "IntegrationTests", "E2E", "Debug", "CI"];
+    [
+        "Development",
+        "Dev",
+        "Local",
+        "Test",
+        "Testing",
+        "IntegrationTest",
+        "IntegrationTests",
+        "E2E",
+        "Debug",
+        "CI",
+    ];
 
     public static FactOptions Default { get; } = new();
 

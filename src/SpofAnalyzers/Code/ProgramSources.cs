@@ -36,7 +36,8 @@ internal sealed class ProgramSources
     public IReadOnlyList<Compilation> Users => _users.Value;
 
     /// <summary>True when nothing outside of these compilations calls what the own one declares.</summary>
-    public bool IsClosed => Users.Count > 0 || _own.Options.OutputKind is OutputKind.ConsoleApplication or OutputKind.WindowsApplication;
+    public bool IsClosed =>
+        Users.Count > 0 || _own.Options.OutputKind is OutputKind.ConsoleApplication or OutputKind.WindowsApplication;
 
     /// <summary>The compilation of a file; null for one of none of them.</summary>
     public Compilation? OwnerOf(SyntaxTree tree)

@@ -6,17 +6,25 @@ namespace SpofAnalyzers.Code;
 /// </summary>
 internal sealed class SymbolsAcross : IEqualityComparer<ISymbol?>
 {
-    private SymbolsAcross()
-    {
-    }
+    private SymbolsAcross() { }
 
     public static SymbolsAcross Comparer { get; } = new();
 
-    public bool Equals(ISymbol? x, ISymbol? y) => SymbolEqualityComparer.Default.Equals(x, y)
-        || (x is { IsDefinition: true } && y is { IsDefinition: true } && x.Kind == y.Kind && x.Name == y.Name && IsSameDeclaration(x, y));
+    public bool Equals(ISymbol? x, ISymbol? y) =>
+        SymbolEqualityComparer.Default.Equals(x, y)
+        || (
+            x is { IsDefinition: true }
+            && y is { IsDefinition: true }
+            && x.Kind == y.Kind
+            && x.Name == y.Name
+            && IsSameDeclaration(x, y)
+        );
 
-    public int GetHashCode(ISymbol? obj) => obj is null ? 0
-        : (StringComparer.Ordinal.GetHashCode(obj.Name) * 31) + StringComparer.Ordinal.GetHashCode(obj.ContainingType?.Name ?? "");
+    public int GetHashCode(ISymbol? obj) =>
+        obj is null
+            ? 0
+            : (StringComparer.Ordinal.GetHashCode(obj.Name) * 31)
+                + StringComparer.Ordinal.GetHashCode(obj.ContainingType?.Name ?? "");
 
     private static bool IsSameDeclaration(ISymbol x, ISymbol y)
     {

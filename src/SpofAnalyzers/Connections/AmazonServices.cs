@@ -42,22 +42,34 @@ internal static class AmazonServices
 
         foreach (var member in made.DescendantNodes().OfType<MemberAccessExpressionSyntax>())
         {
-            if (member.Expression is SimpleNameSyntax { Identifier.ValueText: "RegionEndpoint" } && Host(api.Server, member.Name.Identifier.ValueText) is { } host)
+            if (
+                member.Expression is SimpleNameSyntax { Identifier.ValueText: "RegionEndpoint" }
+                && Host(api.Server, member.Name.Identifier.ValueText) is { } host
+            )
             {
-                return new() { Source = AddressSource.Literal, Text = host, Location = member.GetLocation() };
+                return new()
+                {
+                    Source = AddressSource.Literal,
+                    Text = host,
+                    Location = member.GetLocation(),
+                };
             }
         }
 
-        var isHidden = made.DescendantNodes().OfType<ArgumentSyntax>().Any(a => a.Expression is IdentifierNameSyntax { Identifier.ValueText: var name } && IsSettings(name));
+        var isHidden = made.DescendantNodes()
+            .OfType<ArgumentSyntax>()
+            .Any(a => a.Expression is IdentifierNameSyntax { Identifier.ValueText: var name } && IsSettings(name));
         return isHidden ? MadeElsewhere(made.GetLocation()) : Somewhere(api, made.GetLocation());
     }
 
     /// <summary>What is known where settings are passed that the code does not show: they may name another host than Amazon's.</summary>
-    public static AddressFact MadeElsewhere(Location location) => AddressFact.Unknown("the settings of the client are made elsewhere", location);
+    public static AddressFact MadeElsewhere(Location location) =>
+        AddressFact.Unknown("the settings of the client are made elsewhere", location);
 
     /// <summary>True for types and variables of settings, which may name a host; credentials do not.</summary>
     public static bool IsSettings(string name) =>
-        name.EndsWith("config", StringComparison.OrdinalIgnoreCase) || name.EndsWith("options", StringComparison.OrdinalIgnoreCase)
+        name.EndsWith("config", StringComparison.OrdinalIgnoreCase)
+        || name.EndsWith("options", StringComparison.OrdinalIgnoreCase)
         || name.EndsWith("settings", StringComparison.OrdinalIgnoreCase);
 
     private static string? RegionName(string region)
@@ -67,7 +79,12 @@ internal static class AmazonServices
             return region.ToLowerInvariant();
         }
 
-        var isField = region.Length > 4 && char.IsUpper(region[0]) && char.IsUpper(region[1]) && char.IsUpper(region[2]) && char.IsDigit(region[region.Length - 1]);
+        var isField =
+            region.Length > 4
+            && char.IsUpper(region[0])
+            && char.IsUpper(region[1])
+            && char.IsUpper(region[2])
+            && char.IsDigit(region[region.Length - 1]);
         var direction = isField ? region.Substring(2, region.Length - 3) : "";
         return isField && direction.Skip(1).All(char.IsLower)
             ? $"{region.Substring(0, 2)}-{direction}-{region[region.Length - 1]}".ToLowerInvariant()

@@ -7,19 +7,30 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
     private const int MaxDepth = 4;
 
     /// <summary>What the client's own properties are set to, else what it is given; null when neither holds an address.</summary>
-    public AddressFact? AddressOfClient(IOperation client, IReadOnlyCollection<IArgumentOperation> given) => OfSettings(client, isOwn: true) ?? OfArguments(given, MaxDepth)
-        ?? given.Select(a => ObjectSettings.Lambda(a.Value) is { Symbol.Parameters: [.., { Type.Name: var options }] } lambda
-                ? OfSettings(ObjectSettings.OfLambda(lambda, options)) ?? OfBinding(lambda) : null)
+    public AddressFact? AddressOfClient(IOperation client, IReadOnlyCollection<IArgumentOperation> given) =>
+        OfSettings(client, isOwn: true)
+        ?? OfArguments(given, MaxDepth)
+        ?? given
+            .Select(a =>
+                ObjectSettings.Lambda(a.Value) is { Symbol.Parameters: [.., { Type.Name: var options }] } lambda
+                    ? OfSettings(ObjectSettings.OfLambda(lambda, options)) ?? OfBinding(lambda)
+                    : null
+            )
             .FirstOrDefault(a => a is not null);
 
     /// <summary>True for settings whose creation is a connection of its own.</summary>
-    public static bool IsSettings(ITypeSymbol type) => type is INamedTypeSymbol { InstanceConstructors: [var constructor, ..] } && ClientApis.Connection(constructor) is not null;
+    public static bool IsSettings(ITypeSymbol type) =>
+        type is INamedTypeSymbol { InstanceConstructors: [var constructor, ..] }
+        && ClientApis.Connection(constructor) is not null;
 
     private AddressFact? OfArguments(IReadOnlyCollection<IArgumentOperation> arguments, int depth)
     {
         foreach (var carrier in api.Carriers)
         {
-            if (arguments.FirstOrDefault(a => a.Parameter?.Name == carrier) is { } argument && Follow(argument.Value, depth) is { } address)
+            if (
+                arguments.FirstOrDefault(a => a.Parameter?.Name == carrier) is { } argument
+                && Follow(argument.Value, depth) is { } address
+            )
             {
                 return address;
             }
@@ -45,18 +56,35 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
         if (ConfigurationReads.IsConfiguration(core.Type))
         {
             return new AddressWalk(context, cancellationToken).Section(core) is { Length: > 0 } section
-                ? new() { Source = AddressSource.ConfigurationKey, Key = section, Location = core.Syntax.GetLocation() } : null;
+                ? new()
+                {
+                    Source = AddressSource.ConfigurationKey,
+                    Key = section,
+                    Location = core.Syntax.GetLocation(),
+                }
+                : null;
         }
 
         if (core.Type?.Name == "RegionEndpoint")
         {
-            return CloudRegion.Read(core, context, cancellationToken) is { } region && AmazonServices.Host(api.Server, region.Name) is { } host
-                ? new() { Source = AddressSource.Literal, Text = host, Location = region.Location } : null;
+            return
+                CloudRegion.Read(core, context, cancellationToken) is { } region
+                && AmazonServices.Host(api.Server, region.Name) is { } host
+                ? new()
+                {
+                    Source = AddressSource.Literal,
+                    Text = host,
+                    Location = region.Location,
+                }
+                : null;
         }
 
         if (ObjectSettings.Lambda(core) is { } lambda)
         {
-            return lambda.Body.Descendants().OfType<IReturnOperation>().Select(r => r.ReturnedValue is { } returned ? Follow(returned, depth - 1) : null)
+            return lambda
+                .Body.Descendants()
+                .OfType<IReturnOperation>()
+                .Select(r => r.ReturnedValue is { } returned ? Follow(returned, depth - 1) : null)
                 .FirstOrDefault(a => a is not null);
         }
 
@@ -65,19 +93,26 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
 
     private AddressFact? OfObject(IOperation value, int depth)
     {
-        if (value is IFieldReferenceOperation or IPropertyReferenceOperation
-            && MemberWrites.WritesInCompilation(context).SingleValue(((IMemberReferenceOperation)value).Member.OriginalDefinition, cancellationToken) is { } written)
+        if (
+            value is IFieldReferenceOperation or IPropertyReferenceOperation
+            && MemberWrites
+                .WritesInCompilation(context)
+                .SingleValue(((IMemberReferenceOperation)value).Member.OriginalDefinition, cancellationToken)
+                is { } written
+        )
         {
             return Follow(written, depth - 1);
         }
 
         var origin = ObjectSettings.SettingsOfObject(value).Origin;
-        return OfSettings(value, isOwn: false) ?? origin switch
-        {
-            IObjectCreationOperation creation => OfArguments(creation.Arguments, depth - 1),
-            IInvocationOperation { Instance: null } factory => OfArguments(factory.Arguments, depth - 1),
-            _ => null,
-        } ?? OfOptions(value);
+        return OfSettings(value, isOwn: false)
+            ?? origin switch
+            {
+                IObjectCreationOperation creation => OfArguments(creation.Arguments, depth - 1),
+                IInvocationOperation { Instance: null } factory => OfArguments(factory.Arguments, depth - 1),
+                _ => null,
+            }
+            ?? OfOptions(value);
     }
 
     /// <summary>What the properties are set to that hold the address; null too for an object that is passed and is a connection of its own.</summary>
@@ -116,7 +151,10 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
     {
         foreach (var carrier in api.Carriers)
         {
-            if (carrier[0] == '=' && new AddressWalk(context, cancellationToken).FollowMember(value, carrier.Substring(1)) is { } address)
+            if (
+                carrier[0] == '='
+                && new AddressWalk(context, cancellationToken).FollowMember(value, carrier.Substring(1)) is { } address
+            )
             {
                 return address;
             }
@@ -129,29 +167,50 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
     private AddressFact? OfBinding(IAnonymousFunctionOperation setup)
     {
         var walk = new AddressWalk(context, cancellationToken);
-        var keys = (from call in setup.Descendants().OfType<IInvocationOperation>()
-                    where call.TargetMethod.Name == "Bind" && call.Arguments.Argument("instance")?.Core() is IParameterReferenceOperation
-                    let section = new[] { walk.Section(call.Arguments[0].Value.Core()), call.Arguments.Argument("key") is { } key ? walk.FullText(key) : "" }
-                    where !section.Contains(null)
-                    from carrier in api.Carriers.Where(c => c[0] == '=')
-                    select string.Join(":", section.Where(s => s != "").Append(carrier.Substring(1)))).ToList();
+        var keys = (
+            from call in setup.Descendants().OfType<IInvocationOperation>()
+            where call.TargetMethod.Name == "Bind" && call.Arguments.Argument("instance")?.Core() is IParameterReferenceOperation
+            let section = new[]
+            {
+                walk.Section(call.Arguments[0].Value.Core()),
+                call.Arguments.Argument("key") is { } key ? walk.FullText(key) : "",
+            }
+            where !section.Contains(null)
+            from carrier in api.Carriers.Where(c => c[0] == '=')
+            select string.Join(":", section.Where(s => s != "").Append(carrier.Substring(1)))
+        ).ToList();
         return (keys.Find(k => context.Configuration.Lookup(k).Any()) ?? keys.LastOrDefault()) is { } meant
-            ? new() { Source = AddressSource.ConfigurationKey, Key = meant, Location = setup.Syntax.GetLocation() } : null;
+            ? new()
+            {
+                Source = AddressSource.ConfigurationKey,
+                Key = meant,
+                Location = setup.Syntax.GetLocation(),
+            }
+            : null;
     }
 
     /// <summary>A list of hosts that are objects of the library.</summary>
     private AddressFact? Several(IOperation value, int depth)
     {
-        var facts = WrittenLists.Elements(ObjectSettings.SettingsOfObject(value).Origin ?? value)?.Select(e => Follow(e, depth - 1)).ToList();
+        var facts = WrittenLists
+            .Elements(ObjectSettings.SettingsOfObject(value).Origin ?? value)
+            ?.Select(e => Follow(e, depth - 1))
+            .ToList();
         return facts is null or { Count: 0 } ? null
-            : facts.TrueForAll(f => f is { Text: not null, Key: null }) ? facts[0]! with { Text = string.Join(",", facts.Select(f => f!.Text)) }
+            : facts.TrueForAll(f => f is { Text: not null, Key: null })
+                ? facts[0]! with
+                {
+                    Text = string.Join(",", facts.Select(f => f!.Text)),
+                }
             : facts.Find(f => f?.Key is not null) ?? facts[0];
     }
 
     /// <summary>The value of a property in <c>settings with { Property = … }</c>.</summary>
     private static IOperation? Changed(IOperation? origin, string property) =>
-        (origin as IWithOperation)?.Initializer.Initializers.OfType<ISimpleAssignmentOperation>()
-            .FirstOrDefault(a => a.Target is IPropertyReferenceOperation target && target.Property.Name == property)?.Value;
+        (origin as IWithOperation)
+            ?.Initializer.Initializers.OfType<ISimpleAssignmentOperation>()
+            .FirstOrDefault(a => a.Target is IPropertyReferenceOperation target && target.Property.Name == property)
+            ?.Value;
 
     /// <summary>The value of a key in a dictionary that is written out.</summary>
     private static IOperation? Entry(IOperation? origin, string key)
@@ -160,7 +219,10 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
         {
             var (name, value) = entry switch
             {
-                ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Arguments: [var index] } } assignment => (index.Value, assignment.Value),
+                ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Arguments: [var index] } } assignment => (
+                    index.Value,
+                    assignment.Value
+                ),
                 IInvocationOperation { Arguments: [var first, var second] } => (first.Value, second.Value),
                 _ => default,
             };

@@ -5,12 +5,26 @@ internal static class ClientConnections
 {
     /// <summary>Null when the address is given to an object whose creation is a connection of its own.</summary>
     public static MadeConnection? Made(
-        IOperation operation, ImmutableArray<IArgumentOperation> arguments, ClientApi api, FactContext context, CancellationToken cancellationToken)
+        IOperation operation,
+        ImmutableArray<IArgumentOperation> arguments,
+        ClientApi api,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        bool IsGiven(IArgumentOperation a) => a.ArgumentKind != ArgumentKind.DefaultValue && !IsReceiver(operation, a) && a.Value.ConstantValue is not { HasValue: true, Value: null };
+        bool IsGiven(IArgumentOperation a) =>
+            a.ArgumentKind != ArgumentKind.DefaultValue
+            && !IsReceiver(operation, a)
+            && a.Value.ConstantValue is not { HasValue: true, Value: null };
         var given = arguments.Where(IsGiven).ToList();
         var address = new CarriedAddress(api, context, cancellationToken).AddressOfClient(operation, given);
-        if (api.Server == Server.FileShare && (address is null || !ConnectionValues.KnownConnectionStrings(address, context).Any(v => UriText.ShareHost(v.Text) is not null)))
+        if (
+            api.Server == Server.FileShare
+            && (
+                address is null
+                || !ConnectionValues.KnownConnectionStrings(address, context).Any(v => UriText.ShareHost(v.Text) is not null)
+            )
+        )
         {
             return null;
         }
@@ -23,30 +37,43 @@ internal static class ClientConnections
         if (api.Server.AmazonName is not null)
         {
             var at = operation.Syntax.GetLocation();
-            return new(api, given.Exists(IsHidden) ? AmazonServices.MadeElsewhere(at) : AmazonServices.Somewhere(api, at), [], operation);
+            return new(
+                api,
+                given.Exists(IsHidden) ? AmazonServices.MadeElsewhere(at) : AmazonServices.Somewhere(api, at),
+                [],
+                operation
+            );
         }
 
         // A settings object without an address is passed to, or filled by, something that has one; another client is a connection of its own.
         var isTold = given.Exists(g => Array.IndexOf(api.Carriers, g.Parameter?.Name) >= 0);
-        var isElsewhere = api.IsToldLater || (api.Form == ApiForm.New && Array.TrueForAll(api.Carriers, c => c[0] == '='))
+        var isElsewhere =
+            api.IsToldLater
+            || (api.Form == ApiForm.New && Array.TrueForAll(api.Carriers, c => c[0] == '='))
             || (given.Count > 0 && (!isTold || given.Exists(g => IsMadeElsewhere(g, context, cancellationToken))));
         return isElsewhere ? null : new(api, NotTold(api, operation.Syntax.GetLocation()), [], operation);
     }
 
     /// <summary>What is known of a client that is given no address.</summary>
     public static AddressFact NotTold(ClientApi api, Location location) =>
-        api.Server.AmazonName is not null ? AmazonServices.Somewhere(api, location) : AddressFact.Unknown("the client is not told a host here", location);
+        api.Server.AmazonName is not null
+            ? AmazonServices.Somewhere(api, location)
+            : AddressFact.Unknown("the client is not told a host here", location);
 
     /// <summary>True for settings that are neither made here nor read from the configuration.</summary>
     private static bool IsHidden(IArgumentOperation argument) =>
-        argument.Value.Core() is { Type: { } type } value && AmazonServices.IsSettings(type.Name)
-        && ObjectSettings.SettingsOfObject(value).Origin is not (IObjectCreationOperation or IInvocationOperation { TargetMethod.Name: "GetAWSOptions" });
+        argument.Value.Core() is { Type: { } type } value
+        && AmazonServices.IsSettings(type.Name)
+        && ObjectSettings.SettingsOfObject(value).Origin
+            is not (IObjectCreationOperation or IInvocationOperation { TargetMethod.Name: "GetAWSOptions" });
 
     private static bool IsReceiver(IOperation operation, IArgumentOperation argument) =>
-        operation is IInvocationOperation { TargetMethod.IsExtensionMethod: true, Instance: null } && argument.Parameter?.Ordinal == 0;
+        operation is IInvocationOperation { TargetMethod.IsExtensionMethod: true, Instance: null }
+        && argument.Parameter?.Ordinal == 0;
 
     /// <summary>True for settings of a kind that the compilation creates: the connection is where it does.</summary>
     private static bool IsMadeElsewhere(IArgumentOperation argument, FactContext context, CancellationToken cancellationToken) =>
-        argument.Value.Core().Type is { } type && CarriedAddress.IsSettings(type)
+        argument.Value.Core().Type is { } type
+        && CarriedAddress.IsSettings(type)
         && context.Compilation.SyntaxTrees.Any(t => TreeNames.NamesInFile(t, cancellationToken).Creations(type.Name).Count > 0);
 }

@@ -17,19 +17,28 @@ internal sealed class ClientSetup
         [
             (api, call),
             .. from method in contextType is null ? [] : ClientApis.Enriching
-               where method.Value.Server == api.Server
-               from enriching in TreeNames.NamesInFile(call.SyntaxTree, cancellationToken).Calls(method.Key)
-               where enriching.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax name } && TreeNames.NameOf(name.TypeArgumentList.Arguments[0]) == contextType
-               select (method.Value, (SyntaxNode)enriching),
+            where method.Value.Server == api.Server
+            from enriching in TreeNames.NamesInFile(call.SyntaxTree, cancellationToken).Calls(method.Key)
+            where
+                enriching.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax name }
+                && TreeNames.NameOf(name.TypeArgumentList.Arguments[0]) == contextType
+            select (method.Value, (SyntaxNode)enriching),
         ];
     }
 
     /// <summary>What they bring by themselves, unless their settings switch it off.</summary>
-    public IEnumerable<string> Options => _calls.SelectMany(c => c.Api.Options.Where(o => o switch
-    {
-        ClientApis.RetryOnFailure => !NamedSettings.IsSwitchedOn(c.Call, "DisableRetry"),
-        _ => c == _calls[0],
-    })).Distinct();
+    public IEnumerable<string> Options =>
+        _calls
+            .SelectMany(c =>
+                c.Api.Options.Where(o =>
+                    o switch
+                    {
+                        ClientApis.RetryOnFailure => !NamedSettings.IsSwitchedOn(c.Call, "DisableRetry"),
+                        _ => c == _calls[0],
+                    }
+                )
+            )
+            .Distinct();
 
     /// <summary>The configuration sections from which an integration takes its settings, the one that wins first.</summary>
     public IReadOnlyList<string> SectionsFor(AddressFact address)

@@ -17,20 +17,26 @@ internal sealed record CloudRegion(string Name, Location Location)
         {
             switch (core)
             {
-                case IFieldReferenceOperation { Field: { IsStatic: true } field } when context.Is(field.ContainingType, AmazonRegion):
+                case IFieldReferenceOperation { Field: { IsStatic: true } field }
+                    when context.Is(field.ContainingType, AmazonRegion):
                     return new(field.Name, core.Syntax.GetLocation());
                 case IFieldReferenceOperation { Field: { IsConst: false } field }
-                    when MemberWrites.WritesInCompilation(context).SingleValue(field.OriginalDefinition, cancellationToken) is { } written:
+                    when MemberWrites.WritesInCompilation(context).SingleValue(field.OriginalDefinition, cancellationToken)
+                        is { } written:
                     core = written.Core();
                     break;
                 case ILocalReferenceOperation { Local.IsConst: false } local when LocalWrites.Single(local) is { } written:
                     core = written.Core();
                     break;
-                case IInvocationOperation { TargetMethod: { Name: "GetBySystemName" } method, Arguments: [var name] } when context.Is(method.ContainingType, AmazonRegion):
+                case IInvocationOperation { TargetMethod: { Name: "GetBySystemName" } method, Arguments: [var name] }
+                    when context.Is(method.ContainingType, AmazonRegion):
                     core = name.Value.Core();
                     break;
                 default:
-                    return core.Type?.SpecialType == SpecialType.System_String && AddressResolver.Resolve(core, context, cancellationToken) is { Source: AddressSource.Literal, IsPartial: false, Text: { Length: > 0 } text } fact
+                    return
+                        core.Type?.SpecialType == SpecialType.System_String
+                        && AddressResolver.Resolve(core, context, cancellationToken)
+                            is { Source: AddressSource.Literal, IsPartial: false, Text: { Length: > 0 } text } fact
                         ? new(text, fact.Location)
                         : null;
             }

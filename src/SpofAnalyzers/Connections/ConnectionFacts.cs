@@ -5,7 +5,11 @@ namespace SpofAnalyzers.Connections;
 /// <summary>Finds connections to databases, caches and brokers. One operation gives at most one fact, in the analyzers as in the tool.</summary>
 internal static class ConnectionFacts
 {
-    public static Extracted<ConnectionFact> Extract(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
+    public static Extracted<ConnectionFact> Extract(
+        FactContext context,
+        IReadOnlyList<SyntaxTree> trees,
+        CancellationToken cancellationToken
+    )
     {
         var facts = new List<ConnectionFact>();
         var paths = new SetupPaths(context, new CallerSearch(context, trees), cancellationToken);
@@ -13,7 +17,9 @@ internal static class ConnectionFacts
         var bound = 0;
         var matched = 0;
         var uses = new ConnectionUses(context, trees, cancellationToken);
-        var byName = NameMatch.MatchInContext(context, cancellationToken) is { } match ? new NamedConnections(match, uses, context, cancellationToken) : null;
+        var byName = NameMatch.MatchInContext(context, cancellationToken) is { } match
+            ? new NamedConnections(match, uses, context, cancellationToken)
+            : null;
         foreach (var node in trees.SelectMany(t => Candidates(t, cancellationToken)))
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -21,9 +27,13 @@ internal static class ConnectionFacts
             var isBound = operation is IInvocationOperation or IObjectCreationOperation;
             var made = isBound ? Made(operation!, context, cancellationToken) : null;
             var isTakenOver = made is not null && paths.IsTakenOver(node);
-            var fact = made is null ? isBound ? null : byName?.ConnectionFromName(node)
-                : isTakenOver ? null
-                : Fact(made, null, uses, context, cancellationToken);
+            var fact = made is null
+                ? isBound
+                    ? null
+                    : byName?.ConnectionFromName(node)
+                : isTakenOver
+                    ? null
+                    : Fact(made, null, uses, context, cancellationToken);
             if (fact is not null)
             {
                 facts.AddRange(made is null ? [fact] : ByCaller(made, fact, uses, context, cancellationToken));
@@ -41,8 +51,11 @@ internal static class ConnectionFacts
         foreach (var (node, path) in paths.Into(tree => Candidates(tree, cancellationToken)))
         {
             var through = context.Through(path.Arguments);
-            if (SourceBodies.BodiesInCompilation(context).At(node, cancellationToken) is { } operation && Made(operation, through, cancellationToken) is { } made
-                && !paths.IsTakenOver(path.Call.Syntax))
+            if (
+                SourceBodies.BodiesInCompilation(context).At(node, cancellationToken) is { } operation
+                && Made(operation, through, cancellationToken) is { } made
+                && !paths.IsTakenOver(path.Call.Syntax)
+            )
             {
                 facts.Add(Fact(made, path, uses, through, cancellationToken));
             }
@@ -53,17 +66,32 @@ internal static class ConnectionFacts
 
     /// <summary>One connection for each address that callers hand to the method around it; the connection as it is where that settles nothing.</summary>
     private static IReadOnlyList<ConnectionFact> ByCaller(
-        MadeConnection made, ConnectionFact fact, ConnectionUses uses, FactContext context, CancellationToken cancellationToken)
+        MadeConnection made,
+        ConnectionFact fact,
+        ConnectionUses uses,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (made.Address.GivenBySeveral is not { ContainingSymbol: IMethodSymbol method })
         {
             return [fact];
         }
 
-        var calls = MethodCalls.CallsInCompilation(context).All(method.MethodKind == MethodKind.Constructor ? method.ContainingType : method, cancellationToken);
-        var known = calls.Select(c => context.Through(context.Arguments.With(c)))
-            .Select(through => Made(made.Operation, through, cancellationToken) is { Address.Source: not AddressSource.Unknown } again ? Fact(again, null, uses, through, cancellationToken) : null)
-            .OfType<ConnectionFact>().GroupBy(f => (f.Address.Key, f.Address.Text)).Select(g => g.First()).ToList();
+        var calls = MethodCalls
+            .CallsInCompilation(context)
+            .All(method.MethodKind == MethodKind.Constructor ? method.ContainingType : method, cancellationToken);
+        var known = calls
+            .Select(c => context.Through(context.Arguments.With(c)))
+            .Select(through =>
+                Made(made.Operation, through, cancellationToken) is { Address.Source: not AddressSource.Unknown } again
+                    ? Fact(again, null, uses, through, cancellationToken)
+                    : null
+            )
+            .OfType<ConnectionFact>()
+            .GroupBy(f => (f.Address.Key, f.Address.Text))
+            .Select(g => g.First())
+            .ToList();
         return known.Count == 0 ? [fact] : known;
     }
 
@@ -71,7 +99,10 @@ internal static class ConnectionFacts
     private static IEnumerable<SyntaxNode> Candidates(SyntaxTree tree, CancellationToken cancellationToken)
     {
         var names = TreeNames.NamesInFile(tree, cancellationToken);
-        return ClientApis.ConnectingMethods.SelectMany(n => names.Calls(n)).Where(c => MayConnect(c, cancellationToken)).Cast<SyntaxNode>()
+        return ClientApis
+            .ConnectingMethods.SelectMany(n => names.Calls(n))
+            .Where(c => MayConnect(c, cancellationToken))
+            .Cast<SyntaxNode>()
             .Concat(ClientApis.ConnectingTypes.SelectMany(n => names.Creations(n)))
             .Concat(names.Creations("").Where(MayConnect))
             .OrderBy(n => n.SpanStart);
@@ -82,13 +113,21 @@ internal static class ConnectionFacts
     {
         foreach (var api in ClientApis.MethodsNamed(TreeNames.NameOf(call)!))
         {
-            var isMeant = api.Form != ApiForm.Static || call.Expression switch
-            {
-                MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax name } => name.Identifier.ValueText == api.Receivers[0],
-                MemberAccessExpressionSyntax { Expression: MemberAccessExpressionSyntax member } => member.Name.Identifier.ValueText == api.Receivers[0],
-                SimpleNameSyntax => TreeSummary.SummaryOfFile(call.SyntaxTree, cancellationToken).MayMention(api.Receivers[0]),
-                _ => false,
-            };
+            var isMeant =
+                api.Form != ApiForm.Static
+                || call.Expression switch
+                {
+                    MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax name } => name.Identifier.ValueText
+                        == api.Receivers[0],
+                    MemberAccessExpressionSyntax { Expression: MemberAccessExpressionSyntax member } => member
+                        .Name
+                        .Identifier
+                        .ValueText == api.Receivers[0],
+                    SimpleNameSyntax => TreeSummary
+                        .SummaryOfFile(call.SyntaxTree, cancellationToken)
+                        .MayMention(api.Receivers[0]),
+                    _ => false,
+                };
             if (api.IsConnection && isMeant)
             {
                 return true;
@@ -101,8 +140,11 @@ internal static class ConnectionFacts
     /// <summary>A <c>new(…)</c> whose type only binding tells: looked at when it is given a text or sets a host.</summary>
     private static bool MayConnect(BaseObjectCreationExpressionSyntax creation) =>
         creation.ArgumentList?.Arguments.Count is 1 or 2
-        || creation.Initializer?.Expressions.OfType<AssignmentExpressionSyntax>()
-            .Any(a => a.Left is IdentifierNameSyntax property && ClientApis.AddressProperties.Contains(property.Identifier.ValueText)) == true;
+        || creation
+            .Initializer?.Expressions.OfType<AssignmentExpressionSyntax>()
+            .Any(a =>
+                a.Left is IdentifierNameSyntax property && ClientApis.AddressProperties.Contains(property.Identifier.ValueText)
+            ) == true;
 
     /// <summary>
     /// The connection that a call or creation makes, or null when it makes none. It says that requests need it and leaves the rest open: that
@@ -127,30 +169,49 @@ internal static class ConnectionFacts
         return api.IsCarried ? ClientConnections.Made(operation, arguments, api, context, cancellationToken)
             : api.IsNamed ? OfName((IInvocationOperation)operation, api, context, cancellationToken)
             : api.Server == Server.Redis ? RedisConnections.Made((IInvocationOperation)operation, api, context, cancellationToken)
-            : api.Server == Server.RabbitMq ? RabbitConnections.Made((IObjectCreationOperation)operation, api, context, cancellationToken)
+            : api.Server == Server.RabbitMq
+                ? RabbitConnections.Made((IObjectCreationOperation)operation, api, context, cancellationToken)
             : OfText(operation, arguments, api, context, cancellationToken);
     }
 
     private static MadeConnection? OfText(
-        IOperation operation, IEnumerable<IArgumentOperation> arguments, ClientApi api, FactContext context, CancellationToken cancellationToken)
+        IOperation operation,
+        IEnumerable<IArgumentOperation> arguments,
+        ClientApi api,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var argument in arguments)
         {
-            var isText = (argument.Parameter?.Type.SpecialType == SpecialType.System_String && api.Carriers.Contains(argument.Parameter.Name))
-                || argument.Parameter?.Type.Name is "NpgsqlConnectionStringBuilder" or "Uri";
-            if (isText && argument.ArgumentKind != ArgumentKind.DefaultValue
-                && argument.Value.ConstantValue is not { HasValue: true, Value: null or "" })
+            var isText =
+                (
+                    argument.Parameter?.Type.SpecialType == SpecialType.System_String
+                    && api.Carriers.Contains(argument.Parameter.Name)
+                ) || argument.Parameter?.Type.Name is "NpgsqlConnectionStringBuilder" or "Uri";
+            if (
+                isText
+                && argument.ArgumentKind != ArgumentKind.DefaultValue
+                && argument.Value.ConstantValue is not { HasValue: true, Value: null or "" }
+            )
             {
                 return new(api, AddressResolver.Resolve(argument.Value, context, cancellationToken), [], operation);
             }
         }
 
         // Where a DbConnection or data source is passed, the fact is where that is made.
-        return new CarriedAddress(api, context, cancellationToken).AddressOfClient(operation, [.. arguments]) is { } address ? new(api, address, [], operation) : null;
+        return new CarriedAddress(api, context, cancellationToken).AddressOfClient(operation, [.. arguments]) is { } address
+            ? new(api, address, [], operation)
+            : null;
     }
 
     /// <summary>Aspire: <c>builder.AddNpgsqlDbContext&lt;T&gt;("db")</c> reads <c>ConnectionStrings:db</c>.</summary>
-    private static MadeConnection? OfName(IInvocationOperation call, ClientApi api, FactContext context, CancellationToken cancellationToken)
+    private static MadeConnection? OfName(
+        IInvocationOperation call,
+        ClientApi api,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var argument = call.Arguments.FirstOrDefault(a => a.Parameter?.Name == "name" || a.Parameter?.Name == api.Carriers[0]);
         if (argument is null)
@@ -160,26 +221,51 @@ internal static class ConnectionFacts
 
         var name = new AddressWalk(context, cancellationToken).FullText(argument.Value);
         var location = argument.Value.Syntax.GetLocation();
-        return new(api, name is null ? AddressFact.Unknown("the connection name is computed", location) : AddressOfName(api, name, location), [], call);
+        return new(
+            api,
+            name is null ? AddressFact.Unknown("the connection name is computed", location) : AddressOfName(api, name, location),
+            [],
+            call
+        );
     }
 
     /// <summary>Where an integration connects that is given this name.</summary>
-    public static AddressFact AddressOfName(ClientApi api, string name, Location location) => api.IsDiscovered
-        ? new() { Source = AddressSource.ServiceDiscovery, Text = "https+http://" + name, Location = location }
-        : new() { Source = AddressSource.ConfigurationKey, Key = ConfigurationKey.ConnectionStrings + name, Location = location };
+    public static AddressFact AddressOfName(ClientApi api, string name, Location location) =>
+        api.IsDiscovered
+            ? new()
+            {
+                Source = AddressSource.ServiceDiscovery,
+                Text = "https+http://" + name,
+                Location = location,
+            }
+            : new()
+            {
+                Source = AddressSource.ConfigurationKey,
+                Key = ConfigurationKey.ConnectionStrings + name,
+                Location = location,
+            };
 
     /// <param name="made">The connection.</param>
     /// <param name="path">The way that leads to it from another project.</param>
     /// <param name="uses">Finds out whether, when and how much it is needed; null where nobody asks.</param>
     /// <param name="context">The compilation.</param>
     /// <param name="cancellationToken">Stops the search.</param>
-    private static ConnectionFact Fact(MadeConnection made, SetupPath? path, ConnectionUses? uses, FactContext context, CancellationToken cancellationToken)
+    private static ConnectionFact Fact(
+        MadeConnection made,
+        SetupPath? path,
+        ConnectionUses? uses,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var (api, address, found, operation) = made;
-        var contextType = ConnectionNames.ContextType(operation, context) ?? (path is null ? null : ConnectionNames.ContextType(path.Call, context));
+        var contextType = ConnectionNames.ContextType(operation, context)
+            ?? (path is null ? null : ConnectionNames.ContextType(path.Call, context));
         var setup = new ClientSetup(api, operation.Syntax, contextType?.Name, cancellationToken);
         string[] options = [.. setup.Options, .. found, .. ConnectionSettings.Around(operation, context)];
-        var phase = uses is not null ? ConnectionPhase.PhaseOfConnection(operation, contextType, options, context, cancellationToken) : UsePhase.Request;
+        var phase = uses is not null
+            ? ConnectionPhase.PhaseOfConnection(operation, contextType, options, context, cancellationToken)
+            : UsePhase.Request;
         phase |= api.Library.IsNeededAtStart ? UsePhase.Startup : 0;
         var fact = new ConnectionFact
         {
@@ -190,11 +276,17 @@ internal static class ConnectionFacts
             Location = (path?.Call ?? operation).NameLocation(),
             Registration = path is null ? null : operation.NameLocation(),
             Phase = phase,
-            FailsStart = phase.HasFlag(UsePhase.Startup) && !(ConnectionPhase.Opening(operation) is { } opening && Substitutes.Cover(opening, context, cancellationToken)),
-            FailsCaller = uses is not null ? ConnectionFailure.FailsCaller(operation, api, contextType, context, cancellationToken) : null,
+            FailsStart =
+                phase.HasFlag(UsePhase.Startup)
+                && !(ConnectionPhase.Opening(operation) is { } opening && Substitutes.Cover(opening, context, cancellationToken)),
+            FailsCaller = uses is not null
+                ? ConnectionFailure.FailsCaller(operation, api, contextType, context, cancellationToken)
+                : null,
             Options = options,
             Sections = setup.SectionsFor(address),
-            Limits = uses is not null ? ConnectionLimits.LimitsOfConnection(operation, api, options, context, cancellationToken) : ConnectionLimits.None,
+            Limits = uses is not null
+                ? ConnectionLimits.LimitsOfConnection(operation, api, options, context, cancellationToken)
+                : ConnectionLimits.None,
             IsDevelopmentOnly = path?.IsDevelopmentOnly == true || DevelopmentOnly.Covers(operation),
             IsDefault = UnsetOnly.Covers(operation),
         };

@@ -16,7 +16,12 @@ internal sealed class ConnectionFailure
 
     /// <summary>False when every visible use has a handler that goes on; true when one has none; null when the code shows no use.</summary>
     public static bool? FailsCaller(
-        IOperation operation, ClientApi api, INamedTypeSymbol? contextType, FactContext context, CancellationToken cancellationToken)
+        IOperation operation,
+        ClientApi api,
+        INamedTypeSymbol? contextType,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (contextType is not null)
         {
@@ -26,9 +31,15 @@ internal sealed class ConnectionFailure
         var opening = ConnectionPhase.Opening(operation);
         return api.Library.IsSpared ? false
             : api.Library.Calls is { } calls
-            ? opening is not null && Substitutes.Cover(opening, context, cancellationToken) ? false
-                : ToleratesLoss(calls, context, cancellationToken) ?? (calls.Spared is { } spared && ToleratesLoss(spared, context, cancellationToken) is not null ? false : null)
-            : opening is not null ? OfOpening(opening, context, cancellationToken) : null;
+                ? opening is not null && Substitutes.Cover(opening, context, cancellationToken) ? false
+                    : ToleratesLoss(calls, context, cancellationToken)
+                        ?? (
+                            calls.Spared is { } spared && ToleratesLoss(spared, context, cancellationToken) is not null
+                                ? false
+                                : null
+                        )
+            : opening is not null ? OfOpening(opening, context, cancellationToken)
+            : null;
     }
 
     /// <summary>The same for all uses of a client, whoever made it.</summary>
@@ -57,8 +68,14 @@ internal sealed class ConnectionFailure
         {
             foreach (var call in calls.Names.SelectMany(n => TreeNames.NamesInFile(tree, cancellationToken).Calls(n)))
             {
-                if (call.Expression is not MemberAccessExpressionSyntax { Expression: var target }
-                    || (target is IdentifierNameSyntax variable && WrittenType.TypeOfName(variable) is { } type && !calls.Receivers.Contains(type)))
+                if (
+                    call.Expression is not MemberAccessExpressionSyntax { Expression: var target }
+                    || (
+                        target is IdentifierNameSyntax variable
+                        && WrittenType.TypeOfName(variable) is { } type
+                        && !calls.Receivers.Contains(type)
+                    )
+                )
                 {
                     continue;
                 }
@@ -68,9 +85,15 @@ internal sealed class ConnectionFailure
                     return null;
                 }
 
-                if (_context.Model(tree).GetOperation(call, cancellationToken) is { } use && IsOn(use, target, calls, TreeNames.NameOf(call)!))
+                if (
+                    _context.Model(tree).GetOperation(call, cancellationToken) is { } use
+                    && IsOn(use, target, calls, TreeNames.NameOf(call)!)
+                )
                 {
-                    if (calls.Fetches.Contains(TreeNames.NameOf(call)) || !(Substitutes.Cover(use, _context, cancellationToken) || IsFireAndForget(use)))
+                    if (
+                        calls.Fetches.Contains(TreeNames.NameOf(call))
+                        || !(Substitutes.Cover(use, _context, cancellationToken) || IsFireAndForget(use))
+                    )
                     {
                         return true;
                     }
@@ -86,10 +109,12 @@ internal sealed class ConnectionFailure
     /// <summary>One use without a handler decides, and the files that write the type have it most often.</summary>
     private IEnumerable<SyntaxTree> NearestFirst(string[] receivers, CancellationToken cancellationToken)
     {
-        return _context.Compilation.SyntaxTrees.OrderBy(tree => MayMention(tree) ? 0 : 1)
+        return _context
+            .Compilation.SyntaxTrees.OrderBy(tree => MayMention(tree) ? 0 : 1)
             .Concat(_context.Sources.Others.SelectMany(o => o.SyntaxTrees).Where(MayMention));
 
-        bool MayMention(SyntaxTree tree) => Array.Exists(receivers, TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention);
+        bool MayMention(SyntaxTree tree) =>
+            Array.Exists(receivers, TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention);
     }
 
     /// <summary>StackExchange.Redis drops such a command in silence when there is no connection.</summary>
@@ -98,7 +123,10 @@ internal sealed class ConnectionFailure
         const int FireAndForget = 2;
         foreach (var argument in (use as IInvocationOperation)?.Arguments ?? ImmutableArray<IArgumentOperation>.Empty)
         {
-            if (argument.Parameter?.Type.Name == "CommandFlags" && argument.Value.ConstantValue is { HasValue: true, Value: int flags })
+            if (
+                argument.Parameter?.Type.Name == "CommandFlags"
+                && argument.Value.ConstantValue is { HasValue: true, Value: int flags }
+            )
             {
                 return (flags & FireAndForget) != 0;
             }
@@ -116,7 +144,8 @@ internal sealed class ConnectionFailure
         if (use is not IInvocationOperation bound)
         {
             return target.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().FirstOrDefault() is { } first
-                && _context.Model(first.SyntaxTree).GetTypeInfo(first).Type is IErrorTypeSymbol missing && calls.Include(missing.Name, name);
+                && _context.Model(first.SyntaxTree).GetTypeInfo(first).Type is IErrorTypeSymbol missing
+                && calls.Include(missing.Name, name);
         }
 
         if (bound.TargetMethod is { IsStatic: true, IsExtensionMethod: false, ContainingType.Name: var owner })

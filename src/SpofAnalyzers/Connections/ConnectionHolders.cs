@@ -56,7 +56,9 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
                 _types.Add(wrapper.Name);
                 return creation.Parent is IExpressionStatementOperation || IsValueUsed(creation, steps);
             case IArgumentOperation { Parent: IInvocationOperation call } argument:
-                return call.TargetMethod.IsExtensionMethod && argument.Parameter?.Ordinal == 0 ? IsCallUsed(call, steps) : !IsRegistration(call);
+                return call.TargetMethod.IsExtensionMethod && argument.Parameter?.Ordinal == 0
+                    ? IsCallUsed(call, steps)
+                    : !IsRegistration(call);
             case IInvocationOperation call when call.Instance == value:
                 return IsCallUsed(call, steps);
             case IConditionalAccessOperation access when access.Operation == value:
@@ -77,8 +79,13 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
             return false;
         }
 
-        var isMaking = IsSettings(method.ContainingType.Name) || method.Name is "CreateConnectionAsync" or "CreateChannelAsync"
-            || (IsMaker(method.Name) && SymbolEqualityComparer.Default.Equals(method.ReturnType.ContainingAssembly, method.ContainingAssembly));
+        var isMaking =
+            IsSettings(method.ContainingType.Name)
+            || method.Name is "CreateConnectionAsync" or "CreateChannelAsync"
+            || (
+                IsMaker(method.Name)
+                && SymbolEqualityComparer.Default.Equals(method.ReturnType.ContainingAssembly, method.ContainingAssembly)
+            );
         return !isMaking || IsValueUsed(call, steps);
     }
 
@@ -86,14 +93,16 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
         Array.Exists(["Builder", "Config", "Settings", "Options"], suffix => type.EndsWith(suffix, StringComparison.Ordinal));
 
     private static bool IsMaker(string method) =>
-        Array.Exists(["Build", "Get", "Create"], verb => method.StartsWith(verb, StringComparison.Ordinal)) && !method.EndsWith("Async", StringComparison.Ordinal);
+        Array.Exists(["Build", "Get", "Create"], verb => method.StartsWith(verb, StringComparison.Ordinal))
+        && !method.EndsWith("Async", StringComparison.Ordinal);
 
     /// <summary>What a method or lambda answers with: for a registration the service, for the only call of a method what that call gives.</summary>
     private bool IsAnswerUsed(IOperation value, int steps)
     {
         if (SourceBodies.BodiesInCompilation(context).EnclosingMethod(value, cancellationToken) is { } method)
         {
-            return MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is not { } call || IsValueUsed(call, steps);
+            return MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is not { } call
+                || IsValueUsed(call, steps);
         }
 
         var lambda = value.Parent;
@@ -114,12 +123,21 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
         }
 
         _types.UnionWith(call.TargetMethod.TypeArguments.Select(t => t.Name));
-        _types.UnionWith(call.Arguments.Select(a => a.Value.Unwrapped()).OfType<ITypeOfOperation>().Select(t => t.TypeOperand.Name));
+        _types.UnionWith(
+            call.Arguments.Select(a => a.Value.Unwrapped()).OfType<ITypeOfOperation>().Select(t => t.TypeOperand.Name)
+        );
         return _types.Count > 0;
     }
 
-    private bool IsReferenceUsed(ILocalSymbol local, IOperation value, int steps) => value.Root().Descendants()
-        .Any(o => o is ILocalReferenceOperation reference && SymbolEqualityComparer.Default.Equals(reference.Local, local) && IsValueUsed(reference, steps));
+    private bool IsReferenceUsed(ILocalSymbol local, IOperation value, int steps) =>
+        value
+            .Root()
+            .Descendants()
+            .Any(o =>
+                o is ILocalReferenceOperation reference
+                && SymbolEqualityComparer.Default.Equals(reference.Local, local)
+                && IsValueUsed(reference, steps)
+            );
 
     /// <summary>A member that only its own type can see is used where that type does something with it.</summary>
     private bool IsMemberUsed(ISymbol member, int steps)
@@ -133,8 +151,15 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
         {
             foreach (var name in declaration.GetSyntax(cancellationToken).DescendantNodes().OfType<IdentifierNameSyntax>())
             {
-                if (name.Identifier.ValueText == member.Name && name.Parent is not NameColonSyntax
-                    && (SourceBodies.BodiesInCompilation(context).At(TreeNames.Qualified(name), cancellationToken) is not { } reference || IsValueUsed(reference, steps)))
+                if (
+                    name.Identifier.ValueText == member.Name
+                    && name.Parent is not NameColonSyntax
+                    && (
+                        SourceBodies.BodiesInCompilation(context).At(TreeNames.Qualified(name), cancellationToken)
+                            is not { } reference
+                        || IsValueUsed(reference, steps)
+                    )
+                )
                 {
                     return true;
                 }

@@ -20,18 +20,36 @@ internal sealed record ConnectionLimits(int? Retries, double? Seconds, IReadOnly
     /// <param name="context">The compilation.</param>
     /// <param name="cancellationToken">Stops the search.</param>
     public static ConnectionLimits LimitsOfConnection(
-        IOperation operation, ClientApi api, IReadOnlyCollection<string> options, FactContext context, CancellationToken cancellationToken)
+        IOperation operation,
+        ClientApi api,
+        IReadOnlyCollection<string> options,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var server = api.Server;
-        int? retries = !options.Contains(ClientApis.RetryOnFailure) ? null : server.Driver?.UnlistedLoss is null ? DefaultRetries : 0;
+        int? retries =
+            !options.Contains(ClientApis.RetryOnFailure) ? null
+            : server.Driver?.UnlistedLoss is null ? DefaultRetries
+            : 0;
         double? seconds = null;
         var locations = new List<Location>();
-        foreach (var call in (operation as IInvocationOperation)?.Arguments.SelectMany(a => SourceBodies.BodiesInCompilation(context).OfDelegate(a.Value, cancellationToken)?.Descendants() ?? []).OfType<IInvocationOperation>() ?? [])
+        foreach (
+            var call in (operation as IInvocationOperation)
+                ?.Arguments.SelectMany(a =>
+                    SourceBodies.BodiesInCompilation(context).OfDelegate(a.Value, cancellationToken)?.Descendants() ?? []
+                )
+                .OfType<IInvocationOperation>()
+                ?? []
+        )
         {
             switch (call.TargetMethod.Name)
             {
                 case "EnableRetryOnFailure":
-                    retries = LostConnections.AreLeftOut(call, server) ? 0 : call.Arguments.Argument("maxRetryCount") is { } count ? count.ConstantNumber() : DefaultRetries;
+                    retries =
+                        LostConnections.AreLeftOut(call, server) ? 0
+                        : call.Arguments.Argument("maxRetryCount") is { } count ? count.ConstantNumber()
+                        : DefaultRetries;
                     locations.Add(call.NameLocation());
                     break;
                 case "CommandTimeout":
@@ -41,6 +59,9 @@ internal sealed record ConnectionLimits(int? Retries, double? Seconds, IReadOnly
             }
         }
 
-        return new(retries, seconds, locations) { Defaults = api.Library.Defaults is { } defaults && defaults.HoldIn(context, cancellationToken) ? defaults : null };
+        return new(retries, seconds, locations)
+        {
+            Defaults = api.Library.Defaults is { } defaults && defaults.HoldIn(context, cancellationToken) ? defaults : null,
+        };
     }
 }

@@ -6,15 +6,23 @@ internal static class ConnectionNames
     /// <summary>The DbContext that the call configures, or null.</summary>
     public static INamedTypeSymbol? ContextType(IOperation operation, FactContext context)
     {
-        if (operation is IInvocationOperation { TargetMethod.TypeArguments: [.., var argument] } && context.Arguments.ArgumentOfTypeParameter(argument) is INamedTypeSymbol own && IsContext(own))
+        if (
+            operation is IInvocationOperation { TargetMethod.TypeArguments: [.., var argument] }
+            && context.Arguments.ArgumentOfTypeParameter(argument) is INamedTypeSymbol own
+            && IsContext(own)
+        )
         {
             return own;
         }
 
         for (var at = operation.Parent; at is not null; at = at.Parent)
         {
-            if (at is IInvocationOperation { TargetMethod: { Name: var name, TypeArguments: [.., var outer] } }
-                && name.StartsWith("Add", StringComparison.Ordinal) && context.Arguments.ArgumentOfTypeParameter(outer) is INamedTypeSymbol found && IsContext(found))
+            if (
+                at is IInvocationOperation { TargetMethod: { Name: var name, TypeArguments: [.., var outer] } }
+                && name.StartsWith("Add", StringComparison.Ordinal)
+                && context.Arguments.ArgumentOfTypeParameter(outer) is INamedTypeSymbol found
+                && IsContext(found)
+            )
             {
                 return found;
             }
@@ -25,16 +33,26 @@ internal static class ConnectionNames
 
     /// <summary>One call in its function that does not bind, such as that of a package which is not at hand, leaves <c>AddDbContext&lt;T></c> unbound too.</summary>
     private static INamedTypeSymbol? WrittenAround(IOperation operation) =>
-        operation.Syntax.Ancestors().OfType<InvocationExpressionSyntax>()
-            .Select(call => call.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax name } && name.Identifier.ValueText.Contains("DbContext")
-                ? operation.SemanticModel?.GetTypeInfo(name.TypeArgumentList.Arguments.Last()).Type as INamedTypeSymbol : null)
+        operation
+            .Syntax.Ancestors()
+            .OfType<InvocationExpressionSyntax>()
+            .Select(call =>
+                call.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax name }
+                && name.Identifier.ValueText.Contains("DbContext")
+                    ? operation.SemanticModel?.GetTypeInfo(name.TypeArgumentList.Arguments.Last()).Type as INamedTypeSymbol
+                    : null
+            )
             .FirstOrDefault(written => written is not null && IsContext(written));
 
     public static string NameOfConnection(IOperation operation, Server server, AddressFact address)
     {
         var type = operation.EnclosingSymbol()?.ContainingType;
-        var isPlumbing = type is null || type.IsStatic || type.Name is "Program" or "Startup" or "<Program>$"
-            || type.Name.EndsWith("Extensions", StringComparison.Ordinal) || type.Name.EndsWith("Module", StringComparison.Ordinal);
+        var isPlumbing =
+            type is null
+            || type.IsStatic
+            || type.Name is "Program" or "Startup" or "<Program>$"
+            || type.Name.EndsWith("Extensions", StringComparison.Ordinal)
+            || type.Name.EndsWith("Module", StringComparison.Ordinal);
         // A key that only may change a known host says nothing about the connection.
         return !isPlumbing ? type!.Name : (address.UnknownReason is null ? KeyName(address.Key) : null) ?? server.Name;
     }
@@ -62,6 +80,7 @@ internal static class ConnectionNames
 
         var parts = key.Split(':');
         return parts.Length > 1 && string.Equals(parts[0], "ConnectionStrings", StringComparison.OrdinalIgnoreCase) ? parts[1]
-            : parts.Length > 1 ? parts[parts.Length - 2] : parts[0];
+            : parts.Length > 1 ? parts[parts.Length - 2]
+            : parts[0];
     }
 }

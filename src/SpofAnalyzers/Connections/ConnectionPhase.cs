@@ -4,27 +4,45 @@ namespace SpofAnalyzers.Connections;
 internal static class ConnectionPhase
 {
     public static UsePhase PhaseOfConnection(
-        IOperation operation, INamedTypeSymbol? contextType, IReadOnlyCollection<string> options, FactContext context, CancellationToken cancellationToken)
+        IOperation operation,
+        INamedTypeSymbol? contextType,
+        IReadOnlyCollection<string> options,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var phase = WhereMade(operation, contextType, options, context, cancellationToken);
-        return phase.HasFlag(UsePhase.Request) && MentionPhase.PhaseFromMentions(operation, contextType, context, cancellationToken) is { } used
-            ? (phase & ~UsePhase.Request) | used : phase;
+        return
+            phase.HasFlag(UsePhase.Request)
+            && MentionPhase.PhaseFromMentions(operation, contextType, context, cancellationToken) is { } used
+            ? (phase & ~UsePhase.Request) | used
+            : phase;
     }
 
     private static UsePhase WhereMade(
-        IOperation operation, INamedTypeSymbol? contextType, IReadOnlyCollection<string> options, FactContext context, CancellationToken cancellationToken)
+        IOperation operation,
+        INamedTypeSymbol? contextType,
+        IReadOnlyCollection<string> options,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (contextType is not null)
         {
-            return StartupUses.UsesInCompilation(context, cancellationToken).Migrates(contextType) ? UsePhase.Startup | UsePhase.Request : UsePhase.Request;
+            return StartupUses.UsesInCompilation(context, cancellationToken).Migrates(contextType)
+                ? UsePhase.Startup | UsePhase.Request
+                : UsePhase.Request;
         }
 
         var opening = Opening(operation);
         if (opening is null)
         {
             // A client that connects when it is first used is needed then, and by whom it belongs to.
-            return operation is IObjectCreationOperation && CodePhase.PhaseOfOperation(operation, context, cancellationToken) == UsePhase.Background
-                ? UsePhase.Background : UsePhase.Request;
+            return
+                operation is IObjectCreationOperation
+                && CodePhase.PhaseOfOperation(operation, context, cancellationToken) == UsePhase.Background
+                ? UsePhase.Background
+                : UsePhase.Request;
         }
 
         var phase = CodePhase.PhaseOfOperation(opening, context, cancellationToken);
@@ -34,26 +52,34 @@ internal static class ConnectionPhase
             return UsePhase.Request; // Connect returns without a connection, so that the start does not need one.
         }
 
-        if (phase == UsePhase.Request && isMultiplexer && StartupUses.UsesInCompilation(context, cancellationToken).ResolvesMultiplexer)
+        if (
+            phase == UsePhase.Request
+            && isMultiplexer
+            && StartupUses.UsesInCompilation(context, cancellationToken).ResolvesMultiplexer
+        )
         {
             return UsePhase.Startup | UsePhase.Request;
         }
 
         // A multiplexer or broker connection opened at the start is used afterwards; a database connection is opened for what it does.
-        return phase == UsePhase.Startup && !IsDatabaseConnection(operation)
-            ? UsePhase.Startup | UsePhase.Request
-            : phase;
+        return phase == UsePhase.Startup && !IsDatabaseConnection(operation) ? UsePhase.Startup | UsePhase.Request : phase;
     }
 
     /// <summary>The operation that opens the connection, or null when it is opened lazily by a library.</summary>
-    public static IOperation? Opening(IOperation operation) => operation switch
-    {
-        IInvocationOperation { TargetMethod: { ContainingType.Name: "ConnectionMultiplexer" } or { Name: "Connect" or "ConnectAsync", IsExtensionMethod: false } } => operation,
-        _ when IsDatabaseConnection(operation) => operation,
-        IObjectCreationOperation { Type.Name: "ConnectionFactory" } creation => ObjectSettings.SettingsOfObject(creation).Calls
-            .FirstOrDefault(c => c.TargetMethod.Name is "CreateConnection" or "CreateConnectionAsync"),
-        _ => null,
-    };
+    public static IOperation? Opening(IOperation operation) =>
+        operation switch
+        {
+            IInvocationOperation
+            {
+                TargetMethod: { ContainingType.Name: "ConnectionMultiplexer" }
+                    or { Name: "Connect" or "ConnectAsync", IsExtensionMethod: false }
+            } => operation,
+            _ when IsDatabaseConnection(operation) => operation,
+            IObjectCreationOperation { Type.Name: "ConnectionFactory" } creation => ObjectSettings
+                .SettingsOfObject(creation)
+                .Calls.FirstOrDefault(c => c.TargetMethod.Name is "CreateConnection" or "CreateConnectionAsync"),
+            _ => null,
+        };
 
     private static bool IsDatabaseConnection(IOperation operation) =>
         operation is IObjectCreationOperation { Type.Name: "SqlConnection" or "NpgsqlConnection" or "MySqlConnection" };

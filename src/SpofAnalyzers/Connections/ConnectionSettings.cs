@@ -5,7 +5,11 @@ internal static class ConnectionSettings
 {
     public static IEnumerable<string> Around(IOperation operation, FactContext context)
     {
-        foreach (var argument in operation is IInvocationOperation call ? call.Arguments : ((IObjectCreationOperation)operation).Arguments)
+        foreach (
+            var argument in operation is IInvocationOperation call
+                ? call.Arguments
+                : ((IObjectCreationOperation)operation).Arguments
+        )
         {
             if (ObjectSettings.Lambda(argument.Value) is { } lambda)
             {
@@ -21,7 +25,10 @@ internal static class ConnectionSettings
                     yield return option;
                 }
             }
-            else if (argument.Value.Type?.Name == "MongoClientSettings" && ObjectSettings.SettingsOfObject(argument.Value).IsConstant("DirectConnection", true))
+            else if (
+                argument.Value.Type?.Name == "MongoClientSettings"
+                && ObjectSettings.SettingsOfObject(argument.Value).IsConstant("DirectConnection", true)
+            )
             {
                 yield return ConnectionOptions.Direct;
             }
@@ -82,12 +89,13 @@ internal static class ConnectionSettings
         }
     }
 
-    private static string? OptionOf(string method) => method switch
-    {
-        "EnableRetryOnFailure" => ClientApis.RetryOnFailure,
-        "ExecutionStrategy" => "executionStrategy",
-        _ => null,
-    };
+    private static string? OptionOf(string method) =>
+        method switch
+        {
+            "EnableRetryOnFailure" => ClientApis.RetryOnFailure,
+            "ExecutionStrategy" => "executionStrategy",
+            _ => null,
+        };
 
     /// <summary><c>builder.ConnectionString</c> of a builder that sets its failover properties in code.</summary>
     private static IEnumerable<string> OfBuilder(IOperation value)
@@ -124,9 +132,12 @@ internal static class ConnectionSettings
     private static bool TakesNoRoleInText(IOperation operation, FactContext context)
     {
         var made = operation is IInvocationOperation call ? call.TargetMethod : ((IObjectCreationOperation)operation).Constructor;
-        return made is { ContainingAssembly: { Name: "Npgsql" or "Npgsql.DependencyInjection" } library } && context.MajorOf(library) < 10 && made.ContainingType.Name != "NpgsqlConnection";
+        return made is { ContainingAssembly: { Name: "Npgsql" or "Npgsql.DependencyInjection" } library }
+            && context.MajorOf(library) < 10
+            && made.ContainingType.Name != "NpgsqlConnection";
     }
 
     private static bool IsBuiltForSeveralHosts(IOperation operation) =>
-        operation is IObjectCreationOperation && ObjectSettings.SettingsOfObject(operation).Calls.Any(c => c.TargetMethod.Name == "BuildMultiHost");
+        operation is IObjectCreationOperation
+        && ObjectSettings.SettingsOfObject(operation).Calls.Any(c => c.TargetMethod.Name == "BuildMultiHost");
 }

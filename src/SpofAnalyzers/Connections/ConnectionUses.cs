@@ -32,28 +32,58 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
 
         // Declarations that stand in for the library of the client use nothing.
         var client = (operation as IInvocationOperation)?.TargetMethod.ContainingAssembly ?? operation.Type?.ContainingAssembly;
-        var libraries = context.Compilation.References.OfType<CompilationReference>().Select(r => r.Compilation)
-            .Where(c => c.AssemblyName != client?.Name).SelectMany(c => c.SyntaxTrees);
-        var mentions = context.Compilation.SyntaxTrees.Concat(libraries).SelectMany(t => Mentions(types, t, cancellationToken)).ToArray();
+        var libraries = context
+            .Compilation.References.OfType<CompilationReference>()
+            .Select(r => r.Compilation)
+            .Where(c => c.AssemblyName != client?.Name)
+            .SelectMany(c => c.SyntaxTrees);
+        var mentions = context
+            .Compilation.SyntaxTrees.Concat(libraries)
+            .SelectMany(t => Mentions(types, t, cancellationToken))
+            .ToArray();
         return mentions.Length > 0
-            && Array.TrueForAll(mentions, m => context.Compilation.ContainsSyntaxTree(m.SyntaxTree) && GatewayEndpoints.Hold(m, context, cancellationToken));
+            && Array.TrueForAll(mentions, m =>
+                context.Compilation.ContainsSyntaxTree(m.SyntaxTree) && GatewayEndpoints.Hold(m, context, cancellationToken)
+            );
     }
 
     /// <summary>The same for a call that does not bind: only what a method of that name registers is known.</summary>
-    public ConnectionFact Complete(ConnectionFact fact, SyntaxNode made) => made is InvocationExpressionSyntax call
-        ? With(fact, Registered(TreeNames.NameOf(call) ?? "", () => call.Expression.DescendantNodes().OfType<TypeArgumentListSyntax>().LastOrDefault()?.Arguments.Select(TreeNames.NameOf).FirstOrDefault()))
-        : fact;
+    public ConnectionFact Complete(ConnectionFact fact, SyntaxNode made) =>
+        made is InvocationExpressionSyntax call
+            ? With(
+                fact,
+                Registered(TreeNames.NameOf(call) ?? "", () =>
+                    call
+                        .Expression.DescendantNodes()
+                        .OfType<TypeArgumentListSyntax>()
+                        .LastOrDefault()
+                        ?.Arguments.Select(TreeNames.NameOf)
+                        .FirstOrDefault()
+                )
+            )
+            : fact;
 
     private ConnectionFact With(ConnectionFact fact, IReadOnlyCollection<string>? types) =>
-        types is null || Mention(types, context.Compilation.SyntaxTrees, cancellationToken) ? fact
-        : fact with { Use = types.Count == 0 ? ClientUse.Nowhere : ClientUse.NotHere, TypeNames = types };
+        types is null || Mention(types, context.Compilation.SyntaxTrees, cancellationToken)
+            ? fact
+            : fact with
+            {
+                Use = types.Count == 0 ? ClientUse.Nowhere : ClientUse.NotHere,
+                TypeNames = types,
+            };
 
     /// <summary>True when one of the files writes one of the types to get hold of the connection.</summary>
-    public static bool Mention(IReadOnlyCollection<string> types, IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken) =>
-        types.Count > 0 && trees.Any(tree => Mentions(types, tree, cancellationToken).Any());
+    public static bool Mention(
+        IReadOnlyCollection<string> types,
+        IEnumerable<SyntaxTree> trees,
+        CancellationToken cancellationToken
+    ) => types.Count > 0 && trees.Any(tree => Mentions(types, tree, cancellationToken).Any());
 
-    private static IEnumerable<SimpleNameSyntax> Mentions(IReadOnlyCollection<string> types, SyntaxTree tree, CancellationToken cancellationToken) =>
-        types.SelectMany(type => NameMentions.MentionsOfName(type, tree, cancellationToken)).Where(m => !IsOwn(m, types));
+    private static IEnumerable<SimpleNameSyntax> Mentions(
+        IReadOnlyCollection<string> types,
+        SyntaxTree tree,
+        CancellationToken cancellationToken
+    ) => types.SelectMany(type => NameMentions.MentionsOfName(type, tree, cancellationToken)).Where(m => !IsOwn(m, types));
 
     /// <summary>True for methods of the container that take a service: <c>AddSingleton</c>, <c>TryAddKeyedScoped</c>, <c>ServiceDescriptor.Transient</c>.</summary>
     public static bool Registers(string method) =>
@@ -69,7 +99,9 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
 
         if (operation is IInvocationOperation { TargetMethod: var method } && ConnectionPhase.Opening(operation) is null)
         {
-            return method.IsStatic && !method.IsExtensionMethod ? Held(operation) : Registered(method.Name, () => method.TypeArguments[0].Name);
+            return method.IsStatic && !method.IsExtensionMethod
+                ? Held(operation)
+                : Registered(method.Name, () => method.TypeArguments[0].Name);
         }
 
         return Held(operation);
@@ -78,8 +110,12 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
     /// <summary>What a method of the library registers; null where that is not known.</summary>
     private static IReadOnlyCollection<string>? Registered(string method, Func<string?> service) =>
         method.StartsWith("Add", StringComparison.Ordinal)
-        && Array.Find(ClientApis.MethodsNamed(method), a => a.IsConnection && (a.TypeArgument is null || a.TypeArgument == service())) is { Library: { Services.Length: > 0 } library }
-            ? [.. library.Services, .. library.Askers] : null;
+        && Array.Find(ClientApis.MethodsNamed(method), a =>
+            a.IsConnection && (a.TypeArgument is null || a.TypeArgument == service())
+        )
+            is { Library: { Services.Length: > 0 } library }
+            ? [.. library.Services, .. library.Askers]
+            : null;
 
     private IReadOnlyCollection<string>? Held(IOperation operation)
     {
@@ -88,30 +124,53 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
     }
 
     private static IReadOnlyCollection<string> WithThoseBehind(IReadOnlyCollection<string> types) =>
-        [.. types.Concat(LibraryTable.Rows.Where(l => l.Services is [var service, ..] && types.Contains(service)).SelectMany(l => l.Askers)).Distinct()];
+        [
+            .. types
+                .Concat(
+                    LibraryTable
+                        .Rows.Where(l => l.Services is [var service, ..] && types.Contains(service))
+                        .SelectMany(l => l.Askers)
+                )
+                .Distinct(),
+        ];
 
     /// <summary>The context, and the service that it is registered as.</summary>
     private static IReadOnlyCollection<string> ContextTypes(IOperation operation, INamedTypeSymbol contextType) =>
-        operation.Ancestors().Prepend(operation).OfType<IInvocationOperation>().Select(c => c.TargetMethod.TypeArguments.Select(t => t.Name).ToArray())
-            .FirstOrDefault(types => types.Contains(contextType.Name)) ?? [contextType.Name];
+        operation
+            .Ancestors()
+            .Prepend(operation)
+            .OfType<IInvocationOperation>()
+            .Select(c => c.TargetMethod.TypeArguments.Select(t => t.Name).ToArray())
+            .FirstOrDefault(types => types.Contains(contextType.Name))
+        ?? [contextType.Name];
 
     /// <summary>
     /// Inside the declaration of one of the types, or where one is registered, made or described to the tools of EF Core. Registered as another
     /// service it can be had by a name that is not among them.
     /// </summary>
-    private static bool IsOwn(SimpleNameSyntax mention, IReadOnlyCollection<string> types) => mention.Parent switch
-    {
-        TypeArgumentListSyntax { Parent: GenericNameSyntax { Identifier.ValueText: var generic } } arguments
-            when DescribesContext(generic) || (Registers(generic) && arguments.Arguments.All(a => types.Contains(TreeNames.NameOf(a)))) => true,
-        TypeOfExpressionSyntax { Parent: AttributeArgumentSyntax } => true,
-        MemberAccessExpressionSyntax { Name.Identifier.ValueText: var method } access when access.Expression == mention && ClientApis.ConnectingMethods.Contains(method) => true,
+    private static bool IsOwn(SimpleNameSyntax mention, IReadOnlyCollection<string> types) =>
+        mention.Parent switch
+        {
+            TypeArgumentListSyntax { Parent: GenericNameSyntax { Identifier.ValueText: var generic } } arguments
+                when DescribesContext(generic)
+                    || (Registers(generic) && arguments.Arguments.All(a => types.Contains(TreeNames.NameOf(a)))) => true,
+            TypeOfExpressionSyntax { Parent: AttributeArgumentSyntax } => true,
+            MemberAccessExpressionSyntax { Name.Identifier.ValueText: var method } access
+                when access.Expression == mention && ClientApis.ConnectingMethods.Contains(method) => true,
 
-        // Another client is a connection of its own, another context is the same one.
-        ObjectCreationExpressionSyntax creation when creation.Type == mention && !mention.Identifier.ValueText.EndsWith("Context", StringComparison.Ordinal) => true,
-        _ => mention.Ancestors().OfType<BaseTypeDeclarationSyntax>().Any(d => types.Contains(d.Identifier.ValueText)),
-    };
+            // Another client is a connection of its own, another context is the same one.
+            ObjectCreationExpressionSyntax creation
+                when creation.Type == mention && !mention.Identifier.ValueText.EndsWith("Context", StringComparison.Ordinal) =>
+                true,
+            _ => mention.Ancestors().OfType<BaseTypeDeclarationSyntax>().Any(d => types.Contains(d.Identifier.ValueText)),
+        };
 
     private static bool DescribesContext(string generic) =>
-        generic is "IDesignTimeDbContextFactory" or "AddDbContext" or "AddDbContextPool" or "AddDbContextFactory" or "AddPooledDbContextFactory"
+        generic
+            is "IDesignTimeDbContextFactory"
+                or "AddDbContext"
+                or "AddDbContextPool"
+                or "AddDbContextFactory"
+                or "AddPooledDbContextFactory"
         || ClientApis.ConnectingMethods.Contains(generic);
 }

@@ -4,19 +4,29 @@ namespace SpofAnalyzers.Connections;
 internal static class ConnectionValues
 {
     /// <summary>The connection strings that are known: the literal, or what the evidence environments give to the key.</summary>
-    public static IEnumerable<(string Text, ConfigurationValue? Source)> KnownConnectionStrings(AddressFact address, FactContext context) => address switch
-    {
-        { Source: AddressSource.Literal, Text: { } text, IsPartial: false } => [(text, null)],
-        { Source: AddressSource.ConfigurationKey, Key: { } key } => context.Configuration.Lookup(key).Select(v => (v.Value, (ConfigurationValue?)v)),
-        _ => [],
-    };
+    public static IEnumerable<(string Text, ConfigurationValue? Source)> KnownConnectionStrings(
+        AddressFact address,
+        FactContext context
+    ) =>
+        address switch
+        {
+            { Source: AddressSource.Literal, Text: { } text, IsPartial: false } => [(text, null)],
+            { Source: AddressSource.ConfigurationKey, Key: { } key } => context
+                .Configuration.Lookup(key)
+                .Select(v => (v.Value, (ConfigurationValue?)v)),
+            _ => [],
+        };
 
     /// <summary>True for a host that is one machine as far as its text and the options tell.</summary>
     public static bool IsMachine(string host, FactContext context) => SingleHost.IsMachine(host, ExemptHosts(context));
 
     /// <summary>Hosts and suffixes that the options call no single machine.</summary>
     public static IReadOnlyList<string> ExemptHosts(FactContext context) =>
-        [.. context.Options.AllowedHosts, .. context.Options.Hosts.ManagedSuffixes, .. context.Options.Hosts.ThirdPartyHosts.Select(h => h.Key)];
+        [
+            .. context.Options.AllowedHosts,
+            .. context.Options.Hosts.ManagedSuffixes,
+            .. context.Options.Hosts.ThirdPartyHosts.Select(h => h.Key),
+        ];
 
     /// <summary>True for connections that the options exempt, by key or by name.</summary>
     public static bool IsIgnored(string? key, FactContext context)
@@ -27,8 +37,11 @@ internal static class ConnectionValues
         }
 
         var name = key.StartsWith(ConfigurationKey.ConnectionStrings, StringComparison.OrdinalIgnoreCase)
-            ? key.Substring(ConfigurationKey.ConnectionStrings.Length) : key;
-        return context.Options.ConnectionNamesIgnored.Any(i => ConfigurationKey.AreEqual(i, key) || ConfigurationKey.AreEqual(i, name));
+            ? key.Substring(ConfigurationKey.ConnectionStrings.Length)
+            : key;
+        return context.Options.ConnectionNamesIgnored.Any(i =>
+            ConfigurationKey.AreEqual(i, key) || ConfigurationKey.AreEqual(i, name)
+        );
     }
 
     /// <summary>The environment that a value holds in, or the file, for a message.</summary>

@@ -8,8 +8,7 @@ namespace SpofAnalyzers.Connections;
 /// <param name="Owner">Type that connects.</param>
 /// <param name="Location">The call, creation or assignment.</param>
 /// <param name="IsDevelopmentOnly">Proven to run in development only.</param>
-internal sealed record EndpointSink(
-    AddressFact Address, Server Server, string Owner, Location Location, bool IsDevelopmentOnly)
+internal sealed record EndpointSink(AddressFact Address, Server Server, string Owner, Location Location, bool IsDevelopmentOnly)
 {
     /// <summary>True when it is set only where nobody else has set one.</summary>
     public bool IsDefault { get; init; }
@@ -25,25 +24,53 @@ internal static class EndpointSinks
     private static readonly ConditionalWeakTable<IOperation, EndpointSink> Known = new();
 
     /// <summary>The sink that the operation is, with the address that reaches it; null for any other operation.</summary>
-    public static EndpointSink? SinkOfOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) => operation switch
-    {
-        IInvocationOperation call => OfCall(call, call.TargetMethod, ClientApis.MethodsNamed(call.TargetMethod.Name), call.Arguments, context, cancellationToken),
-        IObjectCreationOperation { Constructor: { } constructor } creation =>
-            OfCall(creation, constructor, ClientApis.ConstructorsOf(constructor.ContainingType.Name), creation.Arguments, context, cancellationToken),
-        ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment => OfAssignment(assignment, target.Property, context, cancellationToken),
-        _ => null,
-    };
+    public static EndpointSink? SinkOfOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+        operation switch
+        {
+            IInvocationOperation call => OfCall(
+                call,
+                call.TargetMethod,
+                ClientApis.MethodsNamed(call.TargetMethod.Name),
+                call.Arguments,
+                context,
+                cancellationToken
+            ),
+            IObjectCreationOperation { Constructor: { } constructor } creation => OfCall(
+                creation,
+                constructor,
+                ClientApis.ConstructorsOf(constructor.ContainingType.Name),
+                creation.Arguments,
+                context,
+                cancellationToken
+            ),
+            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment => OfAssignment(
+                assignment,
+                target.Property,
+                context,
+                cancellationToken
+            ),
+            _ => null,
+        };
 
     /// <summary>All sinks of the files, in their order: names first, then symbols only where a name fits.</summary>
-    public static IReadOnlyList<EndpointSink> Extract(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
+    public static IReadOnlyList<EndpointSink> Extract(
+        FactContext context,
+        IReadOnlyList<SyntaxTree> trees,
+        CancellationToken cancellationToken
+    )
     {
         var sources = SourceBodies.BodiesInCompilation(context);
         var sinks = new List<EndpointSink>();
         foreach (var tree in trees)
         {
-            foreach (var node in Candidates(tree, cancellationToken).OrderBy(n => n.SpanStart).ThenByDescending(n => n.Span.Length))
+            foreach (
+                var node in Candidates(tree, cancellationToken).OrderBy(n => n.SpanStart).ThenByDescending(n => n.Span.Length)
+            )
             {
-                if (sources.At(node, cancellationToken) is { } operation && SinkOfOperation(operation, context, cancellationToken) is { } sink)
+                if (
+                    sources.At(node, cancellationToken) is { } operation
+                    && SinkOfOperation(operation, context, cancellationToken) is { } sink
+                )
                 {
                     sinks.Add(sink);
                 }
@@ -56,12 +83,21 @@ internal static class EndpointSinks
     private static IEnumerable<ExpressionSyntax> Candidates(SyntaxTree tree, CancellationToken cancellationToken)
     {
         var names = TreeNames.NamesInFile(tree, cancellationToken);
-        return ClientApis.MethodNames.SelectMany(names.Calls).Concat<ExpressionSyntax>(ClientApis.TypeNames.SelectMany(names.Creations)).Concat(names.Creations(""))
+        return ClientApis
+            .MethodNames.SelectMany(names.Calls)
+            .Concat<ExpressionSyntax>(ClientApis.TypeNames.SelectMany(names.Creations))
+            .Concat(names.Creations(""))
             .Concat(ClientApis.PropertyNames.SelectMany(names.Assignments));
     }
 
     private static EndpointSink? OfCall(
-        IOperation operation, IMethodSymbol method, ClientApi[] apis, ImmutableArray<IArgumentOperation> arguments, FactContext context, CancellationToken cancellationToken)
+        IOperation operation,
+        IMethodSymbol method,
+        ClientApi[] apis,
+        ImmutableArray<IArgumentOperation> arguments,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var api in apis)
         {
@@ -89,7 +125,11 @@ internal static class EndpointSinks
     }
 
     private static EndpointSink? OfAssignment(
-        ISimpleAssignmentOperation assignment, IPropertySymbol property, FactContext context, CancellationToken cancellationToken)
+        ISimpleAssignmentOperation assignment,
+        IPropertySymbol property,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var api in ClientApis.PropertiesNamed(property.Name))
         {
@@ -102,7 +142,13 @@ internal static class EndpointSinks
         return null;
     }
 
-    private static EndpointSink Sink(IOperation operation, IOperation value, ClientApi api, FactContext context, CancellationToken cancellationToken)
+    private static EndpointSink Sink(
+        IOperation operation,
+        IOperation value,
+        ClientApi api,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (Known.TryGetValue(operation, out var known))
         {
@@ -111,8 +157,12 @@ internal static class EndpointSinks
 
         var owner = operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText;
         var sink = new EndpointSink(
-            AddressResolver.Resolve(value, context, cancellationToken), api.Server, owner ?? "Program", operation.Syntax.GetLocation(),
-            DevelopmentOnly.Covers(operation))
+            AddressResolver.Resolve(value, context, cancellationToken),
+            api.Server,
+            owner ?? "Program",
+            operation.Syntax.GetLocation(),
+            DevelopmentOnly.Covers(operation)
+        )
         {
             IsDefault = UnsetOnly.Covers(operation),
             Api = api,

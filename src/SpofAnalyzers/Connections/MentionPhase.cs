@@ -7,10 +7,18 @@ internal static class MentionPhase
     /// Background when the program and the projects it references write the type in hosted services only; null when they write it
     /// elsewhere too, or when other programs may. What the start resolves is no use while the program runs.
     /// </summary>
-    public static UsePhase? PhaseFromMentions(IOperation operation, INamedTypeSymbol? contextType, FactContext context, CancellationToken cancellationToken)
+    public static UsePhase? PhaseFromMentions(
+        IOperation operation,
+        INamedTypeSymbol? contextType,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        var names = contextType is not null ? [contextType.Name]
-            : (operation as IInvocationOperation)?.TargetMethod is { } method ? ClientApis.Connection(method)?.Library.UsedThrough ?? [] : [];
+        var names =
+            contextType is not null ? [contextType.Name]
+            : (operation as IInvocationOperation)?.TargetMethod is { } method
+                ? ClientApis.Connection(method)?.Library.UsedThrough ?? []
+            : [];
         if (names.Length == 0 || context.Compilation.Options.OutputKind == OutputKind.DynamicallyLinkedLibrary)
         {
             return null;
@@ -40,7 +48,9 @@ internal static class MentionPhase
 
     /// <summary>Without the declaration of the type itself and what registers it.</summary>
     private static IEnumerable<SimpleNameSyntax> Mentions(string[] names, SyntaxTree tree, CancellationToken cancellationToken) =>
-        names.SelectMany(n => NameMentions.MentionsOfName(n, tree, cancellationToken)).Where(m => !IsOwn(m, names) && !IsRegistration(m));
+        names
+            .SelectMany(n => NameMentions.MentionsOfName(n, tree, cancellationToken))
+            .Where(m => !IsOwn(m, names) && !IsRegistration(m));
 
     private static bool IsOwn(SyntaxNode mention, string[] names) =>
         mention.Ancestors().OfType<BaseTypeDeclarationSyntax>().Any(d => names.Contains(d.Identifier.ValueText));
@@ -51,7 +61,8 @@ internal static class MentionPhase
 
     private static bool IsInHostedService(SyntaxNode mention, FactContext context, CancellationToken cancellationToken) =>
         mention.FirstAncestorOrSelf<TypeDeclarationSyntax>() is { } declaration
-        && context.Model(mention.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken) is INamedTypeSymbol type && CodePhase.IsHosted(type);
+        && context.Model(mention.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken) is INamedTypeSymbol type
+        && CodePhase.IsHosted(type);
 
     private static bool IsAtStart(SyntaxNode mention, FactContext context, CancellationToken cancellationToken) =>
         mention.FirstAncestorOrSelf<TypeArgumentListSyntax>()?.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } call

@@ -22,7 +22,11 @@ internal sealed class NamedClients(NameMatch match, FactContext context, Cancell
             return null;
         }
 
-        if (!IsSettingsMade(api, creation) && creation.ArgumentList is { } passed && NamedSettings.Assigned((SyntaxNode)passed, properties) is { } inside)
+        if (
+            !IsSettingsMade(api, creation)
+            && creation.ArgumentList is { } passed
+            && NamedSettings.Assigned((SyntaxNode)passed, properties) is { } inside
+        )
         {
             return Resolve(inside);
         }
@@ -44,15 +48,29 @@ internal sealed class NamedClients(NameMatch match, FactContext context, Cancell
     {
         if (api.TypeArgument is { } type)
         {
-            return call.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax { TypeArgumentList.Arguments: [var argument] } } && TreeNames.NameOf(argument) == type
+            return
+                call.Expression
+                    is MemberAccessExpressionSyntax { Name: GenericNameSyntax { TypeArgumentList.Arguments: [var argument] } }
+                && TreeNames.NameOf(argument) == type
                 ? AmazonServices.Written(call, api, Resolve)
                 : null;
         }
 
-        if (call.ArgumentList.Arguments is [{ Expression: var first }, ..] && match.TypeOf(first) is { } known && ConfigurationReads.IsConfiguration(known))
+        if (
+            call.ArgumentList.Arguments is [{ Expression: var first }, ..]
+            && match.TypeOf(first) is { } known
+            && ConfigurationReads.IsConfiguration(known)
+        )
         {
-            return match.Operation(first) is { } operation && new AddressWalk(context, cancellationToken).Section(operation) is { Length: > 0 } section
-                ? new() { Source = AddressSource.ConfigurationKey, Key = section, Location = first.GetLocation() }
+            return
+                match.Operation(first) is { } operation
+                && new AddressWalk(context, cancellationToken).Section(operation) is { Length: > 0 } section
+                ? new()
+                {
+                    Source = AddressSource.ConfigurationKey,
+                    Key = section,
+                    Location = first.GetLocation(),
+                }
                 : null;
         }
 
@@ -62,14 +80,25 @@ internal sealed class NamedClients(NameMatch match, FactContext context, Cancell
     /// <summary>The argument with the name of a carrier, or the first one where it may be a text.</summary>
     private ExpressionSyntax? Given(ArgumentListSyntax? arguments, ClientApi api)
     {
-        var named = arguments?.Arguments.FirstOrDefault(a => a.NameColon is { } name && api.Carriers.Contains(name.Name.Identifier.ValueText));
+        var named = arguments?.Arguments.FirstOrDefault(a =>
+            a.NameColon is { } name && api.Carriers.Contains(name.Name.Identifier.ValueText)
+        );
         return named is not null ? named.Expression
-            : arguments?.Arguments.FirstOrDefault() is { NameColon: null, Expression: var first } && match.MayBeText(first) ? first : null;
+            : arguments?.Arguments.FirstOrDefault() is { NameColon: null, Expression: var first } && match.MayBeText(first)
+                ? first
+            : null;
     }
 
     /// <summary>True when the file creates other settings of the technology, which then have the address.</summary>
-    private bool IsSettingsMade(ClientApi api, SyntaxNode place) => ClientApis.ConnectingTypes.Any(t => t != api.Name && Array.Exists(ClientApis.ConstructorsOf(t), a => a.Library == api.Library) &&
-        TreeNames.NamesInFile(place.SyntaxTree, cancellationToken).Creations(t).Any(c => c != place && (c.ArgumentList?.Arguments.Count > 0 || c.Initializer is not null)));
+    private bool IsSettingsMade(ClientApi api, SyntaxNode place) =>
+        ClientApis.ConnectingTypes.Any(t =>
+            t != api.Name
+            && Array.Exists(ClientApis.ConstructorsOf(t), a => a.Library == api.Library)
+            && TreeNames
+                .NamesInFile(place.SyntaxTree, cancellationToken)
+                .Creations(t)
+                .Any(c => c != place && (c.ArgumentList?.Arguments.Count > 0 || c.Initializer is not null))
+        );
 
     private AddressFact Resolve(ExpressionSyntax value) => NamedAddress.AddressFromName(value, match, context, cancellationToken);
 }

@@ -4,7 +4,12 @@ namespace SpofAnalyzers.Connections;
 /// Connections of calls that are not bound to a symbol, because their package, a type around them or code beside them is missing. The fact says
 /// where and with what, not when it is needed, which only bound code shows.
 /// </summary>
-internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, FactContext context, CancellationToken cancellationToken)
+internal sealed class NamedConnections(
+    NameMatch match,
+    ConnectionUses uses,
+    FactContext context,
+    CancellationToken cancellationToken
+)
 {
     private const string RabbitTransport = "IRabbitMqBusFactoryConfigurator";
 
@@ -29,10 +34,20 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
             Location = operation.NameLocation(),
             Phase = api.Library.IsNeededAtStart ? UsePhase.Request | UsePhase.Startup : UsePhase.Request,
             FailsStart = api.Library.IsNeededAtStart,
-            Limits = api is { IsNamed: true, Library.Defaults: { } defaults } && defaults.HoldIn(context, cancellationToken) ? ConnectionLimits.None with { Defaults = defaults } : ConnectionLimits.None,
+            Limits =
+                api is { IsNamed: true, Library.Defaults: { } defaults } && defaults.HoldIn(context, cancellationToken)
+                    ? ConnectionLimits.None with
+                    {
+                        Defaults = defaults,
+                    }
+                    : ConnectionLimits.None,
             Options = [.. setup.Options, .. ConnectionSettings.Written(node)],
             Sections = setup.SectionsFor(address),
-            FailsCaller = api.Library.IsSpared ? false : api.Library.Calls is { } calls && api.IsCarried ? ConnectionFailure.ToleratesLoss(calls, context, cancellationToken) : null,
+            FailsCaller =
+                api.Library.IsSpared ? false
+                : api.Library.Calls is { } calls && api.IsCarried
+                    ? ConnectionFailure.ToleratesLoss(calls, context, cancellationToken)
+                : null,
             IsDevelopmentOnly = DevelopmentOnly.Covers(operation),
             IsMatchedByName = true,
         };
@@ -40,18 +55,32 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
     }
 
     /// <summary>True for what is understood and makes no connection: a client whose settings have the address, and a call on one that is made elsewhere.</summary>
-    public bool Means(SyntaxNode node) => node is BaseObjectCreationExpressionSyntax creation
-        ? Constructor(creation) is { IsCarried: true }
-            || (TreeNames.TypeOf(creation) is { } type && TreeNames.NameOf(type) is { } name
-                && ClientApis.ConnectingMethods.SelectMany(ClientApis.MethodsNamed).Any(a => a.Receivers.Contains(name) && match.Names(a.Library.Packages, a.Library.Namespaces, node)))
-        : LibraryTable.Rows.Any(l => l.Calls is { } calls && calls.Names.Contains(TreeNames.NameOf((InvocationExpressionSyntax)node)) && match.Names(l.Packages, l.Namespaces, node));
+    public bool Means(SyntaxNode node) =>
+        node is BaseObjectCreationExpressionSyntax creation
+            ? Constructor(creation) is { IsCarried: true }
+                || (
+                    TreeNames.TypeOf(creation) is { } type
+                    && TreeNames.NameOf(type) is { } name
+                    && ClientApis
+                        .ConnectingMethods.SelectMany(ClientApis.MethodsNamed)
+                        .Any(a => a.Receivers.Contains(name) && match.Names(a.Library.Packages, a.Library.Namespaces, node))
+                )
+            : LibraryTable.Rows.Any(l =>
+                l.Calls is { } calls
+                && calls.Names.Contains(TreeNames.NameOf((InvocationExpressionSyntax)node))
+                && match.Names(l.Packages, l.Namespaces, node)
+            );
 
-    private (ClientApi Api, AddressFact Address)? Made(SyntaxNode node) => node switch
-    {
-        BaseObjectCreationExpressionSyntax creation when Constructor(creation) is { } api => Created(creation, api) is { } address ? (api, address) : null,
-        InvocationExpressionSyntax call => Called(call),
-        _ => null,
-    };
+    private (ClientApi Api, AddressFact Address)? Made(SyntaxNode node) =>
+        node switch
+        {
+            BaseObjectCreationExpressionSyntax creation when Constructor(creation) is { } api => Created(creation, api)
+                is { } address
+                ? (api, address)
+                : null,
+            InvocationExpressionSyntax call => Called(call),
+            _ => null,
+        };
 
     private ClientApi? Constructor(BaseObjectCreationExpressionSyntax creation)
     {
@@ -85,9 +114,10 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
                 : AddressFact.Unknown("the connection factory is not told a host here", creation.GetLocation());
         }
 
-        var text = NameMatch.Argument(creation.ArgumentList, "connectionString") is { } argument && match.MayBeText(argument)
-            ? argument
-            : NamedSettings.Assigned(creation, "ConnectionString");
+        var text =
+            NameMatch.Argument(creation.ArgumentList, "connectionString") is { } argument && match.MayBeText(argument)
+                ? argument
+                : NamedSettings.Assigned(creation, "ConnectionString");
         return text is null ? null : Resolve(text);
     }
 
@@ -109,18 +139,25 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
         var receiver = api.Receivers[0];
         if (api.Form == ApiForm.Static)
         {
-            return NameMatch.Receiver(call) is { } type && ((type as MemberAccessExpressionSyntax)?.Name ?? type).ToString() == receiver
+            return NameMatch.Receiver(call) is { } type
+                && ((type as MemberAccessExpressionSyntax)?.Name ?? type).ToString() == receiver
                 && match.IsType(type, [api.Owners[0].Substring(0, api.Owners[0].Length - receiver.Length - 1)]);
         }
 
-        return match.MayCall(call, api.Receivers, api.Means) && match.Names(api.Library.Packages, api.Library.Namespaces, call)
+        return match.MayCall(call, api.Receivers, api.Means)
+            && match.Names(api.Library.Packages, api.Library.Namespaces, call)
             && (receiver != RabbitTransport || ConfiguresRabbit(call));
     }
 
     /// <summary>MassTransit calls the host of every transport <c>Host</c>: the lambda, or the parameter, says which one it is.</summary>
     private bool ConfiguresRabbit(InvocationExpressionSyntax call) =>
-        NameMatch.Receiver(call) is { } receiver && (match.TypeOf(receiver)?.Name == RabbitTransport
-            || call.Ancestors().OfType<InvocationExpressionSyntax>().Any(c => TreeNames.NameOf(c) is "UsingRabbitMq" or "CreateUsingRabbitMq"));
+        NameMatch.Receiver(call) is { } receiver
+        && (
+            match.TypeOf(receiver)?.Name == RabbitTransport
+            || call.Ancestors()
+                .OfType<InvocationExpressionSyntax>()
+                .Any(c => TreeNames.NameOf(c) is "UsingRabbitMq" or "CreateUsingRabbitMq")
+        );
 
     private AddressFact? Address(InvocationExpressionSyntax call, ClientApi api)
     {
@@ -140,24 +177,33 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
         if (api.IsNamed)
         {
             // Some take the key of the service before the name.
-            var second = api.Name.StartsWith("AddKeyed", StringComparison.Ordinal) && call.ArgumentList.Arguments is [_, { NameColon: null } given, ..] && match.MayBeText(given.Expression)
-                ? ConnectionName(given.Expression, api) : null;
+            var second =
+                api.Name.StartsWith("AddKeyed", StringComparison.Ordinal)
+                && call.ArgumentList.Arguments is [_, { NameColon: null } given, ..]
+                && match.MayBeText(given.Expression)
+                    ? ConnectionName(given.Expression, api)
+                    : null;
             return second ?? ConnectionName(first, api);
         }
 
-        var address = first is InvocationExpressionSyntax { ArgumentList.Arguments: [var parsed, ..] } parse && TreeNames.NameOf(parse) == "Parse"
-            ? Resolve(parsed.Expression)
-            : Resolve(first);
+        var address =
+            first is InvocationExpressionSyntax { ArgumentList.Arguments: [var parsed, ..] } parse
+            && TreeNames.NameOf(parse) == "Parse"
+                ? Resolve(parsed.Expression)
+                : Resolve(first);
         return IsConnectionText(address, api) ? address : null;
     }
 
     /// <summary>Two members of one name, of which one takes a connection string and one the name of one, are told apart by a constant.</summary>
     private static bool IsConnectionText(AddressFact address, ClientApi api) =>
         !api.Server.IsRelational
-        || address is not { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text } || text.IndexOf('=') >= 0 || text.Contains("://");
+        || address is not { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text }
+        || text.IndexOf('=') >= 0
+        || text.Contains("://");
 
     private AddressFact? ConnectionName(ExpressionSyntax name, ClientApi api) =>
-        match.Operation(name) is { } operation && new AddressWalk(context, cancellationToken).FullText(operation) is { Length: > 0 } text
+        match.Operation(name) is { } operation
+        && new AddressWalk(context, cancellationToken).FullText(operation) is { Length: > 0 } text
         && text.IndexOfAny(['=', ':', ' ']) < 0
             ? ConnectionFacts.AddressOfName(api, text, name.GetLocation())
             : null;
@@ -165,9 +211,15 @@ internal sealed class NamedConnections(NameMatch match, ConnectionUses uses, Fac
     private AddressFact Resolve(ExpressionSyntax value) => NamedAddress.AddressFromName(value, match, context, cancellationToken);
 
     /// <summary>The DbContext that is configured: bound, or as <c>AddDbContext&lt;T&gt;</c> around the call is written.</summary>
-    private string? ContextOf(IOperation operation, SyntaxNode node) => ConnectionNames.ContextType(operation, context)?.Name
-        ?? node.AncestorsAndSelf().OfType<InvocationExpressionSyntax>()
-            .Select(c => c.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax name } && name.Identifier.ValueText.Contains("DbContext")
-                ? TreeNames.NameOf(name.TypeArgumentList.Arguments.Last()) : null)
+    private string? ContextOf(IOperation operation, SyntaxNode node) =>
+        ConnectionNames.ContextType(operation, context)?.Name
+        ?? node.AncestorsAndSelf()
+            .OfType<InvocationExpressionSyntax>()
+            .Select(c =>
+                c.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax name }
+                && name.Identifier.ValueText.Contains("DbContext")
+                    ? TreeNames.NameOf(name.TypeArgumentList.Arguments.Last())
+                    : null
+            )
             .FirstOrDefault(n => n is not null);
 }

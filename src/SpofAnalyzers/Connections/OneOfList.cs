@@ -10,7 +10,12 @@ internal sealed record OneOfList(ParsedEndpoint Endpoint, Location Value, Immuta
     public string Host => Endpoint.Host;
 
     /// <summary>Reads an array with one element, or a text that a client splits into a list; null when it is unknown or longer.</summary>
-    public static OneOfList? Read(IOperation value, ConnectionProvider provider, FactContext context, CancellationToken cancellationToken)
+    public static OneOfList? Read(
+        IOperation value,
+        ConnectionProvider provider,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var core = value.Core();
         if (core is ILocalReferenceOperation local && LocalWrites.Single(local) is { } written)
@@ -29,16 +34,27 @@ internal sealed record OneOfList(ParsedEndpoint Endpoint, Location Value, Immuta
     /// <summary>True for a host that stands for no set of machines, as far as its name shows: neither a service name of the platform nor a managed service.</summary>
     public static bool IsOneMachine(string host, FactContext context) =>
         HostClassifier.Classify(host, context.Options.Hosts).Class
-            is HostClass.PrivateIp or HostClass.PublicIp or HostClass.Internal or HostClass.Own or HostClass.PublicName
+            is HostClass.PrivateIp
+                or HostClass.PublicIp
+                or HostClass.Internal
+                or HostClass.Own
+                or HostClass.PublicName
         && !HostSuffixes.Contain(context.Options.AllowedHosts, host);
 
-    private static OneOfList? OfText(IOperation text, ConnectionProvider provider, FactContext context, CancellationToken cancellationToken)
+    private static OneOfList? OfText(
+        IOperation text,
+        ConnectionProvider provider,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var address = AddressResolver.Resolve(text, context, cancellationToken);
         switch (address)
         {
             case { Source: AddressSource.Literal, IsPartial: false, Text: { } literal }:
-                return One(literal, provider, context) is { } endpoint ? new(endpoint, address.Location, ImmutableArray<Location>.Empty, null) : null;
+                return One(literal, provider, context) is { } endpoint
+                    ? new(endpoint, address.Location, ImmutableArray<Location>.Empty, null)
+                    : null;
             case { Source: AddressSource.ConfigurationKey, Key: { } key }:
                 foreach (var value in context.Configuration.Lookup(key))
                 {

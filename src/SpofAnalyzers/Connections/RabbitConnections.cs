@@ -3,7 +3,12 @@ namespace SpofAnalyzers.Connections;
 /// <summary>Connections of RabbitMQ.Client: one fact per connection factory, with the hosts it is given when it connects.</summary>
 internal static class RabbitConnections
 {
-    public static MadeConnection Made(IObjectCreationOperation creation, ClientApi api, FactContext context, CancellationToken cancellationToken)
+    public static MadeConnection Made(
+        IObjectCreationOperation creation,
+        ClientApi api,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var settings = ObjectSettings.SettingsOfObject(creation);
         var options = new List<string>();
@@ -17,7 +22,12 @@ internal static class RabbitConnections
         return new(api, address, options, creation);
     }
 
-    private static AddressFact Host(ObjectSettings settings, IOperation creation, FactContext context, CancellationToken cancellationToken)
+    private static AddressFact Host(
+        ObjectSettings settings,
+        IOperation creation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var value = settings["Uri"] ?? settings["HostName"] ?? settings["Endpoint"];
         return value is null
@@ -26,9 +36,16 @@ internal static class RabbitConnections
     }
 
     /// <summary>Hosts passed to <c>CreateConnection</c>: a list of names or endpoints, or <c>AmqpTcpEndpoint.ParseMultiple(text)</c>.</summary>
-    private static AddressFact? Hosts(IInvocationOperation? connect, List<string> options, FactContext context, CancellationToken cancellationToken)
+    private static AddressFact? Hosts(
+        IInvocationOperation? connect,
+        List<string> options,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        var list = connect?.Arguments.FirstOrDefault(a => a.Parameter?.Name is "hostnames" or "endpoints" or "endpointResolver")?.Value;
+        var list = connect
+            ?.Arguments.FirstOrDefault(a => a.Parameter?.Name is "hostnames" or "endpoints" or "endpointResolver")
+            ?.Value;
         if (list is null)
         {
             return null;

@@ -3,7 +3,12 @@ namespace SpofAnalyzers.Connections;
 /// <summary>Connections of StackExchange.Redis: multiplexers, distributed and output cache, SignalR backplane.</summary>
 internal static class RedisConnections
 {
-    public static MadeConnection? Made(IInvocationOperation call, ClientApi api, FactContext context, CancellationToken cancellationToken)
+    public static MadeConnection? Made(
+        IInvocationOperation call,
+        ClientApi api,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (api.Name == "ConnectGroupAsync")
         {
@@ -41,7 +46,11 @@ internal static class RedisConnections
     /// elsewhere, or uses a multiplexer that is a fact of its own.
     /// </summary>
     private static AddressFact? OfLambda(
-        IAnonymousFunctionOperation lambda, List<string> options, FactContext context, CancellationToken cancellationToken)
+        IAnonymousFunctionOperation lambda,
+        List<string> options,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var type = lambda.Symbol.Parameters.LastOrDefault()?.Type.Name ?? "";
         var settings = ObjectSettings.OfLambda(lambda, type);
@@ -64,19 +73,37 @@ internal static class RedisConnections
     /// <summary>Run with StackExchange.Redis 3.4.35: a group turns to its next member after some seconds, which has the data only where Redis copies it.</summary>
     private static AddressFact OfGroup(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        var members = call.Root().Descendants().OfType<IObjectCreationOperation>().Where(c => c.Type?.Name == "ConnectionGroupMember")
-            .Select(c => AddressResolver.Resolve(c.Arguments[0].Value, context, cancellationToken)).ToList();
+        var members = call.Root()
+            .Descendants()
+            .OfType<IObjectCreationOperation>()
+            .Where(c => c.Type?.Name == "ConnectionGroupMember")
+            .Select(c => AddressResolver.Resolve(c.Arguments[0].Value, context, cancellationToken))
+            .ToList();
         return members.Count > 0 && members.TrueForAll(m => m is { Source: AddressSource.Literal, Text: not null })
-            ? members[0] with { Text = string.Join(",", members.Select(m => m.Text)) }
+            ? members[0] with
+            {
+                Text = string.Join(",", members.Select(m => m.Text)),
+            }
             : AddressFact.Unknown("each member of the group has an address of its own", call.Syntax.GetLocation());
     }
 
     /// <summary>A <c>ConfigurationOptions</c>: parsed from text, or with its end points set one by one.</summary>
-    private static AddressFact OfOptions(IOperation value, List<string> options, FactContext context, CancellationToken cancellationToken)
+    private static AddressFact OfOptions(
+        IOperation value,
+        List<string> options,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var settings = ObjectSettings.SettingsOfObject(value);
         AddOptions(settings, options);
-        if (settings.Origin is IInvocationOperation { TargetMethod: { Name: "Parse", ContainingType.Name: "ConfigurationOptions" }, Arguments: [var text, ..] })
+        if (
+            settings.Origin is IInvocationOperation
+            {
+                TargetMethod: { Name: "Parse", ContainingType.Name: "ConfigurationOptions" },
+                Arguments: [var text, ..]
+            }
+        )
         {
             return AddressResolver.Resolve(text.Value, context, cancellationToken);
         }
@@ -85,10 +112,20 @@ internal static class RedisConnections
             ?? AddressFact.Unknown("the end points are set elsewhere", value.Syntax.GetLocation());
     }
 
-    private static AddressFact? EndPoints(ObjectSettings settings, List<string> options, FactContext context, CancellationToken cancellationToken)
+    private static AddressFact? EndPoints(
+        ObjectSettings settings,
+        List<string> options,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        var adds = settings.Calls.Where(c => c.TargetMethod.Name == "Add" && c.Arguments.Length > 0
-            && c.TargetMethod.ContainingType.Name is "EndPointCollection").ToList();
+        var adds = settings
+            .Calls.Where(c =>
+                c.TargetMethod.Name == "Add"
+                && c.Arguments.Length > 0
+                && c.TargetMethod.ContainingType.Name is "EndPointCollection"
+            )
+            .ToList();
         if (adds.Count == 0)
         {
             return null;
@@ -101,7 +138,10 @@ internal static class RedisConnections
 
         var facts = adds.Select(a => AddressResolver.Resolve(a.Arguments[0].Value, context, cancellationToken)).ToList();
         return facts.All(f => f is { Source: AddressSource.Literal, Text: not null })
-            ? facts[0] with { Text = string.Join(",", facts.Select((f, i) => f.Text + Port(adds[i]))) }
+            ? facts[0] with
+            {
+                Text = string.Join(",", facts.Select((f, i) => f.Text + Port(adds[i]))),
+            }
             : facts.FirstOrDefault(f => f.Key is not null) ?? facts[0];
     }
 
@@ -117,7 +157,9 @@ internal static class RedisConnections
 
         if (settings["ServiceName"] is { } name)
         {
-            options.Add(name.ConstantValue is { HasValue: true, Value: string service } ? "serviceName=" + service : "serviceName");
+            options.Add(
+                name.ConstantValue is { HasValue: true, Value: string service } ? "serviceName=" + service : "serviceName"
+            );
         }
     }
 }

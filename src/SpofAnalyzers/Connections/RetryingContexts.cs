@@ -12,12 +12,23 @@ internal sealed class RetryingContexts
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
             var names = TreeNames.NamesInFile(tree, cancellationToken);
-            foreach (var call in names.Calls("EnableRetryOnFailure").Concat(names.Calls("UseAzureSql")).Concat(names.Calls("AddAzureSql")))
+            foreach (
+                var call in names
+                    .Calls("EnableRetryOnFailure")
+                    .Concat(names.Calls("UseAzureSql"))
+                    .Concat(names.Calls("AddAzureSql"))
+            )
             {
-                if (context.Model(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation && !DevelopmentOnly.Covers(operation)
-                    && Registration(operation) is { } registration && ConnectionNames.ContextType(registration, context) is { } type)
+                if (
+                    context.Model(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation
+                    && !DevelopmentOnly.Covers(operation)
+                    && Registration(operation) is { } registration
+                    && ConnectionNames.ContextType(registration, context) is { } type
+                )
                 {
-                    _places[type] = (_places.TryGetValue(type, out var known) ? known : ImmutableArray<Location>.Empty).Add(call.GetLocation());
+                    _places[type] = (_places.TryGetValue(type, out var known) ? known : ImmutableArray<Location>.Empty).Add(
+                        call.GetLocation()
+                    );
                     if (!UnconditionalCode.Contains(operation, context, cancellationToken))
                     {
                         _conditional.Add(type);
@@ -33,24 +44,38 @@ internal sealed class RetryingContexts
         context.GetOrCreate(c => new RetryingContexts(c, cancellationToken));
 
     /// <summary>Null when nothing shows that the context retries; true when it always does and the project has no other.</summary>
-    public bool? IsCertain(INamedTypeSymbol type) => _places.ContainsKey(type) ? _hasOneContext && !_conditional.Contains(type) : null;
+    public bool? IsCertain(INamedTypeSymbol type) =>
+        _places.ContainsKey(type) ? _hasOneContext && !_conditional.Contains(type) : null;
 
     /// <summary>Where the retries are enabled.</summary>
-    public ImmutableArray<Location> PlacesOf(INamedTypeSymbol type) => _places.TryGetValue(type, out var places) ? places : ImmutableArray<Location>.Empty;
+    public ImmutableArray<Location> PlacesOf(INamedTypeSymbol type) =>
+        _places.TryGetValue(type, out var places) ? places : ImmutableArray<Location>.Empty;
 
     /// <summary>The provider call that the options belong to; the call itself where the provider retries by default.</summary>
     private static IInvocationOperation? Registration(IInvocationOperation operation) =>
-        operation.Ancestors().Prepend(operation).OfType<IInvocationOperation>().FirstOrDefault(c => ClientApis.Connection(c.TargetMethod) is not null);
+        operation
+            .Ancestors()
+            .Prepend(operation)
+            .OfType<IInvocationOperation>()
+            .FirstOrDefault(c => ClientApis.Connection(c.TargetMethod) is not null);
 
     private static int ContextsDeclared(FactContext context, CancellationToken cancellationToken)
     {
         var found = new HashSet<ISymbol>(SymbolEqualityComparer.Default);
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
-            foreach (var declaration in tree.GetRoot(cancellationToken).DescendantNodes(n => n is not BaseMethodDeclarationSyntax).OfType<ClassDeclarationSyntax>())
+            foreach (
+                var declaration in tree.GetRoot(cancellationToken)
+                    .DescendantNodes(n => n is not BaseMethodDeclarationSyntax)
+                    .OfType<ClassDeclarationSyntax>()
+            )
             {
-                if (declaration.BaseList is not null && context.Model(tree).GetDeclaredSymbol(declaration, cancellationToken) is INamedTypeSymbol { IsAbstract: false } type
-                    && context.IsOrInherits(type, "Microsoft.EntityFrameworkCore.DbContext"))
+                if (
+                    declaration.BaseList is not null
+                    && context.Model(tree).GetDeclaredSymbol(declaration, cancellationToken)
+                        is INamedTypeSymbol { IsAbstract: false } type
+                    && context.IsOrInherits(type, "Microsoft.EntityFrameworkCore.DbContext")
+                )
                 {
                     found.Add(type);
                 }

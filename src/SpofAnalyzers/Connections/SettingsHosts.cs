@@ -6,18 +6,53 @@ internal static class SettingsHosts
     /// <summary>Last words of keys whose address is the program's own, as others see it.</summary>
     private static readonly HashSet<string> OwnAddress = new(StringComparer.Ordinal)
     {
-        "self", "own", "public", "external", "client", "frontend", "spa", "website", "return", "logout", "root", "advertised", "callback", "redirect",
+        "self",
+        "own",
+        "public",
+        "external",
+        "client",
+        "frontend",
+        "spa",
+        "website",
+        "return",
+        "logout",
+        "root",
+        "advertised",
+        "callback",
+        "redirect",
     };
 
     /// <summary>Words of keys that list who may call, or where the program listens.</summary>
     private static readonly HashSet<string> NotCalled = new(StringComparer.Ordinal)
     {
-        "allowed", "trusted", "known", "blocked", "whitelist", "blacklist", "allowlist", "denylist", "listen", "listener", "bind", "swagger",
+        "allowed",
+        "trusted",
+        "known",
+        "blocked",
+        "whitelist",
+        "blacklist",
+        "allowlist",
+        "denylist",
+        "listen",
+        "listener",
+        "bind",
+        "swagger",
     };
 
     /// <summary>Words that say that there is an alternative, here or in a neighbouring key.</summary>
     private static readonly string[] AlternativeWords =
-        ["secondary", "fallback", "backup", "standby", "replica", "failover", "partner", "mirror", "alternate", "alternative"];
+    [
+        "secondary",
+        "fallback",
+        "backup",
+        "standby",
+        "replica",
+        "failover",
+        "partner",
+        "mirror",
+        "alternate",
+        "alternative",
+    ];
 
     /// <summary>Values that name exactly one host without any alternative, and that hold in at least one environment that counts.</summary>
     /// <param name="path">The file.</param>
@@ -27,8 +62,12 @@ internal static class SettingsHosts
         var values = context.Configuration.ValuesOf(path).ToArray();
         foreach (var (key, value) in values)
         {
-            if (OneHost(key, value.Value) is { } host && !context.Options.ConnectionNamesIgnored.Any(i => ConfigurationKey.AreEqual(i, NameOf(key)))
-                && !HasAlternative(key, values) && context.Configuration.Lookup(key).Any(v => v.Location.Equals(value.Location)))
+            if (
+                OneHost(key, value.Value) is { } host
+                && !context.Options.ConnectionNamesIgnored.Any(i => ConfigurationKey.AreEqual(i, NameOf(key)))
+                && !HasAlternative(key, values)
+                && context.Configuration.Lookup(key).Any(v => v.Location.Equals(value.Location))
+            )
             {
                 yield return (key, value, host);
             }
@@ -37,8 +76,13 @@ internal static class SettingsHosts
 
     private static string? OneHost(string key, string value)
     {
-        if (ConfigurationKey.IsNeverEndpoint(key) || ConfigurationKey.IsTelemetry(key) || HealthProbe.IsKey(key)
-            || KeyWords.SplitIntoWords(ConfigurationKey.Leaf(key)).Any(OwnAddress.Contains) || KeyWords.SplitIntoWords(key).Any(NotCalled.Contains))
+        if (
+            ConfigurationKey.IsNeverEndpoint(key)
+            || ConfigurationKey.IsTelemetry(key)
+            || HealthProbe.IsKey(key)
+            || KeyWords.SplitIntoWords(ConfigurationKey.Leaf(key)).Any(OwnAddress.Contains)
+            || KeyWords.SplitIntoWords(key).Any(NotCalled.Contains)
+        )
         {
             return null;
         }
@@ -67,17 +111,28 @@ internal static class SettingsHosts
     {
         var parent = Parent(key);
         var shape = Shape(key);
-        return values.Select(v => v.Key).Any(other => other.StartsWith(parent, StringComparison.OrdinalIgnoreCase) && other.IndexOf(':', parent.Length) < 0
-            && (KeyWords.SplitIntoWords(other.Substring(parent.Length)).Any(w => Array.IndexOf(AlternativeWords, w) >= 0) || (other != key && Shape(other) == shape)));
+        return values
+            .Select(v => v.Key)
+            .Any(other =>
+                other.StartsWith(parent, StringComparison.OrdinalIgnoreCase)
+                && other.IndexOf(':', parent.Length) < 0
+                && (
+                    KeyWords.SplitIntoWords(other.Substring(parent.Length)).Any(w => Array.IndexOf(AlternativeWords, w) >= 0)
+                    || (other != key && Shape(other) == shape)
+                )
+            );
     }
 
     private static bool SettlesFailover(string option) =>
         option is "failoverPartner" or "multiSubnetFailover" or "multiHost" or "failover" or "srv" or "haEvents"
-        || option.StartsWith("replicaSet", StringComparison.Ordinal) || option.StartsWith("serviceName", StringComparison.Ordinal);
+        || option.StartsWith("replicaSet", StringComparison.Ordinal)
+        || option.StartsWith("serviceName", StringComparison.Ordinal);
 
-    private static bool IsConnection(string key) => key.StartsWith(ConfigurationKey.ConnectionStrings, StringComparison.OrdinalIgnoreCase);
+    private static bool IsConnection(string key) =>
+        key.StartsWith(ConfigurationKey.ConnectionStrings, StringComparison.OrdinalIgnoreCase);
 
-    private static string NameOf(string key) => IsConnection(key) ? key.Substring(ConfigurationKey.ConnectionStrings.Length) : key;
+    private static string NameOf(string key) =>
+        IsConnection(key) ? key.Substring(ConfigurationKey.ConnectionStrings.Length) : key;
 
     private static string Parent(string key) => key.Substring(0, key.LastIndexOf(':') + 1);
 

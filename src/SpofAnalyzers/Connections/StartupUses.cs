@@ -27,7 +27,8 @@ internal sealed class StartupUses
             {
                 foreach (var call in names.Calls(name))
                 {
-                    ResolvesMultiplexer |= call.Expression.ToString().EndsWith("Multiplexer>", StringComparison.Ordinal)
+                    ResolvesMultiplexer |=
+                        call.Expression.ToString().EndsWith("Multiplexer>", StringComparison.Ordinal)
                         && AtStart(context, call, cancellationToken) is not null;
                 }
             }
@@ -44,8 +45,11 @@ internal sealed class StartupUses
 
     private static IInvocationOperation? AtStart(FactContext context, SyntaxNode node, CancellationToken cancellationToken) =>
         context.Model(node.SyntaxTree).GetOperation(node, cancellationToken) is IInvocationOperation call
-        && CodePhase.PhaseOfOperation(call, context, cancellationToken) == UsePhase.Startup && !DevelopmentOnly.Covers(call) && !Substitutes.Cover(call, context, cancellationToken)
-            ? call : null;
+        && CodePhase.PhaseOfOperation(call, context, cancellationToken) == UsePhase.Startup
+        && !DevelopmentOnly.Covers(call)
+        && !Substitutes.Cover(call, context, cancellationToken)
+            ? call
+            : null;
 
     /// <summary>The context of <c>db.Database.Migrate()</c>.</summary>
     private static ITypeSymbol? ContextOf(IInvocationOperation migration)

@@ -27,7 +27,12 @@ internal sealed class StrategyBlocks
             var wrappers = new HashSet<string>(StringComparer.Ordinal);
             foreach (var run in runs)
             {
-                reached.UnionWith(((InvocationExpressionSyntax)run.Syntax).ArgumentList.DescendantNodes().OfType<SimpleNameSyntax>().Select(n => n.Identifier.ValueText));
+                reached.UnionWith(
+                    ((InvocationExpressionSyntax)run.Syntax)
+                        .ArgumentList.DescendantNodes()
+                        .OfType<SimpleNameSyntax>()
+                        .Select(n => n.Identifier.ValueText)
+                );
                 var foreign = run.Arguments.SelectMany(a => Delegates(a.Value)).ToArray();
                 var wrapper = foreign.Length == 0 ? null : WrapperOf(foreign);
                 _isOpen |= foreign.Length > 0 && wrapper is null;
@@ -57,8 +62,18 @@ internal sealed class StrategyBlocks
     /// <summary>True when the operation stands in a block that a strategy runs, or in a method that such a block may lead to.</summary>
     public bool MayContain(IOperation operation)
     {
-        if (_isOpen || operation.Ancestors().OfType<IAnonymousFunctionOperation>().Select(l => l.ReceivingCall()).OfType<IInvocationOperation>().Any(receiver =>
-            _wrappers.Contains(receiver.TargetMethod.Name) || (Runs.Contains(receiver.TargetMethod.Name) && IsStrategy(receiver))))
+        if (
+            _isOpen
+            || operation
+                .Ancestors()
+                .OfType<IAnonymousFunctionOperation>()
+                .Select(l => l.ReceivingCall())
+                .OfType<IInvocationOperation>()
+                .Any(receiver =>
+                    _wrappers.Contains(receiver.TargetMethod.Name)
+                    || (Runs.Contains(receiver.TargetMethod.Name) && IsStrategy(receiver))
+                )
+        )
         {
             return true;
         }
@@ -78,32 +93,49 @@ internal sealed class StrategyBlocks
         call.Receiver()?.Core().Type is { } type
         && (type.Name == "IExecutionStrategy" || type.AllInterfaces.Any(i => i.Name == "IExecutionStrategy"));
 
-    private static List<IInvocationOperation> Calls(IReadOnlyCollection<string> methods, FactContext context, CancellationToken cancellationToken) =>
-    [
-        .. from tree in context.Compilation.SyntaxTrees
-           from call in methods.SelectMany(TreeNames.NamesInFile(tree, cancellationToken).Calls)
-           let operation = context.Model(tree).GetOperation(call, cancellationToken) as IInvocationOperation
-           where operation is not null
-           select operation,
-    ];
+    private static List<IInvocationOperation> Calls(
+        IReadOnlyCollection<string> methods,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        [
+            .. from tree in context.Compilation.SyntaxTrees
+            from call in methods.SelectMany(TreeNames.NamesInFile(tree, cancellationToken).Calls)
+            let operation = context.Model(tree).GetOperation(call, cancellationToken) as IInvocationOperation
+            where operation is not null
+            select operation,
+        ];
 
     /// <summary>What an argument runs that is not written there: a delegate that comes from elsewhere, or those that a block calls.</summary>
     private static IEnumerable<IOperation> Delegates(IOperation argument)
     {
         var given = argument.Core();
-        return given.Type?.TypeKind == TypeKind.Delegate && given is not IDelegateCreationOperation { Target: IMethodReferenceOperation or IAnonymousFunctionOperation }
+        return
+            given.Type?.TypeKind == TypeKind.Delegate
+            && given is not IDelegateCreationOperation { Target: IMethodReferenceOperation or IAnonymousFunctionOperation }
             && given.ConstantValue is not { HasValue: true, Value: null }
-                ? [given]
-                : argument.Descendants().OfType<IInvocationOperation>().Where(c => c.TargetMethod.MethodKind == MethodKind.DelegateInvoke).Select(c => c.Instance!.Core());
+            ? [given]
+            : argument
+                .Descendants()
+                .OfType<IInvocationOperation>()
+                .Where(c => c.TargetMethod.MethodKind == MethodKind.DelegateInvoke)
+                .Select(c => c.Instance!.Core());
     }
 
     /// <summary>The method of this project whose parameters the delegates are; null where they may be anything, or a library calls the method.</summary>
     private static string? WrapperOf(IEnumerable<IOperation> delegates)
     {
-        var owners = delegates.Select(d => (d as IParameterReferenceOperation)?.Parameter.ContainingSymbol).Distinct(SymbolEqualityComparer.Default).ToArray();
-        return owners is [IMethodSymbol { MethodKind: MethodKind.Ordinary, IsOverride: false } method]
-            && !method.ContainingType.AllInterfaces.Any(i => i.DeclaringSyntaxReferences.IsEmpty && !i.GetMembers(method.Name).IsEmpty)
-                ? method.Name : null;
+        var owners = delegates
+            .Select(d => (d as IParameterReferenceOperation)?.Parameter.ContainingSymbol)
+            .Distinct(SymbolEqualityComparer.Default)
+            .ToArray();
+        return
+            owners is [IMethodSymbol { MethodKind: MethodKind.Ordinary, IsOverride: false } method]
+            && !method.ContainingType.AllInterfaces.Any(i =>
+                i.DeclaringSyntaxReferences.IsEmpty && !i.GetMembers(method.Name).IsEmpty
+            )
+            ? method.Name
+            : null;
     }
 
     private static HashSet<string> CalledBy(HashSet<string> methods, FactContext context, CancellationToken cancellationToken)
@@ -115,7 +147,9 @@ internal sealed class StrategyBlocks
             {
                 if (methods.Contains(method.Identifier.ValueText))
                 {
-                    called.UnionWith(method.DescendantNodes().OfType<InvocationExpressionSyntax>().Select(TreeNames.NameOf).OfType<string>());
+                    called.UnionWith(
+                        method.DescendantNodes().OfType<InvocationExpressionSyntax>().Select(TreeNames.NameOf).OfType<string>()
+                    );
                 }
             }
         }

@@ -11,10 +11,12 @@ internal sealed class UnusedTypes(FactContext context, IReadOnlyList<SyntaxTree>
     /// <summary>Name of the class around the node when nothing uses it; null for all others.</summary>
     public string? Around(SyntaxNode node)
     {
-        if (context.Compilation.Options.OutputKind == OutputKind.DynamicallyLinkedLibrary
+        if (
+            context.Compilation.Options.OutputKind == OutputKind.DynamicallyLinkedLibrary
             || !context.Compilation.ContainsSyntaxTree(node.SyntaxTree)
             || node.FirstAncestorOrSelf<ClassDeclarationSyntax>() is not { } declaration
-            || context.Model(declaration.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken) is not { } type)
+            || context.Model(declaration.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken) is not { } type
+        )
         {
             return null;
         }

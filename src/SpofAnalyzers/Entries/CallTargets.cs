@@ -42,7 +42,8 @@ internal sealed class CallTargets(ProgramCode code)
                     null => Imported(call, frame) ?? Nowhere,
                     _ => new([], false, code.Expressions.TypeOf(name, frame)),
                 };
-            case MemberAccessExpressionSyntax { Expression: BaseExpressionSyntax } when frame is { This: { } self, Owner: { } owner }:
+            case MemberAccessExpressionSyntax { Expression: BaseExpressionSyntax }
+                when frame is { This: { } self, Owner: { } owner }:
                 return new(Body(code.Methods.On(owner, call, frame, isBase: true)?.On(self)), false, self);
             case MemberAccessExpressionSyntax { Expression: var target }:
                 return code.Expressions.Named(target, frame) is { } type
@@ -65,7 +66,10 @@ internal sealed class CallTargets(ProgramCode code)
 
         foreach (var part in call.Ancestors().OfType<TypeDeclarationSyntax>().Skip(1))
         {
-            if (code.Declared.DeclaredBy(part) is { } around && code.Methods.On(code.Types.Open(around), call, frame) is { } outer)
+            if (
+                code.Declared.DeclaredBy(part) is { } around
+                && code.Methods.On(code.Types.Open(around), call, frame) is { } outer
+            )
             {
                 return new(Body(outer), false, self);
             }
@@ -120,7 +124,11 @@ internal sealed class CallTargets(ProgramCode code)
             receiver = provided.All.Select(p => p.Type).FirstOrDefault(t => t?.Client is not null) ?? receiver;
         }
 
-        return new(receiver.Client is null || receiver.Declared is null ? Body(code.Methods.Extension(receiver, call, frame)) : [], false, receiver);
+        return new(
+            receiver.Client is null || receiver.Declared is null ? Body(code.Methods.Extension(receiver, call, frame)) : [],
+            false,
+            receiver
+        );
     }
 
     private CalledBody[] BodiesOf(ProvidedSet provided, InvocationExpressionSyntax call, Frame frame)

@@ -9,7 +9,13 @@ namespace SpofAnalyzers.Entries;
 /// <param name="Calls">Calls that are known to ask it, whatever their type.</param>
 /// <param name="MadeAt">Where its client is made or registered.</param>
 /// <param name="IsNeededAtStart">True when the program does not come up without it.</param>
-internal sealed record CalledDependency(string Id, IReadOnlyCollection<string> TypeNames, IReadOnlyList<Location> Calls, Location MadeAt, bool IsNeededAtStart)
+internal sealed record CalledDependency(
+    string Id,
+    IReadOnlyCollection<string> TypeNames,
+    IReadOnlyList<Location> Calls,
+    Location MadeAt,
+    bool IsNeededAtStart
+)
 {
     /// <summary>What it is, by its name in <see cref="Spof.Libraries.Server"/>.</summary>
     public string Server { get; init; } = "";
@@ -48,7 +54,13 @@ internal sealed record CalledDependency(string Id, IReadOnlyCollection<string> T
         };
 
     public static CalledDependency FromConnection(string id, ConnectionFact connection) =>
-        new(id, ConnectionClients.TypesOf(connection), [], connection.Registration ?? connection.Location, connection.Library?.IsNeededAtStart == true)
+        new(
+            id,
+            ConnectionClients.TypesOf(connection),
+            [],
+            connection.Registration ?? connection.Location,
+            connection.Library?.IsNeededAtStart == true
+        )
         {
             Server = connection.Server.Name,
             AreTypesOfLibrary = !ConnectionClients.SetsUpContext(connection),

@@ -24,7 +24,8 @@ internal sealed class CalledRoutes(ProgramCode code)
 
         if (asked.Server == Server.Grpc.Name)
         {
-            return "grpc " + (name.EndsWith("Async", StringComparison.Ordinal) ? name.Substring(0, name.Length - "Async".Length) : name);
+            return "grpc "
+                + (name.EndsWith("Async", StringComparison.Ordinal) ? name.Substring(0, name.Length - "Async".Length) : name);
         }
 
         return asked.Server != Server.Http.Name ? null : Described(call, frame) ?? Written(call, name, frame);
@@ -34,10 +35,22 @@ internal sealed class CalledRoutes(ProgramCode code)
     private string? Described(InvocationExpressionSyntax call, Frame frame)
     {
         var method = code.Calls.Find(call, frame).Receiver is { Declared.IsInterface: true } contract
-            ? code.Hierarchy.Members(contract, TreeNames.NameOf(call)!).Select(m => m.Member).OfType<MethodDeclarationSyntax>().FirstOrDefault() : null;
-        return method?.AttributeLists.SelectMany(l => l.Attributes).Select(a =>
-            TreeNames.NameOf(a.Name) is { } verb && Verbs.Contains(verb) && a.ArgumentList?.Arguments is [{ Expression: var path }, ..]
-                ? Route(verb, RouteText.TextOf(path, Frame.OfStatic(method), code)) : null).FirstOrDefault(r => r is not null);
+            ? code
+                .Hierarchy.Members(contract, TreeNames.NameOf(call)!)
+                .Select(m => m.Member)
+                .OfType<MethodDeclarationSyntax>()
+                .FirstOrDefault()
+            : null;
+        return method
+            ?.AttributeLists.SelectMany(l => l.Attributes)
+            .Select(a =>
+                TreeNames.NameOf(a.Name) is { } verb
+                && Verbs.Contains(verb)
+                && a.ArgumentList?.Arguments is [{ Expression: var path }, ..]
+                    ? Route(verb, RouteText.TextOf(path, Frame.OfStatic(method), code))
+                    : null
+            )
+            .FirstOrDefault(r => r is not null);
     }
 
     private string? Written(InvocationExpressionSyntax call, string name, Frame frame)
@@ -50,12 +63,25 @@ internal sealed class CalledRoutes(ProgramCode code)
 
         if (name.StartsWith("Send", StringComparison.Ordinal))
         {
-            var message = arguments[0].Expression is IdentifierNameSyntax { Identifier.ValueText: var kept } ? code.Locals.ValueOf(kept, call) : arguments[0].Expression;
-            return message is BaseObjectCreationExpressionSyntax { ArgumentList.Arguments: [{ Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: var method } }, { Expression: var uri }] }
-                ? Route(method, RouteText.TextOf(uri, frame, code)) : null;
+            var message = arguments[0].Expression is IdentifierNameSyntax { Identifier.ValueText: var kept }
+                ? code.Locals.ValueOf(kept, call)
+                : arguments[0].Expression;
+            return
+                message
+                    is BaseObjectCreationExpressionSyntax
+                    {
+                        ArgumentList.Arguments: [
+                            { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: var method } },
+                            { Expression: var uri },
+                        ]
+                    }
+                ? Route(method, RouteText.TextOf(uri, frame, code))
+                : null;
         }
 
-        return Array.Find(Verbs, v => name.StartsWith(v, StringComparison.Ordinal)) is { } verb ? Route(verb, RouteText.TextOf(arguments[0].Expression, frame, code)) : null;
+        return Array.Find(Verbs, v => name.StartsWith(v, StringComparison.Ordinal)) is { } verb
+            ? Route(verb, RouteText.TextOf(arguments[0].Expression, frame, code))
+            : null;
     }
 
     /// <summary>Method and path, without a host and what is asked beside the path.</summary>

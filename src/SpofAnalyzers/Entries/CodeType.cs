@@ -17,11 +17,19 @@ internal sealed class CodeType : IEquatable<CodeType>
     private ImmutableDictionary<string, CodeType>? _byParameter;
     private CodeType[]? _alone;
 
-    public CodeType(string name, CodeType[]? arguments = null, DeclaredType? declared = null, string? key = null, string? client = null)
+    public CodeType(
+        string name,
+        CodeType[]? arguments = null,
+        DeclaredType? declared = null,
+        string? key = null,
+        string? client = null
+    )
     {
         arguments ??= [];
         (Name, Declared, Key, Client) = (name, declared, key, client);
-        Arguments = Array.Exists(arguments, a => a._size > MaxSize) ? Array.ConvertAll(arguments, a => a._size > MaxSize ? new CodeType("?") : a) : arguments;
+        Arguments = Array.Exists(arguments, a => a._size > MaxSize)
+            ? Array.ConvertAll(arguments, a => a._size > MaxSize ? new CodeType("?") : a)
+            : arguments;
         foreach (var argument in Arguments)
         {
             _size += argument._size;
@@ -46,8 +54,13 @@ internal sealed class CodeType : IEquatable<CodeType>
     public bool HasOpenClient => Client is null || Client.Contains("|");
 
     /// <summary>What its type parameters stand for.</summary>
-    public ImmutableDictionary<string, CodeType> ByParameter => _byParameter ??= Declared is null || Arguments.Length == 0 ? ImmutableDictionary<string, CodeType>.Empty
-        : ImmutableDictionary<string, CodeType>.Empty.SetItems(Declared.TypeParameters.Zip(Arguments, (name, argument) => new KeyValuePair<string, CodeType>(name, argument)));
+    public ImmutableDictionary<string, CodeType> ByParameter =>
+        _byParameter ??=
+            Declared is null || Arguments.Length == 0
+                ? ImmutableDictionary<string, CodeType>.Empty
+                : ImmutableDictionary<string, CodeType>.Empty.SetItems(
+                    Declared.TypeParameters.Zip(Arguments, (name, argument) => new KeyValuePair<string, CodeType>(name, argument))
+                );
 
     /// <summary>A list of itself; not to be changed.</summary>
     public CodeType[] Alone => _alone ??= [this];
@@ -59,15 +72,27 @@ internal sealed class CodeType : IEquatable<CodeType>
     /// True where a value is told more exactly than its declaration: by its class, its key, or the dependency that it asks.
     /// </summary>
     public bool SaysMoreThan(CodeType? declared) =>
-        declared is null || (Client is not null && Client != declared.Client) || Key is not null || Name == "Type" || (IsConcrete && Declared != declared.Declared);
+        declared is null
+        || (Client is not null && Client != declared.Client)
+        || Key is not null
+        || Name == "Type"
+        || (IsConcrete && Declared != declared.Declared);
 
     public CodeType WithKey(string? key) => key is null ? this : new(Name, Arguments, Declared, key, Client);
 
     public CodeType WithClient(string? client) => client == Client ? this : new(Name, Arguments, Declared, Key, client);
 
-    public bool Equals(CodeType? other) => ReferenceEquals(this, other)
-        || (other is not null && other.Declared == Declared && other.Name == Name && other.Key == Key && other.Client == Client && other._size == _size
-            && (Arguments.Length == 0 || Arguments.SequenceEqual(other.Arguments)));
+    public bool Equals(CodeType? other) =>
+        ReferenceEquals(this, other)
+        || (
+            other is not null
+            && other.Declared == Declared
+            && other.Name == Name
+            && other.Key == Key
+            && other.Client == Client
+            && other._size == _size
+            && (Arguments.Length == 0 || Arguments.SequenceEqual(other.Arguments))
+        );
 
     public override bool Equals(object? obj) => Equals(obj as CodeType);
 
@@ -85,5 +110,6 @@ internal sealed class CodeType : IEquatable<CodeType>
         return _hash;
     }
 
-    public override string ToString() => (Declared?.FullName ?? Name) + (Arguments.Length == 0 ? "" : $"<{string.Join<CodeType>(",", Arguments)}>");
+    public override string ToString() =>
+        (Declared?.FullName ?? Name) + (Arguments.Length == 0 ? "" : $"<{string.Join<CodeType>(",", Arguments)}>");
 }

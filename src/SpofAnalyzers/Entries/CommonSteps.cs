@@ -12,7 +12,17 @@ internal sealed class CommonSteps(ProgramCode code, EntryWork work, Authenticati
     /// <summary>The call that adds a class, the type of the library that the class is, its methods, and what they stand before.</summary>
     private static readonly (string Call, string Base, string[] Methods, EntryForm Form)[] Filters =
     [
-        ("Add", "Interceptor", ["UnaryServerHandler", "ServerStreamingServerHandler", "ClientStreamingServerHandler", "DuplexStreamingServerHandler"], EntryForm.GrpcMethod),
+        (
+            "Add",
+            "Interceptor",
+            [
+                "UnaryServerHandler",
+                "ServerStreamingServerHandler",
+                "ClientStreamingServerHandler",
+                "DuplexStreamingServerHandler",
+            ],
+            EntryForm.GrpcMethod
+        ),
         ("AddFilter", "IHubFilter", ["InvokeMethodAsync"], EntryForm.HubMethod),
         ("UseConsumeFilter", "IFilter", ["Send"], EntryForm.Consumer),
     ];
@@ -49,20 +59,28 @@ internal sealed class CommonSteps(ProgramCode code, EntryWork work, Authenticati
     {
         var branches = new PipelineBranches(code, work);
         return from call in code.Declared.CallsNamed(AddsMiddleware).Concat(code.Declared.CallsNamed("Use"))
-               let steps = call.ArgumentList.Arguments is [{ Expression: var handler }] && TreeNames.NameOf(call) == "Use"
-                   ? [.. work.OfHandler(handler, work.FrameOf(call))]
-                   : work.OfStep(work.TypesGivenTo(call).FirstOrDefault(), Invoke) // The object is made once, before the first request.
-               where steps.Length > 0
-               select (branches.To(call), work.AddedBy(call, steps), work.AddedBy(call, steps, ForSome));
+            let steps = call.ArgumentList.Arguments is [{ Expression: var handler }] && TreeNames.NameOf(call) == "Use"
+                ? [.. work.OfHandler(handler, work.FrameOf(call))]
+                : work.OfStep(work.TypesGivenTo(call).FirstOrDefault(), Invoke) // The object is made once, before the first request.
+            where steps.Length > 0
+            select (branches.To(call), work.AddedBy(call, steps), work.AddedBy(call, steps, ForSome));
     }
 
     private ILookup<EntryForm, Work> FindFilters() =>
-        (from filter in Filters
-         where code.Declared.Extending(filter.Base).Count > 0
-         from call in work.SetUpCalls(filter.Call)
-         from type in work.TypesGivenTo(call)
-         where code.Hierarchy.As(type, filter.Base) is not null
-         let isForOneMessage = filter.Form == EntryForm.Consumer && type.Declared!.Arity == 0
-         select (filter.Form, Work: work.AddedBy(call, work.OfStep(type, filter.Methods), isForOneMessage ? "only some messages pass this filter" : null)))
-        .ToLookup(f => f.Form, f => f.Work);
+        (
+            from filter in Filters
+            where code.Declared.Extending(filter.Base).Count > 0
+            from call in work.SetUpCalls(filter.Call)
+            from type in work.TypesGivenTo(call)
+            where code.Hierarchy.As(type, filter.Base) is not null
+            let isForOneMessage = filter.Form == EntryForm.Consumer && type.Declared!.Arity == 0
+            select (
+                filter.Form,
+                Work: work.AddedBy(
+                    call,
+                    work.OfStep(type, filter.Methods),
+                    isForOneMessage ? "only some messages pass this filter" : null
+                )
+            )
+        ).ToLookup(f => f.Form, f => f.Work);
 }

@@ -15,18 +15,29 @@ internal static class ConnectionClients
     }
 
     /// <summary>True where making the client succeeds without the server, as its options or the text that it is given say.</summary>
-    public static bool ConnectsLater(ConnectionFact connection) => connection.Options.Contains(ClientApis.ConnectsLater)
-        || (PlaceOf(connection) is { SourceTree: { } tree, SourceSpan: var span }
-            && tree.GetRoot().FindNode(span).AncestorsAndSelf().OfType<InvocationExpressionSyntax>().FirstOrDefault()?.ArgumentList.DescendantNodes()
-                .OfType<LiteralExpressionSyntax>().Any(l => l.Token.ValueText.Contains(ClientApis.ConnectsLater)) == true);
+    public static bool ConnectsLater(ConnectionFact connection) =>
+        connection.Options.Contains(ClientApis.ConnectsLater)
+        || (
+            PlaceOf(connection) is { SourceTree: { } tree, SourceSpan: var span }
+            && tree.GetRoot()
+                .FindNode(span)
+                .AncestorsAndSelf()
+                .OfType<InvocationExpressionSyntax>()
+                .FirstOrDefault()
+                ?.ArgumentList.DescendantNodes()
+                .OfType<LiteralExpressionSyntax>()
+                .Any(l => l.Token.ValueText.Contains(ClientApis.ConnectsLater)) == true
+        );
 
     /// <summary>True where it is the connection of a context of ours, by whose type code asks for it.</summary>
     public static bool SetsUpContext(ConnectionFact connection)
     {
         var member = MemberOf(connection);
         return member.EndsWith("DbContext", StringComparison.Ordinal)
-            || (member.StartsWith("Use", StringComparison.Ordinal)
-                && ClientApis.MethodsNamed(member).Any(a => a.Server == connection.Server && a.Receivers.Contains(ContextOptions)));
+            || (
+                member.StartsWith("Use", StringComparison.Ordinal)
+                && ClientApis.MethodsNamed(member).Any(a => a.Server == connection.Server && a.Receivers.Contains(ContextOptions))
+            );
     }
 
     public static IReadOnlyCollection<string> TypesOf(ConnectionFact connection) =>
@@ -49,18 +60,38 @@ internal static class ConnectionClients
 
     /// <summary>A distributed cache that is handed a multiplexer has no connection of its own: sessions, and the caches before it, ask that one.</summary>
     public static IEnumerable<CalledDependency> WithCaches(IReadOnlyList<CalledDependency> dependencies, ProgramTypes program) =>
-        program.CallsNamed(ClientTypes.RedisCache).Count == 0 || dependencies.Any(d => d.TypeNames.Contains(ClientTypes.Session)) ? dependencies
-            : dependencies.Select(d => d.TypeNames.Contains("IDistributedCache") ? d with { TypeNames = [.. d.TypeNames.Union(ClientTypes.AskedThrough(Server.Redis, ClientTypes.RedisCache))] } : d);
+        program.CallsNamed(ClientTypes.RedisCache).Count == 0 || dependencies.Any(d => d.TypeNames.Contains(ClientTypes.Session))
+            ? dependencies
+            : dependencies.Select(d =>
+                d.TypeNames.Contains("IDistributedCache")
+                    ? d with
+                    {
+                        TypeNames = [.. d.TypeNames.Union(ClientTypes.AskedThrough(Server.Redis, ClientTypes.RedisCache))],
+                    }
+                    : d
+            );
 
     /// <summary>ASP.NET Core Identity asks the context that keeps its users.</summary>
     public static IReadOnlyList<CalledDependency> WithIdentities(IEnumerable<CalledDependency> dependencies, ProgramTypes program)
     {
-        var ofOwnStores = TypesGivenTo(ClientTypes.OwnIdentityStore).SelectMany(program.Named).SelectMany(s => s.Bases)
-            .SelectMany(b => b.DescendantNodes().OfType<IdentifierNameSyntax>()).Select(n => n.Identifier.ValueText);
+        var ofOwnStores = TypesGivenTo(ClientTypes.OwnIdentityStore)
+            .SelectMany(program.Named)
+            .SelectMany(s => s.Bases)
+            .SelectMany(b => b.DescendantNodes().OfType<IdentifierNameSyntax>())
+            .Select(n => n.Identifier.ValueText);
         HashSet<string> contexts = [.. TypesGivenTo(ClientTypes.IdentityStores), .. ofOwnStores];
-        return [.. dependencies.Select(d => d.TypeNames.Any(contexts.Contains) ? d with { TypeNames = [.. d.TypeNames, .. ClientTypes.Identities] } : d)];
+        return
+        [
+            .. dependencies.Select(d =>
+                d.TypeNames.Any(contexts.Contains) ? d with { TypeNames = [.. d.TypeNames, .. ClientTypes.Identities] } : d
+            ),
+        ];
 
         IEnumerable<string> TypesGivenTo(string call) =>
-            program.CallsNamed(call).SelectMany(c => RegistrationReader.TypeArgumentsOf(c)?.Arguments ?? default).Select(TreeNames.NameOf).OfType<string>();
+            program
+                .CallsNamed(call)
+                .SelectMany(c => RegistrationReader.TypeArgumentsOf(c)?.Arguments ?? default)
+                .Select(TreeNames.NameOf)
+                .OfType<string>();
     }
 }

@@ -15,16 +15,26 @@ internal sealed class Declarations(CancellationToken cancellationToken)
     private (SyntaxNode? Member, Dictionary<string, SyntaxNode?>? Declared) _last;
 
     /// <summary>What declares a name at a place; null where nothing in the member does.</summary>
-    public SyntaxNode? Find(string name, SyntaxNode at) => DeclaredAround(at) is { } declared && declared.TryGetValue(name, out var only) ? only ?? Nearest(name, at) : null;
+    public SyntaxNode? Find(string name, SyntaxNode at) =>
+        DeclaredAround(at) is { } declared && declared.TryGetValue(name, out var only) ? only ?? Nearest(name, at) : null;
 
     /// <summary>What a variable is set to where it is declared; null for what is no variable, and for one that is set later.</summary>
-    public ExpressionSyntax? ValueOf(string name, SyntaxNode at) => Find(name, at) switch
-    {
-        VariableDeclaratorSyntax { Initializer.Value: var value } => value,
-        SingleVariableDesignationSyntax { Parent: ParenthesizedVariableDesignationSyntax { Parent: DeclarationExpressionSyntax { Parent: AssignmentExpressionSyntax { Right: TupleExpressionSyntax values } } } all } one =>
-            values.Arguments[all.Variables.IndexOf(one)].Expression,
-        _ => null,
-    };
+    public ExpressionSyntax? ValueOf(string name, SyntaxNode at) =>
+        Find(name, at) switch
+        {
+            VariableDeclaratorSyntax { Initializer.Value: var value } => value,
+            SingleVariableDesignationSyntax
+            {
+                Parent: ParenthesizedVariableDesignationSyntax
+                {
+                    Parent: DeclarationExpressionSyntax
+                    {
+                        Parent: AssignmentExpressionSyntax { Right: TupleExpressionSyntax values }
+                    }
+                } all
+            } one => values.Arguments[all.Variables.IndexOf(one)].Expression,
+            _ => null,
+        };
 
     /// <summary>The member that holds a node; of top-level code the whole file.</summary>
     public static SyntaxNode MemberAround(SyntaxNode node)
@@ -115,7 +125,11 @@ internal sealed class Declarations(CancellationToken cancellationToken)
 
     private void AddToScope(string name, SyntaxNode? declaration)
     {
-        if (declaration is not null && new NameAt(name, declaration as ForEachStatementSyntax ?? ScopeAround(declaration)!) is var key && !_inScope.ContainsKey(key))
+        if (
+            declaration is not null
+            && new NameAt(name, declaration as ForEachStatementSyntax ?? ScopeAround(declaration)!) is var key
+            && !_inScope.ContainsKey(key)
+        )
         {
             _inScope.Add(key, declaration);
         }
@@ -133,11 +147,24 @@ internal sealed class Declarations(CancellationToken cancellationToken)
     }
 
     /// <summary>What an <c>if</c> declares in its condition lasts to the end of its block; the statements of a file are one block.</summary>
-    private static bool IsScope(SyntaxNode node) => node switch
-    {
-        BlockSyntax or LocalFunctionStatementSyntax or CommonForEachStatementSyntax or ForStatementSyntax or WhileStatementSyntax or DoStatementSyntax or UsingStatementSyntax => true,
-        StatementSyntax => node.Parent is IfStatementSyntax or ElseClauseSyntax or LockStatementSyntax,
-        MemberDeclarationSyntax => node is not GlobalStatementSyntax,
-        _ => node is AnonymousFunctionExpressionSyntax or CompilationUnitSyntax or CatchClauseSyntax or SwitchSectionSyntax or SwitchExpressionArmSyntax or QueryExpressionSyntax,
-    };
+    private static bool IsScope(SyntaxNode node) =>
+        node switch
+        {
+            BlockSyntax
+            or LocalFunctionStatementSyntax
+            or CommonForEachStatementSyntax
+            or ForStatementSyntax
+            or WhileStatementSyntax
+            or DoStatementSyntax
+            or UsingStatementSyntax => true,
+            StatementSyntax => node.Parent is IfStatementSyntax or ElseClauseSyntax or LockStatementSyntax,
+            MemberDeclarationSyntax => node is not GlobalStatementSyntax,
+            _ => node
+                is AnonymousFunctionExpressionSyntax
+                    or CompilationUnitSyntax
+                    or CatchClauseSyntax
+                    or SwitchSectionSyntax
+                    or SwitchExpressionArmSyntax
+                    or QueryExpressionSyntax,
+        };
 }

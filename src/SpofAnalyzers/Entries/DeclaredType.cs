@@ -55,8 +55,11 @@ internal sealed class DeclaredType(string name, string space)
             {
                 Methods.Add(method);
             }
-            else if (member is ConstructorDeclarationSyntax made && !made.Modifiers.Any(SyntaxKind.StaticKeyword)
-                && made.ParameterList.Parameters.Count > (Constructor?.ParameterList.Parameters.Count ?? -1))
+            else if (
+                member is ConstructorDeclarationSyntax made
+                && !made.Modifiers.Any(SyntaxKind.StaticKeyword)
+                && made.ParameterList.Parameters.Count > (Constructor?.ParameterList.Parameters.Count ?? -1)
+            )
             {
                 Constructor = made;
             }
@@ -69,7 +72,9 @@ internal sealed class DeclaredType(string name, string space)
 
     /// <summary>It as a type, with what is known of its parameters; the others stay open.</summary>
     public CodeType ClosedBy(Dictionary<string, CodeType> known) =>
-        Arity == 0 ? Plain : new(Name, Array.ConvertAll(TypeParameters, p => known.TryGetValue(p, out var argument) ? argument : new(p)), this);
+        Arity == 0
+            ? Plain
+            : new(Name, Array.ConvertAll(TypeParameters, p => known.TryGetValue(p, out var argument) ? argument : new(p)), this);
 
     /// <summary>Methods, properties and fields of that name that it declares itself.</summary>
     public MemberDeclarationSyntax[] MembersNamed(string member)
@@ -94,7 +99,10 @@ internal sealed class DeclaredType(string name, string space)
                         Add(variable.Identifier.ValueText, member);
                     }
                 }
-                else if (((member as MethodDeclarationSyntax)?.Identifier ?? (member as PropertyDeclarationSyntax)?.Identifier) is { } called)
+                else if (
+                    ((member as MethodDeclarationSyntax)?.Identifier ?? (member as PropertyDeclarationSyntax)?.Identifier) is
+                    { } called
+                )
                 {
                     Add(called.ValueText, member);
                 }
@@ -103,6 +111,7 @@ internal sealed class DeclaredType(string name, string space)
 
         return members;
 
-        void Add(string called, MemberDeclarationSyntax member) => members[called] = members.TryGetValue(called, out var before) ? [.. before, member] : [member];
+        void Add(string called, MemberDeclarationSyntax member) =>
+            members[called] = members.TryGetValue(called, out var before) ? [.. before, member] : [member];
     }
 }

@@ -13,13 +13,26 @@ internal static class EntryFacts
         var guards = new RouteGuards(code, work, authorization);
         IEntrySource[] sources =
         [
-            new MinimalRoutes(code, work, guards), new ControllerRoutes(code, work, guards), new RazorPages(code, work, guards), new WorkerEntries(code, work, guards),
-            new QueuedJobs(code, work), new FastEndpoints(code, work, authorization), new HealthPages(code, work), new StartUp(code, work, own),
+            new MinimalRoutes(code, work, guards),
+            new ControllerRoutes(code, work, guards),
+            new RazorPages(code, work, guards),
+            new WorkerEntries(code, work, guards),
+            new QueuedJobs(code, work),
+            new FastEndpoints(code, work, authorization),
+            new HealthPages(code, work),
+            new StartUp(code, work, own),
         ];
         var common = new CommonSteps(code, work, authentication);
         Dictionary<string, string> segments = new(StringComparer.Ordinal);
-        Entry[] entries = [.. sources.SelectMany(s => s.Find()).Select(common.Before)
-            .Select(e => e.Form is EntryForm.Route or EntryForm.Health ? e with { Name = RouteText.NameToShow(e.Name, segments) } : e)];
+        Entry[] entries =
+        [
+            .. sources
+                .SelectMany(s => s.Find())
+                .Select(common.Before)
+                .Select(e =>
+                    e.Form is EntryForm.Route or EntryForm.Health ? e with { Name = RouteText.NameToShow(e.Name, segments) } : e
+                ),
+        ];
         var graph = new WorkGraph(code);
         var isCutOff = !graph.Follow(entries);
 
@@ -60,14 +73,30 @@ internal static class EntryFacts
     private static EntryNeedFact AskedByItself(string dependency, Entry entry, ProgramCode code) =>
         entry is not { Form: EntryForm.Consumer, Asks.Count: > 1 } ? new(dependency, Need.Hard, null, [entry.At])
         : code.Choices.OfClient(dependency) is { } choice ? new(dependency, Need.Hard, null, [entry.At]) { When = choice }
-        : new(dependency, Need.Unknown, "nothing that was read tells which of several brokers its messages come from", [entry.At]);
+        : new(
+            dependency,
+            Need.Unknown,
+            "nothing that was read tells which of several brokers its messages come from",
+            [entry.At]
+        );
 
-    private static IReadOnlyList<EntryNeedFact> Doubted(IReadOnlyList<EntryNeedFact> needs, Entry entry) => entry is { Doubt: null, MayAsk.Count: 0 } ? needs :
-    [
-        .. needs.Select(n => n.Need == Need.Hard && entry.Doubt is { } doubt ? n with { Need = Need.Unknown, Reason = doubt } : n),
-        .. entry.MayAsk.Except(needs.Select(n => n.Dependency))
-            .Select(id => new EntryNeedFact(id, Need.Unknown, "nothing that was read tells whether one of its checks asks it", [entry.At])),
-    ];
+    private static IReadOnlyList<EntryNeedFact> Doubted(IReadOnlyList<EntryNeedFact> needs, Entry entry) =>
+        entry is { Doubt: null, MayAsk.Count: 0 }
+            ? needs
+            :
+            [
+                .. needs.Select(n =>
+                    n.Need == Need.Hard && entry.Doubt is { } doubt ? n with { Need = Need.Unknown, Reason = doubt } : n
+                ),
+                .. entry
+                    .MayAsk.Except(needs.Select(n => n.Dependency))
+                    .Select(id => new EntryNeedFact(
+                        id,
+                        Need.Unknown,
+                        "nothing that was read tells whether one of its checks asks it",
+                        [entry.At]
+                    )),
+            ];
 
     private static EntryNeedFact FactOf(FoundNeed found, Entry entry)
     {
@@ -82,7 +111,15 @@ internal static class EntryFacts
         }
 
         return found.When == SettingChoice.Several
-            ? new(found.Dependency, Need.Unknown, ("several settings decide: " + string.Join(", ", SettingsOn(found.Way).Distinct())).TrimEnd(' ', ':'), places) { Route = last.Route }
+            ? new(
+                found.Dependency,
+                Need.Unknown,
+                ("several settings decide: " + string.Join(", ", SettingsOn(found.Way).Distinct())).TrimEnd(' ', ':'),
+                places
+            )
+            {
+                Route = last.Route,
+            }
             : new(found.Dependency, found.Need, weakest?.Reason, places) { When = found.When, Route = last.Route };
     }
 

@@ -5,7 +5,11 @@ internal sealed class EntryWork(ProgramCode code)
 {
     /// <summary>The work of a method on an object that is made for it.</summary>
     public IEnumerable<Work> OfMethod(CodeType type, MethodDeclarationSyntax method, CodeType owner) =>
-        [new Work(null, type), new Work(Frame.OfMember(method, owner, type)), .. Handed(method.ParameterList.Parameters, Frame.TypeArgumentsOf(owner))];
+        [
+            new Work(null, type),
+            new Work(Frame.OfMember(method, owner, type)),
+            .. Handed(method.ParameterList.Parameters, Frame.TypeArgumentsOf(owner)),
+        ];
 
     /// <summary>The work of all methods of that name that a class has; a method that overrides another takes its place.</summary>
     public IEnumerable<Work> OfMethods(CodeType type, string name)
@@ -14,7 +18,11 @@ internal sealed class EntryWork(ProgramCode code)
         var nearest = default(CodeType);
         foreach (var (member, owner) in code.Hierarchy.Members(type, name))
         {
-            if (member is MethodDeclarationSyntax method && (nearest is null || nearest.Equals(owner)) && (method.Body is not null || method.ExpressionBody is not null))
+            if (
+                member is MethodDeclarationSyntax method
+                && (nearest is null || nearest.Equals(owner))
+                && (method.Body is not null || method.ExpressionBody is not null)
+            )
             {
                 nearest = owner;
                 yield return new Work(Frame.OfMember(method, owner, type));
@@ -39,9 +47,17 @@ internal sealed class EntryWork(ProgramCode code)
 
     /// <summary>What runs for a step that a framework calls on an object of the class by one of some names; nothing where the class has no such method.</summary>
     public Work[] OfStep(CodeType? type, params string[] names) =>
-        type?.Declared is null ? [] : [.. ClassesFor(type).SelectMany(made => names.SelectMany(name => OfMethods(made, name))).Where(w => w.Body is not null)];
+        type?.Declared is null
+            ? []
+            :
+            [
+                .. ClassesFor(type)
+                    .SelectMany(made => names.SelectMany(name => OfMethods(made, name)))
+                    .Where(w => w.Body is not null),
+            ];
 
-    private IEnumerable<CodeType> ClassesFor(CodeType service) => service.IsConcrete ? service.Alone : code.Services.Provide(service, null).All.Select(p => p.Type).OfType<CodeType>();
+    private IEnumerable<CodeType> ClassesFor(CodeType service) =>
+        service.IsConcrete ? service.Alone : code.Services.Provide(service, null).All.Select(p => p.Type).OfType<CodeType>();
 
     /// <summary>Steps as one piece of work, which leads through the line that adds them and counts where its settings do.</summary>
     /// <param name="line">The call in the set-up.</param>
@@ -50,22 +66,36 @@ internal sealed class EntryWork(ProgramCode code)
     public Work AddedBy(SyntaxNode line, Work[] steps, string? doubt = null)
     {
         var when = code.Choices.OfSetup(line);
-        return new(Body: null) { Steps = Array.ConvertAll(steps, step => new Link(step, null, doubt is null ? Need.Hard : Need.Unknown, doubt, line) { When = when }) };
+        return new(Body: null)
+        {
+            Steps = Array.ConvertAll(steps, step => new Link(step, null, doubt is null ? Need.Hard : Need.Unknown, doubt, line)
+            {
+                When = when,
+            }),
+        };
     }
 
     /// <summary>The calls of that name in the set-up of a production system: not in a method that nobody calls, and not for development alone.</summary>
     public IEnumerable<InvocationExpressionSyntax> SetUpCalls(string name) => code.Declared.CallsNamed(name).Where(IsSetUp);
 
-    public bool IsSetUp(SyntaxNode line) => code.Declared.IsCalled(Declarations.MemberAround(line)) && new Reachability(code, FrameOf(line)).MayRun(line);
+    public bool IsSetUp(SyntaxNode line) =>
+        code.Declared.IsCalled(Declarations.MemberAround(line)) && new Reachability(code, FrameOf(line)).MayRun(line);
 
     /// <summary>The classes that a call names: <c>Add&lt;Audit>()</c>, <c>Add(typeof(Audit))</c>, <c>Add(new Audit())</c>.</summary>
     public IEnumerable<CodeType> TypesGivenTo(InvocationExpressionSyntax call) =>
-        TypesAmong(RegistrationReader.TypeArgumentsOf(call), call.ArgumentList.Arguments.Select(a => a.Expression), FrameOf(call));
+        TypesAmong(
+            RegistrationReader.TypeArgumentsOf(call),
+            call.ArgumentList.Arguments.Select(a => a.Expression),
+            FrameOf(call)
+        );
 
     /// <summary>The types of ours among type arguments, and those that values name or are made of.</summary>
     public IEnumerable<CodeType> TypesAmong(TypeArgumentListSyntax? written, IEnumerable<ExpressionSyntax> values, Frame frame) =>
-        (written?.Arguments ?? default).Concat(values.Select(v => (v as TypeOfExpressionSyntax)?.Type ?? (v as ObjectCreationExpressionSyntax)?.Type))
-            .Select(type => code.Types.Read(type, frame.Arguments)).OfType<CodeType>().Where(type => type.Declared is not null);
+        (written?.Arguments ?? default)
+            .Concat(values.Select(v => (v as TypeOfExpressionSyntax)?.Type ?? (v as ObjectCreationExpressionSyntax)?.Type))
+            .Select(type => code.Types.Read(type, frame.Arguments))
+            .OfType<CodeType>()
+            .Where(type => type.Declared is not null);
 
     /// <summary>The code around a node, on an object of the class that holds it.</summary>
     public Frame FrameOf(SyntaxNode node)
@@ -75,11 +105,17 @@ internal sealed class EntryWork(ProgramCode code)
     }
 
     /// <summary>The parameters that the container fills.</summary>
-    private IEnumerable<Work> Handed(SeparatedSyntaxList<ParameterSyntax> parameters, ImmutableDictionary<string, CodeType> arguments)
+    private IEnumerable<Work> Handed(
+        SeparatedSyntaxList<ParameterSyntax> parameters,
+        ImmutableDictionary<string, CodeType> arguments
+    )
     {
         foreach (var parameter in parameters)
         {
-            if (code.Types.Read(parameter.Type, arguments)?.WithKey(ExpressionTypes.KeyOf(parameter.AttributeLists)) is { } type && code.Services.Knows(type))
+            if (
+                code.Types.Read(parameter.Type, arguments)?.WithKey(ExpressionTypes.KeyOf(parameter.AttributeLists)) is { } type
+                && code.Services.Knows(type)
+            )
             {
                 yield return new Work(null, type);
             }
@@ -101,8 +137,13 @@ internal sealed class EntryWork(ProgramCode code)
         }
 
         var owner = handler is MemberAccessExpressionSyntax { Expression: var target }
-            ? code.Expressions.Named(target, frame) ?? code.Expressions.TypeOf(target, frame) : frame.This ?? frame.Owner;
-        foreach (var type in owner?.Declared is null ? [] : owner.Declared.IsInterface ? [.. ClassesFor(owner)] : owner.Alone)
+            ? code.Expressions.Named(target, frame) ?? code.Expressions.TypeOf(target, frame)
+            : frame.This ?? frame.Owner;
+        foreach (
+            var type in owner?.Declared is null ? []
+            : owner.Declared.IsInterface ? [.. ClassesFor(owner)]
+            : owner.Alone
+        )
         {
             if (code.Hierarchy.Members(type, name) is [(MethodDeclarationSyntax method, var of), ..])
             {

@@ -23,7 +23,12 @@ internal sealed class ExpressionTypes(ProgramCode code)
     public CodeType? TypeOf(ExpressionSyntax expression, Frame frame)
     {
         // Variables and members are kept by themselves, and the rest leads to them at once.
-        var known = expression is InvocationExpressionSyntax or BaseObjectCreationExpressionSyntax or MemberAccessExpressionSyntax { Expression: not SimpleNameSyntax } ? Known.In(frame) : null;
+        var known = expression
+            is InvocationExpressionSyntax
+                or BaseObjectCreationExpressionSyntax
+                or MemberAccessExpressionSyntax { Expression: not SimpleNameSyntax }
+            ? Known.In(frame)
+            : null;
         if (known is not null && known.TryGetValue(expression, out var found))
         {
             return found;
@@ -46,60 +51,77 @@ internal sealed class ExpressionTypes(ProgramCode code)
     public CodeType? ResultOf(SyntaxNode function, Frame frame) => FirstType(AnswersOf(function), frame);
 
     /// <summary>All that a function may return, one for each branch.</summary>
-    public static IEnumerable<ExpressionSyntax> AnswersOf(SyntaxNode function) => function switch
-    {
-        AnonymousFunctionExpressionSyntax { ExpressionBody: { } body } => Branches(body),
-        MethodDeclarationSyntax { ExpressionBody.Expression: var body } => Branches(body),
-        PropertyDeclarationSyntax { ExpressionBody.Expression: var body } => Branches(body),
-        PropertyDeclarationSyntax { Initializer.Value: var value } => Branches(value),
-        _ => function.DescendantNodes(n => n == function || n is not (AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax)).OfType<ReturnStatementSyntax>()
-            .SelectMany(r => r.Expression is { } returned ? Branches(returned) : []),
-    };
+    public static IEnumerable<ExpressionSyntax> AnswersOf(SyntaxNode function) =>
+        function switch
+        {
+            AnonymousFunctionExpressionSyntax { ExpressionBody: { } body } => Branches(body),
+            MethodDeclarationSyntax { ExpressionBody.Expression: var body } => Branches(body),
+            PropertyDeclarationSyntax { ExpressionBody.Expression: var body } => Branches(body),
+            PropertyDeclarationSyntax { Initializer.Value: var value } => Branches(value),
+            _ => function
+                .DescendantNodes(n =>
+                    n == function || n is not (AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax)
+                )
+                .OfType<ReturnStatementSyntax>()
+                .SelectMany(r => r.Expression is { } returned ? Branches(returned) : []),
+        };
 
-    private static IEnumerable<ExpressionSyntax> Branches(ExpressionSyntax answer) => answer switch
-    {
-        ParenthesizedExpressionSyntax { Expression: var inner } => Branches(inner),
-        ConditionalExpressionSyntax choice => Branches(choice.WhenTrue).Concat(Branches(choice.WhenFalse)),
-        SwitchExpressionSyntax choice => choice.Arms.SelectMany(a => Branches(a.Expression)),
-        _ => [answer],
-    };
+    private static IEnumerable<ExpressionSyntax> Branches(ExpressionSyntax answer) =>
+        answer switch
+        {
+            ParenthesizedExpressionSyntax { Expression: var inner } => Branches(inner),
+            ConditionalExpressionSyntax choice => Branches(choice.WhenTrue).Concat(Branches(choice.WhenFalse)),
+            SwitchExpressionSyntax choice => choice.Arms.SelectMany(a => Branches(a.Expression)),
+            _ => [answer],
+        };
 
     /// <summary>The type that an expression names, as in <c>Store.Configure()</c>; null for a value.</summary>
-    public CodeType? Named(ExpressionSyntax expression, Frame frame) => expression switch
-    {
-        PredefinedTypeSyntax predefined => code.Types.Read(predefined, frame.Arguments),
-        SimpleNameSyntax name when !IsValue(name, frame) => code.Types.Read(name, frame.Arguments) is { } type
-            && (type.Declared is not null || type.Client is not null || type.Arguments.Length > 0) ? type : null,
-        MemberAccessExpressionSyntax { Name: var name, Expression: var space } when IsNamespace(space, frame) =>
-            code.Types.Read(name, frame.Arguments) is { Declared: not null } type ? type : null,
-        _ => null,
-    };
+    public CodeType? Named(ExpressionSyntax expression, Frame frame) =>
+        expression switch
+        {
+            PredefinedTypeSyntax predefined => code.Types.Read(predefined, frame.Arguments),
+            SimpleNameSyntax name when !IsValue(name, frame) => code.Types.Read(name, frame.Arguments) is { } type
+            && (type.Declared is not null || type.Client is not null || type.Arguments.Length > 0)
+                ? type
+                : null,
+            MemberAccessExpressionSyntax { Name: var name, Expression: var space } when IsNamespace(space, frame) =>
+                code.Types.Read(name, frame.Arguments) is { Declared: not null } type ? type : null,
+            _ => null,
+        };
 
     /// <summary>What awaiting, enumerating or opening a value gives.</summary>
-    public static CodeType? Inner(CodeType? type, string wrapper) => type is null ? null
-        : type.Name.StartsWith(wrapper, StringComparison.Ordinal) && type.Arguments is [.., var inner] ? inner.WithClient(inner.Client ?? type.Client)
+    public static CodeType? Inner(CodeType? type, string wrapper) =>
+        type is null ? null
+        : type.Name.StartsWith(wrapper, StringComparison.Ordinal) && type.Arguments is [.., var inner]
+            ? inner.WithClient(inner.Client ?? type.Client)
         : type;
 
     /// <summary>One element of a sequence; of services that only an interface tells, each one.</summary>
     public static CodeType? ElementOf(CodeType? type) =>
-        type is not { Declared: null, Arguments: [.., var element] } ? null : element is { IsConcrete: false, Declared: not null, Key: null }
-            ? element.WithKey(CodeType.Each) : element;
+        type is not { Declared: null, Arguments: [.., var element] } ? null
+        : element is { IsConcrete: false, Declared: not null, Key: null } ? element.WithKey(CodeType.Each)
+        : element;
 
-    private bool IsNamespace(ExpressionSyntax space, Frame frame) => space is IdentifierNameSyntax or MemberAccessExpressionSyntax
-        && FirstNameOf(space) is { } first && char.IsUpper(first.Identifier.ValueText[0])
-        && code.Locals.Find(first.Identifier.ValueText, first) is null && frame.Owner?.Declared?.MembersNamed(first.Identifier.ValueText).Length is null or 0;
+    private bool IsNamespace(ExpressionSyntax space, Frame frame) =>
+        space is IdentifierNameSyntax or MemberAccessExpressionSyntax
+        && FirstNameOf(space) is { } first
+        && char.IsUpper(first.Identifier.ValueText[0])
+        && code.Locals.Find(first.Identifier.ValueText, first) is null
+        && frame.Owner?.Declared?.MembersNamed(first.Identifier.ValueText).Length is null or 0;
 
-    private static IdentifierNameSyntax? FirstNameOf(ExpressionSyntax names) => names switch
-    {
-        MemberAccessExpressionSyntax access => FirstNameOf(access.Expression),
-        AliasQualifiedNameSyntax { Name: var first } => first as IdentifierNameSyntax,
-        _ => names as IdentifierNameSyntax,
-    };
+    private static IdentifierNameSyntax? FirstNameOf(ExpressionSyntax names) =>
+        names switch
+        {
+            MemberAccessExpressionSyntax access => FirstNameOf(access.Expression),
+            AliasQualifiedNameSyntax { Name: var first } => first as IdentifierNameSyntax,
+            _ => names as IdentifierNameSyntax,
+        };
 
     private bool IsValue(SimpleNameSyntax name, Frame frame) =>
         code.Locals.Find(name.Identifier.ValueText, name) is not null || OwnMember(name.Identifier.ValueText, frame) is not null;
 
-    private CodeType? FirstType(IEnumerable<ExpressionSyntax> values, Frame frame) => values.Select(v => TypeOf(v, frame)).FirstOrDefault(t => t is not null);
+    private CodeType? FirstType(IEnumerable<ExpressionSyntax> values, Frame frame) =>
+        values.Select(v => TypeOf(v, frame)).FirstOrDefault(t => t is not null);
 
     private static CodeType? Self(Frame frame) => frame.This ?? frame.Owner;
 
@@ -116,7 +138,9 @@ internal sealed class ExpressionTypes(ProgramCode code)
             case AwaitExpressionSyntax await:
                 return Inner(Inner(TypeOf(await.Expression, frame), "Task"), "ValueTask");
             case CastExpressionSyntax cast:
-                return cast.Type is IdentifierNameSyntax { Identifier.ValueText: "dynamic" } ? TypeOf(cast.Expression, frame) : Seen(cast.Expression, cast.Type, frame);
+                return cast.Type is IdentifierNameSyntax { Identifier.ValueText: "dynamic" }
+                    ? TypeOf(cast.Expression, frame)
+                    : Seen(cast.Expression, cast.Type, frame);
             case BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AsExpression, Right: TypeSyntax wanted } view:
                 return Seen(view.Left, wanted, frame);
             case BinaryExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceExpression } either:
@@ -132,13 +156,21 @@ internal sealed class ExpressionTypes(ProgramCode code)
             case BaseObjectCreationExpressionSyntax creation:
                 var made = code.Types.Read(TreeNames.TypeOf(creation), frame.Arguments);
                 return made is { Declared: null, HasOpenClient: true }
-                    ? made.WithClient(code.Clients.MadeBy(creation) ?? ClientOf(creation.ArgumentList, frame) ?? made.Client) : made;
+                    ? made.WithClient(code.Clients.MadeBy(creation) ?? ClientOf(creation.ArgumentList, frame) ?? made.Client)
+                    : made;
             case ArrayCreationExpressionSyntax array:
                 return code.Types.Read(array.Type, frame.Arguments);
             case TypeOfExpressionSyntax { Type: var operand }:
                 return code.Types.Read(operand, frame.Arguments) is { } named ? new CodeType("Type", [named]) : null;
             case LiteralExpressionSyntax literal:
-                return literal.Token.Value switch { string => Text, int => new("int"), double => new("double"), bool => new("bool"), _ => null };
+                return literal.Token.Value switch
+                {
+                    string => Text,
+                    int => new("int"),
+                    double => new("double"),
+                    bool => new("bool"),
+                    _ => null,
+                };
             case InterpolatedStringExpressionSyntax:
                 return Text;
             case ThisExpressionSyntax:
@@ -150,7 +182,9 @@ internal sealed class ExpressionTypes(ProgramCode code)
             case InvocationExpressionSyntax call:
                 return new CallAnswers(code, frame).TypeOf(call);
             case SimpleNameSyntax name:
-                return code.Locals.Find(name.Identifier.ValueText, name) is { } declaration ? Variable(declaration, frame) : OwnMember(name.Identifier.ValueText, frame);
+                return code.Locals.Find(name.Identifier.ValueText, name) is { } declaration
+                    ? Variable(declaration, frame)
+                    : OwnMember(name.Identifier.ValueText, frame);
             case MemberAccessExpressionSyntax access:
                 return Accessed(Named(access.Expression, frame) ?? TypeOf(access.Expression, frame), access.Name, frame);
             case MemberBindingExpressionSyntax binding:
@@ -161,26 +195,37 @@ internal sealed class ExpressionTypes(ProgramCode code)
     }
 
     /// <summary>Bases and accessors of the framework hand the request out, so that its type is often not written.</summary>
-    private CodeType? Accessed(CodeType? owner, SimpleNameSyntax member, Frame frame) => (owner, member.Identifier.ValueText) switch
-    {
-        (null or { Name: "HttpContext" }, "Session") when code.Declared.CallsNamed("AddSession").Count > 0 => code.Types.OfLibrary(ClientTypes.Session, member),
-        (null, _) => null,
-        var (type, name) => MemberOf(type, name, frame),
-    };
+    private CodeType? Accessed(CodeType? owner, SimpleNameSyntax member, Frame frame) =>
+        (owner, member.Identifier.ValueText) switch
+        {
+            (null or { Name: "HttpContext" }, "Session") when code.Declared.CallsNamed("AddSession").Count > 0 =>
+                code.Types.OfLibrary(ClientTypes.Session, member),
+            (null, _) => null,
+            var (type, name) => MemberOf(type, name, frame),
+        };
 
     /// <summary>The type of what stands before a <c>?.</c>.</summary>
     public CodeType? ReceiverOf(MemberBindingExpressionSyntax binding, Frame frame) =>
-        binding.Ancestors().OfType<ConditionalAccessExpressionSyntax>().FirstOrDefault(a => a.WhenNotNull.Span.Contains(binding.Span)) is { } access
-            ? TypeOf(access.Expression, frame) : null;
+        binding
+            .Ancestors()
+            .OfType<ConditionalAccessExpressionSyntax>()
+            .FirstOrDefault(a => a.WhenNotNull.Span.Contains(binding.Span))
+            is { } access
+            ? TypeOf(access.Expression, frame)
+            : null;
 
     /// <summary>A value taken for another type asks what it asked before.</summary>
     private CodeType? Seen(ExpressionSyntax value, TypeSyntax type, Frame frame) =>
-        code.Types.Read(type, frame.Arguments) is { Client: null, Declared: null } seen ? seen.WithClient(TypeOf(value, frame)?.Client)
+        code.Types.Read(type, frame.Arguments) is { Client: null, Declared: null } seen
+            ? seen.WithClient(TypeOf(value, frame)?.Client)
             : code.Types.Read(type, frame.Arguments);
 
     /// <summary>What a library's object is made of asks through it: a command through its connection, a generated client through its channel.</summary>
     private string? ClientOf(ArgumentListSyntax? arguments, Frame frame) =>
-        arguments?.Arguments.Select(a => TypeOf(a.Expression, frame)).FirstOrDefault(t => t is { Declared: null, Client: not null })?.Client;
+        arguments
+            ?.Arguments.Select(a => TypeOf(a.Expression, frame))
+            .FirstOrDefault(t => t is { Declared: null, Client: not null })
+            ?.Client;
 
     private CodeType? OwnMember(string name, Frame frame) => Self(frame) is { } self ? MemberOf(self, name, frame) : null;
 
@@ -202,11 +247,14 @@ internal sealed class ExpressionTypes(ProgramCode code)
         {
             case ParameterSyntax parameter:
                 return frame.Given.TryGetValue(parameter.Identifier.ValueText, out var given) ? given
-                    : code.Types.Read(parameter.Type, frame.Arguments) is { } written ? written.WithKey(KeyOf(parameter.AttributeLists))
+                    : code.Types.Read(parameter.Type, frame.Arguments) is { } written
+                        ? written.WithKey(KeyOf(parameter.AttributeLists))
                     : new CallAnswers(code, frame).ArgumentOf(parameter);
             case VariableDeclaratorSyntax { Parent: VariableDeclarationSyntax { Type: var type } } variable:
                 var value = variable.Initializer is { Value: var initial } ? TypeOf(initial, frame) : null;
-                return code.Types.Read(type, frame.Arguments) is { } declared && value?.SaysMoreThan(declared) != true ? declared : value;
+                return code.Types.Read(type, frame.Arguments) is { } declared && value?.SaysMoreThan(declared) != true
+                    ? declared
+                    : value;
             case ForEachStatementSyntax loop:
                 return code.Types.Read(loop.Type, frame.Arguments) ?? ElementOf(TypeOf(loop.Expression, frame));
             case FromClauseSyntax range:
@@ -254,11 +302,19 @@ internal sealed class ExpressionTypes(ProgramCode code)
             {
                 case PropertyDeclarationSyntax property:
                     var declared = code.Types.Read(property.Type, arguments);
-                    var client = type.Client ?? (owner.Declared!.IsInterface && declared is { Declared: null }
-                        ? code.Services.Provide(type, frame.Owner).All.Select(p => p.Type?.Client).FirstOrDefault(c => c is not null) : null);
+                    var client = type.Client
+                        ?? (
+                            owner.Declared!.IsInterface && declared is { Declared: null }
+                                ? code
+                                    .Services.Provide(type, frame.Owner)
+                                    .All.Select(p => p.Type?.Client)
+                                    .FirstOrDefault(c => c is not null)
+                                : null
+                        );
                     return declared?.Declared is null && client is not null ? declared?.WithClient(client)
-                        : declared is { IsConcrete: false, HasOpenClient: true } ? ResultOf(property, inside) ?? Assigned(owner, name, inside) ?? declared
-                            : declared;
+                        : declared is { IsConcrete: false, HasOpenClient: true }
+                            ? ResultOf(property, inside) ?? Assigned(owner, name, inside) ?? declared
+                        : declared;
                 case FieldDeclarationSyntax field:
                     return Assigned(owner, name, inside) ?? code.Types.Read(field.Declaration.Type, arguments);
             }
@@ -270,7 +326,9 @@ internal sealed class ExpressionTypes(ProgramCode code)
             {
                 if (parameter.Identifier.ValueText == name)
                 {
-                    return code.Types.Read(parameter.Type, Frame.TypeArgumentsOf(owner))?.WithKey(KeyOf(parameter.AttributeLists));
+                    return code
+                        .Types.Read(parameter.Type, Frame.TypeArgumentsOf(owner))
+                        ?.WithKey(KeyOf(parameter.AttributeLists));
                 }
             }
         }
@@ -291,8 +349,12 @@ internal sealed class ExpressionTypes(ProgramCode code)
                 }
             }
 
-            if (inside.Code is FieldDeclarationSyntax field && field.Parent == part
-                && field.Declaration.Variables.First(v => v.Identifier.ValueText == name).Initializer is { Value: var initial } && Telling(initial) is { } first)
+            if (
+                inside.Code is FieldDeclarationSyntax field
+                && field.Parent == part
+                && field.Declaration.Variables.First(v => v.Identifier.ValueText == name).Initializer is { Value: var initial }
+                && Telling(initial) is { } first
+            )
             {
                 return first;
             }
@@ -300,8 +362,11 @@ internal sealed class ExpressionTypes(ProgramCode code)
 
         return null;
 
-        CodeType? Telling(ExpressionSyntax value) => TypeOf(value, inside.Inner(Declarations.MemberAround(value))) is { } type
-            && (type.Key is not null || !type.HasOpenClient || type.IsConcrete || type.Name == "Type") ? type : null;
+        CodeType? Telling(ExpressionSyntax value) =>
+            TypeOf(value, inside.Inner(Declarations.MemberAround(value))) is { } type
+            && (type.Key is not null || !type.HasOpenClient || type.IsConcrete || type.Name == "Type")
+                ? type
+                : null;
     }
 
     /// <summary>The key that an attribute asks for: <c>[FromKeyedServices("archive")]</c>.</summary>
@@ -314,8 +379,10 @@ internal sealed class ExpressionTypes(ProgramCode code)
 
         foreach (var attribute in attributes.SelectMany(l => l.Attributes))
         {
-            if (TreeNames.NameOf(attribute.Name) is "FromKeyedServices" or "FromKeyedServicesAttribute"
-                && attribute.ArgumentList?.Arguments.FirstOrDefault() is { Expression: var key })
+            if (
+                TreeNames.NameOf(attribute.Name) is "FromKeyedServices" or "FromKeyedServicesAttribute"
+                && attribute.ArgumentList?.Arguments.FirstOrDefault() is { Expression: var key }
+            )
             {
                 return RegistrationReader.KeyOf(key);
             }

@@ -7,14 +7,20 @@ namespace SpofAnalyzers.Entries;
 /// <param name="Arguments">What type parameters stand for.</param>
 /// <param name="Given">The classes of arguments that are declared wider, by the name of the parameter.</param>
 internal sealed record Frame(
-    SyntaxNode Code, CodeType? This, CodeType? Owner, ImmutableDictionary<string, CodeType> Arguments, ImmutableDictionary<string, CodeType> Given)
+    SyntaxNode Code,
+    CodeType? This,
+    CodeType? Owner,
+    ImmutableDictionary<string, CodeType> Arguments,
+    ImmutableDictionary<string, CodeType> Given
+)
 {
     private int _hash;
 
     public static Frame OfStatic(SyntaxNode code, CodeType? owner = null) => OfMember(code, owner, null);
 
     /// <summary>A member as it runs on an object of a class.</summary>
-    public static Frame OfMember(SyntaxNode code, CodeType? owner, CodeType? self) => new(code, self, owner, TypeArgumentsOf(owner), ImmutableDictionary<string, CodeType>.Empty);
+    public static Frame OfMember(SyntaxNode code, CodeType? owner, CodeType? self) =>
+        new(code, self, owner, TypeArgumentsOf(owner), ImmutableDictionary<string, CodeType>.Empty);
 
     /// <summary>Code that is written inside of this one and runs on its own, such as a lambda.</summary>
     public Frame Inner(SyntaxNode code) => this with { Code = code, _hash = 0 };
@@ -22,12 +28,23 @@ internal sealed record Frame(
     /// <summary>The same code on an object of another class; null for static code.</summary>
     public Frame On(CodeType? self) => this with { This = self, _hash = 0 };
 
-    public static ImmutableDictionary<string, CodeType> TypeArgumentsOf(CodeType? type) => type?.ByParameter ?? ImmutableDictionary<string, CodeType>.Empty;
+    public static ImmutableDictionary<string, CodeType> TypeArgumentsOf(CodeType? type) =>
+        type?.ByParameter ?? ImmutableDictionary<string, CodeType>.Empty;
 
     public bool Equals(Frame? other) =>
-        ReferenceEquals(this, other) || (other is not null && other.Code == Code && Equals(other.This, This) && AreSame(other.Arguments, Arguments) && AreSame(other.Given, Given));
+        ReferenceEquals(this, other)
+        || (
+            other is not null
+            && other.Code == Code
+            && Equals(other.This, This)
+            && AreSame(other.Arguments, Arguments)
+            && AreSame(other.Given, Given)
+        );
 
-    public override int GetHashCode() => _hash != 0 ? _hash : _hash = Code.GetHashCode() ^ (This?.GetHashCode() ?? 0) ^ (HashOf(Arguments) * 3) ^ (HashOf(Given) * 5);
+    public override int GetHashCode() =>
+        _hash != 0
+            ? _hash
+            : _hash = Code.GetHashCode() ^ (This?.GetHashCode() ?? 0) ^ (HashOf(Arguments) * 3) ^ (HashOf(Given) * 5);
 
     private static bool AreSame(ImmutableDictionary<string, CodeType> some, ImmutableDictionary<string, CodeType> others) =>
         some == others || (some.Count == others.Count && AreAmong(some, others));

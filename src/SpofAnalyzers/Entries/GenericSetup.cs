@@ -6,29 +6,56 @@ namespace SpofAnalyzers.Entries;
 /// </summary>
 internal static class GenericSetup
 {
-    public static IReadOnlyList<CalledDependency> Close(IReadOnlyList<CalledDependency> dependencies, IReadOnlyList<SyntaxTree> trees,
-        CancellationToken cancellationToken) =>
-        [.. dependencies.Select(d => TypeParameterOf(d, cancellationToken) is var (method, at)
-            ? d with { TypeNames = [.. ArgumentsOf(method, at, trees, cancellationToken)] } : d)];
+    public static IReadOnlyList<CalledDependency> Close(
+        IReadOnlyList<CalledDependency> dependencies,
+        IReadOnlyList<SyntaxTree> trees,
+        CancellationToken cancellationToken
+    ) =>
+        [
+            .. dependencies.Select(d =>
+                TypeParameterOf(d, cancellationToken) is var (method, at)
+                    ? d with
+                    {
+                        TypeNames = [.. ArgumentsOf(method, at, trees, cancellationToken)],
+                    }
+                    : d
+            ),
+        ];
 
     /// <summary>The generic method around the line that makes the client, and which of its type parameters the client is; null for any other client.</summary>
-    private static (MethodDeclarationSyntax Method, int At)? TypeParameterOf(CalledDependency dependency, CancellationToken cancellationToken)
+    private static (MethodDeclarationSyntax Method, int At)? TypeParameterOf(
+        CalledDependency dependency,
+        CancellationToken cancellationToken
+    )
     {
         if (dependency is not { TypeNames: { Count: 1 } names, MadeAt: { SourceTree: { } tree, SourceSpan: var span } })
         {
             return null;
         }
 
-        var method = tree.GetRoot(cancellationToken).FindNode(span).Ancestors().OfType<MethodDeclarationSyntax>().FirstOrDefault();
+        var method = tree.GetRoot(cancellationToken)
+            .FindNode(span)
+            .Ancestors()
+            .OfType<MethodDeclarationSyntax>()
+            .FirstOrDefault();
         var parameters = method?.TypeParameterList?.Parameters.Select(p => p.Identifier.ValueText).ToList();
         var at = parameters?.IndexOf(names.First()) ?? -1;
         return at < 0 ? null : (method!, at);
     }
 
-    private static IEnumerable<string> ArgumentsOf(MethodDeclarationSyntax method, int at, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken) =>
-        (from tree in trees
-         from call in TreeNames.NamesInFile(tree, cancellationToken).Calls(method.Identifier.ValueText)
-         let written = RegistrationReader.TypeArgumentsOf(call)?.Arguments
-         where written?.Count > at
-         select TreeNames.NameOf(written.Value[at])).OfType<string>().Distinct();
+    private static IEnumerable<string> ArgumentsOf(
+        MethodDeclarationSyntax method,
+        int at,
+        IReadOnlyList<SyntaxTree> trees,
+        CancellationToken cancellationToken
+    ) =>
+        (
+            from tree in trees
+            from call in TreeNames.NamesInFile(tree, cancellationToken).Calls(method.Identifier.ValueText)
+            let written = RegistrationReader.TypeArgumentsOf(call)?.Arguments
+            where written?.Count > at
+            select TreeNames.NameOf(written.Value[at])
+        )
+            .OfType<string>()
+            .Distinct();
 }

@@ -13,7 +13,10 @@ internal sealed class MessageDispatch(ProgramCode code)
 
     /// <summary>The interfaces of handlers that the program has classes for.</summary>
     private readonly string[] _allHandlers = [.. PassingCalls.Handlers.Where(name => code.Declared.Extending(name).Count > 0)];
-    private readonly string[] _eventHandlers = [.. PassingCalls.EventHandlers.Where(name => code.Declared.Extending(name).Count > 0)];
+    private readonly string[] _eventHandlers =
+    [
+        .. PassingCalls.EventHandlers.Where(name => code.Declared.Extending(name).Count > 0),
+    ];
     private Work? _ofAnyRequest;
 
     public IEnumerable<Link> Read(InvocationExpressionSyntax call, Frame frame)
@@ -22,21 +25,36 @@ internal sealed class MessageDispatch(ProgramCode code)
         if (message?.Declared is null)
         {
             // The handlers of an event count where it is made.
-            return TreeNames.NameOf(call) == "Send" ? [new(_ofAnyRequest ??= OfAnyRequest(), null, Need.Unknown, Open, call)] : [];
+            return TreeNames.NameOf(call) == "Send"
+                ? [new(_ofAnyRequest ??= OfAnyRequest(), null, Need.Unknown, Open, call)]
+                : [];
         }
 
-        return _sent.GetOrAdd(message, WorkFor).Select(work => message.IsConcrete
-            ? new Link(work, null, Need.Hard, null, call) : new Link(work, null, Need.Unknown, Open, call));
+        return _sent
+            .GetOrAdd(message, WorkFor)
+            .Select(work =>
+                message.IsConcrete ? new Link(work, null, Need.Hard, null, call) : new Link(work, null, Need.Unknown, Open, call)
+            );
     }
 
-    private Work OfAnyRequest() => new(Body: null)
-    {
-        Steps = [.. code.Declared.ClassesBelow(PassingCalls.Handlers[0]).SelectMany(handler => Run(code.Types.Open(handler)), (handler, step) => new Link(step, null, Need.Hard, null, handler.Parts[0]))],
-    };
+    private Work OfAnyRequest() =>
+        new(Body: null)
+        {
+            Steps =
+            [
+                .. code
+                    .Declared.ClassesBelow(PassingCalls.Handlers[0])
+                    .SelectMany(
+                        handler => Run(code.Types.Open(handler)),
+                        (handler, step) => new Link(step, null, Need.Hard, null, handler.Parts[0])
+                    ),
+            ],
+        };
 
     private Work[] WorkFor(CodeType message) =>
         !message.IsConcrete ? [.. _allHandlers.SelectMany(i => HandlersBelow(message, i)).SelectMany(Run)]
-        : _allHandlers.SelectMany(i => HandlersOf(message, i)).ToArray() is [_, ..] handlers ? [.. handlers.Concat(BehavioursAround(message)).SelectMany(Run)]
+        : _allHandlers.SelectMany(i => HandlersOf(message, i)).ToArray() is [_, ..] handlers
+            ? [.. handlers.Concat(BehavioursAround(message)).SelectMany(Run)]
         : [];
 
     /// <summary>
@@ -49,7 +67,12 @@ internal sealed class MessageDispatch(ProgramCode code)
 
     /// <summary>Those for just this type; many messages share their bases.</summary>
     private CodeType[] HandlersTaking((CodeType Taken, string Handler) asked) =>
-        [.. code.Hierarchy.ClassesTaking(asked.Handler, asked.Taken).Select(type => Closed(type, asked.Handler, asked.Taken)).OfType<CodeType>()];
+        [
+            .. code
+                .Hierarchy.ClassesTaking(asked.Handler, asked.Taken)
+                .Select(type => Closed(type, asked.Handler, asked.Taken))
+                .OfType<CodeType>(),
+        ];
 
     /// <summary>The handlers of all messages that are of a type.</summary>
     private IEnumerable<CodeType> HandlersBelow(CodeType message, string handler) =>
@@ -60,8 +83,11 @@ internal sealed class MessageDispatch(ProgramCode code)
         select made;
 
     private CodeType? Closed(DeclaredType type, string handler, CodeType message) =>
-        code.Hierarchy.As(code.Types.Open(type), handler) is { Arguments: [var taken, ..] } && TypeHierarchy.Closing(taken, message, type.TypeParameters) is { } closing
-        && (type.Arity == 0 || MeetsConstraints(type, closing)) ? type.ClosedBy(closing) : null;
+        code.Hierarchy.As(code.Types.Open(type), handler) is { Arguments: [var taken, ..] }
+        && TypeHierarchy.Closing(taken, message, type.TypeParameters) is { } closing
+        && (type.Arity == 0 || MeetsConstraints(type, closing))
+            ? type.ClosedBy(closing)
+            : null;
 
     private IEnumerable<CodeType> BehavioursAround(CodeType message) =>
         from type in code.Declared.ClassesBelow(PassingCalls.Behaviour)
@@ -75,28 +101,38 @@ internal sealed class MessageDispatch(ProgramCode code)
     {
         if (!_registered.TryGetValue(type, out var isNamed))
         {
-            _registered.Add(type, isNamed = code.Declared.Trees
-                .Any(t => NameMentions.MentionsOfName(type.Name, t, code.CancellationToken).Any(name => !type.Parts.Exists(p => p.Contains(name)))));
+            _registered.Add(
+                type,
+                isNamed = code.Declared.Trees.Any(t =>
+                    NameMentions
+                        .MentionsOfName(type.Name, t, code.CancellationToken)
+                        .Any(name => !type.Parts.Exists(p => p.Contains(name)))
+                )
+            );
         }
 
         return isNamed;
     }
 
     private bool MeetsConstraints(DeclaredType type, Dictionary<string, CodeType> closing) =>
-        Array.TrueForAll(_constraints.GetOrAdd(type, ConstraintsOf), c => !closing.TryGetValue(c.Parameter, out var argument) || Meets(argument, c.Wanted));
+        Array.TrueForAll(_constraints.GetOrAdd(type, ConstraintsOf), c =>
+            !closing.TryGetValue(c.Parameter, out var argument) || Meets(argument, c.Wanted)
+        );
 
     private (string Parameter, CodeType Wanted)[] ConstraintsOf(DeclaredType type) =>
-    [
-        .. from clause in type.Parts.SelectMany(p => p.ConstraintClauses)
-           from constraint in clause.Constraints.OfType<TypeConstraintSyntax>()
-           let wanted = code.Types.Read(constraint.Type, ImmutableDictionary<string, CodeType>.Empty)
-           where wanted is { Name: not "notnull" }
-           select (clause.Name.Identifier.ValueText, wanted),
-    ];
+        [
+            .. from clause in type.Parts.SelectMany(p => p.ConstraintClauses)
+            from constraint in clause.Constraints.OfType<TypeConstraintSyntax>()
+            let wanted = code.Types.Read(constraint.Type, ImmutableDictionary<string, CodeType>.Empty)
+            where wanted is { Name: not "notnull" }
+            select (clause.Name.Identifier.ValueText, wanted),
+        ];
 
     /// <summary>Each module of a monolith may have an <c>ICommand</c> of its own, so the name alone does not tell.</summary>
     private bool Meets(CodeType argument, CodeType wanted) =>
-        Array.Exists(code.Hierarchy.Supertypes(argument), s => s.Name == wanted.Name && (s.Declared == wanted.Declared || s.Declared is null || wanted.Declared is null));
+        Array.Exists(code.Hierarchy.Supertypes(argument), s =>
+            s.Name == wanted.Name && (s.Declared == wanted.Declared || s.Declared is null || wanted.Declared is null)
+        );
 
     private IEnumerable<Work> Run(CodeType handler)
     {

@@ -19,7 +19,12 @@ internal sealed class MethodSearch(ProgramCode code)
         };
     }
 
-    private Frame? Among(List<(MemberDeclarationSyntax Member, CodeType Owner)> members, CodeType receiver, InvocationExpressionSyntax call, Frame from)
+    private Frame? Among(
+        List<(MemberDeclarationSyntax Member, CodeType Owner)> members,
+        CodeType receiver,
+        InvocationExpressionSyntax call,
+        Frame from
+    )
     {
         var count = call.ArgumentList.Arguments.Count;
         var possible = members.FindAll(m => MayRun(m.Member, call));
@@ -30,7 +35,11 @@ internal sealed class MethodSearch(ProgramCode code)
 
         // Where the interface alone gives a default, the class seems to want more.
         var exact = possible.FindAll(m => Takes(((MethodDeclarationSyntax)m.Member).ParameterList, count));
-        var (member, owner) = exact is [var one] ? one : (exact.Count > 0 ? exact : possible).OrderByDescending(p => Likeness((MethodDeclarationSyntax)p.Member, call, p.Owner, from)).First();
+        var (member, owner) = exact is [var one]
+            ? one
+            : (exact.Count > 0 ? exact : possible)
+                .OrderByDescending(p => Likeness((MethodDeclarationSyntax)p.Member, call, p.Owner, from))
+                .First();
         return Enter((MethodDeclarationSyntax)member, receiver, owner, call, from);
     }
 
@@ -39,7 +48,11 @@ internal sealed class MethodSearch(ProgramCode code)
     {
         foreach (var method in code.Declared.ExtensionsNamed(TreeNames.NameOf(call)!))
         {
-            if (HasBody(method) && Takes(method.ParameterList, call.ArgumentList.Arguments.Count + 1) && MayExtend(method, receiver))
+            if (
+                HasBody(method)
+                && Takes(method.ParameterList, call.ArgumentList.Arguments.Count + 1)
+                && MayExtend(method, receiver)
+            )
             {
                 return Enter(method, null, OwnerOf(method), call, from, (receiver, true));
             }
@@ -49,32 +62,47 @@ internal sealed class MethodSearch(ProgramCode code)
     }
 
     private CodeType? OwnerOf(MemberDeclarationSyntax member) =>
-        member.Parent is TypeDeclarationSyntax part && code.Declared.DeclaredBy(part) is { } declared ? code.Types.Open(declared) : null;
+        member.Parent is TypeDeclarationSyntax part && code.Declared.DeclaredBy(part) is { } declared
+            ? code.Types.Open(declared)
+            : null;
 
     private bool MayExtend(MethodDeclarationSyntax method, CodeType? receiver)
     {
         string[] parameters = [.. method.TypeParameterList?.Parameters.Select(p => p.Identifier.ValueText) ?? []];
         var extended = code.Types.Read(method.ParameterList.Parameters[0].Type, ImmutableDictionary<string, CodeType>.Empty);
-        if (extended is { Declared: null, Client: not null } && receiver is null or { Declared: null, Client: null } && receiver?.Name != extended.Name)
+        if (
+            extended is { Declared: null, Client: not null }
+            && receiver is null or { Declared: null, Client: null }
+            && receiver?.Name != extended.Name
+        )
         {
             // Its body would ask a server for a value that is no client.
             return receiver is null && !PassingCalls.IsOfManyTypes(method.Identifier.ValueText);
         }
 
-        return receiver is null || extended is null || parameters.Contains(extended.Name)
+        return receiver is null
+            || extended is null
+            || parameters.Contains(extended.Name)
             || code.Hierarchy.Supertypes(receiver)
-                .Any(t => t.Name == extended.Name || (t.Declared is null && extended.Declared is null && t.Name.TrimStart('I') == extended.Name.TrimStart('I')))
+                .Any(t =>
+                    t.Name == extended.Name
+                    || (t.Declared is null && extended.Declared is null && t.Name.TrimStart('I') == extended.Name.TrimStart('I'))
+                )
             || (receiver.Declared is null && extended.Declared is null && !IsBuiltIn(receiver.Name) && !IsBuiltIn(extended.Name));
     }
 
-    private static bool IsBuiltIn(string type) => type.Length > 0 && (char.IsLower(type[0]) || type is "Guid" or "DateTime" or "DateTimeOffset" or "TimeSpan" or "[]");
+    private static bool IsBuiltIn(string type) =>
+        type.Length > 0 && (char.IsLower(type[0]) || type is "Guid" or "DateTime" or "DateTimeOffset" or "TimeSpan" or "[]");
 
     private static bool MayRun(MemberDeclarationSyntax member, InvocationExpressionSyntax call) =>
-        member is MethodDeclarationSyntax method && HasBody(method) && (call.ArgumentList.Arguments.Count <= method.ParameterList.Parameters.Count || TakesAnyNumber(method.ParameterList));
+        member is MethodDeclarationSyntax method
+        && HasBody(method)
+        && (call.ArgumentList.Arguments.Count <= method.ParameterList.Parameters.Count || TakesAnyNumber(method.ParameterList));
 
     public static bool HasBody(MethodDeclarationSyntax method) => method.Body is not null || method.ExpressionBody is not null;
 
-    private static bool TakesAnyNumber(ParameterListSyntax parameters) => parameters.Parameters.LastOrDefault()?.Modifiers.Any(SyntaxKind.ParamsKeyword) == true;
+    private static bool TakesAnyNumber(ParameterListSyntax parameters) =>
+        parameters.Parameters.LastOrDefault()?.Modifiers.Any(SyntaxKind.ParamsKeyword) == true;
 
     public static bool Takes(ParameterListSyntax parameters, int count) =>
         (count <= parameters.Parameters.Count || TakesAnyNumber(parameters))
@@ -86,16 +114,26 @@ internal sealed class MethodSearch(ProgramCode code)
         var arguments = Frame.TypeArgumentsOf(owner);
         var written = RegistrationReader.TypeArgumentsOf(call)?.Arguments.Count ?? 0;
         return (method.TypeParameterList?.Parameters.Count ?? 0) == written || written == 0
-            ? call.ArgumentList.Arguments.Zip(method.ParameterList.Parameters, (a, p) =>
-                code.Expressions.TypeOf(a.Expression, from) is not { } given || code.Types.Read(p.Type, arguments) is not { } taken ? 0
-                : given.Equals(taken) ? 2
-                : code.Hierarchy.Supertypes(given).Any(t => t.Name == taken.Name) ? 1
-                : -1).Sum()
+            ? call
+                .ArgumentList.Arguments.Zip(method.ParameterList.Parameters, (a, p) => code.Expressions.TypeOf(a.Expression, from)
+                        is not { } given
+                    || code.Types.Read(p.Type, arguments) is not { } taken
+                        ? 0
+                    : given.Equals(taken) ? 2
+                    : code.Hierarchy.Supertypes(given).Any(t => t.Name == taken.Name) ? 1
+                    : -1)
+                .Sum()
             : -10;
     }
 
-    private Frame Enter(MethodDeclarationSyntax method, CodeType? receiver, CodeType? owner, InvocationExpressionSyntax call, Frame from,
-        (CodeType? Type, bool Is) extended = default)
+    private Frame Enter(
+        MethodDeclarationSyntax method,
+        CodeType? receiver,
+        CodeType? owner,
+        InvocationExpressionSyntax call,
+        Frame from,
+        (CodeType? Type, bool Is) extended = default
+    )
     {
         var closed = Frame.TypeArgumentsOf(owner);
         string[] own = method.TypeParameterList is { } generic ? [.. generic.Parameters.Select(p => p.Identifier.ValueText)] : [];
@@ -115,7 +153,10 @@ internal sealed class MethodSearch(ProgramCode code)
         var at = extended.Is ? 1 : 0;
         foreach (var argument in call.ArgumentList.Arguments)
         {
-            var parameter = argument.NameColon is { Name.Identifier.ValueText: var name } ? Named(parameters, name) : at < parameters.Count ? parameters[at] : null;
+            var parameter =
+                argument.NameColon is { Name.Identifier.ValueText: var name } ? Named(parameters, name)
+                : at < parameters.Count ? parameters[at]
+                : null;
             at++;
             if (parameter is not null && code.Expressions.TypeOf(argument.Expression, from) is { } value)
             {
@@ -133,9 +174,22 @@ internal sealed class MethodSearch(ProgramCode code)
         }
     }
 
-    private static ParameterSyntax? Named(SeparatedSyntaxList<ParameterSyntax> parameters, string name) => parameters.FirstOrDefault(p => p.Identifier.ValueText == name);
+    private static ParameterSyntax? Named(SeparatedSyntaxList<ParameterSyntax> parameters, string name) =>
+        parameters.FirstOrDefault(p => p.Identifier.ValueText == name);
 
     /// <summary>Adds what the type parameters of a method stand for where a parameter is given such a value.</summary>
-    private ImmutableDictionary<string, CodeType> Inferred(ImmutableDictionary<string, CodeType> closed, string[] own, CodeType taken, CodeType value) =>
-        closed.AddRange((code.Hierarchy.Supertypes(value).Select(t => TypeHierarchy.Closing(taken, t, own)).FirstOrDefault(c => c is not null) ?? []).Where(open => !closed.ContainsKey(open.Key)));
+    private ImmutableDictionary<string, CodeType> Inferred(
+        ImmutableDictionary<string, CodeType> closed,
+        string[] own,
+        CodeType taken,
+        CodeType value
+    ) =>
+        closed.AddRange(
+            (
+                code.Hierarchy.Supertypes(value)
+                    .Select(t => TypeHierarchy.Closing(taken, t, own))
+                    .FirstOrDefault(c => c is not null)
+                ?? []
+            ).Where(open => !closed.ContainsKey(open.Key))
+        );
 }

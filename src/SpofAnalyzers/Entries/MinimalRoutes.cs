@@ -10,8 +10,17 @@ internal sealed class MinimalRoutes(ProgramCode code, EntryWork work, RouteGuard
 
     private static readonly (string Call, string Verb)[] Verbs =
     [
-        ("MapGet", "GET"), ("MapPost", "POST"), ("MapPut", "PUT"), ("MapDelete", "DELETE"), ("MapPatch", "PATCH"), ("MapMethods", "ANY"), ("Map", "ANY"),
-        ("MapFallback", "ANY"), ("MapForwarder", "ANY"), ("MapWhen", "ANY"), ("Run", "ANY"),
+        ("MapGet", "GET"),
+        ("MapPost", "POST"),
+        ("MapPut", "PUT"),
+        ("MapDelete", "DELETE"),
+        ("MapPatch", "PATCH"),
+        ("MapMethods", "ANY"),
+        ("Map", "ANY"),
+        ("MapFallback", "ANY"),
+        ("MapForwarder", "ANY"),
+        ("MapWhen", "ANY"),
+        ("Run", "ANY"),
     ];
 
     public IEnumerable<Entry> Find() =>
@@ -23,9 +32,16 @@ internal sealed class MinimalRoutes(ProgramCode code, EntryWork work, RouteGuard
 
     /// <summary>True for <c>app.Run(context => …)</c> outside of a branch, which is a route itself.</summary>
     public static bool AnswersTheRest(InvocationExpressionSyntax call, Frame frame, ProgramCode code) =>
-        call is { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Run", Expression: var pipeline }, ArgumentList.Arguments: [{ Expression: AnonymousFunctionExpressionSyntax }] }
+        call
+            is {
+                Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Run", Expression: var pipeline },
+                ArgumentList.Arguments: [{ Expression: AnonymousFunctionExpressionSyntax }]
+            }
         && !call.Ancestors().Any(a => a is InvocationExpressionSyntax branch && TreeNames.NameOf(branch) is "Map" or "MapWhen")
-        && (code.Expressions.TypeOf(pipeline, frame)?.Name is "IApplicationBuilder" or "WebApplication" || RouteGroups.ChainsTo(pipeline, code)[0].Exists(made => TreeNames.NameOf(made) == "Build"))
+        && (
+            code.Expressions.TypeOf(pipeline, frame)?.Name is "IApplicationBuilder" or "WebApplication"
+            || RouteGroups.ChainsTo(pipeline, code)[0].Exists(made => TreeNames.NameOf(made) == "Build")
+        )
         && new EntryWork(code).IsSetUp(call);
 
     /// <summary>One for each group that the call is made on.</summary>
@@ -43,12 +59,27 @@ internal sealed class MinimalRoutes(ProgramCode code, EntryWork work, RouteGuard
             var name = verb + " " + RouteText.Join(RouteGroups.PrefixOf(groups, code), path);
             if (entries.Count == 0 || !entries.Exists(e => e.Name == name))
             {
-                entries.Add(new(HealthProbe.IsPath(path) ? EntryForm.Health : EntryForm.Route, name, call,
-                    guards.BeforeMapping(call, groups, own is [var answering, ..] ? answering.Body!.Code : null) is [_, ..] before ? [.. own, .. before] : own)
-                {
-                    Unread = own.Length > 0 || TreeNames.NameOf(call) == "MapForwarder" ? null : "the code that answers was not found",
-                    Asks = TreeNames.NameOf(call) == "MapForwarder" ? code.Clients.Addressed(null, call.ArgumentList.Arguments[1]) : [],
-                });
+                entries.Add(
+                    new(
+                        HealthProbe.IsPath(path) ? EntryForm.Health : EntryForm.Route,
+                        name,
+                        call,
+                        guards.BeforeMapping(call, groups, own is [var answering, ..] ? answering.Body!.Code : null)
+                            is [_, ..] before
+                            ? [.. own, .. before]
+                            : own
+                    )
+                    {
+                        Unread =
+                            own.Length > 0 || TreeNames.NameOf(call) == "MapForwarder"
+                                ? null
+                                : "the code that answers was not found",
+                        Asks =
+                            TreeNames.NameOf(call) == "MapForwarder"
+                                ? code.Clients.Addressed(null, call.ArgumentList.Arguments[1])
+                                : [],
+                    }
+                );
             }
         }
 
@@ -64,7 +95,9 @@ internal sealed class MinimalRoutes(ProgramCode code, EntryWork work, RouteGuard
             "Run" => AnswersTheRest(call, frame, code) ? AnyPath : null,
             "MapFallback" when !hasPath => AnyPath,
             _ when !hasPath => null,
-            "MapWhen" => PipelineBranches.HasRoutes(call.ArgumentList) || !work.IsSetUp(call) ? null : RouteText.Join(new BranchPredicate(first, frame, code).Prefix ?? "", AnyPath),
+            "MapWhen" => PipelineBranches.HasRoutes(call.ArgumentList) || !work.IsSetUp(call)
+                ? null
+                : RouteText.Join(new BranchPredicate(first, frame, code).Prefix ?? "", AnyPath),
             "Map" or "MapFallback" => RouteText.TextOf(first, frame, code),
             _ => RouteText.TextOf(first, frame, code) ?? RouteText.HoleFor(first),
         };

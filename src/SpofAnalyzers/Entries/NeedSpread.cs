@@ -34,7 +34,11 @@ internal sealed class NeedSpread(int number, string? server, (WorkNode From, Lin
         Spread(new(this, 0, SettingChoice.Several));
         if (_choices.Count > 0)
         {
-            var apart = _choices.Where(c => c != SettingChoice.Several).OrderBy(c => c.Key, StringComparer.Ordinal).ThenBy(c => c.Text, StringComparer.Ordinal).Take(MaxChoices);
+            var apart = _choices
+                .Where(c => c != SettingChoice.Several)
+                .OrderBy(c => c.Key, StringComparer.Ordinal)
+                .ThenBy(c => c.Text, StringComparer.Ordinal)
+                .Take(MaxChoices);
             apart.Prepend(null).Select((when, i) => new Search(this, i + 1, when)).ToList().ForEach(Spread);
         }
     }
@@ -59,8 +63,10 @@ internal sealed class NeedSpread(int number, string? server, (WorkNode From, Lin
         var chosen = all.FindAll(n => n.When is not null && n.When != SettingChoice.Several);
 
         // Where each value of a setting leads there, it has no say.
-        var always = chosen.GroupBy(n => n.When!.Key, StringComparer.OrdinalIgnoreCase)
-            .Where(g => g.Select(n => n.When!.Otherwise).Aggregate((a, b) => a.And(b)) == SettingChoice.Never).Select(g => g.OrderBy(n => n.Need).First() with { When = null });
+        var always = chosen
+            .GroupBy(n => n.When!.Key, StringComparer.OrdinalIgnoreCase)
+            .Where(g => g.Select(n => n.When!.Otherwise).Aggregate((a, b) => a.And(b)) == SettingChoice.Never)
+            .Select(g => g.OrderBy(n => n.Need).First() with { When = null });
         var sure = all.Where(n => n.When is null).Concat(always).OrderByDescending(n => n.Need).FirstOrDefault();
         FoundNeed[] known = [.. new[] { sure }.OfType<FoundNeed>(), .. chosen.Where(n => sure is null || n.Need > sure.Need)];
         return known.Concat(all.Where(n => n.When == SettingChoice.Several && Array.TrueForAll(known, k => n.Need > k.Need)));
@@ -103,7 +109,10 @@ internal sealed class NeedSpread(int number, string? server, (WorkNode From, Lin
                 _choices.Add(choice);
             }
 
-            if (!ReferenceEquals(from.Ways?.Search, search) && (link.When is null || link.When == search.When || search.When == SettingChoice.Several))
+            if (
+                !ReferenceEquals(from.Ways?.Search, search)
+                && (link.When is null || link.When == search.When || search.When == SettingChoice.Several)
+            )
             {
                 (open[(int)(behind?.Need < link.Need ? behind.Need : link.Need)] ??= new()).Enqueue((from, link, behind));
             }

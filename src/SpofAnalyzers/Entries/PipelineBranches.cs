@@ -14,13 +14,21 @@ internal sealed class PipelineBranches(ProgramCode code, EntryWork work)
     private static readonly string[] Branching = [Rejoining, "MapWhen", "Map"];
 
     /// <summary>Calls whose function sets up the whole pipeline.</summary>
-    private static readonly string[] Hosts = ["Configure", "ConfigureWebHost", "ConfigureWebHostDefaults", "ConfigureFunctionsWorkerDefaults", "ConfigureFunctionsWebApplication"];
+    private static readonly string[] Hosts =
+    [
+        "Configure",
+        "ConfigureWebHost",
+        "ConfigureWebHostDefaults",
+        "ConfigureFunctionsWorkerDefaults",
+        "ConfigureFunctionsWebApplication",
+    ];
 
     private readonly Dictionary<Identity, Passage> _ofMethods = [];
     private int _depth;
 
     /// <summary>True where a branch hands its requests to mapped routes, and does not answer them itself.</summary>
-    public static bool HasRoutes(SyntaxNode branch) => branch.DescendantNodes().Any(n => n is InvocationExpressionSyntax call && TreeNames.NameOf(call) == "UseEndpoints");
+    public static bool HasRoutes(SyntaxNode branch) =>
+        branch.DescendantNodes().Any(n => n is InvocationExpressionSyntax call && TreeNames.NameOf(call) == "UseEndpoints");
 
     public Passage To(SyntaxNode line)
     {
@@ -33,7 +41,8 @@ internal sealed class PipelineBranches(ProgramCode code, EntryWork work)
         {
             switch (around)
             {
-                case AnonymousFunctionExpressionSyntax { Parent.Parent.Parent: InvocationExpressionSyntax call } when !Hosts.Contains(TreeNames.NameOf(call)):
+                case AnonymousFunctionExpressionSyntax { Parent.Parent.Parent: InvocationExpressionSyntax call }
+                    when !Hosts.Contains(TreeNames.NameOf(call)):
                     return Through(call, around);
                 case LocalFunctionStatementSyntax function:
                     return ToMethod(function, function.Identifier.ValueText, isExtension: false);
@@ -58,8 +67,16 @@ internal sealed class PipelineBranches(ProgramCode code, EntryWork work)
         var hasRoutes = HasRoutes(function);
 
         // A branch that does not rejoin is an entry itself; one around it sees other paths than its name says.
-        return entry => call.Contains(entry.At) ? outer(entry)
-            : outer(entry) & (entry.At.Contains(call) ? null : name == Rejoining ? predicate.Takes(entry) : hasRoutes ? predicate.Takes(entry) & null : false);
+        return entry =>
+            call.Contains(entry.At)
+                ? outer(entry)
+                : outer(entry)
+                    & (
+                        entry.At.Contains(call) ? null
+                        : name == Rejoining ? predicate.Takes(entry)
+                        : hasRoutes ? predicate.Takes(entry) & null
+                        : false
+                    );
     }
 
     /// <summary>Whoever calls the method, or hands it to a branch. Where nobody does, a framework calls it, unless it is an extension.</summary>
@@ -74,16 +91,30 @@ internal sealed class PipelineBranches(ProgramCode code, EntryWork work)
         _depth++;
         Passage[] ways =
         [
-            .. code.Declared.CallsNamed(name).Where(call => isExtension || ProgramTypes.NamesByItsType(call.Expression, method)).Select(To),
-            .. Branching.SelectMany(code.Declared.CallsNamed).Where(call => call.ArgumentList.Arguments is [_, .., var handed] && MayMean(handed.Expression)).Select(call => Through(call, method)),
+            .. code
+                .Declared.CallsNamed(name)
+                .Where(call => isExtension || ProgramTypes.NamesByItsType(call.Expression, method))
+                .Select(To),
+            .. Branching
+                .SelectMany(code.Declared.CallsNamed)
+                .Where(call => call.ArgumentList.Arguments is [_, .., var handed] && MayMean(handed.Expression))
+                .Select(call => Through(call, method)),
         ];
         _depth--;
 
         // Many steps lie behind one method.
         var last = default((Entry? Entry, bool? Passes));
-        return _ofMethods[method] = ways.Length == 0 ? _ => !isExtension
-            : entry => (ReferenceEquals(entry, last.Entry) ? last : last = (entry, ways.Aggregate((bool?)false, (any, way) => any | way(entry)))).Passes;
+        return _ofMethods[method] =
+            ways.Length == 0
+                ? _ => !isExtension
+                : entry =>
+                    (
+                        ReferenceEquals(entry, last.Entry)
+                            ? last
+                            : last = (entry, ways.Aggregate((bool?)false, (any, way) => any | way(entry)))
+                    ).Passes;
 
-        bool MayMean(ExpressionSyntax written) => written.GetLastToken().ValueText == name && (isExtension || ProgramTypes.NamesByItsType(written, method));
+        bool MayMean(ExpressionSyntax written) =>
+            written.GetLastToken().ValueText == name && (isExtension || ProgramTypes.NamesByItsType(written, method));
     }
 }

@@ -3,13 +3,22 @@ namespace SpofAnalyzers.Entries;
 /// <summary>All source that runs in one program, and what can be asked about it without binding anything. For one thread.</summary>
 internal sealed class ProgramCode
 {
-    public ProgramCode(IReadOnlyList<SyntaxTree> trees, IReadOnlyList<CalledDependency> dependencies, CancellationToken cancellationToken)
+    public ProgramCode(
+        IReadOnlyList<SyntaxTree> trees,
+        IReadOnlyList<CalledDependency> dependencies,
+        CancellationToken cancellationToken
+    )
     {
         CancellationToken = cancellationToken;
         Passed = [.. dependencies.SelectMany(d => d.Passes).Select(t => (t.Tree, t.Start))];
         Locals = new Declarations(cancellationToken);
         Declared = new ProgramTypes(trees, cancellationToken);
-        Clients = new DependencyClients(ConnectionClients.WithIdentities(ConnectionClients.WithCaches(GenericSetup.Close(dependencies, trees, cancellationToken), Declared), Declared));
+        Clients = new DependencyClients(
+            ConnectionClients.WithIdentities(
+                ConnectionClients.WithCaches(GenericSetup.Close(dependencies, trees, cancellationToken), Declared),
+                Declared
+            )
+        );
         Types = new TypeReader(Declared, Clients);
         Hierarchy = new TypeHierarchy(Declared, Types);
         Methods = new MethodSearch(this);

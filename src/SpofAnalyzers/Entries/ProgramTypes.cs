@@ -73,14 +73,18 @@ internal sealed class ProgramTypes
         return found;
     }
 
-    public IReadOnlyList<MethodDeclarationSyntax> ExtensionsNamed(string name) => _extensions.TryGetValue(name, out var methods) ? methods : Array.Empty<MethodDeclarationSyntax>();
+    public IReadOnlyList<MethodDeclarationSyntax> ExtensionsNamed(string name) =>
+        _extensions.TryGetValue(name, out var methods) ? methods : Array.Empty<MethodDeclarationSyntax>();
 
     /// <summary>All calls of methods of that name, in the order of the files.</summary>
-    public IReadOnlyList<InvocationExpressionSyntax> CallsNamed(string name) => _calls.TryGetValue(name, out var calls) ? calls : Array.Empty<InvocationExpressionSyntax>();
+    public IReadOnlyList<InvocationExpressionSyntax> CallsNamed(string name) =>
+        _calls.TryGetValue(name, out var calls) ? calls : Array.Empty<InvocationExpressionSyntax>();
 
     /// <summary>False for a set-up method that the program never calls.</summary>
     public bool IsCalled(SyntaxNode member) =>
-        member is not MethodDeclarationSyntax method || !method.Modifiers.Any(SyntaxKind.StaticKeyword) || method.Identifier.ValueText == "Main"
+        member is not MethodDeclarationSyntax method
+        || !method.Modifiers.Any(SyntaxKind.StaticKeyword)
+        || method.Identifier.ValueText == "Main"
         || _calls.ContainsKey(method.Identifier.ValueText);
 
     /// <summary>Names of all methods that are called.</summary>
@@ -103,15 +107,18 @@ internal sealed class ProgramTypes
         return property.ExpressionBody is not null;
     }
 
-    public static bool IsExtension(MethodDeclarationSyntax method) => method.ParameterList.Parameters is [var first, ..] && first.Modifiers.Any(SyntaxKind.ThisKeyword);
+    public static bool IsExtension(MethodDeclarationSyntax method) =>
+        method.ParameterList.Parameters is [var first, ..] && first.Modifiers.Any(SyntaxKind.ThisKeyword);
 
     /// <summary>True where a method or local function is written by its name alone where that is in sight, or behind the name of its type.</summary>
-    public static bool NamesByItsType(ExpressionSyntax written, SyntaxNode method) => written switch
-    {
-        SimpleNameSyntax => (method.Parent is GlobalStatementSyntax top ? top.Parent : method.Parent)!.Contains(written),
-        MemberAccessExpressionSyntax access => method.Parent is TypeDeclarationSyntax type && access.Expression.GetLastToken().ValueText == type.Identifier.ValueText,
-        _ => false,
-    };
+    public static bool NamesByItsType(ExpressionSyntax written, SyntaxNode method) =>
+        written switch
+        {
+            SimpleNameSyntax => (method.Parent is GlobalStatementSyntax top ? top.Parent : method.Parent)!.Contains(written),
+            MemberAccessExpressionSyntax access => method.Parent is TypeDeclarationSyntax type
+                && access.Expression.GetLastToken().ValueText == type.Identifier.ValueText,
+            _ => false,
+        };
 
     /// <summary>The type that a declaration is a part of.</summary>
     public DeclaredType? DeclaredBy(TypeDeclarationSyntax part) => _byPart.TryGetValue(part, out var type) ? type : null;

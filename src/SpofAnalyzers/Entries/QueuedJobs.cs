@@ -9,18 +9,20 @@ internal sealed class QueuedJobs(ProgramCode code, EntryWork work) : IEntrySourc
     {
         var known = new HashSet<string>(StringComparer.Ordinal);
         return from name in Calls
-               from call in code.Declared.CallsNamed(name)
-               let entry = Read(call)
-               where entry is not null && known.Add(entry.Name)
-               select entry;
+            from call in code.Declared.CallsNamed(name)
+            let entry = Read(call)
+            where entry is not null && known.Add(entry.Name)
+            select entry;
     }
 
     private Entry? Read(InvocationExpressionSyntax call)
     {
         var frame = work.FrameOf(call);
-        if (call.ArgumentList.Arguments.Select(a => a.Expression).OfType<LambdaExpressionSyntax>()
-            .FirstOrDefault() is not { ExpressionBody: InvocationExpressionSyntax job } function
-            || code.Calls.Find(call, frame) is not { Receiver.Client: { } store })
+        if (
+            call.ArgumentList.Arguments.Select(a => a.Expression).OfType<LambdaExpressionSyntax>().FirstOrDefault()
+                is not { ExpressionBody: InvocationExpressionSyntax job } function
+            || code.Calls.Find(call, frame) is not { Receiver.Client: { } store }
+        )
         {
             return null;
         }
@@ -34,11 +36,25 @@ internal sealed class QueuedJobs(ProgramCode code, EntryWork work) : IEntrySourc
             _ => null,
         };
         var inside = frame.Inner(function);
-        inside = type is null || parameter is null ? inside : inside with { Given = inside.Given.SetItem(parameter.Identifier.ValueText, type) };
+        inside =
+            type is null || parameter is null
+                ? inside
+                : inside with
+                {
+                    Given = inside.Given.SetItem(parameter.Identifier.ValueText, type),
+                };
         var target = code.Calls.Find(job, inside);
         var owner = type ?? target.Receiver;
-        return owner is null ? null : new Entry(
-            EntryForm.Job, $"job {owner.Name}.{TreeNames.NameOf(job)}", call, [new Work(null, owner), .. target.Bodies
-                .Select(b => new Work(b.Body))]) { Asks = store.Split('|') };
+        return owner is null
+            ? null
+            : new Entry(
+                EntryForm.Job,
+                $"job {owner.Name}.{TreeNames.NameOf(job)}",
+                call,
+                [new Work(null, owner), .. target.Bodies.Select(b => new Work(b.Body))]
+            )
+            {
+                Asks = store.Split('|'),
+            };
     }
 }

@@ -6,13 +6,22 @@ namespace SpofAnalyzers.Entries;
 /// </summary>
 internal sealed class Reachability(ProgramCode code, Frame frame)
 {
-    private static readonly HashSet<string> Development = new(FactOptions.DevelopmentEnvironments, StringComparer.OrdinalIgnoreCase);
+    private static readonly HashSet<string> Development = new(
+        FactOptions.DevelopmentEnvironments,
+        StringComparer.OrdinalIgnoreCase
+    );
 
     private bool? _standsBefore;
 
-    private bool StandsBefore => _standsBefore ??= frame.Owner is { } owner
-        && (Array.Exists(code.Hierarchy.Supertypes(owner), t => PassingCalls.Around.Contains(t.Name)) || (owner.Declared!.PrimaryParameters ?? owner.Declared.Constructor?.ParameterList)
-            ?.Parameters.Any(p => p.Type is { } type && TreeNames.NameOf(type) == "RequestDelegate") == true);
+    private bool StandsBefore =>
+        _standsBefore ??=
+            frame.Owner is { } owner
+            && (
+                Array.Exists(code.Hierarchy.Supertypes(owner), t => PassingCalls.Around.Contains(t.Name))
+                || (owner.Declared!.PrimaryParameters ?? owner.Declared.Constructor?.ParameterList)?.Parameters.Any(p =>
+                    p.Type is { } type && TreeNames.NameOf(type) == "RequestDelegate"
+                ) == true
+            );
 
     public bool MayRun(SyntaxNode node)
     {
@@ -42,43 +51,66 @@ internal sealed class Reachability(ProgramCode code, Frame frame)
     /// </summary>
     public bool IsForSome(SyntaxNode node) => StandsBefore && IsUnderCondition(node);
 
-    private bool IsUnderCondition(SyntaxNode node) => node.Ancestors().TakeWhile(a => a != frame.Code).Any(a =>
-        (a is IfStatementSyntax choice && !choice.Condition.Span.Contains(node.Span) && Holds(choice.Condition) is null) || a is SwitchSectionSyntax
-        || (a is BlockSyntax block && block.Statements.TakeWhile(s => !s.Span.Contains(node.Span))
-            .Any(s => s is IfStatementSyntax { Else: null } guard && EndsWell(guard.Statement) && Holds(guard.Condition) is null)));
+    private bool IsUnderCondition(SyntaxNode node) =>
+        node.Ancestors()
+            .TakeWhile(a => a != frame.Code)
+            .Any(a =>
+                (a is IfStatementSyntax choice && !choice.Condition.Span.Contains(node.Span) && Holds(choice.Condition) is null)
+                || a is SwitchSectionSyntax
+                || (
+                    a is BlockSyntax block
+                    && block
+                        .Statements.TakeWhile(s => !s.Span.Contains(node.Span))
+                        .Any(s =>
+                            s is IfStatementSyntax { Else: null } guard
+                            && EndsWell(guard.Statement)
+                            && Holds(guard.Condition) is null
+                        )
+                )
+            );
 
     /// <summary>What a condition says for certain; null where that is open.</summary>
     private bool? Holds(ExpressionSyntax condition) => Condition.Holds(condition, PartHolds);
 
-    private bool? PartHolds(ExpressionSyntax part) => part switch
-    {
-        BinaryExpressionSyntax { RawKind: (int)SyntaxKind.IsExpression, Right: TypeSyntax type } test => Is(test.Left, type),
-        IsPatternExpressionSyntax test => Fits(test.Expression, test.Pattern),
-        InvocationExpressionSyntax call => IsDevelopmentOnly(call) ? false : null,
-        _ => null,
-    };
+    private bool? PartHolds(ExpressionSyntax part) =>
+        part switch
+        {
+            BinaryExpressionSyntax { RawKind: (int)SyntaxKind.IsExpression, Right: TypeSyntax type } test => Is(test.Left, type),
+            IsPatternExpressionSyntax test => Fits(test.Expression, test.Pattern),
+            InvocationExpressionSyntax call => IsDevelopmentOnly(call) ? false : null,
+            _ => null,
+        };
 
-    private bool? Fits(ExpressionSyntax value, PatternSyntax pattern) => pattern switch
-    {
-        UnaryPatternSyntax not => !Fits(value, not.Pattern),
-        ConstantPatternSyntax { Expression: TypeSyntax type } => Is(value, type),
-        TypePatternSyntax { Type: var type } => Is(value, type),
-        DeclarationPatternSyntax { Type: var type } => Is(value, type),
-        _ => null,
-    };
+    private bool? Fits(ExpressionSyntax value, PatternSyntax pattern) =>
+        pattern switch
+        {
+            UnaryPatternSyntax not => !Fits(value, not.Pattern),
+            ConstantPatternSyntax { Expression: TypeSyntax type } => Is(value, type),
+            TypePatternSyntax { Type: var type } => Is(value, type),
+            DeclarationPatternSyntax { Type: var type } => Is(value, type),
+            _ => null,
+        };
 
     /// <summary>Only known for a class of ours, and for a type of ours that it is or is not.</summary>
     private bool? Is(ExpressionSyntax value, TypeSyntax type) =>
-        code.Expressions.TypeOf(value, frame) is { IsConcrete: true } known && code.Types.Read(type, frame.Arguments) is { Declared: not null } wanted
-            ? code.Hierarchy.Is(known, wanted) ? true : code.Hierarchy.Is(wanted, known) || code.Hierarchy.Implementers(wanted).Any(t => code.Hierarchy.Is(t, known)) ? null : false
+        code.Expressions.TypeOf(value, frame) is { IsConcrete: true } known
+        && code.Types.Read(type, frame.Arguments) is { Declared: not null } wanted
+            ? code.Hierarchy.Is(known, wanted)
+                ? true
+                : code.Hierarchy.Is(wanted, known) || code.Hierarchy.Implementers(wanted).Any(t => code.Hierarchy.Is(t, known))
+                    ? null
+                    : false
             : null;
 
-    private static bool IsDevelopmentOnly(InvocationExpressionSyntax call) => TreeNames.NameOf(call) switch
-    {
-        "IsDevelopment" => true,
-        "IsEnvironment" => call.ArgumentList.Arguments.Any(a => a.Expression is LiteralExpressionSyntax { Token.ValueText: var name } && Development.Contains(name)),
-        _ => false,
-    };
+    private static bool IsDevelopmentOnly(InvocationExpressionSyntax call) =>
+        TreeNames.NameOf(call) switch
+        {
+            "IsDevelopment" => true,
+            "IsEnvironment" => call.ArgumentList.Arguments.Any(a =>
+                a.Expression is LiteralExpressionSyntax { Token.ValueText: var name } && Development.Contains(name)
+            ),
+            _ => false,
+        };
 
     private bool LeavesBefore(SyntaxNode statement, BlockSyntax block)
     {
@@ -93,19 +125,21 @@ internal sealed class Reachability(ProgramCode code, Frame frame)
         return false;
     }
 
-    private bool LeavesAlways(StatementSyntax statement) => statement switch
-    {
-        IfStatementSyntax { Else: null } choice => Leaves(choice.Statement) && Holds(choice.Condition) == true,
-        _ => statement is ReturnStatementSyntax or ThrowStatementSyntax,
-    };
+    private bool LeavesAlways(StatementSyntax statement) =>
+        statement switch
+        {
+            IfStatementSyntax { Else: null } choice => Leaves(choice.Statement) && Holds(choice.Condition) == true,
+            _ => statement is ReturnStatementSyntax or ThrowStatementSyntax,
+        };
 
     /// <summary>Leaves with an answer, not with an error.</summary>
-    public static bool EndsWell(StatementSyntax statement) => Leaves(statement)
-        && statement is not ThrowStatementSyntax and not BlockSyntax { Statements: [.., ThrowStatementSyntax] };
+    public static bool EndsWell(StatementSyntax statement) =>
+        Leaves(statement) && statement is not ThrowStatementSyntax and not BlockSyntax { Statements: [.., ThrowStatementSyntax] };
 
-    private static bool Leaves(StatementSyntax statement) => statement switch
-    {
-        BlockSyntax { Statements: [.., var last] } => Leaves(last),
-        _ => statement is ReturnStatementSyntax or ThrowStatementSyntax or ContinueStatementSyntax or BreakStatementSyntax,
-    };
+    private static bool Leaves(StatementSyntax statement) =>
+        statement switch
+        {
+            BlockSyntax { Statements: [.., var last] } => Leaves(last),
+            _ => statement is ReturnStatementSyntax or ThrowStatementSyntax or ContinueStatementSyntax or BreakStatementSyntax,
+        };
 }

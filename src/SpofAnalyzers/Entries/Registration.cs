@@ -8,7 +8,15 @@ namespace SpofAnalyzers.Entries;
 /// <param name="IsSingleton">True for what is made once and kept.</param>
 /// <param name="Wraps">True for a decorator: it is handed what was registered before it.</param>
 /// <param name="IsConditional">True inside of a branch.</param>
-internal sealed record Registration(CodeType? Service, CodeType? Made, ExpressionSyntax? Maker, Frame Frame, bool IsSingleton, bool Wraps, bool IsConditional)
+internal sealed record Registration(
+    CodeType? Service,
+    CodeType? Made,
+    ExpressionSyntax? Maker,
+    Frame Frame,
+    bool IsSingleton,
+    bool Wraps,
+    bool IsConditional
+)
 {
     public string? Key { get; init; }
 

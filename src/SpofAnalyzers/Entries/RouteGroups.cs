@@ -8,8 +8,14 @@ internal static class RouteGroups
 
     /// <summary>The paths of all groups around a route, outermost first.</summary>
     public static string PrefixOf(IEnumerable<InvocationExpressionSyntax> calls, ProgramCode code) =>
-        calls.Aggregate("", (inner, call) => TreeNames.NameOf(call) == "MapGroup" && call.ArgumentList.Arguments is [{ Expression: var path }, ..]
-            ? RouteText.Join(RouteText.TextOf(path, new EntryWork(code).FrameOf(call), code) ?? RouteText.HoleFor(path), inner) : inner);
+        calls.Aggregate("", (inner, call) =>
+            TreeNames.NameOf(call) == "MapGroup" && call.ArgumentList.Arguments is [{ Expression: var path }, ..]
+                ? RouteText.Join(
+                    RouteText.TextOf(path, new EntryWork(code).FrameOf(call), code) ?? RouteText.HoleFor(path),
+                    inner
+                )
+                : inner
+        );
 
     /// <summary>
     /// The chains of calls that made the target, each with its last call first; through variables, and through each caller of a method that is handed it, whose
@@ -22,7 +28,13 @@ internal static class RouteGroups
         return chains;
     }
 
-    private static void Follow(ExpressionSyntax? target, List<InvocationExpressionSyntax> chain, List<List<InvocationExpressionSyntax>> chains, ProgramCode code, ref int steps)
+    private static void Follow(
+        ExpressionSyntax? target,
+        List<InvocationExpressionSyntax> chain,
+        List<List<InvocationExpressionSyntax>> chains,
+        ProgramCode code,
+        ref int steps
+    )
     {
         var isInFirstMethod = steps == 0;
         while (target is not null && ++steps < MaxSteps)
@@ -39,7 +51,8 @@ internal static class RouteGroups
                 case VariableDeclaratorSyntax variable:
                     target = variable.Initializer?.Value;
                     break;
-                case ParameterSyntax { Parent.Parent: MethodDeclarationSyntax method } parameter when CallersOf(method, code) is [var first, ..] callers && !chain.Contains(first):
+                case ParameterSyntax { Parent.Parent: MethodDeclarationSyntax method } parameter
+                    when CallersOf(method, code) is [var first, ..] callers && !chain.Contains(first):
                     for (var i = 0; i < callers.Count && (isInFirstMethod || steps < MaxSteps); i++)
                     {
                         steps = isInFirstMethod ? 1 : steps; // One method may be called for each route.
@@ -60,13 +73,28 @@ internal static class RouteGroups
     private static List<InvocationExpressionSyntax> CallersOf(MethodDeclarationSyntax method, ProgramCode code)
     {
         var named = code.Declared.CallsNamed(method.Identifier.ValueText);
-        var isOnly = named.Count == 1 || (code.Declared.ExtensionsNamed(method.Identifier.ValueText) is [var only] && only == method);
-        return [.. named.Where(call => !(call.SyntaxTree == method.SyntaxTree && method.Span.Contains(call.Span)) && (isOnly || ProgramTypes.NamesByItsType(call.Expression, method)))];
+        var isOnly =
+            named.Count == 1 || (code.Declared.ExtensionsNamed(method.Identifier.ValueText) is [var only] && only == method);
+        return
+        [
+            .. named.Where(call =>
+                !(call.SyntaxTree == method.SyntaxTree && method.Span.Contains(call.Span))
+                && (isOnly || ProgramTypes.NamesByItsType(call.Expression, method))
+            ),
+        ];
     }
 
-    private static ExpressionSyntax? ArgumentOf(InvocationExpressionSyntax call, MethodDeclarationSyntax method, ParameterSyntax parameter)
+    private static ExpressionSyntax? ArgumentOf(
+        InvocationExpressionSyntax call,
+        MethodDeclarationSyntax method,
+        ParameterSyntax parameter
+    )
     {
-        var at = method.ParameterList.Parameters.IndexOf(parameter) - (ProgramTypes.IsExtension(method) && !ProgramTypes.NamesByItsType(call.Expression, method) ? 1 : 0);
-        return at < 0 ? (call.Expression as MemberAccessExpressionSyntax)?.Expression : call.ArgumentList.Arguments.ElementAtOrDefault(at)?.Expression;
+        var at =
+            method.ParameterList.Parameters.IndexOf(parameter)
+            - (ProgramTypes.IsExtension(method) && !ProgramTypes.NamesByItsType(call.Expression, method) ? 1 : 0);
+        return at < 0
+            ? (call.Expression as MemberAccessExpressionSyntax)?.Expression
+            : call.ArgumentList.Arguments.ElementAtOrDefault(at)?.Expression;
     }
 }

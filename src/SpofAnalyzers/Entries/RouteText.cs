@@ -19,8 +19,14 @@ internal static class RouteText
 
     /// <summary>What stands for a value that is not known: its name, or the key of its setting. Other texts in it may be secrets.</summary>
     public static string HoleFor(ExpressionSyntax value) =>
-        value.DescendantTokens().Where(t => t.Parent is InterpolatedStringTextSyntax or LiteralExpressionSyntax)
-            .All(text => text.Parent!.Parent!.Parent is BracketedArgumentListSyntax && text.ValueText.Split(':').All(PathText.IsName)) ? "{" + value + "}" : "{…}";
+        value
+            .DescendantTokens()
+            .Where(t => t.Parent is InterpolatedStringTextSyntax or LiteralExpressionSyntax)
+            .All(text =>
+                text.Parent!.Parent!.Parent is BracketedArgumentListSyntax && text.ValueText.Split(':').All(PathText.IsName)
+            )
+            ? "{" + value + "}"
+            : "{…}";
 
     private static string? TextOf(ExpressionSyntax expression, Frame frame, ProgramCode code, ref int left)
     {
@@ -37,19 +43,29 @@ internal static class RouteText
                 var whole = new StringBuilder();
                 foreach (var part in interpolated.Contents)
                 {
-                    whole.Append(part is InterpolationSyntax hole ? TextOf(hole.Expression, frame, code, ref left) ?? HoleFor(hole.Expression)
-                        : ((InterpolatedStringTextSyntax)part).TextToken.ValueText.Replace("{{", "{").Replace("}}", "}"));
+                    whole.Append(
+                        part is InterpolationSyntax hole
+                            ? TextOf(hole.Expression, frame, code, ref left) ?? HoleFor(hole.Expression)
+                            : ((InterpolatedStringTextSyntax)part).TextToken.ValueText.Replace("{{", "{").Replace("}}", "}")
+                    );
                 }
 
                 return whole.ToString();
-            case InvocationExpressionSyntax { Expression: IdentifierNameSyntax { Identifier.Text: "nameof" }, ArgumentList.Arguments: [var named] }:
+            case InvocationExpressionSyntax
+            {
+                Expression: IdentifierNameSyntax { Identifier.Text: "nameof" },
+                ArgumentList.Arguments: [var named]
+            }:
                 return named.GetLastToken().ValueText;
             case BinaryExpressionSyntax sum:
-                return TextOf(sum.Left, frame, code, ref left) is { } first && TextOf(sum.Right, frame, code, ref left) is { } second ? first + second : null;
+                return
+                    TextOf(sum.Left, frame, code, ref left) is { } first && TextOf(sum.Right, frame, code, ref left) is { } second
+                    ? first + second
+                    : null;
             case SimpleNameSyntax name:
-                return code.Locals.ValueOf(name.Identifier.ValueText, name) is { } value
-                    ? TextOf(value, frame, code, ref left)
-                    : (frame.This ?? frame.Owner) is { } self ? OfMember(self, name.Identifier.ValueText, code, ref left) : null;
+                return code.Locals.ValueOf(name.Identifier.ValueText, name) is { } value ? TextOf(value, frame, code, ref left)
+                    : (frame.This ?? frame.Owner) is { } self ? OfMember(self, name.Identifier.ValueText, code, ref left)
+                    : null;
             case MemberAccessExpressionSyntax access when code.Expressions.Named(access.Expression, frame) is { } type:
                 return OfMember(type, access.Name.Identifier.ValueText, code, ref left);
             default:
@@ -58,15 +74,18 @@ internal static class RouteText
     }
 
     /// <summary>Two parts with one slash between them and one before.</summary>
-    public static string Join(string first, string second) => (first.Trim('/'), second.Trim('/')) switch
-    {
-        ("", var only) => "/" + only,
-        (var only, "") => "/" + only,
-        var (before, after) => "/" + before + "/" + after,
-    };
+    public static string Join(string first, string second) =>
+        (first.Trim('/'), second.Trim('/')) switch
+        {
+            ("", var only) => "/" + only,
+            (var only, "") => "/" + only,
+            var (before, after) => "/" + before + "/" + after,
+        };
 
     public static string WithoutEnd(string name, string end) =>
-        name.Length > end.Length && name.EndsWith(end, StringComparison.Ordinal) ? name.Substring(0, name.Length - end.Length) : name;
+        name.Length > end.Length && name.EndsWith(end, StringComparison.Ordinal)
+            ? name.Substring(0, name.Length - end.Length)
+            : name;
 
     /// <summary>The name of a route without what may be a secret in its path: what is no word, a query, and the default or the brackets of a parameter.</summary>
     /// <param name="name">Method and path.</param>
@@ -96,7 +115,10 @@ internal static class RouteText
         for (; open >= 0; open = segment.IndexOf('{', at))
         {
             var end = segment.IndexOfAny(['}', '(', '='], open);
-            shown.Append(SegmentToShow(segment.Substring(at, open - at))).Append(segment, open, end < 0 ? 1 : end - open).Append('}');
+            shown
+                .Append(SegmentToShow(segment.Substring(at, open - at)))
+                .Append(segment, open, end < 0 ? 1 : end - open)
+                .Append('}');
             at = end >= 0 && segment[end] == '}' ? end + 1 : segment.Length;
         }
 
@@ -109,7 +131,9 @@ internal static class RouteText
         {
             var value = member switch
             {
-                FieldDeclarationSyntax field => field.Declaration.Variables.First(v => v.Identifier.ValueText == name).Initializer?.Value,
+                FieldDeclarationSyntax field => field
+                    .Declaration.Variables.First(v => v.Identifier.ValueText == name)
+                    .Initializer?.Value,
                 PropertyDeclarationSyntax property => property.ExpressionBody?.Expression ?? property.Initializer?.Value,
                 _ => null,
             };

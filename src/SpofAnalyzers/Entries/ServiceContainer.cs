@@ -23,7 +23,8 @@ internal sealed class ServiceContainer
     public bool KnowsAny(CodeType type) => Registrations[type.Name].Any(r => r.Service!.Declared == type.Declared);
 
     /// <summary>True for a class that is handed what it wraps, and not what others are.</summary>
-    public bool IsDecorator(DeclaredType type) => (_decorators ??= [.. Registrations.SelectMany(r => r).Where(r => r.Wraps).Select(r => r.Made?.Declared)]).Contains(type);
+    public bool IsDecorator(DeclaredType type) =>
+        (_decorators ??= [.. Registrations.SelectMany(r => r).Where(r => r.Wraps).Select(r => r.Made?.Declared)]).Contains(type);
 
     /// <param name="service">What is asked for; with its key where it has one.</param>
     /// <param name="asker">The class that is handed the service: a decorator gets what it wraps.</param>
@@ -51,14 +52,18 @@ internal sealed class ServiceContainer
         return found;
     }
 
-    private Registration[] Fitting(CodeType service) => _fitting.TryGetValue(service, out var known) ? known : _fitting[service] = FindFitting(service);
+    private Registration[] Fitting(CodeType service) =>
+        _fitting.TryGetValue(service, out var known) ? known : _fitting[service] = FindFitting(service);
 
     private Registration[] FindFitting(CodeType service) => [.. Registrations[service.Name].Where(r => Fits(r, service))];
 
     /// <summary>All that are registered or implement a service: who asks for a list gets each of them.</summary>
     public ProvidedSet ProvideAll(CodeType service)
     {
-        var registered = Fitting(service).Where(r => !r.Wraps).SelectMany(r => Made(r, service, r.IsConditional ? _code.Choices.OfSetup(r.At) : null)).ToArray();
+        var registered = Fitting(service)
+            .Where(r => !r.Wraps)
+            .SelectMany(r => Made(r, service, r.IsConditional ? _code.Choices.OfSetup(r.At) : null))
+            .ToArray();
         return new(registered.Length > 0 ? registered : Implementing(service), IsOpen: false);
     }
 
@@ -73,10 +78,14 @@ internal sealed class ServiceContainer
         // The last one wins, one for this very type before one for all types. Of those in branches each may win, and the one before them where none does.
         var exact = Array.FindAll(registered, r => !IsForAll(r, service));
         var first = Array.FindIndex(registered, r => !r.IsConditional);
-        var fitting = Array.FindAll(exact.Length > 0 ? exact : registered, r => !r.GivesWay || first < 0 || Array.IndexOf(registered, r) <= first);
+        var fitting = Array.FindAll(exact.Length > 0 ? exact : registered, r =>
+            !r.GivesWay || first < 0 || Array.IndexOf(registered, r) <= first
+        );
         var sure = Array.FindLastIndex(fitting, r => !r.IsConditional);
         var branches = fitting.Skip(sure + 1).Select(r => (Registration: r, When: _code.Choices.OfSetup(r.At))).ToArray();
-        var otherwise = Array.TrueForAll(branches, b => b.When is not null) ? branches.Aggregate(default(SettingChoice), (rest, b) => b.When!.Otherwise.And(rest)) : null;
+        var otherwise = Array.TrueForAll(branches, b => b.When is not null)
+            ? branches.Aggregate(default(SettingChoice), (rest, b) => b.When!.Otherwise.And(rest))
+            : null;
         var before = sure >= 0 && otherwise != SettingChoice.Never ? Made(fitting[sure], service, otherwise) : [];
         Provided[] possible = [.. before.Concat(branches.SelectMany(b => Made(b.Registration, service, b.When))).Distinct()];
         return new(possible, possible.Length > 1 && Array.Exists(possible, p => p.When is null));
@@ -91,7 +100,8 @@ internal sealed class ServiceContainer
     }
 
     /// <summary>True for <c>typeof(IHandler&lt;&gt;)</c>, which stands for each of them.</summary>
-    private static bool IsForAll(Registration registration, CodeType service) => registration.Service!.Arguments.Length == 0 && service.Arguments.Length > 0;
+    private static bool IsForAll(Registration registration, CodeType service) =>
+        registration.Service!.Arguments.Length == 0 && service.Arguments.Length > 0;
 
     private static bool Fits(Registration registration, CodeType service) =>
         registration.Key == service.Key && TypeHierarchy.Closing(registration.Service!, service, []) is not null;
@@ -104,21 +114,32 @@ internal sealed class ServiceContainer
             Provided[] answers =
             [
                 .. from answer in ExpressionTypes.AnswersOf(function)
-                   let type = _code.Expressions.TypeOf(answer, frame)
-                   where type is not null
-                   select new Provided(type, frame, registration.IsSingleton) { When = _code.Choices.Around(answer, frame)?.And(when) ?? when },
+                let type = _code.Expressions.TypeOf(answer, frame)
+                where type is not null
+                select new Provided(type, frame, registration.IsSingleton)
+                {
+                    When = _code.Choices.Around(answer, frame)?.And(when) ?? when,
+                },
             ];
             return answers.Length > 0 ? answers : [new(registration.Made, frame, registration.IsSingleton) { When = when }];
         }
 
         if (registration.Maker is { } instance)
         {
-            return [new(_code.Expressions.TypeOf(instance, registration.Frame) ?? registration.Made, null, registration.IsSingleton) { When = when }];
+            return
+            [
+                new(_code.Expressions.TypeOf(instance, registration.Frame) ?? registration.Made, null, registration.IsSingleton)
+                {
+                    When = when,
+                },
+            ];
         }
 
         var made = registration.Made!;
-        var closed = made is { Declared: { } declared, Arguments.Length: 0 }
-            && declared.Arity > 0 ? _code.Hierarchy.ClosedAs(declared, service.WithKey(null)) ?? made : made;
+        var closed =
+            made is { Declared: { } declared, Arguments.Length: 0 } && declared.Arity > 0
+                ? _code.Hierarchy.ClosedAs(declared, service.WithKey(null)) ?? made
+                : made;
         return [new(closed, null, registration.IsSingleton) { When = when }];
     }
 
@@ -128,15 +149,22 @@ internal sealed class ServiceContainer
         Registration[] read = [.. new RegistrationReader(_code.Declared, _code.Types).Read()];
         _registrations = read.Where(r => r.Service is not null).ToLookup(r => r.Service!.Name, StringComparer.Ordinal);
         var work = new EntryWork(_code);
-        _registrations = read.Where(r => !r.IsConditional || new Reachability(_code, work.FrameOf(r.At)).MayRun(r.At)).Select(Typed).Where(r => r.Service is not null).ToLookup(r => r.Service!.Name, StringComparer.Ordinal);
+        _registrations = read.Where(r => !r.IsConditional || new Reachability(_code, work.FrameOf(r.At)).MayRun(r.At))
+            .Select(Typed)
+            .Where(r => r.Service is not null)
+            .ToLookup(r => r.Service!.Name, StringComparer.Ordinal);
         _fitting.Clear();
         _known.Clear();
         return _registrations;
     }
 
-    private Registration Typed(Registration registration) => registration.Service is not null ? registration : registration with
-    {
-        Service = registration.Maker is AnonymousFunctionExpressionSyntax function
-            ? _code.Expressions.ResultOf(function, registration.Frame.Inner(function)) : _code.Expressions.TypeOf(registration.Maker!, registration.Frame),
-    };
+    private Registration Typed(Registration registration) =>
+        registration.Service is not null
+            ? registration
+            : registration with
+            {
+                Service = registration.Maker is AnonymousFunctionExpressionSyntax function
+                    ? _code.Expressions.ResultOf(function, registration.Frame.Inner(function))
+                    : _code.Expressions.TypeOf(registration.Maker!, registration.Frame),
+            };
 }

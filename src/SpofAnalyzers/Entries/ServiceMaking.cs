@@ -11,12 +11,15 @@ internal sealed class ServiceMaking(ProgramCode code)
             yield break;
         }
 
-        var provided = service is { Declared: null, Arguments: [{ Declared: not null } element] } ? code.Services.ProvideAll(element)
+        var provided = service is { Declared: null, Arguments: [{ Declared: not null } element] }
+            ? code.Services.ProvideAll(element)
             : code.Services.Provide(service, work.Asker);
         foreach (var one in provided.All)
         {
-            var (need, reason) = one.IsSingleton ? (Need.Start, "it is made once and kept") : provided.IsOpen
-                ? (Need.Unknown, "nothing that was read tells which class does it") : (Need.Hard, default(string));
+            var (need, reason) =
+                one.IsSingleton ? (Need.Start, "it is made once and kept")
+                : provided.IsOpen ? (Need.Unknown, "nothing that was read tells which class does it")
+                : (Need.Hard, default(string));
             if (one.Factory is { } factory)
             {
                 yield return new Link(new Work(factory), null, need, reason, factory.Code) { When = one.When };
@@ -31,7 +34,10 @@ internal sealed class ServiceMaking(ProgramCode code)
                 var decorator = code.Services.IsDecorator(declared) ? code.Types.Open(declared) : null;
                 foreach (var handed in ParametersOf(type, code))
                 {
-                    yield return new Link(new Work(null, handed, decorator), null, need, reason, declared.Parts[0]) { When = one.When };
+                    yield return new Link(new Work(null, handed, decorator), null, need, reason, declared.Parts[0])
+                    {
+                        When = one.When,
+                    };
                 }
             }
         }
@@ -52,7 +58,9 @@ internal sealed class ServiceMaking(ProgramCode code)
     /// <summary>The services that a class is handed when it is made.</summary>
     public static IEnumerable<CodeType> ParametersOf(CodeType type, ProgramCode code)
     {
-        foreach (var parameter in (type.Declared!.PrimaryParameters ?? type.Declared.Constructor?.ParameterList)?.Parameters ?? default)
+        foreach (
+            var parameter in (type.Declared!.PrimaryParameters ?? type.Declared.Constructor?.ParameterList)?.Parameters ?? default
+        )
         {
             if (code.Types.Read(parameter.Type, type.ByParameter) is { } handed)
             {

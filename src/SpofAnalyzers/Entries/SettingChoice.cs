@@ -17,7 +17,11 @@ internal sealed record SettingChoice(string Key, string Text, bool IsOneOf)
     public SettingChoice Otherwise => this with { IsOneOf = !IsOneOf };
 
     public static SettingChoice OneOf(string key, IEnumerable<string> values) =>
-        new(key, string.Join("|", values.Select(v => v.ToLowerInvariant()).Distinct().OrderBy(v => v, StringComparer.Ordinal)), IsOneOf: true);
+        new(
+            key,
+            string.Join("|", values.Select(v => v.ToLowerInvariant()).Distinct().OrderBy(v => v, StringComparer.Ordinal)),
+            IsOneOf: true
+        );
 
     /// <summary>Both at once.</summary>
     public SettingChoice And(SettingChoice? other)
@@ -32,7 +36,8 @@ internal sealed record SettingChoice(string Key, string Text, bool IsOneOf)
             return other == Never ? Never : Several;
         }
 
-        var both = IsOneOf ? Values.Where(v => other.Values.Contains(v) == other.IsOneOf)
+        var both =
+            IsOneOf ? Values.Where(v => other.Values.Contains(v) == other.IsOneOf)
             : other.IsOneOf ? other.Values.Except(Values)
             : Values.Union(other.Values);
         return both.Any() ? OneOf(Key, both) with { IsOneOf = IsOneOf || other.IsOneOf } : Never;

@@ -10,7 +10,16 @@ internal sealed class SettingPaths(ProgramCode code)
     private const int MaxNesting = 4;
 
     /// <summary>Calls without arguments that hand on the same value in another form.</summary>
-    private static readonly HashSet<string> Forms = new(StringComparer.Ordinal) { "ToString", "ToLower", "ToLowerInvariant", "ToUpper", "ToUpperInvariant", "Trim", "Get" };
+    private static readonly HashSet<string> Forms = new(StringComparer.Ordinal)
+    {
+        "ToString",
+        "ToLower",
+        "ToLowerInvariant",
+        "ToUpper",
+        "ToUpperInvariant",
+        "Trim",
+        "Get",
+    };
 
     private Dictionary<DeclaredType, string?>? _bound;
 
@@ -36,24 +45,40 @@ internal sealed class SettingPaths(ProgramCode code)
                 return PathOf(inner, frame, hops - 1);
             case BinaryExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceExpression, Left: var inner }:
                 return PathOf(inner, frame, hops - 1);
-            case ConditionalAccessExpressionSyntax { Expression: var inner, WhenNotNull: InvocationExpressionSyntax { ArgumentList.Arguments.Count: 0, Expression: MemberBindingExpressionSyntax { Name.Identifier.ValueText: var form } } }
-                when Forms.Contains(form):
+            case ConditionalAccessExpressionSyntax
+            {
+                Expression: var inner,
+                WhenNotNull: InvocationExpressionSyntax
+                {
+                    ArgumentList.Arguments.Count: 0,
+                    Expression: MemberBindingExpressionSyntax { Name.Identifier.ValueText: var form }
+                }
+            } when Forms.Contains(form):
                 return PathOf(inner, frame, hops - 1);
             case ElementAccessExpressionSyntax { ArgumentList.Arguments: [{ Expression: var key }] } element:
                 return Below(element.Expression, key, frame, hops);
             case InvocationExpressionSyntax call:
                 return OfCall(call, frame, hops);
             case IdentifierNameSyntax { Identifier.ValueText: var name } when code.Locals.ValueOf(name, expression) is { } value:
-                return (PathOf(value, frame, hops - 1) ?? OfType(expression, frame)) is { } path && !IsChanged(name, Declarations.MemberAround(expression)) ? path : null;
-            case IdentifierNameSyntax { Identifier.ValueText: var name } when code.Locals.Find(name, expression) is null && frame.Owner is { Declared: { } owner }:
+                return
+                    (PathOf(value, frame, hops - 1) ?? OfType(expression, frame)) is { } path
+                    && !IsChanged(name, Declarations.MemberAround(expression))
+                    ? path
+                    : null;
+            case IdentifierNameSyntax { Identifier.ValueText: var name }
+                when code.Locals.Find(name, expression) is null && frame.Owner is { Declared: { } owner }:
                 return (SectionOf(owner) is { } own && IsSetting(owner, name) ? ConfigurationReads.Join(own, name) : null)
-                    ?? OfType(expression, frame) ?? PathOf(KeptAs(owner, name), frame, hops - 1);
+                    ?? OfType(expression, frame)
+                    ?? PathOf(KeptAs(owner, name), frame, hops - 1);
             case MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Configuration" }:
                 return "";
-            case MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Value" or "CurrentValue", Expression: var inner } when OfType(expression, frame) is null:
+            case MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Value" or "CurrentValue", Expression: var inner }
+                when OfType(expression, frame) is null:
                 return PathOf(inner, frame, hops - 1);
             case MemberAccessExpressionSyntax { Name.Identifier.ValueText: var name, Expression: var inner }
-                when code.Expressions.TypeOf(inner, frame)?.Declared is { } type && IsSetting(type, name) && PathOf(inner, frame, hops - 1) is { } around:
+                when code.Expressions.TypeOf(inner, frame)?.Declared is { } type
+                    && IsSetting(type, name)
+                    && PathOf(inner, frame, hops - 1) is { } around:
                 return ConfigurationReads.Join(around, name);
             default:
                 return OfType(expression, frame);
@@ -66,11 +91,19 @@ internal sealed class SettingPaths(ProgramCode code)
         var receiver = (call.Expression as MemberAccessExpressionSyntax)?.Expression;
         return TreeNames.NameOf(call) switch
         {
-            "GetSection" or "GetRequiredSection" or "GetValue" when receiver is not null && arguments.Count > 0 => Below(receiver, arguments[0].Expression, frame, hops),
-            "GetConnectionString" when arguments is [{ Expression: var name }] && Text(name, frame) is { } text => ConfigurationReads.Join("ConnectionStrings", text),
-            "GetEnvironmentVariable" when arguments.Count > 0 && Text(arguments[0].Expression, frame) is { } text => ConfigurationKey.Normalize(text),
+            "GetSection" or "GetRequiredSection" or "GetValue" when receiver is not null && arguments.Count > 0 => Below(
+                receiver,
+                arguments[0].Expression,
+                frame,
+                hops
+            ),
+            "GetConnectionString" when arguments is [{ Expression: var name }] && Text(name, frame) is { } text =>
+                ConfigurationReads.Join("ConnectionStrings", text),
+            "GetEnvironmentVariable" when arguments.Count > 0 && Text(arguments[0].Expression, frame) is { } text =>
+                ConfigurationKey.Normalize(text),
             "Parse" or "ToBoolean" when arguments is [{ Expression: var text }] => PathOf(text, frame, hops - 1),
-            { } form when arguments.Count == 0 && Forms.Contains(form) => PathOf(receiver, frame, hops - 1) ?? OfType(call, frame),
+            { } form when arguments.Count == 0 && Forms.Contains(form) => PathOf(receiver, frame, hops - 1)
+                ?? OfType(call, frame),
             _ => OfType(call, frame),
         };
     }
@@ -80,33 +113,50 @@ internal sealed class SettingPaths(ProgramCode code)
 
     private string? Text(ExpressionSyntax key, Frame frame) => RouteText.TextOf(key, frame, code);
 
-    private string? OfType(ExpressionSyntax expression, Frame frame) => code.Expressions.TypeOf(expression, frame) switch
-    {
-        { Declared: { } declared } => SectionOf(declared),
-        { Name: var name } when name == "ConfigurationManager" || ConfigurationReads.Roots.Contains(name) => "",
-        _ => null,
-    };
+    private string? OfType(ExpressionSyntax expression, Frame frame) =>
+        code.Expressions.TypeOf(expression, frame) switch
+        {
+            { Declared: { } declared } => SectionOf(declared),
+            { Name: var name } when name == "ConfigurationManager" || ConfigurationReads.Roots.Contains(name) => "",
+            _ => null,
+        };
 
     /// <summary>The only value that a field or property of a class ever gets, where it is made or in a constructor; null for one that changes.</summary>
-    private ExpressionSyntax? KeptAs(DeclaredType type, string name) => type.Parts.SelectMany(p => Assignments(name, p)).Take(2).ToArray() switch
-    {
-        [{ Right: var value } only] => only.Ancestors().Any(n => n is ConstructorDeclarationSyntax) ? value : null,
-        [] => type.MembersNamed(name).Select(m => m switch
+    private ExpressionSyntax? KeptAs(DeclaredType type, string name) =>
+        type.Parts.SelectMany(p => Assignments(name, p)).Take(2).ToArray() switch
         {
-            FieldDeclarationSyntax field => field.Declaration.Variables.First(v => v.Identifier.ValueText == name).Initializer?.Value,
-            PropertyDeclarationSyntax property => property.Initializer?.Value,
+            [{ Right: var value } only] => only.Ancestors().Any(n => n is ConstructorDeclarationSyntax) ? value : null,
+            [] => type.MembersNamed(name)
+                .Select(m =>
+                    m switch
+                    {
+                        FieldDeclarationSyntax field => field
+                            .Declaration.Variables.First(v => v.Identifier.ValueText == name)
+                            .Initializer?.Value,
+                        PropertyDeclarationSyntax property => property.Initializer?.Value,
+                        _ => null,
+                    }
+                )
+                .FirstOrDefault(),
             _ => null,
-        }).FirstOrDefault(),
-        _ => null,
-    };
+        };
 
     private static bool IsChanged(string variable, SyntaxNode member) =>
-        member.DescendantNodes().Any(n => n is AssignmentExpressionSyntax { Left: IdentifierNameSyntax { Identifier.ValueText: var name } } && name == variable);
+        member
+            .DescendantNodes()
+            .Any(n =>
+                n is AssignmentExpressionSyntax { Left: IdentifierNameSyntax { Identifier.ValueText: var name } }
+                && name == variable
+            );
 
     private IEnumerable<AssignmentExpressionSyntax> Assignments(string name, SyntaxNode within) =>
-        TreeNames.NamesInFile(within.SyntaxTree, code.CancellationToken).Assignments(name).Where(a => within.Span.Contains(a.Span));
+        TreeNames
+            .NamesInFile(within.SyntaxTree, code.CancellationToken)
+            .Assignments(name)
+            .Where(a => within.Span.Contains(a.Span));
 
-    private static bool IsSetting(DeclaredType type, string name) => type.MembersNamed(name) is [PropertyDeclarationSyntax property, ..] && !ProgramTypes.IsComputed(property);
+    private static bool IsSetting(DeclaredType type, string name) =>
+        type.MembersNamed(name) is [PropertyDeclarationSyntax property, ..] && !ProgramTypes.IsComputed(property);
 
     /// <summary>The section that objects of a class hold; null for a class that none or several are bound to.</summary>
     private string? SectionOf(DeclaredType type)
@@ -129,9 +179,17 @@ internal sealed class SettingPaths(ProgramCode code)
     private void Bind(DeclaredType type, string path, Dictionary<DeclaredType, string?> bound, int nesting)
     {
         bound[type] = bound.TryGetValue(type, out var other) && other != path ? null : path;
-        foreach (var property in type.Parts.SelectMany(p => p.Members).OfType<PropertyDeclarationSyntax>().Where(p => nesting > 0 && !ProgramTypes.IsComputed(p)))
+        foreach (
+            var property in type
+                .Parts.SelectMany(p => p.Members)
+                .OfType<PropertyDeclarationSyntax>()
+                .Where(p => nesting > 0 && !ProgramTypes.IsComputed(p))
+        )
         {
-            if (code.Types.Read(property.Type, ImmutableDictionary<string, CodeType>.Empty)?.Declared is { IsInterface: false } inner)
+            if (
+                code.Types.Read(property.Type, ImmutableDictionary<string, CodeType>.Empty)?.Declared is
+                { IsInterface: false } inner
+            )
             {
                 Bind(inner, ConfigurationReads.Join(path, property.Identifier.ValueText), bound, nesting - 1);
             }
@@ -147,9 +205,17 @@ internal sealed class SettingPaths(ProgramCode code)
             var receiver = (call.Expression as MemberAccessExpressionSyntax)?.Expression;
             var arguments = call.ArgumentList.Arguments.Select(a => a.Expression).ToArray();
             var written = RegistrationReader.TypeArgumentsOf(call)
-                ?? receiver?.DescendantNodesAndSelf().OfType<InvocationExpressionSyntax>().Where(c => TreeNames.NameOf(c) == "AddOptions").Select(RegistrationReader.TypeArgumentsOf).FirstOrDefault();
-            var type = written is { Arguments: [var only] } ? code.Types.Read(only, frame.Arguments)
-                : TreeNames.NameOf(call) == "Bind" && arguments.Length > 0 ? code.Expressions.TypeOf(arguments[arguments.Length - 1], frame) : null;
+                ?? receiver
+                    ?.DescendantNodesAndSelf()
+                    .OfType<InvocationExpressionSyntax>()
+                    .Where(c => TreeNames.NameOf(c) == "AddOptions")
+                    .Select(RegistrationReader.TypeArgumentsOf)
+                    .FirstOrDefault();
+            var type =
+                written is { Arguments: [var only] } ? code.Types.Read(only, frame.Arguments)
+                : TreeNames.NameOf(call) == "Bind" && arguments.Length > 0
+                    ? code.Expressions.TypeOf(arguments[arguments.Length - 1], frame)
+                : null;
             if (type?.Declared is not { IsInterface: false } bound)
             {
                 continue;
@@ -160,7 +226,8 @@ internal sealed class SettingPaths(ProgramCode code)
                 "BindConfiguration" => arguments.Select(a => Text(a, frame)).FirstOrDefault(),
                 "Get" when receiver is not null => PathOf(receiver, frame),
                 "Bind" when arguments.Length == 2 && receiver is not null => Below(receiver, arguments[0], frame, MaxHops),
-                _ => arguments.Select(a => PathOf(a, frame)).FirstOrDefault(p => p is not null) ?? (receiver is null ? null : PathOf(receiver, frame)),
+                _ => arguments.Select(a => PathOf(a, frame)).FirstOrDefault(p => p is not null)
+                    ?? (receiver is null ? null : PathOf(receiver, frame)),
             };
             if (path is not null)
             {

@@ -10,18 +10,28 @@ internal sealed class StartUp(ProgramCode code, EntryWork work, IReadOnlyList<Sy
 
     public IEnumerable<Entry> Find()
     {
-        var begins = own.Select(t => t.GetRoot(code.CancellationToken)).OfType<CompilationUnitSyntax>()
-            .FirstOrDefault(r => r.Members.Any(m => m is GlobalStatementSyntax)) as SyntaxNode
-            ?? code.Declared.All.Where(t => own.Contains(t.Parts[0].SyntaxTree)).SelectMany(t => t.MembersNamed("Main")).FirstOrDefault();
+        var begins =
+            own.Select(t => t.GetRoot(code.CancellationToken))
+                .OfType<CompilationUnitSyntax>()
+                .FirstOrDefault(r => r.Members.Any(m => m is GlobalStatementSyntax)) as SyntaxNode
+            ?? code.Declared.All.Where(t => own.Contains(t.Parts[0].SyntaxTree))
+                .SelectMany(t => t.MembersNamed("Main"))
+                .FirstOrDefault();
         if (begins is null)
         {
             yield break;
         }
 
-        var classes = code.Declared.Named("Startup").Where(t => own.Contains(t.Parts[0].SyntaxTree)).Select(t => code.Types.Open(t));
+        var classes = code
+            .Declared.Named("Startup")
+            .Where(t => own.Contains(t.Parts[0].SyntaxTree))
+            .Select(t => code.Types.Open(t));
         yield return new Entry(
-            EntryForm.Startup, "start-up", begins is CompilationUnitSyntax unit ? unit.Members.First(m => m is GlobalStatementSyntax) : begins,
-            [new Work(work.FrameOf(begins)), .. classes.SelectMany(c => Methods.SelectMany(m => work.OfMethods(c, m)))])
+            EntryForm.Startup,
+            "start-up",
+            begins is CompilationUnitSyntax unit ? unit.Members.First(m => m is GlobalStatementSyntax) : begins,
+            [new Work(work.FrameOf(begins)), .. classes.SelectMany(c => Methods.SelectMany(m => work.OfMethods(c, m)))]
+        )
         {
             Asks = [.. code.Clients.All.Where(d => d.IsNeededAtStart).Select(d => d.Id)],
         };

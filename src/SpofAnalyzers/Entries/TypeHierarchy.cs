@@ -50,18 +50,28 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
     public CodeType? As(CodeType type, string name) => Array.Find(Supertypes(type), t => t.Name == name);
 
     /// <summary>Those of the type, then those of its bases.</summary>
-    public IEnumerable<AttributeSyntax> AttributesOf(CodeType type) => Supertypes(type).SelectMany(t => t.Declared?.Attributes ?? []);
+    public IEnumerable<AttributeSyntax> AttributesOf(CodeType type) =>
+        Supertypes(type).SelectMany(t => t.Declared?.Attributes ?? []);
 
     public bool Is(CodeType type, CodeType other) =>
-        Array.Exists(Supertypes(type), t => t.Name == other.Name && (t.Equals(other) || (t.Declared == other.Declared && Closing(t, other, []) is not null)));
+        Array.Exists(Supertypes(type), t =>
+            t.Name == other.Name && (t.Equals(other) || (t.Declared == other.Declared && Closing(t, other, []) is not null))
+        );
 
     /// <summary>The classes that can be made and stand for a type, in a fixed order.</summary>
     public IReadOnlyList<CodeType> Implementers(CodeType service)
     {
         if (!_implementers.TryGetValue(service, out var found))
         {
-            var possible = service.Arguments is [var first, ..] ? ClassesTaking(service.Name, first) : program.ClassesBelow(service.Name);
-            _implementers[service] = found = [.. possible.Select(type => ClosedAs(type, service)).OfType<CodeType>().OrderBy(m => m.Declared!.FullName, StringComparer.Ordinal)];
+            var possible = service.Arguments is [var first, ..]
+                ? ClassesTaking(service.Name, first)
+                : program.ClassesBelow(service.Name);
+            _implementers[service] = found = [
+                .. possible
+                    .Select(type => ClosedAs(type, service))
+                    .OfType<CodeType>()
+                    .OrderBy(m => m.Declared!.FullName, StringComparer.Ordinal),
+            ];
         }
 
         return found;
@@ -69,7 +79,11 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
 
     /// <summary>The classes that can be made and extend a type of a library, by one of its names.</summary>
     public IEnumerable<CodeType> ClassesBelowLibrary(params string[] names) =>
-        names.SelectMany(program.ClassesBelow).Distinct().Select(types.Open).Where(type => Array.Exists(Supertypes(type), t => t.Declared is null && names.Contains(t.Name)));
+        names
+            .SelectMany(program.ClassesBelow)
+            .Distinct()
+            .Select(types.Open)
+            .Where(type => Array.Exists(Supertypes(type), t => t.Declared is null && names.Contains(t.Name)));
 
     /// <summary>
     /// Of the classes below a generic type those that may have this as its first argument. To try each handler for each message would cost their product.
@@ -84,9 +98,19 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
 
         if (!_byFirstArgument.TryGetValue(name, out var index))
         {
-            _byFirstArgument[name] = index = all
-                .SelectMany((type, i) => Supertypes(types.Open(type)).Where(t => t.Name == name)
-                    .Select(t => (Taken: t.Arguments is [var taken, ..] && !type.TypeParameters.Contains(taken.Name) ? taken.Name : AnyArgument, Place: i)))
+            _byFirstArgument[name] = index = all.SelectMany(
+                    (type, i) =>
+                        Supertypes(types.Open(type))
+                            .Where(t => t.Name == name)
+                            .Select(t =>
+                                (
+                                    Taken: t.Arguments is [var taken, ..] && !type.TypeParameters.Contains(taken.Name)
+                                        ? taken.Name
+                                        : AnyArgument,
+                                    Place: i
+                                )
+                            )
+                )
                 .ToLookup(t => t.Taken, t => t.Place, StringComparer.Ordinal);
         }
 
@@ -99,7 +123,11 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
         var open = types.Open(type);
         foreach (var parent in Supertypes(open))
         {
-            if (parent.Name == service.Name && parent.Declared == service.Declared && Closing(parent, service, type.TypeParameters) is { } closing)
+            if (
+                parent.Name == service.Name
+                && parent.Declared == service.Declared
+                && Closing(parent, service, type.TypeParameters) is { } closing
+            )
             {
                 return type.ClosedBy(closing).WithClient(open.Client);
             }
@@ -127,7 +155,10 @@ internal sealed class TypeHierarchy(ProgramTypes program, TypeReader types)
                 return true;
             }
 
-            var fits = a.Name == b.Name && a.Declared == b.Declared && (a.Arguments.Length == b.Arguments.Length || a.Arguments.Length == 0 || b.Arguments.Length == 0);
+            var fits =
+                a.Name == b.Name
+                && a.Declared == b.Declared
+                && (a.Arguments.Length == b.Arguments.Length || a.Arguments.Length == 0 || b.Arguments.Length == 0);
             for (var i = 0; fits && i < Math.Min(a.Arguments.Length, b.Arguments.Length); i++)
             {
                 fits = Fits(a.Arguments[i], b.Arguments[i]);

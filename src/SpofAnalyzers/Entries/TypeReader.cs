@@ -10,7 +10,9 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
     private readonly Dictionary<NameAt, DeclaredType?> _found = [];
     private readonly Dictionary<Identity, CodeType> _open = [];
     private readonly Dictionary<string, CodeType> _plain = new(StringComparer.Ordinal);
-    private readonly Lazy<HashSet<string>> _everywhere = new(() => [.. types.Trees.Where(HasGlobalUsings).SelectMany(t => Usings(t, isGlobal: true))]);
+    private readonly Lazy<HashSet<string>> _everywhere = new(() =>
+        [.. types.Trees.Where(HasGlobalUsings).SelectMany(t => Usings(t, isGlobal: true))]
+    );
 
     /// <summary>The type that is written; null where the compiler chooses it.</summary>
     /// <param name="syntax">What is written.</param>
@@ -19,7 +21,9 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
     {
         switch (syntax)
         {
-            case null or IdentifierNameSyntax { Identifier.Text: "var" or "dynamic" } or PredefinedTypeSyntax { Keyword.ValueText: "object" }:
+            case null
+            or IdentifierNameSyntax { Identifier.Text: "var" or "dynamic" }
+            or PredefinedTypeSyntax { Keyword.ValueText: "object" }:
                 return null;
             case NullableTypeSyntax nullable:
                 return Read(nullable.ElementType, arguments);
@@ -38,7 +42,9 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
             case GenericNameSyntax generic:
                 return Closed(generic.Identifier.ValueText, [.. generic.TypeArgumentList.Arguments], generic, arguments);
             case IdentifierNameSyntax identifier:
-                return arguments.TryGetValue(identifier.Identifier.ValueText, out var given) ? given : Named(identifier.Identifier.ValueText, [], 0, identifier);
+                return arguments.TryGetValue(identifier.Identifier.ValueText, out var given)
+                    ? given
+                    : Named(identifier.Identifier.ValueText, [], 0, identifier);
             default:
                 return null;
         }
@@ -48,7 +54,8 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
     public CodeType OfLibrary(string name, SyntaxNode at) => Plain(name).WithClient(clients.DependencyOf(Plain(name), at));
 
     /// <summary>A type of ours, open over its type parameters.</summary>
-    public CodeType Open(DeclaredType declared) => _open.TryGetValue(declared, out var known) ? known : _open[declared] = OpenAnew(declared);
+    public CodeType Open(DeclaredType declared) =>
+        _open.TryGetValue(declared, out var known) ? known : _open[declared] = OpenAnew(declared);
 
     private CodeType OpenAnew(DeclaredType declared)
     {
@@ -58,13 +65,20 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
 
     /// <summary>The type of ours whose member holds a node; null for top-level code.</summary>
     public CodeType? Around(SyntaxNode node) =>
-        Declarations.MemberAround(node).Parent is TypeDeclarationSyntax part && types.DeclaredBy(part) is { } declared ? Open(declared) : null;
+        Declarations.MemberAround(node).Parent is TypeDeclarationSyntax part && types.DeclaredBy(part) is { } declared
+            ? Open(declared)
+            : null;
 
     /// <summary>The types of ours whose members a file may name alone, by <c>using static</c>.</summary>
-    public CodeType[] ImportedBy(SyntaxTree file) => _statics.TryGetValue(file, out var known) ? known : _statics[file] =
-    [
-        .. ImportsOf(file).Concat(_everywhere.Value).SelectMany(name => types.Named(name.Substring(name.LastIndexOf('.') + 1)).Where(t => t.FullName == name)).Select(Open),
-    ];
+    public CodeType[] ImportedBy(SyntaxTree file) =>
+        _statics.TryGetValue(file, out var known)
+            ? known
+            : _statics[file] = [
+                .. ImportsOf(file)
+                    .Concat(_everywhere.Value)
+                    .SelectMany(name => types.Named(name.Substring(name.LastIndexOf('.') + 1)).Where(t => t.FullName == name))
+                    .Select(Open),
+            ];
 
     /// <summary>The declaration that a name means at a place; null for the type of a library, and for what is no type.</summary>
     public DeclaredType? Find(string name, int arity, SyntaxNode at)
@@ -98,12 +112,17 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
 
     private DeclaredType? Nearest(List<DeclaredType> named, int arity, SyntaxNode scope, string qualifier)
     {
-        var around = qualifier.Length > 0 ? "" : scope switch
-        {
-            TypeDeclarationSyntax type => types.DeclaredBy(type)?.FullName,
-            BaseNamespaceDeclarationSyntax space => (ProgramTypes.NamespaceAround(space) + "." + space.Name).TrimStart('.'),
-            _ => null,
-        } ?? "";
+        var around =
+            qualifier.Length > 0
+                ? ""
+                : scope switch
+                {
+                    TypeDeclarationSyntax type => types.DeclaredBy(type)?.FullName,
+                    BaseNamespaceDeclarationSyntax space => (ProgramTypes.NamespaceAround(space) + "." + space.Name).TrimStart(
+                        '.'
+                    ),
+                    _ => null,
+                } ?? "";
         var (inSight, imported, only, count) = (default(DeclaredType), default(DeclaredType), default(DeclaredType), 0);
         foreach (var candidate in named)
         {
@@ -119,7 +138,13 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
             }
 
             (only, count) = (candidate, count + 1);
-            if (space.Length == 0 || (around.StartsWith(space, StringComparison.Ordinal) && (around.Length == space.Length || around[space.Length] == '.')))
+            if (
+                space.Length == 0
+                || (
+                    around.StartsWith(space, StringComparison.Ordinal)
+                    && (around.Length == space.Length || around[space.Length] == '.')
+                )
+            )
             {
                 inSight = inSight?.Namespace.Length >= space.Length ? inSight : candidate;
             }
@@ -130,16 +155,27 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
         }
 
         // One inside of another type may be inherited.
-        return qualifier.Length > 0 ? null
-            : inSight ?? imported ?? (count == 1 && types.Named(only!.Namespace.Substring(only.Namespace.LastIndexOf('.') + 1)).Count > 0 ? only : null);
+        return qualifier.Length > 0
+            ? null
+            : inSight
+                ?? imported
+                ?? (
+                    count == 1 && types.Named(only!.Namespace.Substring(only.Namespace.LastIndexOf('.') + 1)).Count > 0
+                        ? only
+                        : null
+                );
     }
 
-    private bool IsImported(string space, SyntaxTree tree) => ImportsOf(tree).Contains(space) || _everywhere.Value.Contains(space);
+    private bool IsImported(string space, SyntaxTree tree) =>
+        ImportsOf(tree).Contains(space) || _everywhere.Value.Contains(space);
 
-    private List<string> ImportsOf(SyntaxTree tree) => _imports.TryGetValue(tree, out var known) ? known : _imports[tree] = Usings(tree, isGlobal: false);
+    private List<string> ImportsOf(SyntaxTree tree) =>
+        _imports.TryGetValue(tree, out var known) ? known : _imports[tree] = Usings(tree, isGlobal: false);
 
     /// <summary>They stand before all others.</summary>
-    private static bool HasGlobalUsings(SyntaxTree tree) => tree.GetRoot() is CompilationUnitSyntax { Usings: [var first, ..] } && first.GlobalKeyword.IsKind(SyntaxKind.GlobalKeyword);
+    private static bool HasGlobalUsings(SyntaxTree tree) =>
+        tree.GetRoot() is CompilationUnitSyntax { Usings: [var first, ..] }
+        && first.GlobalKeyword.IsKind(SyntaxKind.GlobalKeyword);
 
     /// <summary>Namespaces as they are written, and as they may be meant inside of another one.</summary>
     private static List<string> Usings(SyntaxTree tree, bool isGlobal)
@@ -160,10 +196,18 @@ internal sealed class TypeReader(ProgramTypes types, DependencyClients clients)
         {
             foreach (var import in imports)
             {
-                if (import.Alias is null && import.GlobalKeyword.IsKind(SyntaxKind.GlobalKeyword) == isGlobal && import.Name?.ToString() is { } name)
+                if (
+                    import.Alias is null
+                    && import.GlobalKeyword.IsKind(SyntaxKind.GlobalKeyword) == isGlobal
+                    && import.Name?.ToString() is { } name
+                )
                 {
                     names.Add(name);
-                    for (var around = ProgramTypes.NamespaceAround(import); around.Length > 0; around = around.Substring(0, Math.Max(0, around.LastIndexOf('.'))))
+                    for (
+                        var around = ProgramTypes.NamespaceAround(import);
+                        around.Length > 0;
+                        around = around.Substring(0, Math.Max(0, around.LastIndexOf('.')))
+                    )
                     {
                         names.Add(around + "." + name);
                     }

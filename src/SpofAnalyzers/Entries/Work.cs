@@ -9,9 +9,11 @@ internal sealed record Work(Frame? Body, CodeType? Made = null, CodeType? Asker 
     /// <summary>The steps; null for other work.</summary>
     public Link[]? Steps { get; init; }
 
-    public bool Equals(Work? other) => other is not null && Body == other.Body && Equals(Made, other.Made) && Equals(Asker, other.Asker) && Steps == other.Steps;
+    public bool Equals(Work? other) =>
+        other is not null && Body == other.Body && Equals(Made, other.Made) && Equals(Asker, other.Asker) && Steps == other.Steps;
 
-    public override int GetHashCode() => Body?.GetHashCode() ?? Steps?.GetHashCode() ?? ((Made?.GetHashCode() ?? 0) * 3) ^ (Asker?.GetHashCode() ?? 0);
+    public override int GetHashCode() =>
+        Body?.GetHashCode() ?? Steps?.GetHashCode() ?? ((Made?.GetHashCode() ?? 0) * 3) ^ (Asker?.GetHashCode() ?? 0);
 }
 
 /// <summary>One thing that work leads to: more work, or a dependency.</summary>

@@ -81,7 +81,8 @@ internal sealed class WorkGraph(ProgramCode code)
     }
 
     /// <summary>By what is searched for; then the strongest first, and of equal ones that of the earlier work.</summary>
-    private static (int, int, int, int) Rank((Way Way, int Work) found) => (found.Way.Search.Spread.Number, found.Way.Search.Number, -(int)found.Way.Need, found.Work);
+    private static (int, int, int, int) Rank((Way Way, int Work) found) =>
+        (found.Way.Search.Spread.Number, found.Way.Search.Number, -(int)found.Way.Need, found.Work);
 
     private WorkNode NodeOf(Work work, Queue<WorkNode> open)
     {
@@ -107,8 +108,12 @@ internal sealed class WorkGraph(ProgramCode code)
             node.Ways = null;
         }
 
-        foreach (var spread in _asking.GroupBy(l => (l.Link.Dependency, l.Link.Route)).OrderBy(links => links.Key.Dependency, StringComparer.Ordinal)
-            .Select((links, i) => new NeedSpread(i, code.Clients.Find(links.Key.Dependency!)?.Server, [.. links])))
+        foreach (
+            var spread in _asking
+                .GroupBy(l => (l.Link.Dependency, l.Link.Route))
+                .OrderBy(links => links.Key.Dependency, StringComparer.Ordinal)
+                .Select((links, i) => new NeedSpread(i, code.Clients.Find(links.Key.Dependency!)?.Server, [.. links]))
+        )
         {
             spread.Mark();
         }

@@ -23,8 +23,12 @@ internal sealed class WorkLinks(ProgramCode code)
         for (var (i, end) = file.IndexesInside(frame.Code); i < end; i++)
         {
             var node = file.Nodes[i];
-            if (node is IdentifierNameSyntax value && IsUsed(value, frame) && code.Expressions.TypeOf(value, frame)?.Client is { } own
-                && !(value.Parent!.Parent is ArgumentSyntax handed && _functions.OfMethodGroup(handed, frame).Length > 0))
+            if (
+                node is IdentifierNameSyntax value
+                && IsUsed(value, frame)
+                && code.Expressions.TypeOf(value, frame)?.Client is { } own
+                && !(value.Parent!.Parent is ArgumentSyntax handed && _functions.OfMethodGroup(handed, frame).Length > 0)
+            )
             {
                 (held ??= []).Add((own, value));
             }
@@ -36,7 +40,17 @@ internal sealed class WorkLinks(ProgramCode code)
                     AddAsItRuns(found, node, frame, reachability, links);
                 }
             }
-            else if (node is not (IdentifierNameSyntax or MemberAccessExpressionSyntax or ArgumentSyntax or ArgumentListSyntax or InvocationExpressionSyntax) && RunsElsewhere(node, frame))
+            else if (
+                node
+                    is not (
+                        IdentifierNameSyntax
+                        or MemberAccessExpressionSyntax
+                        or ArgumentSyntax
+                        or ArgumentListSyntax
+                        or InvocationExpressionSyntax
+                    )
+                && RunsElsewhere(node, frame)
+            )
             {
                 i = Math.Max(i, file.IndexAt(node.FullSpan.End) - 1);
             }
@@ -60,27 +74,50 @@ internal sealed class WorkLinks(ProgramCode code)
             return;
         }
 
-        foreach (var uses in held.SelectMany(h => h.Client.Split('|'), (h, id) => (Id: id, h.At)).GroupBy(h => h.Id, h => h.At, StringComparer.Ordinal))
+        foreach (
+            var uses in held.SelectMany(h => h.Client.Split('|'), (h, id) => (Id: id, h.At))
+                .GroupBy(h => h.Id, h => h.At, StringComparer.Ordinal)
+        )
         {
             if (uses.Last() is var at && !IsAsked(uses.Key, links) && reachability.MayRun(at))
             {
-                links.Add(new(null, uses.Key, Need.Unknown, "the code has it at hand, and nothing that was read tells whether it asks it", at) { When = code.Choices.Around(at, frame) });
+                links.Add(
+                    new(
+                        null,
+                        uses.Key,
+                        Need.Unknown,
+                        "the code has it at hand, and nothing that was read tells whether it asks it",
+                        at
+                    )
+                    {
+                        When = code.Choices.Around(at, frame),
+                    }
+                );
             }
         }
     }
 
     private static bool IsAsked(string dependency, List<Link> links) => links.Exists(l => l.Dependency == dependency);
 
-    private Link[]? LinksAt(SyntaxNode node, Frame frame) => node switch
-    {
-        InvocationExpressionSyntax call => OfCall(call, frame),
-        IdentifierNameSyntax name => OfProperty(name, frame),
-        ArgumentSyntax { Expression: IdentifierNameSyntax or MemberAccessExpressionSyntax } handed => _functions.OfMethodGroup(handed, frame),
-        AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression } subscription => _functions.OfEventHandler(subscription, frame),
-        ObjectCreationExpressionSyntax or ImplicitObjectCreationExpressionSyntax => OfCreation((BaseObjectCreationExpressionSyntax)node, frame),
-        ForEachStatementSyntax loop when code.Expressions.TypeOf(loop.Expression, frame)?.Client is { } client => Asked(client, loop.Expression),
-        _ => null,
-    };
+    private Link[]? LinksAt(SyntaxNode node, Frame frame) =>
+        node switch
+        {
+            InvocationExpressionSyntax call => OfCall(call, frame),
+            IdentifierNameSyntax name => OfProperty(name, frame),
+            ArgumentSyntax { Expression: IdentifierNameSyntax or MemberAccessExpressionSyntax } handed =>
+                _functions.OfMethodGroup(handed, frame),
+            AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.AddAssignmentExpression } subscription =>
+                _functions.OfEventHandler(subscription, frame),
+            ObjectCreationExpressionSyntax or ImplicitObjectCreationExpressionSyntax => OfCreation(
+                (BaseObjectCreationExpressionSyntax)node,
+                frame
+            ),
+            ForEachStatementSyntax loop when code.Expressions.TypeOf(loop.Expression, frame)?.Client is { } client => Asked(
+                client,
+                loop.Expression
+            ),
+            _ => null,
+        };
 
     /// <summary>Adds links as weak as the conditions, handlers and settings around their place make them.</summary>
     private void AddAsItRuns(Link[] found, SyntaxNode node, Frame frame, Reachability reachability, List<Link> links)
@@ -106,37 +143,69 @@ internal sealed class WorkLinks(ProgramCode code)
             (most, why) = isForSome && most > Need.Unknown ? (Need.Unknown, "only some requests get there") : (most, why);
             foreach (var link in found)
             {
-                var route = link.Dependency is { } id && node is InvocationExpressionSyntax request ? _routes.RouteOf(request, id, frame) : null;
+                var route =
+                    link.Dependency is { } id && node is InvocationExpressionSyntax request
+                        ? _routes.RouteOf(request, id, frame)
+                        : null;
                 var weakened = link.Need <= most ? link : link with { Need = most, Reason = why };
-                links.Add(choice is null && route is null && server is null ? weakened : weakened with { When = choice?.And(link.When) ?? link.When, Route = route, Server = server });
+                links.Add(
+                    choice is null && route is null && server is null
+                        ? weakened
+                        : weakened with
+                        {
+                            When = choice?.And(link.When) ?? link.When,
+                            Route = route,
+                            Server = server,
+                        }
+                );
             }
         }
     }
 
     /// <summary>False for a client that is only kept, or handed to code of ours, which is read by itself.</summary>
-    private bool IsUsed(IdentifierNameSyntax value, Frame frame) => value.Parent switch
-    {
-        MemberAccessExpressionSyntax { Name: var name } when name == value => false,
-        MemberAccessExpressionSyntax access => access.Parent is not InvocationExpressionSyntax call
-            || (code.Calls.Find(call, frame).Bodies.Length == 0 && (call.Parent is MemberAccessExpressionSyntax || !PassingCalls.AtHand.Contains(access.Name.Identifier.ValueText))),
-        ParameterSyntax or VariableDeclarationSyntax or ObjectCreationExpressionSyntax or MethodDeclarationSyntax => false,
-        ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } => code.Calls.Find(call, frame).Bodies.Length == 0,
-        ArgumentSyntax { Parent.Parent: BaseObjectCreationExpressionSyntax creation } => code.Types.Read(TreeNames.TypeOf(creation), frame.Arguments)?.Declared is null,
-        AssignmentExpressionSyntax or EqualsValueClauseSyntax or BinaryExpressionSyntax or NameColonSyntax or NameEqualsSyntax or TypeSyntax or IsPatternExpressionSyntax => false,
-        _ => true,
-    };
+    private bool IsUsed(IdentifierNameSyntax value, Frame frame) =>
+        value.Parent switch
+        {
+            MemberAccessExpressionSyntax { Name: var name } when name == value => false,
+            MemberAccessExpressionSyntax access => access.Parent is not InvocationExpressionSyntax call
+                || (
+                    code.Calls.Find(call, frame).Bodies.Length == 0
+                    && (
+                        call.Parent is MemberAccessExpressionSyntax
+                        || !PassingCalls.AtHand.Contains(access.Name.Identifier.ValueText)
+                    )
+                ),
+            ParameterSyntax or VariableDeclarationSyntax or ObjectCreationExpressionSyntax or MethodDeclarationSyntax => false,
+            ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } => code.Calls.Find(call, frame).Bodies.Length == 0,
+            ArgumentSyntax { Parent.Parent: BaseObjectCreationExpressionSyntax creation } => code
+                .Types.Read(TreeNames.TypeOf(creation), frame.Arguments)
+                ?.Declared
+                is null,
+            AssignmentExpressionSyntax
+            or EqualsValueClauseSyntax
+            or BinaryExpressionSyntax
+            or NameColonSyntax
+            or NameEqualsSyntax
+            or TypeSyntax
+            or IsPatternExpressionSyntax => false,
+            _ => true,
+        };
 
     /// <summary>Functions that are kept, types inside of the code, and local functions, which run when they are called.</summary>
-    private bool RunsElsewhere(SyntaxNode node, Frame frame) => node switch
-    {
-        TypeDeclarationSyntax or LocalFunctionStatementSyntax or AttributeListSyntax => true,
-        AnonymousFunctionExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } } =>
-            (HandedFunctions.AreKeptBy(call) && code.Calls.Find(call, frame).Bodies.Length == 0) || MinimalRoutes.AnswersTheRest(call, frame, code),
-        AnonymousFunctionExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: BaseObjectCreationExpressionSyntax creation } } =>
-            TreeNames.TypeOf(creation) is { } type && TreeNames.NameOf(type) == "Lazy",
-        AnonymousFunctionExpressionSyntax { Parent: AssignmentExpressionSyntax } => true,
-        _ => false,
-    };
+    private bool RunsElsewhere(SyntaxNode node, Frame frame) =>
+        node switch
+        {
+            TypeDeclarationSyntax or LocalFunctionStatementSyntax or AttributeListSyntax => true,
+            AnonymousFunctionExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } } => (
+                HandedFunctions.AreKeptBy(call) && code.Calls.Find(call, frame).Bodies.Length == 0
+            ) || MinimalRoutes.AnswersTheRest(call, frame, code),
+            AnonymousFunctionExpressionSyntax
+            {
+                Parent: ArgumentSyntax { Parent.Parent: BaseObjectCreationExpressionSyntax creation }
+            } => TreeNames.TypeOf(creation) is { } type && TreeNames.NameOf(type) == "Lazy",
+            AnonymousFunctionExpressionSyntax { Parent: AssignmentExpressionSyntax } => true,
+            _ => false,
+        };
 
     private Link[] OfCall(InvocationExpressionSyntax call, Frame frame)
     {
@@ -154,35 +223,64 @@ internal sealed class WorkLinks(ProgramCode code)
 
         if (PassingCalls.Providers.Contains(name) || target.Receiver?.Name == "Func")
         {
-            Link[] made = code.Expressions.TypeOf(call, frame) is { } service ? [new Link(new Work(null, service, frame.Owner), null, Need.Hard, null, call)] : [];
+            Link[] made = code.Expressions.TypeOf(call, frame) is { } service
+                ? [new Link(new Work(null, service, frame.Owner), null, Need.Hard, null, call)]
+                : [];
             return target.Receiver?.Name == "Func" ? [.. made, .. _functions.OfStored(call, frame)] : made;
         }
 
         if (target.Receiver is { Client: { } client } receiving)
         {
-            return ClientTypes.IsSpared(receiving.Name, name) ? Array.ConvertAll(Asked(client, call), l => l with { Need = Need.Soft, Reason = "the library answers without it, only later" })
-                : AsksNobody(name, receiving) || code.Clients.ConnectsLater(call) ? [] : _callbacks.WithHandlers(Asked(client, call));
+            return ClientTypes.IsSpared(receiving.Name, name)
+                    ? Array.ConvertAll(Asked(client, call), l =>
+                        l with
+                        {
+                            Need = Need.Soft,
+                            Reason = "the library answers without it, only later",
+                        }
+                    )
+                : AsksNobody(name, receiving) || code.Clients.ConnectsLater(call) ? []
+                : _callbacks.WithHandlers(Asked(client, call));
         }
 
-        return target.Receiver is { } receiver && PassingCalls.Mediators.Contains(receiver.Name) ? [.. _messages.Read(call, frame)]
+        return target.Receiver is { } receiver && PassingCalls.Mediators.Contains(receiver.Name)
+                ? [.. _messages.Read(call, frame)]
             : target.Receiver is { Declared: null } library && _callbacks.OfCall(library, call, frame) is { } back ? back
             : target.Receiver?.Name is "Action" or "EventHandler" ? _functions.OfStored(call, frame)
             : UntypedCalls.IsSearch(name) ? _untyped.ByReflection(call, frame)
             : target.Receiver?.Name == "MethodInfo" ? _untyped.OnKeptMethod(call, frame)
-            : StartOf(call) is { } start && !PassingCalls.AtHand.Contains(name) && ClientsBehind(start, frame) is { Length: > 0 } behind && !FollowsAnswer(call, frame)
+            : StartOf(call) is { } start
+            && !PassingCalls.AtHand.Contains(name)
+            && ClientsBehind(start, frame) is { Length: > 0 } behind
+            && !FollowsAnswer(call, frame)
                 ? LinksTo(behind, Need.Unknown, "nothing that was read tells whether this call asks it", call)
             : target.Receiver is null ? _untyped.OnValue(call, name, frame)
             : [];
     }
 
     /// <summary>The methods of a client of gRPC are those of its service, whatever they are called.</summary>
-    private bool AsksNobody(string method, CodeType client) => (PassingCalls.Quiet.Contains(method) || PassingCalls.AtHand.Contains(method))
-        && !(code.Clients.Find(client.Client!) is { } asked && asked.Server == Server.Grpc.Name && asked.TypeNames.Contains(client.Name));
+    private bool AsksNobody(string method, CodeType client) =>
+        (PassingCalls.Quiet.Contains(method) || PassingCalls.AtHand.Contains(method))
+        && !(
+            code.Clients.Find(client.Client!) is { } asked
+            && asked.Server == Server.Grpc.Name
+            && asked.TypeNames.Contains(client.Name)
+        );
 
-    private static Link[] Into(CallTarget target, InvocationExpressionSyntax call) => Array.ConvertAll(target.Bodies, b =>
-        new Link(new Work(b.Body), null, target.IsOpen ? Need.Unknown : Need.Hard, target.IsOpen ? "nothing that was read tells which class does it" : null, call) { When = b.When });
+    private static Link[] Into(CallTarget target, InvocationExpressionSyntax call) =>
+        Array.ConvertAll(target.Bodies, b => new Link(
+            new Work(b.Body),
+            null,
+            target.IsOpen ? Need.Unknown : Need.Hard,
+            target.IsOpen ? "nothing that was read tells which class does it" : null,
+            call
+        )
+        {
+            When = b.When,
+        });
 
-    private static Link[] LinksTo(string[] ids, Need need, string? reason, SyntaxNode at) => Array.ConvertAll(ids, id => new Link(null, id, need, reason, at));
+    private static Link[] LinksTo(string[] ids, Need need, string? reason, SyntaxNode at) =>
+        Array.ConvertAll(ids, id => new Link(null, id, need, reason, at));
 
     /// <summary>True for a call on what another one has answered: without its server, as <c>cache.GetOrCreateAsync(…).AsTask()</c>, or as a list that code of ours has filled.</summary>
     private bool FollowsAnswer(InvocationExpressionSyntax call, Frame frame)
@@ -193,10 +291,16 @@ internal sealed class WorkLinks(ProgramCode code)
             answer = (ExpressionSyntax)answer.ChildNodes().First();
         }
 
-        return answer is InvocationExpressionSyntax before && code.Calls.Find(before, frame) is var target
-            && ((target.Receiver is { } on && ClientTypes.IsSpared(on.Name, TreeNames.NameOf(before) ?? ""))
-                || (target.Bodies.Length > 0 && code.Expressions.TypeOf(answer, frame)?.Name is "List" or "IList" or "IReadOnlyList" or "[]")
-                || FollowsAnswer(before, frame));
+        return answer is InvocationExpressionSyntax before
+            && code.Calls.Find(before, frame) is var target
+            && (
+                (target.Receiver is { } on && ClientTypes.IsSpared(on.Name, TreeNames.NameOf(before) ?? ""))
+                || (
+                    target.Bodies.Length > 0
+                    && code.Expressions.TypeOf(answer, frame)?.Name is "List" or "IList" or "IReadOnlyList" or "[]"
+                )
+                || FollowsAnswer(before, frame)
+            );
     }
 
     /// <summary>Ids of what a value may ask: by itself, or, for an object of ours whose method was not found, by what it was handed.</summary>
@@ -208,9 +312,20 @@ internal sealed class WorkLinks(ProgramCode code)
             return client.Split('|');
         }
 
-        var isFound = start.Parent is MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax first } && code.Calls.Find(first, frame).Bodies.Length > 0;
-        return type?.Declared is null || isFound ? [] : code.Services.Provide(type, frame.Owner).All.Select(p => p.Type).OfType<CodeType>().Where(t => t.Declared is not null)
-            .SelectMany(t => ServiceMaking.ParametersOf(t, code)).SelectMany(p => p.Client?.Split('|') ?? []).Distinct().ToArray();
+        var isFound =
+            start.Parent is MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax first }
+            && code.Calls.Find(first, frame).Bodies.Length > 0;
+        return type?.Declared is null || isFound
+            ? []
+            : code
+                .Services.Provide(type, frame.Owner)
+                .All.Select(p => p.Type)
+                .OfType<CodeType>()
+                .Where(t => t.Declared is not null)
+                .SelectMany(t => ServiceMaking.ParametersOf(t, code))
+                .SelectMany(p => p.Client?.Split('|') ?? [])
+                .Distinct()
+                .ToArray();
     }
 
     /// <summary>
@@ -253,24 +368,36 @@ internal sealed class WorkLinks(ProgramCode code)
             ? Array.ConvertAll(_created.GetOrAdd(made, WorkOfCreating), work => new Link(work, null, Need.Hard, null, creation))
             : [];
 
-    private Work[] WorkOfCreating(CodeType made) => [.. _making.Bodies(made).Select(body => new Work(body)), .. _messages.OfEvent(made)];
+    private Work[] WorkOfCreating(CodeType made) =>
+        [.. _making.Bodies(made).Select(body => new Work(body)), .. _messages.OfEvent(made)];
 
     private Link[] OfProperty(SimpleNameSyntax name, Frame frame) =>
-        name.Parent is not ParameterSyntax && code.Declared.HasComputedProperty(name.Identifier.ValueText) && code.Locals.Find(name.Identifier.ValueText, name) is null ? OfGetters(name, frame) : [];
+        name.Parent is not ParameterSyntax
+        && code.Declared.HasComputedProperty(name.Identifier.ValueText)
+        && code.Locals.Find(name.Identifier.ValueText, name) is null
+            ? OfGetters(name, frame)
+            : [];
 
     private Link[] OfGetters(SimpleNameSyntax name, Frame frame)
     {
         var owner = name.Parent switch
         {
-            MemberAccessExpressionSyntax access when access.Name == name =>
-                code.Expressions.Named(access.Expression, frame) ?? code.Expressions.TypeOf(access.Expression, frame),
+            MemberAccessExpressionSyntax access when access.Name == name => code.Expressions.Named(access.Expression, frame)
+                ?? code.Expressions.TypeOf(access.Expression, frame),
             MemberBindingExpressionSyntax binding => code.Expressions.ReceiverOf(binding, frame),
             _ => frame.This ?? frame.Owner,
         };
         List<Link> links = [];
-        foreach (var type in owner?.Declared is null ? [] : owner.IsConcrete ? owner.Alone : code.Services.Provide(owner, frame.Owner).All.Select(p => p.Type).OfType<CodeType>().Append(owner))
+        foreach (
+            var type in owner?.Declared is null ? []
+            : owner.IsConcrete ? owner.Alone
+            : code.Services.Provide(owner, frame.Owner).All.Select(p => p.Type).OfType<CodeType>().Append(owner)
+        )
         {
-            if (code.Hierarchy.Members(type, name.Identifier.ValueText) is [(PropertyDeclarationSyntax property, var of), ..] && ProgramTypes.IsComputed(property))
+            if (
+                code.Hierarchy.Members(type, name.Identifier.ValueText) is [(PropertyDeclarationSyntax property, var of), ..]
+                && ProgramTypes.IsComputed(property)
+            )
             {
                 links.Add(new(new Work(Frame.OfMember(property, of, type)), null, Need.Hard, null, name));
             }
@@ -291,6 +418,11 @@ internal sealed class WorkLinks(ProgramCode code)
 
         var ids = client.Split('|');
         var isSure = code.Clients.LeadToOneServer(ids);
-        return LinksTo(ids, isSure ? Need.Hard : Need.Unknown, isSure ? null : "the code does not show which of several connections it uses", at);
+        return LinksTo(
+            ids,
+            isSure ? Need.Hard : Need.Unknown,
+            isSure ? null : "the code does not show which of several connections it uses",
+            at
+        );
     }
 }

@@ -14,7 +14,11 @@ internal static class FactExtractor
     /// <param name="context">The compilation and what is known about it.</param>
     /// <param name="trees">Trees to look at; generated files are left out by the caller.</param>
     /// <param name="cancellationToken">Stops the search.</param>
-    public static CompilationFacts Extract(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
+    public static CompilationFacts Extract(
+        FactContext context,
+        IReadOnlyList<SyntaxTree> trees,
+        CancellationToken cancellationToken
+    )
     {
         cancellationToken.ThrowIfCancellationRequested();
         var (clients, namesAsked) = HttpFacts.Extract(context, trees, cancellationToken);

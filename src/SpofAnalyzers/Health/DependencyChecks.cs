@@ -6,8 +6,18 @@ internal static class DependencyChecks
     /// <summary>Methods of health-check packages that look at the own process, or only show results.</summary>
     private static readonly string[] OfTheProcess =
     [
-        "AddPrivateMemoryHealthCheck", "AddWorkingSetHealthCheck", "AddVirtualMemorySizeHealthCheck", "AddProcessHealthCheck", "AddProcessAllocatedMemoryHealthCheck",
-        "AddDiskStorageHealthCheck", "AddWindowsServiceHealthCheck", "AddFolder", "AddFile", "AddApplicationStatus", "AddSystemInfo", "AddHangfire",
+        "AddPrivateMemoryHealthCheck",
+        "AddWorkingSetHealthCheck",
+        "AddVirtualMemorySizeHealthCheck",
+        "AddProcessHealthCheck",
+        "AddProcessAllocatedMemoryHealthCheck",
+        "AddDiskStorageHealthCheck",
+        "AddWindowsServiceHealthCheck",
+        "AddFolder",
+        "AddFile",
+        "AddApplicationStatus",
+        "AddSystemInfo",
+        "AddHangfire",
     ];
 
     /// <summary>
@@ -26,9 +36,18 @@ internal static class DependencyChecks
             }
 
             var names = TreeNames.NamesInFile(tree, cancellationToken);
-            foreach (var call in names.CallNames.Where(n => n.StartsWith("Add", StringComparison.Ordinal)).SelectMany(names.Calls).OrderBy(c => c.SpanStart))
+            foreach (
+                var call in names
+                    .CallNames.Where(n => n.StartsWith("Add", StringComparison.Ordinal))
+                    .SelectMany(names.Calls)
+                    .OrderBy(c => c.SpanStart)
+            )
             {
-                if (context.Model(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation && Asks(operation) && !DevelopmentOnly.Covers(operation))
+                if (
+                    context.Model(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation
+                    && Asks(operation)
+                    && !DevelopmentOnly.Covers(operation)
+                )
                 {
                     return operation;
                 }
@@ -42,13 +61,19 @@ internal static class DependencyChecks
     {
         var method = call.TargetMethod;
         return method.Extends("IHealthChecksBuilder")
-            && (method.Name == "AddDbContextCheck"
-                || (method.ContainingAssembly.Name.StartsWith("HealthChecks.", StringComparison.Ordinal) && !OfTheProcess.Contains(method.Name)))
+            && (
+                method.Name == "AddDbContextCheck"
+                || (
+                    method.ContainingAssembly.Name.StartsWith("HealthChecks.", StringComparison.Ordinal)
+                    && !OfTheProcess.Contains(method.Name)
+                )
+            )
             && !IsDegraded(call.Arguments.Argument("failureStatus"));
     }
 
     /// <summary>A status that is not constant may be any.</summary>
     private static bool IsDegraded(IOperation? status) =>
-        status?.Unwrapped() is { } value && value.ConstantValue is not { HasValue: true, Value: null }
+        status?.Unwrapped() is { } value
+        && value.ConstantValue is not { HasValue: true, Value: null }
         && value is not IFieldReferenceOperation { Field.Name: "Unhealthy" };
 }

@@ -7,7 +7,9 @@ internal static class HealthMappings
     public static IReadOnlyList<string> Names { get; } = ["MapHealthChecks", "UseHealthChecks"];
 
     public static bool Is(IInvocationOperation call) =>
-        call.TargetMethod.ContainingType.Name is "HealthCheckEndpointRouteBuilderExtensions" or "HealthCheckApplicationBuilderExtensions";
+        call.TargetMethod.ContainingType.Name
+            is "HealthCheckEndpointRouteBuilderExtensions"
+                or "HealthCheckApplicationBuilderExtensions";
 
     /// <summary>All of them, by name and file.</summary>
     public static IEnumerable<IInvocationOperation> All(FactContext context, CancellationToken cancellationToken) =>
@@ -15,7 +17,10 @@ internal static class HealthMappings
 
     /// <summary>The constant path of the endpoint; null where it is not constant.</summary>
     public static string? Path(IInvocationOperation mapping) =>
-        (mapping.Arguments.Argument("pattern") ?? mapping.Arguments.Argument("path"))?.Unwrapped().ConstantValue is { HasValue: true, Value: string path } ? path : null;
+        (mapping.Arguments.Argument("pattern") ?? mapping.Arguments.Argument("path"))?.Unwrapped().ConstantValue
+            is { HasValue: true, Value: string path }
+            ? path
+            : null;
 
     /// <summary>True when the call, or the only call of the method around it, is reached in development only.</summary>
     public static bool IsForDevelopment(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
@@ -27,8 +32,10 @@ internal static class HealthMappings
                 return true;
             }
 
-            if (SourceBodies.BodiesInCompilation(context).EnclosingMethod(call, cancellationToken) is not { } method
-                || MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is not { } caller)
+            if (
+                SourceBodies.BodiesInCompilation(context).EnclosingMethod(call, cancellationToken) is not { } method
+                || MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is not { } caller
+            )
             {
                 return false;
             }

@@ -59,7 +59,8 @@ internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners,
     public bool IsDiscovered => Carriers is [ServiceName];
 
     /// <summary>False where a reader of its own knows how the address is told: databases, Redis, and the factory of RabbitMQ.</summary>
-    public bool IsCarried => !IsNamed && !Server.IsRelational && Server != Server.Redis && (Server != Server.RabbitMq || Form != ApiForm.New);
+    public bool IsCarried =>
+        !IsNamed && !Server.IsRelational && Server != Server.Redis && (Server != Server.RabbitMq || Form != ApiForm.New);
 
     /// <summary>Simple names of the types that the member is called on.</summary>
     public string[] Receivers { get; } = [.. Owners.Select(o => o.Substring(o.LastIndexOf('.') + 1))];
@@ -68,7 +69,8 @@ internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners,
     public bool IsToldLater => Options.Contains("told");
 
     /// <summary>The members of a library.</summary>
-    public static IEnumerable<ClientApi> Read(Library library) => Lines(library, library.Clients, isConnection: true).Concat(Lines(library, library.Told, isConnection: false));
+    public static IEnumerable<ClientApi> Read(Library library) =>
+        Lines(library, library.Clients, isConnection: true).Concat(Lines(library, library.Told, isConnection: false));
 
     /// <summary>True when the line means this member, which has its name.</summary>
     public bool Means(ISymbol member)
@@ -99,7 +101,10 @@ internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners,
         {
             for (var i = 0; i < Owners.Length; i++)
             {
-                if (at.Name == Receivers[i] && (Owners[i].Length == at.Name.Length ? Library.Owns(declaring.Name) : at.IsCalled(Owners[i])))
+                if (
+                    at.Name == Receivers[i]
+                    && (Owners[i].Length == at.Name.Length ? Library.Owns(declaring.Name) : at.IsCalled(Owners[i]))
+                )
                 {
                     return true;
                 }
@@ -123,11 +128,20 @@ internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners,
             var selects = carriers is [var first, ..] && first[0] == '<';
             foreach (var name in cells[2].Split(','))
             {
-                yield return new(library, (ApiForm)Enum.Parse(typeof(ApiForm), cells[0], ignoreCase: true), cells[1].Split(','), name)
+                yield return new(
+                    library,
+                    (ApiForm)Enum.Parse(typeof(ApiForm), cells[0], ignoreCase: true),
+                    cells[1].Split(','),
+                    name
+                )
                 {
                     Carriers = selects ? [.. carriers.Skip(1)] : carriers,
                     TypeArgument = selects ? carriers[0].Trim('<', '>') : null,
-                    Options = [.. carriers is [ConnectionName] ? [ClientApis.Aspire] : Array.Empty<string>(), .. cells.Skip(4).Where(o => o[0] == '+').Select(o => o.Substring(1))],
+                    Options =
+                    [
+                        .. carriers is [ConnectionName] ? [ClientApis.Aspire] : Array.Empty<string>(),
+                        .. cells.Skip(4).Where(o => o[0] == '+').Select(o => o.Substring(1)),
+                    ],
                     Section = cells.Skip(4).FirstOrDefault(o => o[0] == '@')?.Replace("@", "Aspire:"),
                     IsConnection = isConnection,
                 };

@@ -39,15 +39,25 @@ internal static class ClientApis
     public static HashSet<string> ConnectingMethods { get; } = Connecting(Methods);
 
     /// <summary>The methods of Aspire that give a context, which the program has registered itself, all that an integration brings; each with that integration.</summary>
-    public static Dictionary<string, ClientApi> Enriching { get; } = Methods.Values.SelectMany(a => a)
-        .Where(a => a.IsNamed && a.Name.EndsWith("DbContext", StringComparison.Ordinal)).ToDictionary(a => "Enrich" + a.Name.Substring("Add".Length), StringComparer.Ordinal);
+    public static Dictionary<string, ClientApi> Enriching { get; } =
+        Methods
+            .Values.SelectMany(a => a)
+            .Where(a => a.IsNamed && a.Name.EndsWith("DbContext", StringComparison.Ordinal))
+            .ToDictionary(a => "Enrich" + a.Name.Substring("Add".Length), StringComparer.Ordinal);
 
     /// <summary>Simple names of the types whose creation is a connection.</summary>
     public static HashSet<string> ConnectingTypes { get; } = Connecting(Constructors);
 
     /// <summary>Names of the properties by which a client that is made is told its address.</summary>
     public static HashSet<string> AddressProperties { get; } =
-        [.. Constructors.Values.SelectMany(a => a).Where(a => a.IsConnection).SelectMany(a => a.Carriers).Where(c => c[0] == '=').Select(c => c.Substring(1))];
+    [
+        .. Constructors
+            .Values.SelectMany(a => a)
+            .Where(a => a.IsConnection)
+            .SelectMany(a => a.Carriers)
+            .Where(c => c[0] == '=')
+            .Select(c => c.Substring(1)),
+    ];
 
     /// <summary>All methods of that name, whoever declares them.</summary>
     public static ClientApi[] MethodsNamed(string name) => Methods.TryGetValue(name, out var apis) ? apis : [];
@@ -60,7 +70,11 @@ internal static class ClientApis
     /// <summary>The connection that a method or constructor makes; null for any other.</summary>
     public static ClientApi? Connection(IMethodSymbol method)
     {
-        foreach (var api in method.MethodKind == MethodKind.Constructor ? ConstructorsOf(method.ContainingType.Name) : MethodsNamed(method.Name))
+        foreach (
+            var api in method.MethodKind == MethodKind.Constructor
+                ? ConstructorsOf(method.ContainingType.Name)
+                : MethodsNamed(method.Name)
+        )
         {
             if (api.IsConnection && api.Means(method))
             {
@@ -74,6 +88,10 @@ internal static class ClientApis
     private static HashSet<string> Connecting(Dictionary<string, ClientApi[]> apis) =>
         new(apis.Where(m => Array.Exists(m.Value, a => a.IsConnection)).Select(m => m.Key), StringComparer.Ordinal);
 
-    private static Dictionary<string, ClientApi[]> ByName(Func<ClientApi, bool> isMeant) => LibraryTable.Rows.SelectMany(ClientApi.Read).Where(isMeant)
-        .GroupBy(a => a.Name, StringComparer.Ordinal).ToDictionary(g => g.Key, g => g.ToArray(), StringComparer.Ordinal);
+    private static Dictionary<string, ClientApi[]> ByName(Func<ClientApi, bool> isMeant) =>
+        LibraryTable
+            .Rows.SelectMany(ClientApi.Read)
+            .Where(isMeant)
+            .GroupBy(a => a.Name, StringComparer.Ordinal)
+            .ToDictionary(g => g.Key, g => g.ToArray(), StringComparer.Ordinal);
 }

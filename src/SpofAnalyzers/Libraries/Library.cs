@@ -52,7 +52,8 @@ internal sealed record Library(Server Server, string[] Packages, string[] Namesp
     public string[] Askers { get; init; } = [];
 
     /// <summary>True for an assembly or a package that is the library or brings it.</summary>
-    public bool Owns(string package) => Array.Exists(Packages, word => package.IndexOf(word, StringComparison.OrdinalIgnoreCase) >= 0);
+    public bool Owns(string package) =>
+        Array.Exists(Packages, word => package.IndexOf(word, StringComparison.OrdinalIgnoreCase) >= 0);
 }
 
 /// <summary>A method by which code names what it sends through a broker, or takes from one.</summary>

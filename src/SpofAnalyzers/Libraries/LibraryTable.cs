@@ -20,21 +20,44 @@ internal static class LibraryTable
 
     private const string QuartzAddress = "connectionString,=ConnectionString";
 
-    private const string WithoutKeys = "tokens are checked by keys of the login server: an instance that has them goes on, one that starts without them refuses every token";
+    private const string WithoutKeys =
+        "tokens are checked by keys of the login server: an instance that has them goes on, one that starts without them refuses every token";
 
     private const string WithoutLogin = "nobody can sign in without the login server; who has signed in goes on";
 
     /// <summary>What stands before any client of a language model.</summary>
-    private static readonly string[] Models = ["IChatClient", "IEmbeddingGenerator", "IChatCompletionService", "ITextEmbeddingGenerationService", "Kernel", "AIAgent", "ChatClientAgent"];
+    private static readonly string[] Models =
+    [
+        "IChatClient",
+        "IEmbeddingGenerator",
+        "IChatCompletionService",
+        "ITextEmbeddingGenerationService",
+        "Kernel",
+        "AIAgent",
+        "ChatClientAgent",
+    ];
 
     private static readonly SdkDefaults OfOpenAI = new("OpenAI 2.15", 3, "RetryPolicy", "Transport");
 
-    private static readonly SdkDefaults OfAzure = new("Azure.Core, by its documentation", 3, "MaxRetries", "RetryPolicy", "ConfigureDefaults");
+    private static readonly SdkDefaults OfAzure = new(
+        "Azure.Core, by its documentation",
+        3,
+        "MaxRetries",
+        "RetryPolicy",
+        "ConfigureDefaults"
+    );
 
-    private static readonly SdkDefaults OfEventHubs = new("Azure.Messaging.EventHubs, by its documentation", 3, "MaximumRetries", "CustomRetryPolicy");
+    private static readonly SdkDefaults OfEventHubs = new(
+        "Azure.Messaging.EventHubs, by its documentation",
+        3,
+        "MaximumRetries",
+        "CustomRetryPolicy"
+    );
 
     private static readonly ServerCalls HangfireCalls = new(
-        "IBackgroundJobClient IRecurringJobManager BackgroundJob RecurringJob", "Enqueue Schedule ContinueJobWith AddOrUpdate Trigger TriggerJob");
+        "IBackgroundJobClient IRecurringJobManager BackgroundJob RecurringJob",
+        "Enqueue Schedule ContinueJobWith AddOrUpdate Trigger TriggerJob"
+    );
 
     /// <summary>The calls on a context of EF Core, whatever its database is.</summary>
     public static ServerCalls CallsOfContext(string type) => new(type, Queries + "SaveChanges SaveChangesAsync FindAsync Find");
@@ -74,7 +97,11 @@ internal static class LibraryTable
             Services = ["NpgsqlDataSource", "NpgsqlConnection", "DbDataSource", "DbConnection", "IDbConnection"],
             Askers = ["UseNpgsql"],
         },
-        new(Server.MySql, ["MySql"], ["MySqlConnector", "MySql.Data", "MySql.EntityFrameworkCore", "Pomelo.EntityFrameworkCore.MySql"])
+        new(
+            Server.MySql,
+            ["MySql"],
+            ["MySqlConnector", "MySql.Data", "MySql.EntityFrameworkCore", "Pomelo.EntityFrameworkCore.MySql"]
+        )
         {
             Clients = """
                 new  MySqlConnector,MySql.Data.MySqlClient MySqlConnection,MySqlDataSourceBuilder,MySqlDataSource connectionString,=ConnectionString
@@ -96,17 +123,27 @@ internal static class LibraryTable
                 on   IHostApplicationBuilder        AddMongoDBClient,AddKeyedMongoDBClient  connectionName @MongoDB:Driver
                 on   IHostApplicationBuilder        AddMongoDbContext                       connectionName @MongoDB:EntityFrameworkCore
                 """,
-            Calls = new("IMongoCollection IMongoDatabase IMongoClient MongoClient", Queries + """
-                First Single Any ForEachAsync ToCursorAsync FindAsync FindSync InsertOne InsertOneAsync InsertMany InsertManyAsync ReplaceOne ReplaceOneAsync
-                UpdateOne UpdateOneAsync UpdateMany UpdateManyAsync DeleteOne DeleteOneAsync DeleteMany DeleteManyAsync FindOneAndUpdate FindOneAndUpdateAsync
-                FindOneAndReplaceAsync FindOneAndDeleteAsync BulkWrite BulkWriteAsync CountDocuments CountDocumentsAsync EstimatedDocumentCountAsync
-                DistinctAsync AggregateAsync RunCommand RunCommandAsync StartSession StartSessionAsync
-                """),
+            Calls = new(
+                "IMongoCollection IMongoDatabase IMongoClient MongoClient",
+                Queries
+                    + """
+                    First Single Any ForEachAsync ToCursorAsync FindAsync FindSync InsertOne InsertOneAsync InsertMany InsertManyAsync ReplaceOne ReplaceOneAsync
+                    UpdateOne UpdateOneAsync UpdateMany UpdateManyAsync DeleteOne DeleteOneAsync DeleteMany DeleteManyAsync FindOneAndUpdate FindOneAndUpdateAsync
+                    FindOneAndReplaceAsync FindOneAndDeleteAsync BulkWrite BulkWriteAsync CountDocuments CountDocumentsAsync EstimatedDocumentCountAsync
+                    DistinctAsync AggregateAsync RunCommand RunCommandAsync StartSession StartSessionAsync
+                    """
+            ),
             Services = ["IMongoClient", "MongoClient", "IMongoDatabase"],
         },
         new(Server.Cosmos, ["Cosmos"], ["Microsoft.Azure.Cosmos"])
         {
-            Defaults = new("Microsoft.Azure.Cosmos 3.64.0", 2, "AvailabilityStrategy", "ApplicationRegion", "ApplicationPreferredRegions"),
+            Defaults = new(
+                "Microsoft.Azure.Cosmos 3.64.0",
+                2,
+                "AvailabilityStrategy",
+                "ApplicationRegion",
+                "ApplicationPreferredRegions"
+            ),
             Clients = """
                 new  Microsoft.Azure.Cosmos         CosmosClient                            connectionString,accountEndpoint
                 new  Microsoft.Azure.Cosmos.Fluent  CosmosClientBuilder                     connectionString,accountEndpoint
@@ -115,10 +152,13 @@ internal static class LibraryTable
                 on   IHostApplicationBuilder        AddAzureCosmosClient,AddKeyedAzureCosmosClient,AddCosmosDbContext connectionName
                 on   IHostApplicationBuilder        AddAzureCosmosDatabase,AddKeyedAzureCosmosDatabase,AddAzureCosmosContainer,AddKeyedAzureCosmosContainer connectionName
                 """,
-            Calls = new("Container CosmosClient Database FeedIterator", """
+            Calls = new(
+                "Container CosmosClient Database FeedIterator",
+                """
                 CreateItemAsync ReadItemAsync UpsertItemAsync ReplaceItemAsync DeleteItemAsync PatchItemAsync ReadManyItemsAsync ReadNextAsync
                 CreateDatabaseIfNotExistsAsync CreateContainerIfNotExistsAsync
-                """),
+                """
+            ),
             Services = ["CosmosClient", "Container", "Database"],
         },
         new(Server.DynamoDb, ["AWSSDK"], ["Amazon"])
@@ -128,10 +168,13 @@ internal static class LibraryTable
                 new  Amazon.DynamoDBv2              AmazonDynamoDBClient                    =ServiceURL,=RegionEndpoint,region,config,clientConfig
                 on   IServiceCollection             AddAWSService                           <IAmazonDynamoDB>,=ServiceURL,=Region,options
                 """,
-            Calls = new("IAmazonDynamoDB AmazonDynamoDBClient IDynamoDBContext DynamoDBContext", """
+            Calls = new(
+                "IAmazonDynamoDB AmazonDynamoDBClient IDynamoDBContext DynamoDBContext",
+                """
                 PutItemAsync GetItemAsync UpdateItemAsync DeleteItemAsync QueryAsync ScanAsync BatchGetItemAsync BatchWriteItemAsync TransactWriteItemsAsync
                 LoadAsync SaveAsync DeleteAsync GetRemainingAsync GetNextSetAsync
-                """),
+                """
+            ),
             Services = ["IAmazonDynamoDB"],
             Askers = ["DynamoDBContext", "IDynamoDBContext"],
         },
@@ -141,10 +184,13 @@ internal static class LibraryTable
                 on   Builder                        AddContactPoint,AddContactPoints        address,addresses
                 on   Builder                        WithConnectionString                    connectionString
                 """,
-            Calls = new("ISession Session ICluster Cluster IMapper Mapper", """
+            Calls = new(
+                "ISession Session ICluster Cluster IMapper Mapper",
+                """
                 Execute ExecuteAsync Prepare PrepareAsync Connect ConnectAsync Fetch FetchAsync First FirstAsync Single SingleAsync Insert InsertAsync Update UpdateAsync
                 Delete DeleteAsync
-                """),
+                """
+            ),
         },
         new(Server.Oracle, ["Oracle"], ["Oracle"])
         {
@@ -161,8 +207,14 @@ internal static class LibraryTable
                 on   DbContextOptionsBuilder        UseFirebird                             connectionString
                 """,
         },
-        new(Server.ClickHouse, ["ClickHouse"], ["ClickHouse"]) { Clients = "new ClickHouse.Client.ADO ClickHouseConnection connectionString,=ConnectionString" },
-        new(Server.InfluxDb, ["InfluxDB"], ["InfluxDB"]) { Clients = "new InfluxDB.Client InfluxDBClient,InfluxDBClientOptions url,=Url" },
+        new(Server.ClickHouse, ["ClickHouse"], ["ClickHouse"])
+        {
+            Clients = "new ClickHouse.Client.ADO ClickHouseConnection connectionString,=ConnectionString",
+        },
+        new(Server.InfluxDb, ["InfluxDB"], ["InfluxDB"])
+        {
+            Clients = "new InfluxDB.Client InfluxDBClient,InfluxDBClientOptions url,=Url",
+        },
         new(Server.Neo4J, ["Neo4j"], ["Neo4j"]) { Clients = "static Neo4j.Driver.GraphDatabase Driver uri" },
         new(Server.Qdrant, ["Qdrant"], ["Qdrant"])
         {
@@ -172,13 +224,17 @@ internal static class LibraryTable
                 """,
             Services = ["QdrantClient"],
         },
-
         new(Server.EventStore, ["EventStore", "KurrentDB"], ["EventStore.Client", "KurrentDB.Client"])
         {
-            Clients = "static EventStore.Client.EventStoreClientSettings,KurrentDB.Client.KurrentDBClientSettings Create connectionString",
-            Calls = new("EventStoreClient EventStorePersistentSubscriptionsClient KurrentDBClient", """
+            Clients =
+                "static EventStore.Client.EventStoreClientSettings,KurrentDB.Client.KurrentDBClientSettings Create connectionString",
+            Calls = new(
+                "EventStoreClient EventStorePersistentSubscriptionsClient KurrentDBClient",
+                """
                 AppendToStreamAsync ReadStreamAsync ReadAllAsync DeleteAsync TombstoneAsync GetStreamMetadataAsync SetStreamMetadataAsync
-                """, "SubscribeToStream SubscribeToStreamAsync SubscribeToAll SubscribeToAllAsync"),
+                """,
+                "SubscribeToStream SubscribeToStreamAsync SubscribeToAll SubscribeToAllAsync"
+            ),
         },
         new(Server.PostgreSql, ["Marten"], ["Marten"])
         {
@@ -186,20 +242,23 @@ internal static class LibraryTable
                 on   StoreOptions                   Connection                              connectionString
                 on   IServiceCollection             AddMarten                               connectionString
                 """,
-            Calls = new("IDocumentSession IQuerySession IDocumentStore IDocumentOperations", Queries + "SaveChanges SaveChangesAsync Load LoadAsync LoadManyAsync QueryAsync"),
+            Calls = new(
+                "IDocumentSession IQuerySession IDocumentStore IDocumentOperations",
+                Queries + "SaveChanges SaveChangesAsync Load LoadAsync LoadManyAsync QueryAsync"
+            ),
         },
         new(Server.MongoDb, ["MongoDB.Entities"], ["MongoDB.Entities"])
         {
             Clients = "static MongoDB.Entities.DB          InitAsync                               host,settings",
         },
-
         // A provider that is named by a text: which database it is, the code does not show.
         new(Server.Database, [], [])
         {
             Clients = "on System.Data.Common.DbProviderFactory CreateConnection =ConnectionString",
             Opens =
             [
-                "System.Data.Common.DbConnection Open OpenAsync", "Microsoft.EntityFrameworkCore.RelationalDatabaseFacadeExtensions Migrate MigrateAsync",
+                "System.Data.Common.DbConnection Open OpenAsync",
+                "Microsoft.EntityFrameworkCore.RelationalDatabaseFacadeExtensions Migrate MigrateAsync",
                 "Microsoft.EntityFrameworkCore.Infrastructure.DatabaseFacade EnsureCreated EnsureCreatedAsync",
             ],
         },
@@ -220,13 +279,41 @@ internal static class LibraryTable
                 """,
             Calls = HangfireCalls,
         },
-        new(Server.Redis, ["Hangfire"], ["Hangfire"]) { Clients = "on IGlobalConfiguration UseRedisStorage nameOrConnectionString", Calls = HangfireCalls },
-        new(Server.MongoDb, ["Hangfire"], ["Hangfire"]) { Clients = "on IGlobalConfiguration UseMongoStorage connectionString", Calls = HangfireCalls },
-        new(Server.SqlServer, ["Quartz"], ["Quartz"]) { Clients = QuartzStore + " UseSqlServer " + QuartzAddress, IsNeededAtStart = true }, // Run without it, with Quartz 4.7.3: the start throws.
-        new(Server.PostgreSql, ["Quartz"], ["Quartz"]) { Clients = QuartzStore + " UsePostgres " + QuartzAddress, IsNeededAtStart = true },
-        new(Server.MySql, ["Quartz"], ["Quartz"]) { Clients = QuartzStore + " UseMySql,UseMySqlConnector " + QuartzAddress, IsNeededAtStart = true },
-        new(Server.Oracle, ["Quartz"], ["Quartz"]) { Clients = QuartzStore + " UseOracle " + QuartzAddress, IsNeededAtStart = true },
-        new(Server.Database, ["Quartz"], ["Quartz"]) { Clients = QuartzStore + " UseGenericDatabase " + QuartzAddress, IsNeededAtStart = true },
+        new(Server.Redis, ["Hangfire"], ["Hangfire"])
+        {
+            Clients = "on IGlobalConfiguration UseRedisStorage nameOrConnectionString",
+            Calls = HangfireCalls,
+        },
+        new(Server.MongoDb, ["Hangfire"], ["Hangfire"])
+        {
+            Clients = "on IGlobalConfiguration UseMongoStorage connectionString",
+            Calls = HangfireCalls,
+        },
+        new(Server.SqlServer, ["Quartz"], ["Quartz"])
+        {
+            Clients = QuartzStore + " UseSqlServer " + QuartzAddress,
+            IsNeededAtStart = true,
+        }, // Run without it, with Quartz 4.7.3: the start throws.
+        new(Server.PostgreSql, ["Quartz"], ["Quartz"])
+        {
+            Clients = QuartzStore + " UsePostgres " + QuartzAddress,
+            IsNeededAtStart = true,
+        },
+        new(Server.MySql, ["Quartz"], ["Quartz"])
+        {
+            Clients = QuartzStore + " UseMySql,UseMySqlConnector " + QuartzAddress,
+            IsNeededAtStart = true,
+        },
+        new(Server.Oracle, ["Quartz"], ["Quartz"])
+        {
+            Clients = QuartzStore + " UseOracle " + QuartzAddress,
+            IsNeededAtStart = true,
+        },
+        new(Server.Database, ["Quartz"], ["Quartz"])
+        {
+            Clients = QuartzStore + " UseGenericDatabase " + QuartzAddress,
+            IsNeededAtStart = true,
+        },
         new(Server.Elasticsearch, ["Elastic"], ["Elastic.Clients.Elasticsearch"])
         {
             Clients = """
@@ -254,11 +341,22 @@ internal static class LibraryTable
                 static StackExchange.Redis.ConnectionMultiplexer Connect,ConnectAsync,SentinelConnect,SentinelConnectAsync,ConnectGroupAsync configuration
                 on   IHostApplicationBuilder        AddRedisClient,AddKeyedRedisClient,AddRedisClientBuilder,AddKeyedRedisClientBuilder connectionName +abortConnect=false @StackExchange:Redis
                 """,
-            Calls = new("IDatabase IDatabaseAsync", """
+            Calls = new(
+                "IDatabase IDatabaseAsync",
+                """
                 StringGet StringGetAsync StringSet StringSetAsync HashGet HashGetAsync HashSet HashSetAsync HashGetAllAsync KeyDeleteAsync
                 KeyExistsAsync StringIncrementAsync ListLeftPushAsync ListRightPopAsync SortedSetAddAsync LockTakeAsync PublishAsync SetAddAsync
-                """),
-            UsedThrough = ["IConnectionMultiplexer", "IDatabase", "IDatabaseAsync", "ISubscriber", "GetDatabase", "GetSubscriber"],
+                """
+            ),
+            UsedThrough =
+            [
+                "IConnectionMultiplexer",
+                "IDatabase",
+                "IDatabaseAsync",
+                "ISubscriber",
+                "GetDatabase",
+                "GetSubscriber",
+            ],
             Services = ["IConnectionMultiplexer", "ConnectionMultiplexer", "IDatabase", "ISubscriber", "IDistributedCache"],
             Askers = ["UseOrleans", "UseOrleansClient"],
         },
@@ -269,16 +367,29 @@ internal static class LibraryTable
                 on   IHostApplicationBuilder        AddRedisDistributedCache,AddKeyedRedisDistributedCache connectionName +abortConnect=false @StackExchange:Redis
                 """,
             Told = "set Microsoft.Extensions.Caching.StackExchangeRedis.RedisCacheOptions Configuration",
-            Calls = new("IDistributedCache HybridCache ISession", """
+            Calls = new(
+                "IDistributedCache HybridCache ISession",
+                """
                 Get GetAsync GetString GetStringAsync Set SetAsync SetString SetStringAsync Refresh RefreshAsync Remove RemoveAsync RemoveByTagAsync LoadAsync
-                """)
+                """
+            )
             {
                 // Run without Redis, with HybridCache 10.11.1 and ASP.NET Core 10: each answers some seconds later, all others throw.
-                Spared = new("HybridCache IFusionCache ISession", "GetOrCreateAsync GetOrSet GetOrSetAsync Set SetString SetInt32 Get GetString GetInt32 TryGetValue Remove"),
+                Spared = new(
+                    "HybridCache IFusionCache ISession",
+                    "GetOrCreateAsync GetOrSet GetOrSetAsync Set SetString SetInt32 Get GetString GetInt32 TryGetValue Remove"
+                ),
             },
             UsedThrough =
             [
-                "IDistributedCache", "HybridCache", "IFusionCache", "AddSession", "UseSession", "AddHybridCache", "AddFusionCache", "AddDistributedTokenCaches",
+                "IDistributedCache",
+                "HybridCache",
+                "IFusionCache",
+                "AddSession",
+                "UseSession",
+                "AddHybridCache",
+                "AddFusionCache",
+                "AddDistributedTokenCaches",
             ],
         },
         new(Server.Redis, ["Redis"], ["StackExchange.Redis"])
@@ -297,9 +408,12 @@ internal static class LibraryTable
         new(Server.Memcached, ["Memcached"], ["Enyim.Caching"])
         {
             Clients = "on MemcachedClientOptions AddServer address",
-            Calls = new("IMemcachedClient MemcachedClient", """
+            Calls = new(
+                "IMemcachedClient MemcachedClient",
+                """
                 Get GetAsync GetValueAsync GetValueOrCreateAsync Set SetAsync Add AddAsync Store StoreAsync Remove RemoveAsync Increment Decrement
-                """),
+                """
+            ),
         },
         new(Server.RabbitMq, ["RabbitMQ"], ["RabbitMQ.Client", "MassTransit"])
         {
@@ -338,7 +452,11 @@ internal static class LibraryTable
                 on   IServiceCollection             AddNats                                 =Url,configureOpts
                 on   IHostApplicationBuilder        AddNatsClient,AddKeyedNatsClient        connectionName @NATS:Net
                 """,
-            Calls = new("INatsConnection NatsConnection INatsClient NatsClient INatsJSContext NatsJSContext", "PublishAsync RequestAsync", "SubscribeAsync ConsumeAsync"),
+            Calls = new(
+                "INatsConnection NatsConnection INatsClient NatsClient INatsJSContext NatsJSContext",
+                "PublishAsync RequestAsync",
+                "SubscribeAsync ConsumeAsync"
+            ),
             Services = ["INatsConnection", "NatsConnection", "INatsClient", "NatsClient", "INatsJSContext"],
             Messages = [new("Publish", true, "subject")],
         },
@@ -361,9 +479,15 @@ internal static class LibraryTable
             Calls = new(
                 "ServiceBusSender ServiceBusReceiver ServiceBusProcessor ServiceBusSessionProcessor",
                 "SendMessageAsync SendMessagesAsync ScheduleMessageAsync ScheduleMessagesAsync CreateMessageBatchAsync",
-                "ReceiveMessageAsync ReceiveMessagesAsync StartProcessingAsync"),
+                "ReceiveMessageAsync ReceiveMessagesAsync StartProcessingAsync"
+            ),
             Services = ["ServiceBusClient", "ServiceBusSender", "ServiceBusReceiver", "ServiceBusProcessor"],
-            Messages = [new("CreateSender", true, "queueOrTopicName"), new("CreateProcessor", false, "queueName"), new("CreateReceiver", false, "queueName")],
+            Messages =
+            [
+                new("CreateSender", true, "queueOrTopicName"),
+                new("CreateProcessor", false, "queueName"),
+                new("CreateReceiver", false, "queueName"),
+            ],
         },
         new(Server.AzureStorage, ["Storage"], ["Azure.Storage.Blobs"])
         {
@@ -374,10 +498,13 @@ internal static class LibraryTable
                 on   IHostApplicationBuilder        AddAzureBlobClient,AddKeyedAzureBlobClient,AddAzureBlobServiceClient,AddKeyedAzureBlobServiceClient connectionName @Azure:Storage:Blobs
                 on   IHostApplicationBuilder        AddAzureBlobContainerClient,AddKeyedAzureBlobContainerClient connectionName @Azure:Storage:Blobs
                 """,
-            Calls = new("BlobServiceClient BlobContainerClient BlobClient BlockBlobClient", """
+            Calls = new(
+                "BlobServiceClient BlobContainerClient BlobClient BlockBlobClient",
+                """
                 Upload UploadAsync UploadBlobAsync Download DownloadAsync DownloadToAsync DownloadContentAsync DownloadStreamingAsync OpenReadAsync OpenWriteAsync
                 Exists ExistsAsync Delete DeleteAsync DeleteIfExistsAsync DeleteBlobAsync GetPropertiesAsync GetBlobsAsync CreateIfNotExists CreateIfNotExistsAsync
-                """),
+                """
+            ),
             Services = ["BlobServiceClient", "BlobContainerClient", "BlobClient"],
         },
         new(Server.AzureStorage, ["Storage"], ["Azure.Storage.Queues"])
@@ -388,8 +515,10 @@ internal static class LibraryTable
                 on   IHostApplicationBuilder        AddAzureQueue,AddKeyedAzureQueue,AddAzureQueueClient,AddKeyedAzureQueueClient,AddAzureQueueServiceClient,AddKeyedAzureQueueServiceClient connectionName @Azure:Storage:Queues
                 """,
             Calls = new(
-                "QueueClient QueueServiceClient", "SendMessage SendMessageAsync PeekMessageAsync CreateIfNotExists CreateIfNotExistsAsync GetPropertiesAsync",
-                "ReceiveMessageAsync ReceiveMessagesAsync"),
+                "QueueClient QueueServiceClient",
+                "SendMessage SendMessageAsync PeekMessageAsync CreateIfNotExists CreateIfNotExistsAsync GetPropertiesAsync",
+                "ReceiveMessageAsync ReceiveMessagesAsync"
+            ),
             Services = ["QueueServiceClient", "QueueClient"],
         },
         new(Server.AzureStorage, ["Tables"], ["Azure.Data.Tables"])
@@ -400,10 +529,13 @@ internal static class LibraryTable
                 on   AzureClientFactoryBuilder      AddTableServiceClient                   connectionString,serviceUri,configuration
                 on   IHostApplicationBuilder        AddAzureTableClient,AddKeyedAzureTableClient,AddAzureTableServiceClient,AddKeyedAzureTableServiceClient connectionName @Azure:Data:Tables
                 """,
-            Calls = new("TableClient TableServiceClient", """
+            Calls = new(
+                "TableClient TableServiceClient",
+                """
                 AddEntityAsync UpsertEntityAsync UpdateEntityAsync DeleteEntityAsync GetEntityAsync GetEntityIfExistsAsync QueryAsync SubmitTransactionAsync
                 CreateIfNotExists CreateIfNotExistsAsync
-                """),
+                """
+            ),
             Services = ["TableServiceClient", "TableClient"],
         },
         new(Server.Minio, ["Minio"], ["Minio"]) { Clients = "on IMinioClient,MinioClient WithEndpoint endpoint,url" },
@@ -414,9 +546,12 @@ internal static class LibraryTable
                 new  Amazon.S3                      AmazonS3Client                          =ServiceURL,=RegionEndpoint,region,config,clientConfig
                 on   IServiceCollection             AddAWSService                           <IAmazonS3>,=ServiceURL,=Region,options
                 """,
-            Calls = new("IAmazonS3 AmazonS3Client TransferUtility ITransferUtility", """
+            Calls = new(
+                "IAmazonS3 AmazonS3Client TransferUtility ITransferUtility",
+                """
                 PutObjectAsync GetObjectAsync DeleteObjectAsync DeleteObjectsAsync CopyObjectAsync ListObjectsV2Async GetObjectMetadataAsync UploadAsync DownloadAsync
-                """),
+                """
+            ),
             Services = ["IAmazonS3"],
             Askers = ["TransferUtility", "ITransferUtility"],
         },
@@ -427,7 +562,11 @@ internal static class LibraryTable
                 new  Amazon.SQS                     AmazonSQSClient                         =ServiceURL,=RegionEndpoint,region,config,clientConfig
                 on   IServiceCollection             AddAWSService                           <IAmazonSQS>,=ServiceURL,=Region,options
                 """,
-            Calls = new("IAmazonSQS AmazonSQSClient", "SendMessageAsync SendMessageBatchAsync DeleteMessageAsync GetQueueUrlAsync", "ReceiveMessageAsync"),
+            Calls = new(
+                "IAmazonSQS AmazonSQSClient",
+                "SendMessageAsync SendMessageBatchAsync DeleteMessageAsync GetQueueUrlAsync",
+                "ReceiveMessageAsync"
+            ),
             Services = ["IAmazonSQS"],
         },
         new(Server.Sns, ["AWSSDK"], ["Amazon"])
@@ -436,7 +575,10 @@ internal static class LibraryTable
                 new  Amazon.SimpleNotificationService AmazonSimpleNotificationServiceClient =ServiceURL,=RegionEndpoint,region,config,clientConfig
                 on   IServiceCollection             AddAWSService                           <IAmazonSimpleNotificationService>,=ServiceURL,=Region,options
                 """,
-            Calls = new("IAmazonSimpleNotificationService AmazonSimpleNotificationServiceClient", "PublishAsync PublishBatchAsync"),
+            Calls = new(
+                "IAmazonSimpleNotificationService AmazonSimpleNotificationServiceClient",
+                "PublishAsync PublishBatchAsync"
+            ),
             Services = ["IAmazonSimpleNotificationService"],
         },
         new(Server.Http, ["System.Net.Http"], [])
@@ -461,7 +603,10 @@ internal static class LibraryTable
         {
             Clients = "new RestSharp RestClient,RestClientOptions baseUrl,=BaseUrl +told",
             Told = "set RestSharp.RestClientOptions BaseUrl",
-            ReturningFailure = new("RestClient IRestClient", "Execute ExecuteAsync ExecuteGetAsync ExecutePostAsync ExecutePutAsync"), // 'ExecuteAsync' was run, with 114.1.
+            ReturningFailure = new(
+                "RestClient IRestClient",
+                "Execute ExecuteAsync ExecuteGetAsync ExecutePostAsync ExecutePutAsync"
+            ), // 'ExecuteAsync' was run, with 114.1.
         },
         new(Server.Http, ["Flurl"], ["Flurl"])
         {
@@ -507,7 +652,11 @@ internal static class LibraryTable
                 set  Anthropic.Core.ClientOptions   BaseUrl
                 """,
         },
-        new(Server.Http, ["Octokit"], ["Octokit"]) { Vendor = new("GitHub", "api.github.com", "Client"), Told = "new Octokit GitHubClient baseAddress" },
+        new(Server.Http, ["Octokit"], ["Octokit"])
+        {
+            Vendor = new("GitHub", "api.github.com", "Client"),
+            Told = "new Octokit GitHubClient baseAddress",
+        },
         new(Server.Http, ["Telegram.Bot"], ["Telegram"])
         {
             Vendor = new("Telegram", "api.telegram.org", "BotClient", "BotClientExtensions"),
@@ -553,7 +702,8 @@ internal static class LibraryTable
         },
         new(Server.Smtp, ["MailKit"], ["MailKit"])
         {
-            Clients = "on MailKit.MailService,MailKit.IMailService,SmtpClient,ISmtpClient,ImapClient,IImapClient,Pop3Client,IPop3Client Connect,ConnectAsync host,uri",
+            Clients =
+                "on MailKit.MailService,MailKit.IMailService,SmtpClient,ISmtpClient,ImapClient,IImapClient,Pop3Client,IPop3Client Connect,ConnectAsync host,uri",
         },
         new(Server.Tcp, [], [])
         {
@@ -580,10 +730,14 @@ internal static class LibraryTable
                 new  System.DirectoryServices.AccountManagement PrincipalContext            name
                 """,
         },
-        new(Server.Ldap, ["Novell.Directory.Ldap"], ["Novell.Directory.Ldap"]) { Clients = "on LdapConnection,ILdapConnection Connect,ConnectAsync host" },
+        new(Server.Ldap, ["Novell.Directory.Ldap"], ["Novell.Directory.Ldap"])
+        {
+            Clients = "on LdapConnection,ILdapConnection Connect,ConnectAsync host",
+        },
         new(Server.Sftp, ["SSH.NET", "Renci.SshNet"], ["Renci.SshNet"])
         {
-            Clients = "new Renci.SshNet SshClient,SftpClient,ScpClient,ConnectionInfo,PasswordConnectionInfo,PrivateKeyConnectionInfo host",
+            Clients =
+                "new Renci.SshNet SshClient,SftpClient,ScpClient,ConnectionInfo,PasswordConnectionInfo,PrivateKeyConnectionInfo host",
         },
         new(Server.FileShare, [], [])
         {
@@ -597,7 +751,6 @@ internal static class LibraryTable
                 """,
         },
         new(Server.Ftp, ["FluentFTP"], ["FluentFTP"]) { Clients = "new FluentFTP FtpClient,AsyncFtpClient host,=Host" },
-
         // Known by their integrations of Aspire alone: by the source of 13.6 and of the Community Toolkit, August 2026.
         new(Server.EventHubs, ["EventHubs"], ["Azure.Messaging.EventHubs"])
         {
@@ -616,25 +769,32 @@ internal static class LibraryTable
                 on   IHostApplicationBuilder        AddAzurePartitionReceiverClient,AddKeyedAzurePartitionReceiverClient connectionName @Azure:Messaging:EventHubs:PartitionReceiver
                 """,
             Defaults = OfEventHubs,
-            Calls = new("EventHubConsumerClient EventProcessorClient PartitionReceiver", "GetPartitionIdsAsync", "ReadEventsAsync ReadEventsFromPartitionAsync StartProcessingAsync ReceiveBatchAsync"),
+            Calls = new(
+                "EventHubConsumerClient EventProcessorClient PartitionReceiver",
+                "GetPartitionIdsAsync",
+                "ReadEventsAsync ReadEventsFromPartitionAsync StartProcessingAsync ReceiveBatchAsync"
+            ),
             Services = ["EventHubConsumerClient", "EventProcessorClient", "PartitionReceiver"],
             Messages = [new("ReadEvents", false), new("ReadEventsFromPartition", false), new("ReceiveBatch", false)],
         },
         new(Server.AzureSearch, ["Azure.Search"], ["Azure.Search.Documents"])
         {
-            Clients = "on IHostApplicationBuilder AddAzureSearchClient,AddKeyedAzureSearchClient connectionName @Azure:Search:Documents",
+            Clients =
+                "on IHostApplicationBuilder AddAzureSearchClient,AddKeyedAzureSearchClient connectionName @Azure:Search:Documents",
             Defaults = OfAzure,
             Services = ["SearchIndexClient", "SearchClient"],
         },
         new(Server.KeyVault, ["KeyVault"], ["Azure.Security.KeyVault"])
         {
-            Clients = "on IHostApplicationBuilder AddAzureKeyVaultClient,AddKeyedAzureKeyVaultClient connectionName @Azure:Security:KeyVault",
+            Clients =
+                "on IHostApplicationBuilder AddAzureKeyVaultClient,AddKeyedAzureKeyVaultClient connectionName @Azure:Security:KeyVault",
             Defaults = OfAzure,
             Services = ["SecretClient"],
         },
         new(Server.KeyVault, ["KeyVault"], ["Azure.Security.KeyVault"])
         {
-            Clients = "on IHostApplicationBuilder AddAzureKeyVaultKeyClient,AddKeyedAzureKeyVaultKeyClient,AddAzureKeyVaultCertificateClient,AddKeyedAzureKeyVaultCertificateClient connectionName",
+            Clients =
+                "on IHostApplicationBuilder AddAzureKeyVaultKeyClient,AddKeyedAzureKeyVaultKeyClient,AddAzureKeyVaultCertificateClient,AddKeyedAzureKeyVaultCertificateClient connectionName",
             Defaults = OfAzure,
             Services = ["KeyClient", "CryptographyClient", "CertificateClient"],
         },
@@ -646,19 +806,31 @@ internal static class LibraryTable
         },
         new(Server.LanguageModel, ["OpenAI"], ["OpenAI", "Azure.AI.OpenAI"])
         {
-            Clients = "on IHostApplicationBuilder AddOpenAIClient,AddKeyedOpenAIClient,AddAzureOpenAIClient,AddKeyedAzureOpenAIClient,AddOpenAIClientFromConfiguration,AddKeyedOpenAIClientFromConfiguration connectionName",
+            Clients =
+                "on IHostApplicationBuilder AddOpenAIClient,AddKeyedOpenAIClient,AddAzureOpenAIClient,AddKeyedAzureOpenAIClient,AddOpenAIClientFromConfiguration,AddKeyedOpenAIClientFromConfiguration connectionName",
             Defaults = OfOpenAI,
-            Services = ["OpenAIClient", "AzureOpenAIClient", "ChatClient", "EmbeddingClient", "ImageClient", "AudioClient", .. Models],
+            Services =
+            [
+                "OpenAIClient",
+                "AzureOpenAIClient",
+                "ChatClient",
+                "EmbeddingClient",
+                "ImageClient",
+                "AudioClient",
+                .. Models,
+            ],
         },
         new(Server.LanguageModel, ["Azure.AI.Inference"], ["Azure.AI.Inference"])
         {
-            Clients = "on IHostApplicationBuilder AddAzureChatCompletionsClient,AddKeyedAzureChatCompletionsClient,AddAzureEmbeddingsClient,AddKeyedAzureEmbeddingsClient connectionName",
+            Clients =
+                "on IHostApplicationBuilder AddAzureChatCompletionsClient,AddKeyedAzureChatCompletionsClient,AddAzureEmbeddingsClient,AddKeyedAzureEmbeddingsClient connectionName",
             Defaults = OfAzure,
             Services = ["ChatCompletionsClient", "EmbeddingsClient", .. Models],
         },
         new(Server.LanguageModel, ["Ollama"], ["OllamaSharp"])
         {
-            Clients = "on IHostApplicationBuilder AddOllamaApiClient,AddKeyedOllamaApiClient,AddOllamaSharpChatClient,AddKeyedOllamaSharpChatClient,AddOllamaSharpEmbeddingGenerator,AddKeyedOllamaSharpEmbeddingGenerator connectionName",
+            Clients =
+                "on IHostApplicationBuilder AddOllamaApiClient,AddKeyedOllamaApiClient,AddOllamaSharpChatClient,AddKeyedOllamaSharpChatClient,AddOllamaSharpEmbeddingGenerator,AddKeyedOllamaSharpEmbeddingGenerator connectionName",
             Services = ["IOllamaApiClient", .. Models],
         },
         new(Server.Milvus, ["Milvus"], ["Milvus.Client"])
@@ -668,8 +840,12 @@ internal static class LibraryTable
         },
         new(Server.Meilisearch, ["Meilisearch"], ["Meilisearch"])
         {
-            Clients = "on IHostApplicationBuilder AddMeilisearchClient,AddKeyedMeilisearchClient connectionName @Meilisearch:Client",
-            Calls = new("Index", "SearchAsync AddDocumentsAsync UpdateDocumentsAsync GetDocumentAsync GetDocumentsAsync DeleteOneDocumentAsync DeleteDocumentsAsync"),
+            Clients =
+                "on IHostApplicationBuilder AddMeilisearchClient,AddKeyedMeilisearchClient connectionName @Meilisearch:Client",
+            Calls = new(
+                "Index",
+                "SearchAsync AddDocumentsAsync UpdateDocumentsAsync GetDocumentAsync GetDocumentsAsync DeleteOneDocumentAsync DeleteDocumentsAsync"
+            ),
             Services = ["MeilisearchClient"],
         },
         new(Server.RavenDb, ["RavenDB"], ["Raven.Client"])

@@ -11,6 +11,7 @@ internal sealed record SdkDefaults(string Seen, int Retries, params string[] Cha
 
     /// <summary>True where no code of the program may set anything else.</summary>
     public bool HoldIn(FactContext context, CancellationToken cancellationToken) =>
-        !context.Compilation.SyntaxTrees.Concat(context.Sources.Others.SelectMany(o => o.SyntaxTrees))
+        !context
+            .Compilation.SyntaxTrees.Concat(context.Sources.Others.SelectMany(o => o.SyntaxTrees))
             .Any(tree => Array.Exists(ChangedBy, word => TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention(word)));
 }

@@ -20,51 +20,100 @@ internal sealed record Server(string Name, string? Product, ServerKind Kind, Con
 {
     private static readonly Dictionary<string, Server> ByName = new(StringComparer.OrdinalIgnoreCase);
 
-    public static readonly Server SqlServer = Row(new("SqlServer", "SQL Server", ServerKind.Database, ConnectionProvider.SqlServer)
-    {
-        Driver = new("SqlClient 5.2.2, 6.1.7 and 7.1.2 with EF Core 8.0.0 and 10.0.15") { Command = (30, "SqlCommand.CommandTimeout"), Connect = (15, "Connect Timeout"), UnlistedLoss = 0 },
-    });
-    public static readonly Server PostgreSql = Row(new("PostgreSql", "PostgreSQL", ServerKind.Database, ConnectionProvider.PostgreSql)
-    {
-        Driver = new("Npgsql 10.0.3") { Command = (30, "Npgsql Command Timeout"), Connect = (15, "Timeout"), HostList = HostListWorth.Failover },
-    });
-    public static readonly Server MySql = Row(new("MySql", "MySQL", ServerKind.Database, ConnectionProvider.MySql)
-    {
-        Driver = new("MySqlConnector 3.0.0") { Command = (30, "MySqlCommand.CommandTimeout"), Connect = (15, "Connection Timeout"), HostList = HostListWorth.OnlyAfterRefusal },
-    });
-    public static readonly Server Redis = Row(new("Redis", "Redis", ServerKind.Cache, ConnectionProvider.Redis)
-    {
-        Driver = new("StackExchange.Redis 3.4.35") { Command = (5, "StackExchange.Redis syncTimeout"), Connect = (15, "connectTimeout × connectRetry") },
-    });
-    public static readonly Server RabbitMq = Row(new("RabbitMq", "RabbitMQ", ServerKind.Broker, ConnectionProvider.RabbitMq)
-    {
-        Driver = new("RabbitMQ.Client 7.2.2") { Connect = (45, "RequestedConnectionTimeout") },
-    });
-    public static readonly Server MongoDb = Row(new("MongoDb", "MongoDB", ServerKind.Database, ConnectionProvider.MongoDb)
-    {
-        FindsOtherMembers = true,
-        Driver = new("MongoDB.Driver 3.14.0") { Command = (30, "MongoDB.Driver serverSelectionTimeout"), Connect = (30, "serverSelectionTimeoutMS") },
-    });
-    public static readonly Server Kafka = Row(new("Kafka", "Kafka", ServerKind.Broker, ConnectionProvider.Kafka) { FindsOtherMembers = true });
+    public static readonly Server SqlServer = Row(
+        new("SqlServer", "SQL Server", ServerKind.Database, ConnectionProvider.SqlServer)
+        {
+            Driver = new("SqlClient 5.2.2, 6.1.7 and 7.1.2 with EF Core 8.0.0 and 10.0.15")
+            {
+                Command = (30, "SqlCommand.CommandTimeout"),
+                Connect = (15, "Connect Timeout"),
+                UnlistedLoss = 0,
+            },
+        }
+    );
+    public static readonly Server PostgreSql = Row(
+        new("PostgreSql", "PostgreSQL", ServerKind.Database, ConnectionProvider.PostgreSql)
+        {
+            Driver = new("Npgsql 10.0.3")
+            {
+                Command = (30, "Npgsql Command Timeout"),
+                Connect = (15, "Timeout"),
+                HostList = HostListWorth.Failover,
+            },
+        }
+    );
+    public static readonly Server MySql = Row(
+        new("MySql", "MySQL", ServerKind.Database, ConnectionProvider.MySql)
+        {
+            Driver = new("MySqlConnector 3.0.0")
+            {
+                Command = (30, "MySqlCommand.CommandTimeout"),
+                Connect = (15, "Connection Timeout"),
+                HostList = HostListWorth.OnlyAfterRefusal,
+            },
+        }
+    );
+    public static readonly Server Redis = Row(
+        new("Redis", "Redis", ServerKind.Cache, ConnectionProvider.Redis)
+        {
+            Driver = new("StackExchange.Redis 3.4.35")
+            {
+                Command = (5, "StackExchange.Redis syncTimeout"),
+                Connect = (15, "connectTimeout × connectRetry"),
+            },
+        }
+    );
+    public static readonly Server RabbitMq = Row(
+        new("RabbitMq", "RabbitMQ", ServerKind.Broker, ConnectionProvider.RabbitMq)
+        {
+            Driver = new("RabbitMQ.Client 7.2.2") { Connect = (45, "RequestedConnectionTimeout") },
+        }
+    );
+    public static readonly Server MongoDb = Row(
+        new("MongoDb", "MongoDB", ServerKind.Database, ConnectionProvider.MongoDb)
+        {
+            FindsOtherMembers = true,
+            Driver = new("MongoDB.Driver 3.14.0")
+            {
+                Command = (30, "MongoDB.Driver serverSelectionTimeout"),
+                Connect = (30, "serverSelectionTimeoutMS"),
+            },
+        }
+    );
+    public static readonly Server Kafka = Row(
+        new("Kafka", "Kafka", ServerKind.Broker, ConnectionProvider.Kafka) { FindsOtherMembers = true }
+    );
     public static readonly Server Elasticsearch = Row(new("Elasticsearch", "Elasticsearch", ServerKind.SearchEngine));
     public static readonly Server OpenSearch = Row(new("OpenSearch", "OpenSearch", ServerKind.SearchEngine));
-    public static readonly Server ServiceBus = Row(new("ServiceBus", "Azure Service Bus", ServerKind.Broker, ConnectionProvider.ServiceBus));
-    public static readonly Server AzureStorage = Row(new("AzureStorage", "Azure Storage", ServerKind.ObjectStore, ConnectionProvider.Storage));
+    public static readonly Server ServiceBus = Row(
+        new("ServiceBus", "Azure Service Bus", ServerKind.Broker, ConnectionProvider.ServiceBus)
+    );
+    public static readonly Server AzureStorage = Row(
+        new("AzureStorage", "Azure Storage", ServerKind.ObjectStore, ConnectionProvider.Storage)
+    );
     public static readonly Server Cosmos = Row(new("Cosmos", "Azure Cosmos DB", ServerKind.Database, ConnectionProvider.Cosmos));
     public static readonly Server Sqs = Row(new("Sqs", "Amazon SQS", ServerKind.Broker) { AmazonName = "sqs" });
     public static readonly Server Sns = Row(new("Sns", "Amazon SNS", ServerKind.Broker) { AmazonName = "sns" });
     public static readonly Server S3 = Row(new("S3", "Amazon S3", ServerKind.ObjectStore) { AmazonName = "s3" });
-    public static readonly Server DynamoDb = Row(new("DynamoDb", "Amazon DynamoDB", ServerKind.Database) { AmazonName = "dynamodb" });
-    public static readonly Server Nats = Row(new("Nats", "NATS", ServerKind.Broker, ConnectionProvider.Nats)
-    {
-        FindsOtherMembers = true,
-        Driver = new("NATS.Net 3.4.0")
+    public static readonly Server DynamoDb = Row(
+        new("DynamoDb", "Amazon DynamoDB", ServerKind.Database) { AmazonName = "dynamodb" }
+    );
+    public static readonly Server Nats = Row(
+        new("Nats", "NATS", ServerKind.Broker, ConnectionProvider.Nats)
         {
-            Command = (double.PositiveInfinity, "NATS.Net"), Connect = (2, "ConnectTimeout"), HostList = HostListWorth.OnlyAfterRefusal,
-        },
-    });
+            FindsOtherMembers = true,
+            Driver = new("NATS.Net 3.4.0")
+            {
+                Command = (double.PositiveInfinity, "NATS.Net"),
+                Connect = (2, "ConnectTimeout"),
+                HostList = HostListWorth.OnlyAfterRefusal,
+            },
+        }
+    );
     public static readonly Server Memcached = Row(new("Memcached", "memcached", ServerKind.Cache));
-    public static readonly Server Cassandra = Row(new("Cassandra", "Cassandra", ServerKind.Database) { FindsOtherMembers = true });
+    public static readonly Server Cassandra = Row(
+        new("Cassandra", "Cassandra", ServerKind.Database) { FindsOtherMembers = true }
+    );
     public static readonly Server Oracle = Row(new("Oracle", "Oracle", ServerKind.Database, ConnectionProvider.Oracle));
     public static readonly Server Firebird = Row(new("Firebird", "Firebird", ServerKind.Database));
     public static readonly Server ClickHouse = Row(new("ClickHouse", "ClickHouse", ServerKind.Database));
@@ -77,7 +126,9 @@ internal sealed record Server(string Name, string? Product, ServerKind Kind, Con
     public static readonly Server SurrealDb = Row(new("SurrealDb", "SurrealDB", ServerKind.Database));
     public static readonly Server Meilisearch = Row(new("Meilisearch", "Meilisearch", ServerKind.SearchEngine));
     public static readonly Server AzureSearch = Row(new("AzureSearch", "AI Search", ServerKind.SearchEngine));
-    public static readonly Server EventHubs = Row(new("EventHubs", "Azure Event Hubs", ServerKind.Broker, ConnectionProvider.ServiceBus));
+    public static readonly Server EventHubs = Row(
+        new("EventHubs", "Azure Event Hubs", ServerKind.Broker, ConnectionProvider.ServiceBus)
+    );
     public static readonly Server KeyVault = Row(new("KeyVault", "Key Vault", ServerKind.Service));
     public static readonly Server LanguageModel = Row(new("LanguageModel", null, ServerKind.Service));
     public static readonly Server Database = Row(new("Database", "database", ServerKind.Database));

@@ -31,7 +31,11 @@ internal sealed class BuilderChain
 
     /// <summary>Calls that receive the builder, in the order in which they stand.</summary>
     public static IReadOnlyList<BuilderMember> Members(
-        IOperation builder, FactContext context, CallerSearch callers, CancellationToken cancellationToken)
+        IOperation builder,
+        FactContext context,
+        CallerSearch callers,
+        CancellationToken cancellationToken
+    )
     {
         var chain = new BuilderChain(context, callers, cancellationToken);
         chain.Follow(builder, MaxHops);
@@ -40,7 +44,12 @@ internal sealed class BuilderChain
 
     /// <summary>Calls that receive the parameter of a function (a lambda's builder, a wrapper's <c>this</c>).</summary>
     public static IReadOnlyList<BuilderMember> Members(
-        IParameterSymbol builder, IOperation body, FactContext context, CallerSearch callers, CancellationToken cancellationToken)
+        IParameterSymbol builder,
+        IOperation body,
+        FactContext context,
+        CallerSearch callers,
+        CancellationToken cancellationToken
+    )
     {
         var chain = new BuilderChain(context, callers, cancellationToken);
         chain.FollowParameter(builder, body, MaxHops);
@@ -113,7 +122,10 @@ internal sealed class BuilderChain
     {
         foreach (var use in origin.Root().Descendants().OfType<ILocalReferenceOperation>().ToList())
         {
-            if (SymbolEqualityComparer.Default.Equals(use.Local, local) && use.Parent is not ISimpleAssignmentOperation { Target: ILocalReferenceOperation })
+            if (
+                SymbolEqualityComparer.Default.Equals(use.Local, local)
+                && use.Parent is not ISimpleAssignmentOperation { Target: ILocalReferenceOperation }
+            )
             {
                 Follow(use, hops);
             }
@@ -123,7 +135,11 @@ internal sealed class BuilderChain
     private void FollowOut(IOperation builder, int hops)
     {
         // What a wrapper returns goes to the call that was followed into it, not to those of other clients.
-        if (_wrapper is not null || _sources.EnclosingMethod(builder, _cancellationToken) is not { } method || !IsBuilder(method.ReturnType))
+        if (
+            _wrapper is not null
+            || _sources.EnclosingMethod(builder, _cancellationToken) is not { } method
+            || !IsBuilder(method.ReturnType)
+        )
         {
             return;
         }
@@ -139,12 +155,21 @@ internal sealed class BuilderChain
 
     private bool IsBuilder(ITypeSymbol? type) =>
         _context.IsOrInherits(type, "Microsoft.Extensions.DependencyInjection.IHttpClientBuilder")
-        || (type is { Name: var name } && name.EndsWith("Builder", StringComparison.Ordinal)
-            && type.IsInNamespace("Microsoft") && type.ContainingNamespace.Name is "Resilience");
+        || (
+            type is { Name: var name }
+            && name.EndsWith("Builder", StringComparison.Ordinal)
+            && type.IsInNamespace("Microsoft")
+            && type.ContainingNamespace.Name is "Resilience"
+        );
 }
 
 /// <param name="Call">A call that receives the builder.</param>
 /// <param name="IsReadable">True when the called method's own body is followed too.</param>
 /// <param name="Entry">The call itself, or the wrapper that leads to it: it stands in the code that sets up this client.</param>
 /// <param name="Exits">Calls of methods that return the builder, through which it got here; innermost first.</param>
-internal readonly record struct BuilderMember(IInvocationOperation Call, bool IsReadable, IInvocationOperation Entry, ImmutableArray<IInvocationOperation> Exits);
+internal readonly record struct BuilderMember(
+    IInvocationOperation Call,
+    bool IsReadable,
+    IInvocationOperation Entry,
+    ImmutableArray<IInvocationOperation> Exits
+);

@@ -26,12 +26,24 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     public static CallProtection ProtectionOfCall(IOperation call, FactContext context, CancellationToken cancellationToken) =>
         ProtectionOfCall(call, Failure.Usual, context, cancellationToken);
 
-    public static CallProtection ProtectionOfCall(IOperation call, Failure failure, FactContext context, CancellationToken cancellationToken) =>
-        ProtectionOfCall(call, failure, context, MaxWrapperHops, cancellationToken);
+    public static CallProtection ProtectionOfCall(
+        IOperation call,
+        Failure failure,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => ProtectionOfCall(call, failure, context, MaxWrapperHops, cancellationToken);
 
-    private static CallProtection ProtectionOfCall(IOperation call, Failure failure, FactContext context, int hops, CancellationToken cancellationToken)
+    private static CallProtection ProtectionOfCall(
+        IOperation call,
+        Failure failure,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    )
     {
-        var outcome = IsForgotten(call) ? CallOutcome.Substitutes : Continued(call, context, cancellationToken) ?? CallOutcome.Propagates;
+        var outcome = IsForgotten(call)
+            ? CallOutcome.Substitutes
+            : Continued(call, context, cancellationToken) ?? CallOutcome.Propagates;
         var isRetried = false;
         var goesOn = false;
         var attempts = new List<ITryOperation>();
@@ -43,7 +55,8 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         {
             switch (parent)
             {
-                case ITryOperation attempt when ReferenceEquals(attempt.Body, child) && waits && outcome != CallOutcome.Substitutes:
+                case ITryOperation attempt
+                    when ReferenceEquals(attempt.Body, child) && waits && outcome != CallOutcome.Substitutes:
                     attempts.Add(attempt);
                     var handled = FailureHandling.HandlingOfFailure(attempt, call, failure, context, cancellationToken);
                     goesOn |= handled.GoesOn;
@@ -97,7 +110,13 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
 
         return Result();
 
-        CallProtection Result() => new(outcome, isRetried, pipeline) { Attempts = attempts, Failed = failed, Answer = answer };
+        CallProtection Result() =>
+            new(outcome, isRetried, pipeline)
+            {
+                Attempts = attempts,
+                Failed = failed,
+                Answer = answer,
+            };
     }
 
     /// <summary>True when the lambda runs before the statement ends; an endpoint or a registration keeps it for later.</summary>
@@ -138,22 +157,31 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     }
 
     /// <summary>True for a task that nobody awaits: <c>_ = client.PostAsync(…)</c>, or a call that stands alone.</summary>
-    private static bool IsForgotten(IOperation call) => IsTask(call.Type) && call.User() switch
-    {
-        ISimpleAssignmentOperation { Target: IDiscardOperation } => true,
-        IExpressionStatementOperation => !IsArrowBody(call),
-        _ => false,
-    };
+    private static bool IsForgotten(IOperation call) =>
+        IsTask(call.Type)
+        && call.User() switch
+        {
+            ISimpleAssignmentOperation { Target: IDiscardOperation } => true,
+            IExpressionStatementOperation => !IsArrowBody(call),
+            _ => false,
+        };
 
     private static bool StartsTask(IMethodSymbol method) =>
-        method is { Name: "Run", ContainingType.Name: "Task" } or { Name: "StartNew", ContainingType.Name: "TaskFactory" } && method.ContainingType.IsInNamespace("System");
+        method is { Name: "Run", ContainingType.Name: "Task" } or { Name: "StartNew", ContainingType.Name: "TaskFactory" }
+        && method.ContainingType.IsInNamespace("System");
 
     /// <summary>What a continuation makes of the failure; null when there is none, or when it hands the failure on.</summary>
     private static CallOutcome? Continued(IOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        if (call.User() is not IInvocationOperation { TargetMethod: { Name: "ContinueWith", Parameters.Length: 1 } } link
+        if (
+            call.User() is not IInvocationOperation { TargetMethod: { Name: "ContinueWith", Parameters.Length: 1 } } link
             || link.Instance != call
-            || link.Arguments[0].Value.Core() is not IDelegateCreationOperation { Target: IAnonymousFunctionOperation { Symbol.Parameters.Length: 1 } continuation })
+            || link.Arguments[0].Value.Core()
+                is not IDelegateCreationOperation
+                {
+                    Target: IAnonymousFunctionOperation { Symbol.Parameters.Length: 1 } continuation
+                }
+        )
         {
             return null;
         }
@@ -163,15 +191,22 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     }
 
     private static bool IsArrowBody(IOperation call) =>
-        call.Syntax.Parent is Microsoft.CodeAnalysis.CSharp.Syntax.LambdaExpressionSyntax
-            or Microsoft.CodeAnalysis.CSharp.Syntax.ArrowExpressionClauseSyntax;
+        call.Syntax.Parent
+            is Microsoft.CodeAnalysis.CSharp.Syntax.LambdaExpressionSyntax
+                or Microsoft.CodeAnalysis.CSharp.Syntax.ArrowExpressionClauseSyntax;
 
     /// <summary>True for work that may end after its call.</summary>
     public static bool IsTask(ITypeSymbol? type) =>
         type?.Name is "Task" or "ValueTask" or "ConfiguredTaskAwaitable" && type.IsInNamespace("System");
 
     /// <summary>What an invocation adds to the function that it is handed; null when it adds nothing that can be seen.</summary>
-    private static ResilienceFact? ReadExecutor(IInvocationOperation executor, Failure failure, FactContext context, int hops, CancellationToken cancellationToken)
+    private static ResilienceFact? ReadExecutor(
+        IInvocationOperation executor,
+        Failure failure,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    )
     {
         var method = executor.TargetMethod;
         var type = method.ContainingType;
@@ -185,7 +220,9 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         if (SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken) is not { } body)
         {
             // What implements an abstraction of this code may do anything; so may a cache that can answer with old values.
-            var isOpen = !type.DeclaringSyntaxReferences.IsEmpty || type.IsInNamespace("ZiggyCreatures")
+            var isOpen =
+                !type.DeclaringSyntaxReferences.IsEmpty
+                || type.IsInNamespace("ZiggyCreatures")
                 || context.Options.ResilienceMethods.Contains(method.Name)
                 || ((ResilienceNames.Speaks(method.Name) || ResilienceNames.Speaks(type.Name)) && !IsRouting(type));
             return isOpen ? ResilienceCombination.Unreadable(executor.Syntax.GetLocation()) : null;
@@ -195,17 +232,30 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     }
 
     /// <summary>Mapping and authorization know policies and fallbacks of another kind.</summary>
-    private static bool IsRouting(ITypeSymbol type) => type.IsInNamespace("Microsoft") && !type.Name.StartsWith("Resilien", StringComparison.Ordinal);
+    private static bool IsRouting(ITypeSymbol type) =>
+        type.IsInNamespace("Microsoft") && !type.Name.StartsWith("Resilien", StringComparison.Ordinal);
 
     /// <summary>Reads a method of this compilation that calls the delegate it is given.</summary>
-    private static ResilienceFact? ReadWrapper(IOperation body, Failure failure, FactContext context, int hops, CancellationToken cancellationToken)
+    private static ResilienceFact? ReadWrapper(
+        IOperation body,
+        Failure failure,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var call in body.Descendants().OfType<IInvocationOperation>())
         {
-            var runsDelegate = call.TargetMethod.MethodKind == MethodKind.DelegateInvoke && call.Instance?.Core() is IParameterReferenceOperation;
-            var handsOn = call.Arguments.Any(a => a.Value.Core() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate });
-            var around = runsDelegate ? ProtectionOfCall(call, failure, context, hops, cancellationToken)
-                : handsOn && ReadExecutor(call, failure, context, hops, cancellationToken) is { } executed ? new CallProtection(CallOutcome.Propagates, false, executed)
+            var runsDelegate =
+                call.TargetMethod.MethodKind == MethodKind.DelegateInvoke
+                && call.Instance?.Core() is IParameterReferenceOperation;
+            var handsOn = call.Arguments.Any(a =>
+                a.Value.Core() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate }
+            );
+            var around =
+                runsDelegate ? ProtectionOfCall(call, failure, context, hops, cancellationToken)
+                : handsOn && ReadExecutor(call, failure, context, hops, cancellationToken) is { } executed
+                    ? new CallProtection(CallOutcome.Propagates, false, executed)
                 : null;
             if (around is null)
             {
@@ -215,12 +265,16 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             var sum = around.Pipeline;
             if (around.IsRetried)
             {
-                sum = (sum ?? ResilienceFact.Nothing).And((ResilienceCombination.Present with { HasRetry = true }).At(call.Syntax.GetLocation()));
+                sum = (sum ?? ResilienceFact.Nothing).And(
+                    (ResilienceCombination.Present with { HasRetry = true }).At(call.Syntax.GetLocation())
+                );
             }
 
             if (around.Outcome == CallOutcome.Substitutes)
             {
-                sum = (sum ?? ResilienceFact.Nothing).And((ResilienceCombination.Present with { HasFallback = true }).At(call.Syntax.GetLocation()));
+                sum = (sum ?? ResilienceFact.Nothing).And(
+                    (ResilienceCombination.Present with { HasFallback = true }).At(call.Syntax.GetLocation())
+                );
             }
 
             if (sum is not null)

@@ -13,7 +13,12 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
     /// <param name="isReadable">True when the caller reads the body of the called method itself.</param>
     /// <param name="context">The compilation.</param>
     /// <param name="cancellationToken">Stops the reading.</param>
-    public static ChainResilience Read(IInvocationOperation member, bool isReadable, FactContext context, CancellationToken cancellationToken)
+    public static ChainResilience Read(
+        IInvocationOperation member,
+        bool isReadable,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var method = member.TargetMethod;
         var type = method.ContainingType;
@@ -33,21 +38,37 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
         }
 
         // What follows the standard handlers only configures them.
-        var configures = type.IsInNamespace("Microsoft") && member.Receiver()?.Type is { Name: var builder } && builder != "IHttpClientBuilder";
-        var isNamed = context.Options.ResilienceMethods.Contains(method.Name)
+        var configures =
+            type.IsInNamespace("Microsoft")
+            && member.Receiver()?.Type is { Name: var builder }
+            && builder != "IHttpClientBuilder";
+        var isNamed =
+            context.Options.ResilienceMethods.Contains(method.Name)
             || (!isReadable && !configures && ResilienceNames.Speaks(method.Name));
         return isNamed ? new(ResilienceCombination.Unreadable(member.Syntax.GetLocation()), false) : default;
     }
 
-    private static ChainResilience FromResilienceExtensions(IInvocationOperation member, FactContext context, CancellationToken cancellationToken)
+    private static ChainResilience FromResilienceExtensions(
+        IInvocationOperation member,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var here = member.Syntax.GetLocation();
         return member.TargetMethod.Name switch
         {
-            "AddStandardResilienceHandler" => new(Configured(ResilienceCombination.StandardHandler, member, context, cancellationToken).At(here), false),
-            "AddStandardHedgingHandler" => new(Configured(ResilienceCombination.StandardHedgingHandler, member, context, cancellationToken).At(here), false),
-            "AddResilienceHandler" when member.Arguments.Argument("configure") is { } configure =>
-                new(PipelineReader.ReadDelegate(configure, context, cancellationToken), false),
+            "AddStandardResilienceHandler" => new(
+                Configured(ResilienceCombination.StandardHandler, member, context, cancellationToken).At(here),
+                false
+            ),
+            "AddStandardHedgingHandler" => new(
+                Configured(ResilienceCombination.StandardHedgingHandler, member, context, cancellationToken).At(here),
+                false
+            ),
+            "AddResilienceHandler" when member.Arguments.Argument("configure") is { } configure => new(
+                PipelineReader.ReadDelegate(configure, context, cancellationToken),
+                false
+            ),
             "RemoveAllResilienceHandlers" => new(null, true),
             _ => default,
         };
@@ -55,11 +76,18 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
 
     /// <summary>The defaults of a standard handler, corrected by what its options delegates state.</summary>
     private static ResilienceFact Configured(
-        ResilienceFact standard, IInvocationOperation member, FactContext context, CancellationToken cancellationToken)
+        ResilienceFact standard,
+        IInvocationOperation member,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var result = standard;
         IOperation? link = member;
-        while (link is IInvocationOperation invocation && (link == member || invocation.TargetMethod.Name is "Configure" or RetryBudgets.Switch))
+        while (
+            link is IInvocationOperation invocation
+            && (link == member || invocation.TargetMethod.Name is "Configure" or RetryBudgets.Switch)
+        )
         {
             if (invocation.TargetMethod.Name == RetryBudgets.Switch)
             {
@@ -78,7 +106,10 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
             }
 
             var options = invocation.Arguments.Argument("configure");
-            if (options is not null && SourceBodies.BodiesInCompilation(context).OfDelegate(options, cancellationToken) is { } body)
+            if (
+                options is not null
+                && SourceBodies.BodiesInCompilation(context).OfDelegate(options, cancellationToken) is { } body
+            )
             {
                 result = Corrected(result, body);
             }
@@ -86,7 +117,14 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
             link = link.User() is IArgumentOperation { Parent: IInvocationOperation next } ? next : link.User();
         }
 
-        return result.RetryRatio == 0 ? result with { HasRetry = false, Retries = null, LimitSeconds = result.TimeoutSeconds } : result;
+        return result.RetryRatio == 0
+            ? result with
+            {
+                HasRetry = false,
+                Retries = null,
+                LimitSeconds = result.TimeoutSeconds,
+            }
+            : result;
     }
 
     private static ResilienceFact Corrected(ResilienceFact standard, IOperation options)
@@ -94,8 +132,12 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
         var result = standard with
         {
             RetryRatio = RetryBudgets.InCode(options) ?? standard.RetryRatio,
-            SparesUnsafe = standard.SparesUnsafe
-                || options.Descendants().OfType<IInvocationOperation>().Any(i => i.TargetMethod.Name == "DisableForUnsafeHttpMethods"),
+            SparesUnsafe =
+                standard.SparesUnsafe
+                || options
+                    .Descendants()
+                    .OfType<IInvocationOperation>()
+                    .Any(i => i.TargetMethod.Name == "DisableForUnsafeHttpMethods"),
         };
         foreach (var retries in options.AssignmentsTo("MaxRetryAttempts"))
         {
@@ -107,10 +149,16 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
         {
             switch (timeout.Target)
             {
-                case IPropertyReferenceOperation { Instance: IPropertyReferenceOperation { Property.Name: "AttemptTimeout" or "Timeout" } }:
+                case IPropertyReferenceOperation
+                {
+                    Instance: IPropertyReferenceOperation { Property.Name: "AttemptTimeout" or "Timeout" }
+                }:
                     result = result with { TimeoutSeconds = timeout.Value.Seconds() };
                     break;
-                case IPropertyReferenceOperation { Instance: IPropertyReferenceOperation { Property.Name: "TotalRequestTimeout" } }:
+                case IPropertyReferenceOperation
+                {
+                    Instance: IPropertyReferenceOperation { Property.Name: "TotalRequestTimeout" }
+                }:
                     total = timeout.Value.Seconds();
                     break;
             }
@@ -119,11 +167,18 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
         // The second request of a hedging handler starts after a pause that the options may change too.
         return result with
         {
-            LimitSeconds = result.HasHedging != true && total is { } limit && (result.Retries + 1) * result.TimeoutSeconds is { } repeated ? Math.Min(limit, repeated) : null,
+            LimitSeconds =
+                result.HasHedging != true && total is { } limit && (result.Retries + 1) * result.TimeoutSeconds is { } repeated
+                    ? Math.Min(limit, repeated)
+                    : null,
         };
     }
 
-    private static ResilienceFact? FromPollyExtensions(IInvocationOperation member, FactContext context, CancellationToken cancellationToken)
+    private static ResilienceFact? FromPollyExtensions(
+        IInvocationOperation member,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         switch (member.TargetMethod.Name)
         {
@@ -138,10 +193,17 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
         }
     }
 
-    private static ResilienceFact? FromBuilderExtensions(IInvocationOperation member, FactContext context, CancellationToken cancellationToken)
+    private static ResilienceFact? FromBuilderExtensions(
+        IInvocationOperation member,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var method = member.TargetMethod;
-        if (method.Name is not ("AddHttpMessageHandler" or "ConfigurePrimaryHttpMessageHandler" or "ConfigureAdditionalHttpMessageHandlers"))
+        if (
+            method.Name
+            is not ("AddHttpMessageHandler" or "ConfigurePrimaryHttpMessageHandler" or "ConfigureAdditionalHttpMessageHandlers")
+        )
         {
             return null;
         }
@@ -164,8 +226,11 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
 
         return SourceBodies.Returned(body).Any()
             ? HandlerReader.ReadReturned(function, context, cancellationToken)
-            : body.Descendants().OfType<IObjectCreationOperation>()
+            : body.Descendants()
+                .OfType<IObjectCreationOperation>()
                 .Where(c => context.IsOrInherits(c.Type, "System.Net.Http.DelegatingHandler"))
-                .Aggregate(ResilienceFact.Nothing, (sum, handler) => sum.And(HandlerReader.Read(handler, context, cancellationToken)));
+                .Aggregate(ResilienceFact.Nothing, (sum, handler) =>
+                    sum.And(HandlerReader.Read(handler, context, cancellationToken))
+                );
     }
 }

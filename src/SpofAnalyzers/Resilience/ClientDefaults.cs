@@ -4,7 +4,11 @@ namespace SpofAnalyzers.Resilience;
 /// <param name="Resilience">Sum of it.</param>
 /// <param name="Handlers">What <c>ConfigureHttpClientDefaults</c> puts around a request, outermost first.</param>
 /// <param name="Foreign">A set-up method of another assembly that may add more; null when there is none.</param>
-internal sealed record ClientDefaults(ResilienceFact Resilience, IReadOnlyList<HandlerStep> Handlers, IInvocationOperation? Foreign)
+internal sealed record ClientDefaults(
+    ResilienceFact Resilience,
+    IReadOnlyList<HandlerStep> Handlers,
+    IInvocationOperation? Foreign
+)
 {
     public static ClientDefaults None { get; } = new(ResilienceFact.Nothing, [], null);
 

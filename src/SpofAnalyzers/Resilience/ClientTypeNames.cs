@@ -12,17 +12,30 @@ internal sealed class ClientTypeNames
 
     private ClientTypeNames(FactContext context, CancellationToken cancellationToken)
     {
-        foreach (var tree in context.Sources.Referenced.Append(context.Compilation).SelectMany(c => c.SyntaxTrees).Where(t => TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(Client)))
+        foreach (
+            var tree in context
+                .Sources.Referenced.Append(context.Compilation)
+                .SelectMany(c => c.SyntaxTrees)
+                .Where(t => TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(Client))
+        )
         {
-            foreach (var node in tree.GetRoot(cancellationToken).DescendantNodes(n => n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax))
+            foreach (
+                var node in tree.GetRoot(cancellationToken)
+                    .DescendantNodes(n => n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax)
+            )
             {
-                if (node is UsingDirectiveSyntax { Alias.Name.Identifier.ValueText: var alias, Name: { } target } directive
-                    && directive.GlobalKeyword.IsKind(SyntaxKind.GlobalKeyword) && TreeNames.NameOf(target) == Client)
+                if (
+                    node is UsingDirectiveSyntax { Alias.Name.Identifier.ValueText: var alias, Name: { } target } directive
+                    && directive.GlobalKeyword.IsKind(SyntaxKind.GlobalKeyword)
+                    && TreeNames.NameOf(target) == Client
+                )
                 {
                     _aliases.Add(alias);
                 }
 
-                HasDerived |= node is TypeDeclarationSyntax { BaseList: { } list } && list.Types.Any(t => TreeNames.NameOf(t.Type) == Client);
+                HasDerived |=
+                    node is TypeDeclarationSyntax { BaseList: { } list }
+                    && list.Types.Any(t => TreeNames.NameOf(t.Type) == Client);
             }
         }
     }

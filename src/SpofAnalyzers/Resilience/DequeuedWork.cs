@@ -15,13 +15,19 @@ internal static class DequeuedWork
         !FailureHandling.Awaits(handler.Handler) && !LeavesAnything(attempt.Body) && IsLastStepOfWork(attempt, call);
 
     /// <summary>True when the body writes what outlives it: an older value, or one from the handler, takes its place.</summary>
-    private static bool LeavesAnything(IBlockOperation body) => body.InThisFunction().Any(o => o switch
-    {
-        IReturnOperation { ReturnedValue: not null } => true,
-        IAssignmentOperation { Target: var target } =>
-            !(target.Core() is ILocalReferenceOperation { Local: var local } && local.DeclaringSyntaxReferences.Any(r => body.Syntax.Span.Contains(r.Span))),
-        _ => false,
-    });
+    private static bool LeavesAnything(IBlockOperation body) =>
+        body.InThisFunction()
+            .Any(o =>
+                o switch
+                {
+                    IReturnOperation { ReturnedValue: not null } => true,
+                    IAssignmentOperation { Target: var target } => !(
+                        target.Core() is ILocalReferenceOperation { Local: var local }
+                        && local.DeclaringSyntaxReferences.Any(r => body.Syntax.Span.Contains(r.Span))
+                    ),
+                    _ => false,
+                }
+            );
 
     private static bool IsLastStepOfWork(IOperation attempt, IOperation call)
     {
@@ -38,15 +44,26 @@ internal static class DequeuedWork
             }
         }
 
-        return attempt.EnclosingSymbol()?.ContainingType?.AllInterfaces.Any(i => Array.IndexOf(MessageHandlers, i.Name) >= 0) == true;
+        return attempt.EnclosingSymbol()?.ContainingType?.AllInterfaces.Any(i => Array.IndexOf(MessageHandlers, i.Name) >= 0)
+            == true;
 
         // Waiting for the next round does nothing with the work.
-        static bool Goes(IOperation next) => next.InThisFunction().Any(
-            o => o is IAwaitOperation { Operation: var awaited } && awaited.Core() is not IInvocationOperation { TargetMethod.Name: "Delay" or "Yield" });
+        static bool Goes(IOperation next) =>
+            next.InThisFunction()
+                .Any(o =>
+                    o is IAwaitOperation { Operation: var awaited }
+                    && awaited.Core() is not IInvocationOperation { TargetMethod.Name: "Delay" or "Yield" }
+                );
     }
 
     private static bool Takes(IOperation operation) =>
         operation is IInvocationOperation { TargetMethod: var method } taking
-        && (CallVerbs.Receives(method.Name)
-            || (taking.Receiver()?.Type is { } type && ContainerOperations.IsReceiver(type) && ContainerOperations.OperationOfMethod(method.Name) == ContainerOperation.Remove));
+        && (
+            CallVerbs.Receives(method.Name)
+            || (
+                taking.Receiver()?.Type is { } type
+                && ContainerOperations.IsReceiver(type)
+                && ContainerOperations.OperationOfMethod(method.Name) == ContainerOperation.Remove
+            )
+        );
 }

@@ -45,7 +45,8 @@ internal sealed class FailedState
     public static FailedState Answered(IOperation call, Held answer) => new(new(SymbolEqualityComparer.Default), call, answer);
 
     /// <summary>A continuation is handed the task of the call that failed.</summary>
-    public static FailedState Faulted(IParameterSymbol task) => new(new(SymbolEqualityComparer.Default), null, Held.Unknown) { _faulted = task };
+    public static FailedState Faulted(IParameterSymbol task) =>
+        new(new(SymbolEqualityComparer.Default), null, Held.Unknown) { _faulted = task };
 
     public FailedState Copy() => new(new(_held, SymbolEqualityComparer.Default), _answer, _answered) { _faulted = _faulted };
 
@@ -54,7 +55,10 @@ internal sealed class FailedState
     {
         foreach (var symbol in one._held.Keys.Concat(other._held.Keys).ToList())
         {
-            _held[symbol] = one._held.TryGetValue(symbol, out var a) && other._held.TryGetValue(symbol, out var b) && a == b ? a : Held.Unknown;
+            _held[symbol] =
+                one._held.TryGetValue(symbol, out var a) && other._held.TryGetValue(symbol, out var b) && a == b
+                    ? a
+                    : Held.Unknown;
         }
     }
 
@@ -94,13 +98,25 @@ internal sealed class FailedState
 
     /// <summary>True when the value depends on the failure.</summary>
     public bool Decides(IOperation value) =>
-        value.DescendantsAndSelf().Any(o => ReferenceEquals(o, _answer) || IsFaulted(o) || (Variable(o) is { } variable && _held.ContainsKey(variable)));
+        value
+            .DescendantsAndSelf()
+            .Any(o =>
+                ReferenceEquals(o, _answer) || IsFaulted(o) || (Variable(o) is { } variable && _held.ContainsKey(variable))
+            );
 
     /// <summary>True for the task of the call that failed.</summary>
     public bool IsFaulted(IOperation value) =>
-        _faulted is not null && value is IParameterReferenceOperation task && SymbolEqualityComparer.Default.Equals(task.Parameter, _faulted);
+        _faulted is not null
+        && value is IParameterReferenceOperation task
+        && SymbolEqualityComparer.Default.Equals(task.Parameter, _faulted);
 
-    public bool? Truth(IOperation condition) => Value(condition) switch { Held.True => true, Held.False => false, _ => null };
+    public bool? Truth(IOperation condition) =>
+        Value(condition) switch
+        {
+            Held.True => true,
+            Held.False => false,
+            _ => null,
+        };
 
     public Held Value(IOperation operation)
     {
@@ -118,9 +134,20 @@ internal sealed class FailedState
         return value switch
         {
             IUnaryOperation { OperatorKind: UnaryOperatorKind.Not } not => Known(!Truth(not.Operand)),
-            IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd or BinaryOperatorKind.And } and => Known(HeldValues.And(Truth(and.LeftOperand), Truth(and.RightOperand))),
-            IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalOr or BinaryOperatorKind.Or } or => Known(!HeldValues.And(!Truth(or.LeftOperand), !Truth(or.RightOperand))),
-            IBinaryOperation comparison => Known(HeldValues.Compare(Value(comparison.LeftOperand), comparison.OperatorKind, Value(comparison.RightOperand), comparison.RightOperand)),
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd or BinaryOperatorKind.And } and => Known(
+                HeldValues.And(Truth(and.LeftOperand), Truth(and.RightOperand))
+            ),
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalOr or BinaryOperatorKind.Or } or => Known(
+                !HeldValues.And(!Truth(or.LeftOperand), !Truth(or.RightOperand))
+            ),
+            IBinaryOperation comparison => Known(
+                HeldValues.Compare(
+                    Value(comparison.LeftOperand),
+                    comparison.OperatorKind,
+                    Value(comparison.RightOperand),
+                    comparison.RightOperand
+                )
+            ),
             IIsPatternOperation test => Known(HeldValues.Match(Value(test.Value), test.Pattern)),
             IConditionalAccessOperation access when Value(access.Operation) == Held.Null => Held.Null,
             ICoalesceOperation coalesce => Value(coalesce.Value) switch
@@ -129,17 +156,26 @@ internal sealed class FailedState
                 Held.Null => Value(coalesce.WhenNull),
                 var known => known,
             },
-            IConditionalOperation { WhenFalse: { } whenFalse } choice => Truth(choice.Condition) is { } truth ? Value(truth ? choice.WhenTrue : whenFalse) : Held.Unknown,
-            IInvocationOperation { TargetMethod: { Name: "IsNullOrEmpty" or "IsNullOrWhiteSpace" } } text => Value(text.Arguments[0].Value) switch
+            IConditionalOperation { WhenFalse: { } whenFalse } choice => Truth(choice.Condition) is { } truth
+                ? Value(truth ? choice.WhenTrue : whenFalse)
+                : Held.Unknown,
+            IInvocationOperation { TargetMethod: { Name: "IsNullOrEmpty" or "IsNullOrWhiteSpace" } } text => Value(
+                text.Arguments[0].Value
+            ) switch
             {
                 Held.Null or Held.Empty => Held.True,
                 Held.NotEmpty => Held.False,
                 _ => Held.Unknown,
             },
-            IInvocationOperation { TargetMethod: { Name: "FromResult", ContainingType.Name: "Task" or "ValueTask" } } wrapped => Value(wrapped.Arguments[0].Value),
-            IInvocationOperation { TargetMethod.Name: "Any", Arguments.Length: <= 1 } any when any.Receiver() is { } items => Known(HeldValues.Match(HeldValues.Count(Value(items)))),
-            IInvocationOperation { TargetMethod.Name: "Count", Arguments.Length: <= 1 } count when count.Receiver() is { } items => HeldValues.Count(Value(items)),
-            IPropertyReferenceOperation { Property.Name: "Count" or "Length", Instance: { } items } => HeldValues.Count(Value(items)),
+            IInvocationOperation { TargetMethod: { Name: "FromResult", ContainingType.Name: "Task" or "ValueTask" } } wrapped =>
+                Value(wrapped.Arguments[0].Value),
+            IInvocationOperation { TargetMethod.Name: "Any", Arguments.Length: <= 1 } any when any.Receiver() is { } items =>
+                Known(HeldValues.Match(HeldValues.Count(Value(items)))),
+            IInvocationOperation { TargetMethod.Name: "Count", Arguments.Length: <= 1 } count
+                when count.Receiver() is { } items => HeldValues.Count(Value(items)),
+            IPropertyReferenceOperation { Property.Name: "Count" or "Length", Instance: { } items } => HeldValues.Count(
+                Value(items)
+            ),
             IPropertyReferenceOperation { Property.Name: "HasValue", Instance: { } nullable } => Value(nullable) switch
             {
                 Held.Unknown => Held.Unknown,
@@ -157,7 +193,13 @@ internal sealed class FailedState
         };
     }
 
-    private static Held Known(bool? truth) => truth switch { true => Held.True, false => Held.False, null => Held.Unknown };
+    private static Held Known(bool? truth) =>
+        truth switch
+        {
+            true => Held.True,
+            false => Held.False,
+            null => Held.Unknown,
+        };
 
     /// <summary>What a local holds before the try statement; unknown when more than its declaration may have set it.</summary>
     private static Held Before(ILocalSymbol local, ITryOperation attempt)
@@ -170,9 +212,14 @@ internal sealed class FailedState
                 continue;
             }
 
-            if (operation is IVariableDeclaratorOperation declarator && SymbolEqualityComparer.Default.Equals(declarator.Symbol, local))
+            if (
+                operation is IVariableDeclaratorOperation declarator
+                && SymbolEqualityComparer.Default.Equals(declarator.Symbol, local)
+            )
             {
-                held = declarator.GetVariableInitializer() is { } initializer ? HeldValues.ValuesHeldBy(initializer.Value.Core()) : Held.Unknown;
+                held = declarator.GetVariableInitializer() is { } initializer
+                    ? HeldValues.ValuesHeldBy(initializer.Value.Core())
+                    : Held.Unknown;
             }
             else if (SymbolEqualityComparer.Default.Equals(Written(operation), local))
             {
@@ -184,22 +231,24 @@ internal sealed class FailedState
     }
 
     /// <summary>The variable that the operation writes, or the collection that it adds to; null for other operations.</summary>
-    private static ISymbol? Written(IOperation operation) => operation switch
-    {
-        IAssignmentOperation assignment => Variable(assignment.Target),
-        IIncrementOrDecrementOperation step => Variable(step.Target),
-        IArgumentOperation { Parameter.RefKind: RefKind.Out or RefKind.Ref } passed => Variable(passed.Value),
-        IInvocationOperation call when HeldValues.Adds(call) => Variable(call.Instance!),
-        _ => null,
-    };
+    private static ISymbol? Written(IOperation operation) =>
+        operation switch
+        {
+            IAssignmentOperation assignment => Variable(assignment.Target),
+            IIncrementOrDecrementOperation step => Variable(step.Target),
+            IArgumentOperation { Parameter.RefKind: RefKind.Out or RefKind.Ref } passed => Variable(passed.Value),
+            IInvocationOperation call when HeldValues.Adds(call) => Variable(call.Instance!),
+            _ => null,
+        };
 
-    private static ISymbol? Variable(IOperation operation) => operation switch
-    {
-        ILocalReferenceOperation local => local.Local,
-        IParameterReferenceOperation parameter => parameter.Parameter,
-        IFieldReferenceOperation { Instance: null or IInstanceReferenceOperation } field => field.Field,
-        IPropertyReferenceOperation { Instance: null or IInstanceReferenceOperation } property => property.Property,
-        IConversionOperation conversion => Variable(conversion.Operand),
-        _ => null,
-    };
+    private static ISymbol? Variable(IOperation operation) =>
+        operation switch
+        {
+            ILocalReferenceOperation local => local.Local,
+            IParameterReferenceOperation parameter => parameter.Parameter,
+            IFieldReferenceOperation { Instance: null or IInstanceReferenceOperation } field => field.Field,
+            IPropertyReferenceOperation { Instance: null or IInstanceReferenceOperation } property => property.Property,
+            IConversionOperation conversion => Variable(conversion.Operand),
+            _ => null,
+        };
 }

@@ -12,7 +12,8 @@ internal sealed class Failure
     private Failure(params string[] types) => _types = [.. types, "System.Exception"];
 
     /// <summary>Of a client without a pipeline: one of these, by its library.</summary>
-    public static Failure Usual { get; } = new("System.Net.Http.HttpRequestException", "Refit.ApiException", "Grpc.Core.RpcException");
+    public static Failure Usual { get; } =
+        new("System.Net.Http.HttpRequestException", "Refit.ApiException", "Grpc.Core.RpcException");
 
     /// <summary>Refit puts whatever was thrown into an exception of its own. Run with 16.4.0; 9.0 lets the cause through.</summary>
     public static Failure Wrapped { get; } = new("Refit.ApiRequestException", "Refit.ApiExceptionBase");
@@ -25,7 +26,8 @@ internal sealed class Failure
 
     /// <summary>Of a method of a Refit interface, in the version that the project references and unless its settings say otherwise.</summary>
     public static Failure OfRefit(FactContext context, CancellationToken cancellationToken) =>
-        context.Type(Wrapped._types[0]) is { } wrapper && context.MajorOf(wrapper.ContainingAssembly) >= FirstRefitThatWraps
+        context.Type(Wrapped._types[0]) is { } wrapper
+        && context.MajorOf(wrapper.ContainingAssembly) >= FirstRefitThatWraps
         && !NamesInCode.NamesInCompilation(context).Mentions("TransportExceptionFactory", cancellationToken)
             ? Wrapped
             : Usual;

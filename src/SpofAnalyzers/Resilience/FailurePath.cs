@@ -35,7 +35,13 @@ internal sealed class FailurePath
     public CallOutcome Outcome { get; private set; }
 
     /// <summary>The path through a handler and what follows its try statement.</summary>
-    public static FailurePath Through(ICatchClauseOperation handler, ITryOperation attempt, IOperation call, FactContext context, CancellationToken cancellationToken)
+    public static FailurePath Through(
+        ICatchClauseOperation handler,
+        ITryOperation attempt,
+        IOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var path = new FailurePath(FailedState.Thrown(attempt, call), context, cancellationToken);
         var end = path.Follow(handler.Handler);
@@ -61,19 +67,24 @@ internal sealed class FailurePath
     }
 
     /// <summary>The path of a continuation that is handed the task of the failed call.</summary>
-    public static FailurePath Continued(IAnonymousFunctionOperation continuation, FactContext context, CancellationToken cancellationToken)
+    public static FailurePath Continued(
+        IAnonymousFunctionOperation continuation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var path = new FailurePath(FailedState.Faulted(continuation.Symbol.Parameters[0]), context, cancellationToken);
         path.Outcome = OutcomeOf(path.Follow(continuation.Body));
         return path;
     }
 
-    private static CallOutcome OutcomeOf(Step end) => end switch
-    {
-        Step.Throws => CallOutcome.Rethrows,
-        Step.Open => CallOutcome.Unknown,
-        _ => CallOutcome.Substitutes,
-    };
+    private static CallOutcome OutcomeOf(Step end) =>
+        end switch
+        {
+            Step.Throws => CallOutcome.Rethrows,
+            Step.Open => CallOutcome.Unknown,
+            _ => CallOutcome.Substitutes,
+        };
 
     /// <summary>What runs after a statement, up to the end of its function.</summary>
     private Step After(IOperation statement, Step step)
@@ -133,7 +144,12 @@ internal sealed class FailurePath
             case IReturnOperation { Kind: not OperationKind.YieldReturn } @return:
                 return Return(@return.ReturnedValue);
             case IBranchOperation branch:
-                return branch.BranchKind switch { BranchKind.Break => Step.Breaks, BranchKind.Continue => Step.Continues, _ => Step.Next };
+                return branch.BranchKind switch
+                {
+                    BranchKind.Break => Step.Breaks,
+                    BranchKind.Continue => Step.Continues,
+                    _ => Step.Next,
+                };
             case IConditionalOperation choice:
                 return Choose(choice.Condition, choice.WhenTrue, choice.WhenFalse);
             case IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd } and:
@@ -146,7 +162,8 @@ internal sealed class FailurePath
                 return CoalesceInto(coalesce);
             case IConditionalAccessOperation access:
                 return Follow(access.Operation) is var before and not Step.Next ? before
-                    : _state.Value(access.Operation) == Held.Null ? Step.Next : Follow(access.WhenNotNull);
+                    : _state.Value(access.Operation) == Held.Null ? Step.Next
+                    : Follow(access.WhenNotNull);
             case ITryOperation inner:
                 return Try(inner);
             case ILoopOperation or ISwitchOperation or ISwitchExpressionOperation:
@@ -175,7 +192,8 @@ internal sealed class FailurePath
             case IMemberReferenceOperation { Instance: { } instance } member:
                 return Children(member) is var earlier and not Step.Next ? earlier
                     : _state.IsFaulted(instance) && member.Member.Name == "Result" ? Step.Throws
-                    : IsNullAccess(instance) && member.Member.Name != "HasValue" ? Step.Throws : Step.Next;
+                    : IsNullAccess(instance) && member.Member.Name != "HasValue" ? Step.Throws
+                    : Step.Next;
             default:
                 return Children(operation);
         }
@@ -196,8 +214,17 @@ internal sealed class FailurePath
 
     private Step Call(IInvocationOperation call)
     {
-        if (NeverReturns(call) || (call.Instance is { } instance
-            && (_state.IsFaulted(instance) ? call.TargetMethod.Name is "Wait" or "GetAwaiter" : IsNullAccess(instance) && call.TargetMethod.Name != "GetValueOrDefault")))
+        if (
+            NeverReturns(call)
+            || (
+                call.Instance is { } instance
+                && (
+                    _state.IsFaulted(instance)
+                        ? call.TargetMethod.Name is "Wait" or "GetAwaiter"
+                        : IsNullAccess(instance) && call.TargetMethod.Name != "GetValueOrDefault"
+                )
+            )
+        )
         {
             return Step.Throws;
         }
@@ -206,8 +233,12 @@ internal sealed class FailurePath
         {
             _state.Write(call.Instance!, Held.NotEmpty);
         }
-        else if (call.TargetMethod is { IsStatic: true } check && check.Name.StartsWith("ThrowIf", StringComparison.Ordinal)
-            && call.Arguments.Length > 0 && _state.Decides(call.Arguments[0].Value))
+        else if (
+            call.TargetMethod is { IsStatic: true } check
+            && check.Name.StartsWith("ThrowIf", StringComparison.Ordinal)
+            && call.Arguments.Length > 0
+            && _state.Decides(call.Arguments[0].Value)
+        )
         {
             return (_state.Value(call.Arguments[0].Value), check.Name) switch
             {
@@ -226,13 +257,19 @@ internal sealed class FailurePath
     private bool NeverReturns(IInvocationOperation call)
     {
         var method = call.TargetMethod;
-        if (method is { Name: "Throw" } or { Name: "Exit" or "FailFast", ContainingType.Name: "Environment" }
-            || method.GetAttributes().Any(a => a.AttributeClass?.Name == "DoesNotReturnAttribute"))
+        if (
+            method is { Name: "Throw" } or { Name: "Exit" or "FailFast", ContainingType.Name: "Environment" }
+            || method.GetAttributes().Any(a => a.AttributeClass?.Name == "DoesNotReturnAttribute")
+        )
         {
             return true;
         }
 
-        if (method.IsVirtual || method.DeclaringSyntaxReferences.IsEmpty || SourceBodies.BodiesInCompilation(_context).BodyOfMethod(method, _cancellationToken) is not { } body)
+        if (
+            method.IsVirtual
+            || method.DeclaringSyntaxReferences.IsEmpty
+            || SourceBodies.BodiesInCompilation(_context).BodyOfMethod(method, _cancellationToken) is not { } body
+        )
         {
             return false;
         }
@@ -243,8 +280,11 @@ internal sealed class FailurePath
             ILocalFunctionOperation local => local.Body,
             _ => null,
         };
-        return block is { Operations: [var first, ..] } && first is IThrowOperation or IExpressionStatementOperation { Operation: IThrowOperation }
-            or IReturnOperation { ReturnedValue: IThrowOperation or IConversionOperation { Operand: IThrowOperation } };
+        return block is { Operations: [var first, ..] }
+            && first
+                is IThrowOperation
+                    or IExpressionStatementOperation { Operation: IThrowOperation }
+                    or IReturnOperation { ReturnedValue: IThrowOperation or IConversionOperation { Operand: IThrowOperation } };
     }
 
     /// <summary>A member of nothing: <c>!</c> leaves no trace in the operations. A task that holds nothing is something.</summary>
@@ -265,7 +305,12 @@ internal sealed class FailurePath
         }
 
         Answer = _state.Value(value);
-        return Error(value) switch { true => Step.Throws, false => Step.Returns, null => Step.Open };
+        return Error(value) switch
+        {
+            true => Step.Throws,
+            false => Step.Returns,
+            null => Step.Open,
+        };
     }
 
     /// <summary>Whether the value is an error answer; null when the failure may choose one.</summary>
@@ -282,7 +327,9 @@ internal sealed class FailurePath
         }
 
         var (one, other) = (Error(choice.WhenTrue), Error(whenFalse));
-        return one == other ? one : _state.Decides(choice.Condition) ? null : false;
+        return one == other ? one
+            : _state.Decides(choice.Condition) ? null
+            : false;
     }
 
     private Step Assign(ISimpleAssignmentOperation assignment)
@@ -292,7 +339,10 @@ internal sealed class FailurePath
             return value;
         }
 
-        if (assignment.Target is IPropertyReferenceOperation { Property.Name: "StatusCode" } && assignment.Value.ConstantNumber() >= 500)
+        if (
+            assignment.Target is IPropertyReferenceOperation { Property.Name: "StatusCode" }
+            && assignment.Value.ConstantNumber() >= 500
+        )
         {
             return Step.Throws;
         }
@@ -301,13 +351,14 @@ internal sealed class FailurePath
         return Children(assignment.Target);
     }
 
-    private Held Compounded(ICompoundAssignmentOperation compound) => (compound.OperatorKind, _state.Value(compound.Value)) switch
-    {
-        (BinaryOperatorKind.Add, Held.Positive) => Held.Positive,
-        (BinaryOperatorKind.And, Held.False) => Held.False,
-        (BinaryOperatorKind.Or, Held.True) => Held.True,
-        _ => Held.Unknown,
-    };
+    private Held Compounded(ICompoundAssignmentOperation compound) =>
+        (compound.OperatorKind, _state.Value(compound.Value)) switch
+        {
+            (BinaryOperatorKind.Add, Held.Positive) => Held.Positive,
+            (BinaryOperatorKind.And, Held.False) => Held.False,
+            (BinaryOperatorKind.Or, Held.True) => Held.True,
+            _ => Held.Unknown,
+        };
 
     private Step Coalesce(IOperation value, IOperation whenNull)
     {
@@ -402,7 +453,15 @@ internal sealed class FailurePath
             return Step.Throws;
         }
 
-        return _state.Decides(operation) && operation.InThisFunction().Any(o => o is IThrowOperation
-            || (o is IReturnOperation { ReturnedValue: { } value } && FailureHandling.IsErrorResult(value))) ? Step.Open : Step.Next;
+        return
+            _state.Decides(operation)
+            && operation
+                .InThisFunction()
+                .Any(o =>
+                    o is IThrowOperation
+                    || (o is IReturnOperation { ReturnedValue: { } value } && FailureHandling.IsErrorResult(value))
+                )
+            ? Step.Open
+            : Step.Next;
     }
 }

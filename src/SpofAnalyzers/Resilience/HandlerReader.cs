@@ -27,7 +27,9 @@ internal static class HandlerReader
 
         var isPlain = handler.IsInNamespace("System") || handler.IsInNamespace("Microsoft") || IsInSource(handler);
         var isUnnamed = context.Is(handler, DelegatingHandler) || handler.Name == "HttpMessageHandler";
-        return isPlain && !isUnnamed && !ResilienceNames.Speaks(handler.Name) ? ResilienceFact.Nothing : ResilienceCombination.Unreadable(use);
+        return isPlain && !isUnnamed && !ResilienceNames.Speaks(handler.Name)
+            ? ResilienceFact.Nothing
+            : ResilienceCombination.Unreadable(use);
     }
 
     /// <summary>Reads the expression that creates a handler, inner handlers included.</summary>
@@ -54,7 +56,8 @@ internal static class HandlerReader
         {
             case IObjectCreationOperation { Type: { } type } creation:
                 return Created(creation, type, context, hops, cancellationToken);
-            case IInvocationOperation invocation when sources.BodyOfMethod(invocation.TargetMethod, cancellationToken) is { } body:
+            case IInvocationOperation invocation
+                when sources.BodyOfMethod(invocation.TargetMethod, cancellationToken) is { } body:
                 return Any(SourceBodies.Returned(body), core, context, hops, cancellationToken);
             case IInvocationOperation { TargetMethod.Name: "GetRequiredService" or "GetService", Type: { } type }:
                 return Read(type, here, context, cancellationToken);
@@ -72,11 +75,20 @@ internal static class HandlerReader
     }
 
     private static ResilienceFact Any(
-        IEnumerable<IOperation> values, IOperation use, FactContext context, int hops, CancellationToken cancellationToken) =>
-        values.Select(v => Read(v, context, hops - 1, cancellationToken)).OneOf(use);
+        IEnumerable<IOperation> values,
+        IOperation use,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    ) => values.Select(v => Read(v, context, hops - 1, cancellationToken)).OneOf(use);
 
     private static ResilienceFact Created(
-        IObjectCreationOperation creation, ITypeSymbol type, FactContext context, int hops, CancellationToken cancellationToken)
+        IObjectCreationOperation creation,
+        ITypeSymbol type,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    )
     {
         var here = creation.Syntax.GetLocation();
         ResilienceFact own;
@@ -87,15 +99,29 @@ internal static class HandlerReader
         else if (context.Is(type, "Refit.HttpRetryHandler"))
         {
             // Run with Refit 16.4.0: four requests for a GET, one for a POST.
-            own = (creation.Arguments.IsEmpty ? ResilienceCombination.Retried with { Retries = 3, SparesUnsafe = true } : ResilienceCombination.Retried).At(here);
+            own = (
+                creation.Arguments.IsEmpty
+                    ? ResilienceCombination.Retried with
+                    {
+                        Retries = 3,
+                        SparesUnsafe = true,
+                    }
+                    : ResilienceCombination.Retried
+            ).At(here);
         }
         else
         {
             own = Read(type, here, context, cancellationToken);
         }
 
-        var inner = creation.AssignmentsTo("InnerHandler").Select(a => a.Value)
-            .Concat(creation.Arguments.Select(a => a.Value).Where(v => context.IsOrInherits(v.Core().Type, "System.Net.Http.HttpMessageHandler")));
+        var inner = creation
+            .AssignmentsTo("InnerHandler")
+            .Select(a => a.Value)
+            .Concat(
+                creation
+                    .Arguments.Select(a => a.Value)
+                    .Where(v => context.IsOrInherits(v.Core().Type, "System.Net.Http.HttpMessageHandler"))
+            );
         return inner.Aggregate(own, (sum, handler) => sum.And(Read(handler, context, hops - 1, cancellationToken)));
     }
 
@@ -125,7 +151,10 @@ internal static class HandlerReader
         var sum = ResilienceFact.Nothing;
         foreach (var call in body.Descendants().OfType<IInvocationOperation>())
         {
-            if (call.TargetMethod.Name != send.Name || call.Instance?.Syntax is not Microsoft.CodeAnalysis.CSharp.Syntax.BaseExpressionSyntax)
+            if (
+                call.TargetMethod.Name != send.Name
+                || call.Instance?.Syntax is not Microsoft.CodeAnalysis.CSharp.Syntax.BaseExpressionSyntax
+            )
             {
                 continue;
             }

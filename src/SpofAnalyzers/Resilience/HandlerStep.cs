@@ -6,9 +6,16 @@ namespace SpofAnalyzers.Resilience;
 /// <param name="Exits">Calls of methods that return the builder, through which it got here; innermost first.</param>
 /// <param name="Adds">Resilience that it adds; nothing for other handlers.</param>
 /// <param name="IsDiscovery">True for <c>AddServiceDiscovery</c>, which replaces a service's name by the address of one of its instances.</param>
-internal sealed record HandlerStep(IInvocationOperation Call, IInvocationOperation Entry, ImmutableArray<IInvocationOperation> Exits, ResilienceFact Adds, bool IsDiscovery)
+internal sealed record HandlerStep(
+    IInvocationOperation Call,
+    IInvocationOperation Entry,
+    ImmutableArray<IInvocationOperation> Exits,
+    ResilienceFact Adds,
+    bool IsDiscovery
+)
 {
-    private const string DiscoveryExtensions = "Microsoft.Extensions.DependencyInjection.ServiceDiscoveryHttpClientBuilderExtensions";
+    private const string DiscoveryExtensions =
+        "Microsoft.Extensions.DependencyInjection.ServiceDiscoveryHttpClientBuilderExtensions";
 
     public string Method => Call.TargetMethod.Name;
 
@@ -32,14 +39,24 @@ internal sealed record HandlerStep(IInvocationOperation Call, IInvocationOperati
         }
 
         return Exits.Length == inner.Exits.Length
-            ? Member(Entry.Syntax) == Member(inner.Entry.Syntax) && !Branches.Exclude(Entry.Syntax, inner.Entry.Syntax) && !Branches.Exclude(Call.Syntax, inner.Call.Syntax)
-            : !Branches.IsConditional(Entry.Syntax) && !Branches.IsConditional(Call.Syntax)
-                && inner.Exits[Exits.Length].TargetMethod.DeclaringSyntaxReferences.Any(d => d.SyntaxTree == Entry.Syntax.SyntaxTree && d.Span.Contains(Entry.Syntax.Span));
+            ? Member(Entry.Syntax) == Member(inner.Entry.Syntax)
+                && !Branches.Exclude(Entry.Syntax, inner.Entry.Syntax)
+                && !Branches.Exclude(Call.Syntax, inner.Call.Syntax)
+            : !Branches.IsConditional(Entry.Syntax)
+                && !Branches.IsConditional(Call.Syntax)
+                && inner
+                    .Exits[Exits.Length]
+                    .TargetMethod.DeclaringSyntaxReferences.Any(d =>
+                        d.SyntaxTree == Entry.Syntax.SyntaxTree && d.Span.Contains(Entry.Syntax.Span)
+                    );
     }
 
     private static SyntaxNode? Member(SyntaxNode node) =>
-        node.Ancestors().FirstOrDefault(a => a is GlobalStatementSyntax or MemberDeclarationSyntax) is { } member and not GlobalStatementSyntax
-            ? member : node.SyntaxTree.GetRoot();
+        node.Ancestors().FirstOrDefault(a => a is GlobalStatementSyntax or MemberDeclarationSyntax)
+            is { } member
+                and not GlobalStatementSyntax
+            ? member
+            : node.SyntaxTree.GetRoot();
 
     /// <summary>Adds the member to the handlers of a chain when it is one, and takes away what it removes.</summary>
     public static void Take(BuilderMember member, ChainResilience effect, List<HandlerStep> handlers, FactContext context)

@@ -8,7 +8,10 @@ internal sealed record HedgingRoutes(IReadOnlyList<AddressFact> Hosts, string? U
     /// <summary>The routes that a call on a client's builder states; null when it states none, so that every attempt goes to one host.</summary>
     public static HedgingRoutes? Read(IInvocationOperation member, FactContext context, CancellationToken cancellationToken)
     {
-        if (member.TargetMethod.Name != "AddStandardHedgingHandler" || member.Arguments.Argument("configure") is not { } configure)
+        if (
+            member.TargetMethod.Name != "AddStandardHedgingHandler"
+            || member.Arguments.Argument("configure") is not { } configure
+        )
         {
             return null;
         }
@@ -18,20 +21,30 @@ internal sealed record HedgingRoutes(IReadOnlyList<AddressFact> Hosts, string? U
             return Unknown("its hosts are set by a delegate that is passed in");
         }
 
-        var routing = body.InThisFunction().OfType<IInvocationOperation>().FirstOrDefault(
-            i => i.TargetMethod.Name is "ConfigureOrderedGroups" or "ConfigureWeightedGroups");
+        var routing = body.InThisFunction()
+            .OfType<IInvocationOperation>()
+            .FirstOrDefault(i => i.TargetMethod.Name is "ConfigureOrderedGroups" or "ConfigureWeightedGroups");
         return routing is null ? null
-            : routing.Arguments.Argument("configure") is { } groups && SourceBodies.BodiesInCompilation(context).OfDelegate(groups, cancellationToken) is { } stated
+            : routing.Arguments.Argument("configure") is { } groups
+            && SourceBodies.BodiesInCompilation(context).OfDelegate(groups, cancellationToken) is { } stated
                 ? Read(stated, context, cancellationToken)
-                : Unknown("its hosts come from a configuration section or a delegate that is passed in");
+            : Unknown("its hosts come from a configuration section or a delegate that is passed in");
     }
 
     private static HedgingRoutes Read(IOperation groups, FactContext context, CancellationToken cancellationToken)
     {
         var hosts = new List<AddressFact>();
-        foreach (var group in groups.InThisFunction().OfType<IObjectCreationOperation>().Where(c => c.Type?.Name is "UriEndpointGroup" or "WeightedUriEndpointGroup"))
+        foreach (
+            var group in groups
+                .InThisFunction()
+                .OfType<IObjectCreationOperation>()
+                .Where(c => c.Type?.Name is "UriEndpointGroup" or "WeightedUriEndpointGroup")
+        )
         {
-            var addresses = group.AssignmentsTo("Uri").Select(a => AddressResolver.Resolve(a.Value, context, cancellationToken)).ToList();
+            var addresses = group
+                .AssignmentsTo("Uri")
+                .Select(a => AddressResolver.Resolve(a.Value, context, cancellationToken))
+                .ToList();
             if (addresses.Count > 1)
             {
                 return Unknown("a group of it has several hosts, of which each attempt takes one by chance");

@@ -15,14 +15,27 @@ internal sealed class HttpMentions
 
     private static readonly HashSet<string> RegistrationNames = new(StringComparer.Ordinal)
     {
-        "AddHttpClient", "AddRefitClient", "AddRefitGeneratedClient", "AddGrpcClient",
+        "AddHttpClient",
+        "AddRefitClient",
+        "AddRefitGeneratedClient",
+        "AddGrpcClient",
     };
 
-    private static readonly HashSet<string> ConstructionNames = new(StringComparer.Ordinal) { "CreateClient", "For", "ForAddress" };
+    private static readonly HashSet<string> ConstructionNames = new(StringComparer.Ordinal)
+    {
+        "CreateClient",
+        "For",
+        "ForAddress",
+    };
 
     private HttpMentions(
-        IReadOnlyList<int> registrations, IReadOnlyList<int> constructions, IReadOnlyList<int> calls, IReadOnlyList<int> settings,
-        IReadOnlyList<int> wrappers, int? handlerHook)
+        IReadOnlyList<int> registrations,
+        IReadOnlyList<int> constructions,
+        IReadOnlyList<int> calls,
+        IReadOnlyList<int> settings,
+        IReadOnlyList<int> wrappers,
+        int? handlerHook
+    )
     {
         Registrations = registrations;
         Constructions = constructions;
@@ -86,7 +99,10 @@ internal sealed class HttpMentions
         var scan = new Scan(
             speaks,
             names,
-            names is not null || text.IndexOf("HttpClient", StringComparison.Ordinal) >= 0 || text.IndexOf("CreateClient", StringComparison.Ordinal) >= 0);
+            names is not null
+                || text.IndexOf("HttpClient", StringComparison.Ordinal) >= 0
+                || text.IndexOf("CreateClient", StringComparison.Ordinal) >= 0
+        );
         foreach (var token in tree.GetRoot(cancellationToken).DescendantTokens())
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -127,7 +143,10 @@ internal sealed class HttpMentions
         private void Visit(SyntaxToken token, SimpleNameSyntax name)
         {
             var text = token.ValueText;
-            if (name.Parent is NameEqualsSyntax { Parent: UsingDirectiveSyntax { Name: { } target } } && TreeNames.NameOf(target) == "HttpClient")
+            if (
+                name.Parent is NameEqualsSyntax { Parent: UsingDirectiveSyntax { Name: { } target } }
+                && TreeNames.NameOf(target) == "HttpClient"
+            )
             {
                 _alias = text;
                 return;
@@ -170,26 +189,32 @@ internal sealed class HttpMentions
                     _calls.Add(token.SpanStart);
                 }
             }
-            else if (text == "ConfigureHttpClientDefaults" || ResilienceNames.IsServiceDefaults(text) || ResilienceNames.Speaks(text))
+            else if (
+                text == "ConfigureHttpClientDefaults"
+                || ResilienceNames.IsServiceDefaults(text)
+                || ResilienceNames.Speaks(text)
+            )
             {
                 _wrappers.Add(token.SpanStart);
             }
         }
 
         /// <summary>A <c>new()</c> whose type only binding tells is looked at: the file speaks of clients.</summary>
-        private bool CreatesClient(SyntaxNode? creation) => creation switch
-        {
-            ObjectCreationExpressionSyntax { Type: var type } => IsClient(type),
-            ImplicitObjectCreationExpressionSyntax { Parent: EqualsValueClauseSyntax value } => value.Parent switch
+        private bool CreatesClient(SyntaxNode? creation) =>
+            creation switch
             {
-                VariableDeclaratorSyntax { Parent: VariableDeclarationSyntax declaration } => IsClient(declaration.Type),
-                PropertyDeclarationSyntax property => IsClient(property.Type),
+                ObjectCreationExpressionSyntax { Type: var type } => IsClient(type),
+                ImplicitObjectCreationExpressionSyntax { Parent: EqualsValueClauseSyntax value } => value.Parent switch
+                {
+                    VariableDeclaratorSyntax { Parent: VariableDeclarationSyntax declaration } => IsClient(declaration.Type),
+                    PropertyDeclarationSyntax property => IsClient(property.Type),
+                    _ => false,
+                },
+                ImplicitObjectCreationExpressionSyntax => true,
                 _ => false,
-            },
-            ImplicitObjectCreationExpressionSyntax => true,
-            _ => false,
-        };
+            };
 
-        private bool IsClient(TypeSyntax type) => TreeNames.NameOf(type) is { } name && (name == "HttpClient" || name == _alias || names?.IsAlias(name) == true);
+        private bool IsClient(TypeSyntax type) =>
+            TreeNames.NameOf(type) is { } name && (name == "HttpClient" || name == _alias || names?.IsAlias(name) == true);
     }
 }

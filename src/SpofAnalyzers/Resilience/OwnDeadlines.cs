@@ -10,13 +10,23 @@ internal static class OwnDeadlines
 
     /// <summary>How a gRPC call gets a deadline; without one it has none.</summary>
     private static readonly string[] OfGrpc =
-        ["deadline", "Deadline", "CallOptions", "EnableCallContextPropagation", "AddInterceptor", "Intercept"];
+    [
+        "deadline",
+        "Deadline",
+        "CallOptions",
+        "EnableCallContextPropagation",
+        "AddInterceptor",
+        "Intercept",
+    ];
 
-    public static bool In(IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken) => trees.Any(t => In(t, cancellationToken));
+    public static bool In(IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken) =>
+        trees.Any(t => In(t, cancellationToken));
 
     /// <summary>True when some gRPC calls may have a deadline.</summary>
     public static bool OfGrpcIn(IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken) =>
-        trees.Any(t => TreeSummary.SummaryOfFile(t, cancellationToken) is var summary && Array.Exists(OfGrpc, summary.MayMention));
+        trees.Any(t =>
+            TreeSummary.SummaryOfFile(t, cancellationToken) is var summary && Array.Exists(OfGrpc, summary.MayMention)
+        );
 
     private static bool In(SyntaxTree tree, CancellationToken cancellationToken)
     {
@@ -25,6 +35,8 @@ internal static class OwnDeadlines
             || names.Creations("CancellationTokenSource").Any(c => c.ArgumentList?.Arguments.Count > 0)
             || names.Assignments("CommandTimeout").Count > 0
             || TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention("commandTimeout")
-            || names.Calls("WaitAsync").Any(c => c.Expression is MemberAccessExpressionSyntax { Expression: InvocationExpressionSyntax });
+            || names
+                .Calls("WaitAsync")
+                .Any(c => c.Expression is MemberAccessExpressionSyntax { Expression: InvocationExpressionSyntax });
     }
 }

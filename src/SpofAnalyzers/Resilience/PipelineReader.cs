@@ -37,16 +37,24 @@ internal static class PipelineReader
         };
     }
 
-    private static ResilienceFact AddedTo(ILocalReferenceOperation local, FactContext context, CancellationToken cancellationToken)
+    private static ResilienceFact AddedTo(
+        ILocalReferenceOperation local,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        var sum = SourceBodies.BodiesInCompilation(context).Initializer(local.Local, cancellationToken) is { } initializer
+        var sum =
+            SourceBodies.BodiesInCompilation(context).Initializer(local.Local, cancellationToken) is { } initializer
             && initializer.Core() is not IObjectCreationOperation
                 ? ReadBuilder(initializer, context, cancellationToken)
                 : ResilienceFact.Nothing;
         foreach (var link in AsAdded(local.Root().Descendants()))
         {
-            if (IsBuilder(link.Receiver()?.Type) && Head(link) is ILocalReferenceOperation head
-                && SymbolEqualityComparer.Default.Equals(head.Local, local.Local))
+            if (
+                IsBuilder(link.Receiver()?.Type)
+                && Head(link) is ILocalReferenceOperation head
+                && SymbolEqualityComparer.Default.Equals(head.Local, local.Local)
+            )
             {
                 sum = sum.And(Strategy(link, context, MaxHops, cancellationToken));
             }
@@ -86,9 +94,16 @@ internal static class PipelineReader
         operations.OfType<IInvocationOperation>().OrderBy(i => i.NameLocation().SourceSpan.Start);
 
     private static bool IsBuilder(ITypeSymbol? type) =>
-        type is not null && type.Name.StartsWith("ResiliencePipelineBuilder", StringComparison.Ordinal) && type.IsInNamespace("Polly");
+        type is not null
+        && type.Name.StartsWith("ResiliencePipelineBuilder", StringComparison.Ordinal)
+        && type.IsInNamespace("Polly");
 
-    private static ResilienceFact Strategy(IInvocationOperation invocation, FactContext context, int hops, CancellationToken cancellationToken)
+    private static ResilienceFact Strategy(
+        IInvocationOperation invocation,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    )
     {
         var method = invocation.TargetMethod;
         var here = invocation.Syntax.GetLocation();
@@ -101,8 +116,11 @@ internal static class PipelineReader
             "AddFallback" => ResilienceCombination.Present with { HasFallback = true },
             "AddHedging" => ResilienceCombination.Present with { HasHedging = true },
             "AddRateLimiter" or "AddConcurrencyLimiter" => ResilienceCombination.Present,
-            "AddPipeline" when invocation.Arguments.Argument("pipeline") is { } pipeline =>
-                PolicyReader.Read(pipeline, context, cancellationToken),
+            "AddPipeline" when invocation.Arguments.Argument("pipeline") is { } pipeline => PolicyReader.Read(
+                pipeline,
+                context,
+                cancellationToken
+            ),
             _ => null,
         };
         if (strategy is not null)
@@ -127,7 +145,14 @@ internal static class PipelineReader
         }
 
         var ratio = options is null ? null : RetryBudgets.OfOptions(options);
-        return retries == 0 || ratio == 0 ? ResilienceFact.Nothing : ResilienceCombination.Present with { HasRetry = true, Retries = retries, RetryRatio = ratio };
+        return retries == 0 || ratio == 0
+            ? ResilienceFact.Nothing
+            : ResilienceCombination.Present with
+            {
+                HasRetry = true,
+                Retries = retries,
+                RetryRatio = ratio,
+            };
     }
 
     private static double? Timeout(IInvocationOperation invocation) =>

@@ -15,7 +15,12 @@ internal static class PolicyReader
     public static ResilienceFact ReadReturned(IOperation function, FactContext context, CancellationToken cancellationToken) =>
         ReadReturned(function, context, MaxHops, cancellationToken).At(function.Syntax.GetLocation());
 
-    private static ResilienceFact ReadReturned(IOperation function, FactContext context, int hops, CancellationToken cancellationToken) =>
+    private static ResilienceFact ReadReturned(
+        IOperation function,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    ) =>
         SourceBodies.BodiesInCompilation(context).OfDelegate(function, cancellationToken) is { } body
             ? Any(SourceBodies.Returned(body), function, context, hops, cancellationToken)
             : Read(function, context, hops, cancellationToken);
@@ -33,7 +38,8 @@ internal static class PolicyReader
         {
             case IInvocationOperation invocation when invocation.TargetMethod.ContainingType.IsInNamespace("Polly"):
                 return Strategy(invocation, context, hops, cancellationToken);
-            case IInvocationOperation invocation when sources.BodyOfMethod(invocation.TargetMethod, cancellationToken) is { } body:
+            case IInvocationOperation invocation
+                when sources.BodyOfMethod(invocation.TargetMethod, cancellationToken) is { } body:
                 return Any(SourceBodies.Returned(body), core, context, hops, cancellationToken);
             case IConditionalOperation { WhenFalse: { } otherwise } conditional:
                 return Any([conditional.WhenTrue, otherwise], core, context, hops, cancellationToken);
@@ -41,10 +47,13 @@ internal static class PolicyReader
                 return Any(choice.Arms.Select(a => a.Value), core, context, hops, cancellationToken);
             case ICoalesceOperation coalesce:
                 return Any([coalesce.Value, coalesce.WhenNull], core, context, hops, cancellationToken);
-            case IDelegateCreationOperation or IAnonymousFunctionOperation when sources.OfDelegate(core, cancellationToken) is { } body:
+            case IDelegateCreationOperation
+            or IAnonymousFunctionOperation when sources.OfDelegate(core, cancellationToken) is { } body:
                 return Any(SourceBodies.Returned(body), core, context, hops, cancellationToken);
-            case IPropertyReferenceOperation { Property: { Name: "Empty", ContainingType: var type } } when type.IsInNamespace("Polly"):
-            case IFieldReferenceOperation { Field: { Name: "Empty", ContainingType: var owner } } when owner.IsInNamespace("Polly"):
+            case IPropertyReferenceOperation { Property: { Name: "Empty", ContainingType: var type } }
+                when type.IsInNamespace("Polly"):
+            case IFieldReferenceOperation { Field: { Name: "Empty", ContainingType: var owner } }
+                when owner.IsInNamespace("Polly"):
                 return ResilienceFact.Nothing;
             case ILocalReferenceOperation local:
                 return Any(sources.Values(local.Local, cancellationToken), core, context, hops, cancellationToken);
@@ -58,10 +67,19 @@ internal static class PolicyReader
     }
 
     private static ResilienceFact Any(
-        IEnumerable<IOperation> values, IOperation use, FactContext context, int hops, CancellationToken cancellationToken) =>
-        values.Select(v => Read(v, context, hops - 1, cancellationToken)).OneOf(use);
+        IEnumerable<IOperation> values,
+        IOperation use,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    ) => values.Select(v => Read(v, context, hops - 1, cancellationToken)).OneOf(use);
 
-    private static ResilienceFact Strategy(IInvocationOperation invocation, FactContext context, int hops, CancellationToken cancellationToken)
+    private static ResilienceFact Strategy(
+        IInvocationOperation invocation,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    )
     {
         var name = invocation.TargetMethod.Name;
         if (name == "Build")
@@ -98,7 +116,9 @@ internal static class PolicyReader
 
         if (Starts(name, "Timeout"))
         {
-            return ResilienceCombination.TimeLimit(invocation.Arguments.Argument("seconds").ConstantNumber() ?? invocation.Arguments.Argument("timeout")?.Seconds());
+            return ResilienceCombination.TimeLimit(
+                invocation.Arguments.Argument("seconds").ConstantNumber() ?? invocation.Arguments.Argument("timeout")?.Seconds()
+            );
         }
 
         if (Starts(name, "Fallback"))
@@ -125,20 +145,27 @@ internal static class PolicyReader
             return 1;
         }
 
-        return retry.Arguments.Argument("retryCount").ConstantNumber() ?? retry.Arguments.Argument("sleepDurations")?.Core() switch
-        {
-            IArrayCreationOperation { Initializer.ElementValues.Length: var pauses } => pauses,
-            IInvocationOperation backoff => backoff.Arguments.Argument("retryCount").ConstantNumber(),
-            _ => null,
-        };
+        return retry.Arguments.Argument("retryCount").ConstantNumber()
+            ?? retry.Arguments.Argument("sleepDurations")?.Core() switch
+            {
+                IArrayCreationOperation { Initializer.ElementValues.Length: var pauses } => pauses,
+                IInvocationOperation backoff => backoff.Arguments.Argument("retryCount").ConstantNumber(),
+                _ => null,
+            };
     }
 
-    private static ResilienceFact Wrapped(IInvocationOperation invocation, FactContext context, int hops, CancellationToken cancellationToken)
+    private static ResilienceFact Wrapped(
+        IInvocationOperation invocation,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    )
     {
         var sum = invocation.Instance is { } outer ? Read(outer, context, hops - 1, cancellationToken) : ResilienceFact.Nothing;
         foreach (var argument in invocation.Arguments)
         {
-            IEnumerable<IOperation> parts = argument.Value.Core() is IArrayCreationOperation { Initializer.ElementValues: var elements }
+            IEnumerable<IOperation> parts = argument.Value.Core()
+                is IArrayCreationOperation { Initializer.ElementValues: var elements }
                 ? elements.AsEnumerable()
                 : new[] { argument.Value };
             sum = parts.Aggregate(sum, (known, part) => known.And(Read(part, context, hops - 1, cancellationToken)));

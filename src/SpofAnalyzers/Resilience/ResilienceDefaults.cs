@@ -6,7 +6,8 @@ namespace SpofAnalyzers.Resilience;
 /// </summary>
 internal static class ResilienceDefaults
 {
-    private const string FactoryExtensions = "Microsoft.Extensions.DependencyInjection.HttpClientFactoryServiceCollectionExtensions";
+    private const string FactoryExtensions =
+        "Microsoft.Extensions.DependencyInjection.HttpClientFactoryServiceCollectionExtensions";
 
     private static readonly string[] SetupTypes =
     [
@@ -17,7 +18,12 @@ internal static class ResilienceDefaults
     ];
 
     public static ClientDefaults DefaultsInCompilation(
-        FactContext context, IReadOnlyList<SyntaxTree> trees, CallerSearch callers, SetupPaths paths, CancellationToken cancellationToken)
+        FactContext context,
+        IReadOnlyList<SyntaxTree> trees,
+        CallerSearch callers,
+        SetupPaths paths,
+        CancellationToken cancellationToken
+    )
     {
         var sources = SourceBodies.BodiesInCompilation(context);
         var found = new Found();
@@ -25,7 +31,9 @@ internal static class ResilienceDefaults
         {
             if (HttpMentions.MentionsInFile(tree, cancellationToken).HandlerHook is { } hook)
             {
-                found.AddFact(ResilienceCombination.Unreadable(Location.Create(tree, tree.GetRoot(cancellationToken).FindToken(hook).Span)));
+                found.AddFact(
+                    ResilienceCombination.Unreadable(Location.Create(tree, tree.GetRoot(cancellationToken).FindToken(hook).Span))
+                );
             }
 
             foreach (var invocation in Calls(tree, context, cancellationToken))
@@ -51,11 +59,21 @@ internal static class ResilienceDefaults
         return new(found.Resilience, found.Handlers, found.Foreign);
     }
 
-    private static void OfLibraries(Found found, FactContext context, CallerSearch callers, SetupPaths paths, CancellationToken cancellationToken)
+    private static void OfLibraries(
+        Found found,
+        FactContext context,
+        CallerSearch callers,
+        SetupPaths paths,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var (node, path) in paths.Into(tree => Calls(tree, context, cancellationToken)))
         {
-            if (path.IsDevelopmentOnly || SourceBodies.BodiesInCompilation(context).At(node, cancellationToken) is not { } operation || DevelopmentOnly.Covers(operation))
+            if (
+                path.IsDevelopmentOnly
+                || SourceBodies.BodiesInCompilation(context).At(node, cancellationToken) is not { } operation
+                || DevelopmentOnly.Covers(operation)
+            )
             {
                 continue;
             }
@@ -70,7 +88,12 @@ internal static class ResilienceDefaults
             }
         }
 
-        foreach (var node in context.Sources.Referenced.SelectMany(l => l.SyntaxTrees).SelectMany(t => Calls(t, context, cancellationToken)).Where(IsDefault))
+        foreach (
+            var node in context
+                .Sources.Referenced.SelectMany(l => l.SyntaxTrees)
+                .SelectMany(t => Calls(t, context, cancellationToken))
+                .Where(IsDefault)
+        )
         {
             if (paths.RunsOnItsOwn(node))
             {
@@ -81,11 +104,18 @@ internal static class ResilienceDefaults
 
     private static bool IsDefault(InvocationExpressionSyntax call) => TreeNames.NameOf(call) == "ConfigureHttpClientDefaults";
 
-    private static IEnumerable<InvocationExpressionSyntax> Calls(SyntaxTree tree, FactContext context, CancellationToken cancellationToken)
+    private static IEnumerable<InvocationExpressionSyntax> Calls(
+        SyntaxTree tree,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var position in HttpMentions.MentionsInFile(tree, cancellationToken).Wrappers)
         {
-            if (tree.GetRoot(cancellationToken).FindToken(position).Parent is SimpleNameSyntax name && TreeNames.InvocationOf(name) is { } call)
+            if (
+                tree.GetRoot(cancellationToken).FindToken(position).Parent is SimpleNameSyntax name
+                && TreeNames.InvocationOf(name) is { } call
+            )
             {
                 yield return call;
             }
@@ -100,7 +130,13 @@ internal static class ResilienceDefaults
         }
     }
 
-    private static void Read(IInvocationOperation call, Found found, FactContext context, CallerSearch callers, CancellationToken cancellationToken)
+    private static void Read(
+        IInvocationOperation call,
+        Found found,
+        FactContext context,
+        CallerSearch callers,
+        CancellationToken cancellationToken
+    )
     {
         var method = call.TargetMethod;
         if (method.Name == "ConfigureHttpClientDefaults" && context.Is(method.ContainingType, FactoryExtensions))
@@ -118,9 +154,12 @@ internal static class ResilienceDefaults
             return;
         }
 
-        var mayConfigure = ResilienceNames.IsServiceDefaults(method.Name) || (ResilienceNames.Speaks(method.Name) && !IsKnownLibrary(method));
-        if (context.Options.ResilienceMethods.Contains(method.Name)
-            || (mayConfigure && SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken) is null))
+        var mayConfigure =
+            ResilienceNames.IsServiceDefaults(method.Name) || (ResilienceNames.Speaks(method.Name) && !IsKnownLibrary(method));
+        if (
+            context.Options.ResilienceMethods.Contains(method.Name)
+            || (mayConfigure && SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken) is null)
+        )
         {
             found.AddFact(ResilienceCombination.Unreadable(call.Syntax.GetLocation()));
             found.Foreign ??= call;
@@ -128,7 +167,12 @@ internal static class ResilienceDefaults
     }
 
     /// <summary>True for a set-up method, of a library that is not at hand, that by its name may give resilience to every client.</summary>
-    private static bool MayConfigure(InvocationExpressionSyntax call, SemanticModel model, FactContext context, CancellationToken cancellationToken) =>
+    private static bool MayConfigure(
+        InvocationExpressionSyntax call,
+        SemanticModel model,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         TreeNames.NameOf(call) is { } name
         && (ResilienceNames.IsServiceDefaults(name) || ResilienceNames.Speaks(name))
         && UnboundCalls.Receiver(call, model, cancellationToken) is { } receiver
@@ -138,11 +182,17 @@ internal static class ResilienceDefaults
     private static bool IsKnownLibrary(IMethodSymbol method)
     {
         var assembly = method.ContainingAssembly?.Name ?? "";
-        return assembly.StartsWith("Microsoft.", StringComparison.Ordinal) || assembly.StartsWith("Polly", StringComparison.Ordinal);
+        return assembly.StartsWith("Microsoft.", StringComparison.Ordinal)
+            || assembly.StartsWith("Polly", StringComparison.Ordinal);
     }
 
     private static ResilienceFact ReadConfigure(
-        IOperation configure, List<HandlerStep> handlers, FactContext context, CallerSearch callers, CancellationToken cancellationToken)
+        IOperation configure,
+        List<HandlerStep> handlers,
+        FactContext context,
+        CallerSearch callers,
+        CancellationToken cancellationToken
+    )
     {
         var sources = SourceBodies.BodiesInCompilation(context);
         var parameter = Parameter(configure.Core());
@@ -151,7 +201,14 @@ internal static class ResilienceDefaults
             return ResilienceCombination.Unreadable(configure.Syntax.GetLocation());
         }
 
-        if (body.Descendants().Any(o => o is IInvalidOperation { Syntax: InvocationExpressionSyntax unbound } && TreeNames.NameOf(unbound) is { } name && ResilienceNames.Speaks(name)))
+        if (
+            body.Descendants()
+                .Any(o =>
+                    o is IInvalidOperation { Syntax: InvocationExpressionSyntax unbound }
+                    && TreeNames.NameOf(unbound) is { } name
+                    && ResilienceNames.Speaks(name)
+                )
+        )
         {
             return ResilienceCombination.Unreadable(configure.Syntax.GetLocation());
         }
@@ -161,19 +218,23 @@ internal static class ResilienceDefaults
         {
             var effect = ChainResilience.Read(member.Call, member.IsReadable, context, cancellationToken);
             HandlerStep.Take(member, effect, handlers, context);
-            sum = effect.RemovesAll ? ResilienceFact.Nothing : effect.Adds is { } adds ? sum.And(adds) : sum;
+            sum =
+                effect.RemovesAll ? ResilienceFact.Nothing
+                : effect.Adds is { } adds ? sum.And(adds)
+                : sum;
         }
 
         return sum;
     }
 
-    private static IParameterSymbol? Parameter(IOperation function) => function switch
-    {
-        IDelegateCreationOperation creation => Parameter(creation.Target),
-        IAnonymousFunctionOperation lambda => lambda.Symbol.Parameters.FirstOrDefault(),
-        IMethodReferenceOperation method => method.Method.OriginalDefinition.Parameters.FirstOrDefault(),
-        _ => null,
-    };
+    private static IParameterSymbol? Parameter(IOperation function) =>
+        function switch
+        {
+            IDelegateCreationOperation creation => Parameter(creation.Target),
+            IAnonymousFunctionOperation lambda => lambda.Symbol.Parameters.FirstOrDefault(),
+            IMethodReferenceOperation method => method.Method.OriginalDefinition.Parameters.FirstOrDefault(),
+            _ => null,
+        };
 
     /// <summary>What was found so far.</summary>
     private sealed class Found

@@ -18,11 +18,16 @@ internal enum CallOutcome
 /// <summary>What surrounds a client, and where it is said. Null means that the code does not show it.</summary>
 internal sealed record ResilienceFact
 {
-    public static ResilienceFact Nothing { get; } = new()
-    {
-        HasRetry = false, HasTimeout = false, HasCircuitBreaker = false, HasHedging = false, HasFallback = false,
-        LimitSeconds = double.PositiveInfinity,
-    };
+    public static ResilienceFact Nothing { get; } =
+        new()
+        {
+            HasRetry = false,
+            HasTimeout = false,
+            HasCircuitBreaker = false,
+            HasHedging = false,
+            HasFallback = false,
+            LimitSeconds = double.PositiveInfinity,
+        };
 
     public bool? HasRetry { get; init; }
 

@@ -3,7 +3,18 @@ namespace SpofAnalyzers.Resilience;
 /// <summary>Names that speak of resilience; they decide only where the source cannot be read.</summary>
 internal static class ResilienceNames
 {
-    private static readonly string[] Words = ["resilien", "retry", "retries", "polly", "policy", "policies", "hedg", "fallback", "circuit"];
+    private static readonly string[] Words =
+    [
+        "resilien",
+        "retry",
+        "retries",
+        "polly",
+        "policy",
+        "policies",
+        "hedg",
+        "fallback",
+        "circuit",
+    ];
 
     public static bool Speaks(string name) => Array.Exists(Words, w => name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
 

@@ -13,8 +13,15 @@ internal static class Substitutes
                 return false;
             }
 
-            if (at is ITryOperation @try && @try.Body == below && @try.Catches.Any(
-                handler => GoesOn(handler) && FailurePath.Through(handler, @try, operation, context, cancellationToken).Outcome == CallOutcome.Substitutes))
+            if (
+                at is ITryOperation @try
+                && @try.Body == below
+                && @try.Catches.Any(handler =>
+                    GoesOn(handler)
+                    && FailurePath.Through(handler, @try, operation, context, cancellationToken).Outcome
+                        == CallOutcome.Substitutes
+                )
+            )
             {
                 return true;
             }
@@ -26,10 +33,26 @@ internal static class Substitutes
     /// <summary>A handler for all exceptions, or for those of a library, that neither throws nor answers with an error.</summary>
     private static bool GoesOn(ICatchClauseOperation handler)
     {
-        var isOwnAffair = handler.ExceptionType?.Name is "OperationCanceledException" or "TaskCanceledException" or "ArgumentException"
-            or "ArgumentNullException" or "JsonException" or "FormatException" or "KeyNotFoundException";
-        return !isOwnAffair && !handler.Handler.Descendants().Any(o => o is IThrowOperation
-            || o is IInvocationOperation { TargetMethod: { Name: "Exit" or "FailFast", ContainingType.Name: "Environment" } }
-            || (o is IReturnOperation { ReturnedValue: { } answer } && FailureHandling.IsErrorResult(answer)));
+        var isOwnAffair =
+            handler.ExceptionType?.Name
+            is "OperationCanceledException"
+                or "TaskCanceledException"
+                or "ArgumentException"
+                or "ArgumentNullException"
+                or "JsonException"
+                or "FormatException"
+                or "KeyNotFoundException";
+        return !isOwnAffair
+            && !handler
+                .Handler.Descendants()
+                .Any(o =>
+                    o is IThrowOperation
+                    || o
+                        is IInvocationOperation
+                        {
+                            TargetMethod: { Name: "Exit" or "FailFast", ContainingType.Name: "Environment" }
+                        }
+                    || (o is IReturnOperation { ReturnedValue: { } answer } && FailureHandling.IsErrorResult(answer))
+                );
     }
 }

@@ -33,17 +33,25 @@ internal sealed class BodyFlow
         {
             case IInvocationOperation { Instance: { } instance } call when instance.Type is not null:
                 var name = call.TargetMethod.Name;
-                if (ContainerOperations.IsReceiver(instance.Type)
+                if (
+                    ContainerOperations.IsReceiver(instance.Type)
                         ? ContainerOperations.OperationOfMethod(name) is ContainerOperation.Insert or ContainerOperation.Update
-                        : StoringMethod.StoresAnArgument(call.TargetMethod))
+                        : StoringMethod.StoresAnArgument(call.TargetMethod)
+                )
                 {
-                    return (instance, call.Arguments.Select(a => a.Value).Where(v => v.Unwrapped().Type is { } type && DomainContent.IsInformation(type)));
+                    return (
+                        instance,
+                        call.Arguments.Select(a => a.Value)
+                            .Where(v => v.Unwrapped().Type is { } type && DomainContent.IsInformation(type))
+                    );
                 }
 
                 return null;
 
             case IAssignmentOperation { Target: IMemberReferenceOperation { Instance: { } owner } } assignment
-                when assignment is not ICoalesceAssignmentOperation && assignment.Value.Type is { } valueType && DomainContent.IsInformation(valueType):
+                when assignment is not ICoalesceAssignmentOperation
+                    && assignment.Value.Type is { } valueType
+                    && DomainContent.IsInformation(valueType):
                 return (owner, [assignment.Value]);
 
             default:

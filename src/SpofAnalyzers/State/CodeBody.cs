@@ -16,7 +16,10 @@ internal sealed record CodeBody(ISymbol Owner, ImmutableArray<IOperation> Operat
                     return n;
                 case ArrowExpressionClauseSyntax { Parent: BasePropertyDeclarationSyntax }:
                     return n;
-                case EqualsValueClauseSyntax { Parent: PropertyDeclarationSyntax or VariableDeclaratorSyntax { Parent.Parent: BaseFieldDeclarationSyntax } }:
+                case EqualsValueClauseSyntax
+                {
+                    Parent: PropertyDeclarationSyntax or VariableDeclaratorSyntax { Parent.Parent: BaseFieldDeclarationSyntax }
+                }:
                     return n;
                 case PrimaryConstructorBaseTypeSyntax:
                     return n;

@@ -27,17 +27,52 @@ internal static class ContainerOperations
     {
         switch (method)
         {
-            case "Add" or "TryAdd" or "AddRange" or "AddFirst" or "AddLast" or "AddAfter" or "AddBefore" or "Append"
-                or "Insert" or "InsertRange" or "Enqueue" or "EnqueueRange" or "EnqueueDequeue" or "Push" or "PushRange"
-                or "UnionWith" or "SymmetricExceptWith" or "TryWrite" or "WriteAsync" or "SetValue":
+            case "Add"
+            or "TryAdd"
+            or "AddRange"
+            or "AddFirst"
+            or "AddLast"
+            or "AddAfter"
+            or "AddBefore"
+            or "Append"
+            or "Insert"
+            or "InsertRange"
+            or "Enqueue"
+            or "EnqueueRange"
+            or "EnqueueDequeue"
+            or "Push"
+            or "PushRange"
+            or "UnionWith"
+            or "SymmetricExceptWith"
+            or "TryWrite"
+            or "WriteAsync"
+            or "SetValue":
                 return ContainerOperation.Insert;
             case "GetOrAdd" or "GetOrAddAsync":
                 return ContainerOperation.GetOrAdd;
             case "AddOrUpdate" or "TryUpdate":
                 return ContainerOperation.Update;
-            case "Remove" or "TryRemove" or "RemoveAll" or "RemoveAt" or "RemoveWhere" or "RemoveRange" or "RemoveFirst" or "RemoveLast"
-                or "Dequeue" or "TryDequeue" or "Pop" or "TryPop" or "TryPopRange" or "Take" or "TryTake" or "ExceptWith"
-                or "GetConsumingEnumerable" or "ReadAsync" or "TryRead" or "ReadAllAsync" or "WaitToReadAsync":
+            case "Remove"
+            or "TryRemove"
+            or "RemoveAll"
+            or "RemoveAt"
+            or "RemoveWhere"
+            or "RemoveRange"
+            or "RemoveFirst"
+            or "RemoveLast"
+            or "Dequeue"
+            or "TryDequeue"
+            or "Pop"
+            or "TryPop"
+            or "TryPopRange"
+            or "Take"
+            or "TryTake"
+            or "ExceptWith"
+            or "GetConsumingEnumerable"
+            or "ReadAsync"
+            or "TryRead"
+            or "ReadAllAsync"
+            or "WaitToReadAsync":
                 return ContainerOperation.Remove;
             case "Clear":
                 return ContainerOperation.Clear;
@@ -53,7 +88,8 @@ internal static class ContainerOperations
     public static bool IsReceiver(ITypeSymbol? type) =>
         type is not null && (StateContainer.ContainerOfType(type) is not null || IsChannelEnd(type));
 
-    public static bool IsChannelEnd(ITypeSymbol type) => type.Name is "ChannelWriter" or "ChannelReader" && IsBaseClassLibrary(type);
+    public static bool IsChannelEnd(ITypeSymbol type) =>
+        type.Name is "ChannelWriter" or "ChannelReader" && IsBaseClassLibrary(type);
 
     public static bool IsBaseClassLibrary(ITypeSymbol type) => type.IsInNamespace("System");
 
@@ -62,5 +98,7 @@ internal static class ContainerOperations
         owner.DeclaringSyntaxReferences.Any(r => MentionsDrop(r.GetSyntax(cancellationToken)));
 
     public static bool MentionsDrop(SyntaxNode node) =>
-        node.DescendantNodes().OfType<IdentifierNameSyntax>().Any(n => n.Identifier.ValueText is "DropOldest" or "DropNewest" or "DropWrite");
+        node.DescendantNodes()
+            .OfType<IdentifierNameSyntax>()
+            .Any(n => n.Identifier.ValueText is "DropOldest" or "DropNewest" or "DropWrite");
 }

@@ -11,14 +11,71 @@ internal sealed class DomainContent(FactContext context)
     /// <summary>Members of these types tie their owner to this process: it could not live elsewhere, so it is no lost data.</summary>
     private static readonly HashSet<string> PlumbingNames = new(StringComparer.Ordinal)
     {
-        "Stream", "PipeReader", "PipeWriter", "TextReader", "TextWriter", "StreamReader", "StreamWriter",
-        "WebSocket", "HttpResponse", "HttpContext", "HttpRequest", "Channel", "ChannelReader", "ChannelWriter", "Process", "Socket", "TcpClient", "UdpClient",
-        "Timer", "PeriodicTimer", "CancellationTokenSource", "CancellationTokenRegistration", "SemaphoreSlim", "Semaphore", "Mutex",
-        "ReaderWriterLockSlim", "ManualResetEventSlim", "ManualResetEvent", "AutoResetEvent", "TaskCompletionSource", "Task", "ValueTask",
-        "Lazy", "Thread", "Type", "Assembly", "Module", "MemberInfo", "MethodInfo", "PropertyInfo", "FieldInfo", "ConstructorInfo",
-        "ParameterInfo", "Regex", "CultureInfo", "NumberFormatInfo", "DateTimeFormatInfo", "JsonSerializerOptions", "JsonTypeInfo",
-        "Encoding", "HttpClient", "HttpMessageHandler", "FileSystemWatcher", "ActivitySource", "Meter", "WeakReference", "AsyncLocal", "ThreadLocal",
-        "Stopwatch", "TimeProvider", "Random", "ObjectPool", "ArrayPool", "ConditionalWeakTable", "RateLimiter",
+        "Stream",
+        "PipeReader",
+        "PipeWriter",
+        "TextReader",
+        "TextWriter",
+        "StreamReader",
+        "StreamWriter",
+        "WebSocket",
+        "HttpResponse",
+        "HttpContext",
+        "HttpRequest",
+        "Channel",
+        "ChannelReader",
+        "ChannelWriter",
+        "Process",
+        "Socket",
+        "TcpClient",
+        "UdpClient",
+        "Timer",
+        "PeriodicTimer",
+        "CancellationTokenSource",
+        "CancellationTokenRegistration",
+        "SemaphoreSlim",
+        "Semaphore",
+        "Mutex",
+        "ReaderWriterLockSlim",
+        "ManualResetEventSlim",
+        "ManualResetEvent",
+        "AutoResetEvent",
+        "TaskCompletionSource",
+        "Task",
+        "ValueTask",
+        "Lazy",
+        "Thread",
+        "Type",
+        "Assembly",
+        "Module",
+        "MemberInfo",
+        "MethodInfo",
+        "PropertyInfo",
+        "FieldInfo",
+        "ConstructorInfo",
+        "ParameterInfo",
+        "Regex",
+        "CultureInfo",
+        "NumberFormatInfo",
+        "DateTimeFormatInfo",
+        "JsonSerializerOptions",
+        "JsonTypeInfo",
+        "Encoding",
+        "HttpClient",
+        "HttpMessageHandler",
+        "FileSystemWatcher",
+        "ActivitySource",
+        "Meter",
+        "WeakReference",
+        "AsyncLocal",
+        "ThreadLocal",
+        "Stopwatch",
+        "TimeProvider",
+        "Random",
+        "ObjectPool",
+        "ArrayPool",
+        "ConditionalWeakTable",
+        "RateLimiter",
     };
 
     private readonly ConcurrentDictionary<IAssemblySymbol, bool> _ownAssemblies = new(SymbolEqualityComparer.Default);
@@ -49,7 +106,9 @@ internal sealed class DomainContent(FactContext context)
 
     /// <summary>The type under <c>T?</c>.</summary>
     public static ITypeSymbol Unwrap(ITypeSymbol type) =>
-        type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } nullable ? nullable.TypeArguments[0] : type;
+        type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } nullable
+            ? nullable.TypeArguments[0]
+            : type;
 
     /// <summary>
     /// True for a type of this system: declared in source, or in the output of another project. The compiler sees other projects as
@@ -57,7 +116,10 @@ internal sealed class DomainContent(FactContext context)
     /// </summary>
     public bool IsOwn(ITypeSymbol type) =>
         type.ContainingAssembly is { } assembly
-        && (SymbolEqualityComparer.Default.Equals(assembly, context.Compilation.Assembly) || _ownAssemblies.GetOrAdd(assembly, IsProjectOutput));
+        && (
+            SymbolEqualityComparer.Default.Equals(assembly, context.Compilation.Assembly)
+            || _ownAssemblies.GetOrAdd(assembly, IsProjectOutput)
+        );
 
     /// <summary>A compilation, a file below <c>obj</c> or <c>bin</c>, or an assembly whose name begins like ours; never the framework.</summary>
     private bool IsProjectOutput(IAssemblySymbol assembly)
@@ -79,7 +141,11 @@ internal sealed class DomainContent(FactContext context)
 
     private static bool HasFolder(string path, string name)
     {
-        for (var at = path.IndexOf(name, StringComparison.OrdinalIgnoreCase); at > 0; at = path.IndexOf(name, at + 1, StringComparison.OrdinalIgnoreCase))
+        for (
+            var at = path.IndexOf(name, StringComparison.OrdinalIgnoreCase);
+            at > 0;
+            at = path.IndexOf(name, at + 1, StringComparison.OrdinalIgnoreCase)
+        )
         {
             var end = at + name.Length;
             if (path[at - 1] is '/' or '\\' && end < path.Length && path[end] is '/' or '\\')
@@ -111,7 +177,9 @@ internal sealed class DomainContent(FactContext context)
 
         if (named.IsTupleType)
         {
-            return AllPlain(named.TupleElements.Select(e => e.Type)) ? FirstOf(named.TupleElements.Select(e => e.Type), depth) : null;
+            return AllPlain(named.TupleElements.Select(e => e.Type))
+                ? FirstOf(named.TupleElements.Select(e => e.Type), depth)
+                : null;
         }
 
         if (IsOwn(named))
@@ -119,7 +187,11 @@ internal sealed class DomainContent(FactContext context)
             return IsData(named) ? named : null;
         }
 
-        return StateContainer.ContainerOfType(named) is not null || IsCollectionInterface(named) || IsImmutableCollection(named) || named.Name is "KeyValuePair" or "LinkedListNode"
+        return
+            StateContainer.ContainerOfType(named) is not null
+            || IsCollectionInterface(named)
+            || IsImmutableCollection(named)
+            || named.Name is "KeyValuePair" or "LinkedListNode"
             ? FirstOf(named.TypeArguments, depth)
             : null;
     }
@@ -152,15 +224,20 @@ internal sealed class DomainContent(FactContext context)
         {
             foreach (var member in t.GetMembers())
             {
-                if (member is IFieldSymbol { IsStatic: false, AssociatedSymbol: not IEventSymbol } field && HoldsPlumbing(Unwrap(field.Type)))
+                if (
+                    member is IFieldSymbol { IsStatic: false, AssociatedSymbol: not IEventSymbol } field
+                    && HoldsPlumbing(Unwrap(field.Type))
+                )
                 {
                     return false;
                 }
             }
 
             // A type from metadata may hide its fields; its properties then speak for them.
-            if (!t.Locations.Any(l => l.IsInSource)
-                && t.GetMembers().OfType<IPropertySymbol>().Any(p => !p.IsStatic && HoldsPlumbing(Unwrap(p.Type))))
+            if (
+                !t.Locations.Any(l => l.IsInSource)
+                && t.GetMembers().OfType<IPropertySymbol>().Any(p => !p.IsStatic && HoldsPlumbing(Unwrap(p.Type)))
+            )
             {
                 return false;
             }
@@ -195,9 +272,22 @@ internal sealed class DomainContent(FactContext context)
     }
 
     public static bool IsCollectionInterface(ITypeSymbol type) =>
-        type is INamedTypeSymbol { TypeKind: TypeKind.Interface } && ContainerOperations.IsBaseClassLibrary(type)
-        && type.Name is "IEnumerable" or "IAsyncEnumerable" or "IList" or "ICollection" or "IReadOnlyList" or "IReadOnlyCollection" or "ISet" or "IReadOnlySet"
-            or "IDictionary" or "IReadOnlyDictionary" or "IGrouping" or "IQueryable" or "IOrderedEnumerable";
+        type is INamedTypeSymbol { TypeKind: TypeKind.Interface }
+        && ContainerOperations.IsBaseClassLibrary(type)
+        && type.Name
+            is "IEnumerable"
+                or "IAsyncEnumerable"
+                or "IList"
+                or "ICollection"
+                or "IReadOnlyList"
+                or "IReadOnlyCollection"
+                or "ISet"
+                or "IReadOnlySet"
+                or "IDictionary"
+                or "IReadOnlyDictionary"
+                or "IGrouping"
+                or "IQueryable"
+                or "IOrderedEnumerable";
 
     private static bool IsImmutableCollection(ITypeSymbol type) =>
         type.ContainingNamespace is { Name: "Immutable" or "Frozen" or "ObjectModel", ContainingNamespace.Name: "Collections" };

@@ -21,7 +21,12 @@ internal enum InsertedContent
 /// <summary>Judges what one insertion puts into a container.</summary>
 internal static class InsertionContent
 {
-    public static InsertedContent ContentOfInsertion(StateUse use, StateShape shape, ValueOrigins origins, IReadOnlyList<StateUse> uses)
+    public static InsertedContent ContentOfInsertion(
+        StateUse use,
+        StateShape shape,
+        ValueOrigins origins,
+        IReadOnlyList<StateUse> uses
+    )
     {
         var key = origins.OriginOfValues(use.Key);
         if (shape == StateShape.Counter)
@@ -38,7 +43,9 @@ internal static class InsertionContent
         if (use.Kind == ContainerOperation.GetOrAdd && use.Values.Any(IsFunction))
         {
             // A factory that calls something is a computation; one that only wraps what the caller brought is not.
-            return value.Direct.Any(v => !key.Covers(v)) && !use.Values.Any(Calls) ? InsertedContent.Original : InsertedContent.Memo;
+            return value.Direct.Any(v => !key.Covers(v)) && !use.Values.Any(Calls)
+                ? InsertedContent.Original
+                : InsertedContent.Memo;
         }
 
         if (value.IsRead && value.Direct.Count == 0)
@@ -46,25 +53,38 @@ internal static class InsertionContent
             return shape == StateShape.Map || HasReload(use, uses) ? InsertedContent.Copy : InsertedContent.Pile;
         }
 
-        if (shape == StateShape.Map && value.IsComputed && !IsPartOfValue(use) && !use.Values.All(IsEvent) && IsComputedFromKey(use, value, key, uses))
+        if (
+            shape == StateShape.Map
+            && value.IsComputed
+            && !IsPartOfValue(use)
+            && !use.Values.All(IsEvent)
+            && IsComputedFromKey(use, value, key, uses)
+        )
         {
             return InsertedContent.Memo;
         }
 
         // What is made under a new id cannot be made again under the same.
         var isNew = shape == StateShape.Map && key.IsRandom && value.IsComputed;
-        return value.IsExternal || isNew || (key.IsExternal && (value.IsRandom || value.IsMade)) ? InsertedContent.Original : InsertedContent.None;
+        return value.IsExternal || isNew || (key.IsExternal && (value.IsRandom || value.IsMade))
+            ? InsertedContent.Original
+            : InsertedContent.None;
     }
 
     /// <summary>The key is read from the value (<c>order.Id</c>), so that the value cannot have been made from it.</summary>
     private static bool IsPartOfValue(StateUse use) =>
-        use.Key is { } key && key.Unwrapped() is IMemberReferenceOperation
+        use.Key is { } key
+        && key.Unwrapped() is IMemberReferenceOperation
         && BodyFlow.RootLocal(key) is { } local
         && use.Values.Any(v => SymbolEqualityComparer.Default.Equals(BodyFlow.RootLocal(v), local));
 
     /// <summary>A record that tells when something happened: its key alone does not bring it back (a seat that is held since then).</summary>
-    private static bool IsEvent(IOperation value) => !Calls(value) && value.Core() is IObjectCreationOperation { Type.IsRecord: true }
-        && value.Descendants().Any(o => o is IPropertyReferenceOperation { Property: { Name: "UtcNow" or "Now", IsStatic: true } });
+    private static bool IsEvent(IOperation value) =>
+        !Calls(value)
+        && value.Core() is IObjectCreationOperation { Type.IsRecord: true }
+        && value
+            .Descendants()
+            .Any(o => o is IPropertyReferenceOperation { Property: { Name: "UtcNow" or "Now", IsStatic: true } });
 
     private static bool IsComputedFromKey(StateUse use, ValueOrigin value, ValueOrigin key, IReadOnlyList<StateUse> uses)
     {
@@ -84,10 +104,20 @@ internal static class InsertionContent
 
     /// <summary>True for a factory: a lambda, a method group, or anything else of a delegate type.</summary>
     public static bool IsFunction(IOperation value) =>
-        value.Unwrapped() is IDelegateCreationOperation or IAnonymousFunctionOperation or IMethodReferenceOperation
-            or { Type.TypeKind: TypeKind.Delegate };
+        value.Unwrapped()
+            is IDelegateCreationOperation
+                or IAnonymousFunctionOperation
+                or IMethodReferenceOperation
+                or { Type.TypeKind: TypeKind.Delegate };
 
     private static bool Calls(IOperation value) =>
-        value.DescendantsAndSelf().Any(o => o is IMethodReferenceOperation
-            || (o is IInvocationOperation { TargetMethod.ContainingType: { } type } && !ContainerOperations.IsBaseClassLibrary(type)));
+        value
+            .DescendantsAndSelf()
+            .Any(o =>
+                o is IMethodReferenceOperation
+                || (
+                    o is IInvocationOperation { TargetMethod.ContainingType: { } type }
+                    && !ContainerOperations.IsBaseClassLibrary(type)
+                )
+            );
 }

@@ -13,11 +13,14 @@ internal static class InsertionSyntax
 
             case ArgumentSyntax argument:
                 return !argument.RefOrOutKeyword.IsKind(SyntaxKind.None)
-                    || argument.Parent?.Parent is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "GetValueRefOrAddDefault" } };
+                    || argument.Parent?.Parent
+                        is InvocationExpressionSyntax
+                        {
+                            Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "GetValueRefOrAddDefault" }
+                        };
 
             case MemberAccessExpressionSyntax access when access.Expression == node:
-                return access.Name.Identifier.ValueText is var member
-                    && (member == "Writer" || Inserts(member));
+                return access.Name.Identifier.ValueText is var member && (member == "Writer" || Inserts(member));
 
             case ElementAccessExpressionSyntax element when element.Expression == node:
                 return IsChanged(element);
@@ -31,7 +34,10 @@ internal static class InsertionSyntax
     }
 
     private static bool Inserts(string method) =>
-        ContainerOperations.OperationOfMethod(method) is ContainerOperation.Insert or ContainerOperation.GetOrAdd or ContainerOperation.Update;
+        ContainerOperations.OperationOfMethod(method)
+            is ContainerOperation.Insert
+                or ContainerOperation.GetOrAdd
+                or ContainerOperation.Update;
 
     private static bool IsChanged(ElementAccessExpressionSyntax element) =>
         element.Parent switch
@@ -47,8 +53,15 @@ internal static class InsertionSyntax
     private static SyntaxNode Target(IdentifierNameSyntax name)
     {
         SyntaxNode node = TreeNames.Qualified(name);
-        while (node.Parent is ParenthesizedExpressionSyntax or PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.SuppressNullableWarningExpression }
-            || (node.Parent is AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceAssignmentExpression } made && made.Left == node))
+        while (
+            node.Parent
+                is ParenthesizedExpressionSyntax
+                    or PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.SuppressNullableWarningExpression }
+            || (
+                node.Parent is AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.CoalesceAssignmentExpression } made
+                && made.Left == node
+            )
+        )
         {
             node = node.Parent;
         }

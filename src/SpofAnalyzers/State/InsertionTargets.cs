@@ -14,9 +14,10 @@ internal sealed class InsertionTargets
     private readonly (string Name, int Position)[] _targets;
 
     private InsertionTargets(SyntaxNode root) =>
-        _targets =
-        [
-            .. root.DescendantNodes().OfType<IdentifierNameSyntax>().Where(InsertionSyntax.MayInsert)
+        _targets = [
+            .. root.DescendantNodes()
+                .OfType<IdentifierNameSyntax>()
+                .Where(InsertionSyntax.MayInsert)
                 .Select(n => (n.Identifier.ValueText, n.SpanStart)),
         ];
 

@@ -10,7 +10,9 @@ internal sealed record StateContainer(StateShape Shape, ITypeSymbol? Key, ITypeS
     private const string Concurrent = "System.Collections.Concurrent";
 
     /// <summary>Mutable containers of the base class library: simple name, namespace, arity, shape, index of the element's type argument.</summary>
-    private static readonly Dictionary<string, (string Namespace, int Arity, StateShape Shape, int Element)> Known = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, (string Namespace, int Arity, StateShape Shape, int Element)> Known = new(
+        StringComparer.Ordinal
+    )
     {
         ["Dictionary"] = (Generic, 2, StateShape.Map, 1),
         ["IDictionary"] = (Generic, 2, StateShape.Map, 1),
@@ -40,17 +42,21 @@ internal sealed record StateContainer(StateShape Shape, ITypeSymbol? Key, ITypeS
     public static bool IsKnownName(string simpleName) => Known.ContainsKey(simpleName);
 
     /// <summary>The container that the type is, or null for everything else (immutable, frozen and read-only types among it).</summary>
-    public static StateContainer? ContainerOfType(ITypeSymbol type) => type switch
-    {
-        IArrayTypeSymbol { Rank: 1 } array => new(StateShape.List, null, array.ElementType),
-        INamedTypeSymbol { IsGenericType: true } named
-            when Known.TryGetValue(named.Name, out var known)
-            && known.Arity == named.Arity
-            && named.ContainingType is null
-            && IsNamespace(named.ContainingNamespace, known.Namespace)
-            => new(known.Shape, known.Shape == StateShape.Map ? named.TypeArguments[0] : null, named.TypeArguments[known.Element]),
-        _ => null,
-    };
+    public static StateContainer? ContainerOfType(ITypeSymbol type) =>
+        type switch
+        {
+            IArrayTypeSymbol { Rank: 1 } array => new(StateShape.List, null, array.ElementType),
+            INamedTypeSymbol { IsGenericType: true } named
+                when Known.TryGetValue(named.Name, out var known)
+                    && known.Arity == named.Arity
+                    && named.ContainingType is null
+                    && IsNamespace(named.ContainingNamespace, known.Namespace) => new(
+                known.Shape,
+                known.Shape == StateShape.Map ? named.TypeArguments[0] : null,
+                named.TypeArguments[known.Element]
+            ),
+            _ => null,
+        };
 
     private static bool IsNamespace(INamespaceSymbol? symbol, string name)
     {
@@ -58,9 +64,11 @@ internal sealed record StateContainer(StateShape Shape, ITypeSymbol? Key, ITypeS
         for (; symbol is { IsGlobalNamespace: false }; symbol = symbol.ContainingNamespace)
         {
             var start = end - symbol.Name.Length;
-            if (start < 0
+            if (
+                start < 0
                 || string.CompareOrdinal(name, start, symbol.Name, 0, symbol.Name.Length) != 0
-                || (start > 0 && name[start - 1] != '.'))
+                || (start > 0 && name[start - 1] != '.')
+            )
             {
                 return false;
             }

@@ -35,7 +35,11 @@ internal sealed partial class StateDefinition
 
     private static bool IsBare(ITypeSymbol type) =>
         DomainContent.Unwrap(type) is var bare
-        && (bare.SpecialType is SpecialType.System_String or SpecialType.System_Boolean or SpecialType.System_DateTime || bare.Name is "Guid" or "DateTimeOffset" || DomainContent.IsNumber(bare));
+        && (
+            bare.SpecialType is SpecialType.System_String or SpecialType.System_Boolean or SpecialType.System_DateTime
+            || bare.Name is "Guid" or "DateTimeOffset"
+            || DomainContent.IsNumber(bare)
+        );
 
     /// <summary>The key, or the item of a set, came from outside.</summary>
     private static InsertedContent ContentOfMark(StateUse use, ValueOrigins origins)

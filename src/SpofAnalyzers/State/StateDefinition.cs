@@ -4,7 +4,17 @@ namespace SpofAnalyzers.State;
 internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex index, CancellationToken cancellationToken)
 {
     /// <summary>Methods that fill a registry while modules are set up, where nobody in this compilation calls them.</summary>
-    private static readonly string[] SetupWords = ["Register", "Configure", "Initialize", "Init", "Setup", "Seed", "Load", "AddModule"];
+    private static readonly string[] SetupWords =
+    [
+        "Register",
+        "Configure",
+        "Initialize",
+        "Init",
+        "Setup",
+        "Seed",
+        "Load",
+        "AddModule",
+    ];
 
     private readonly RuntimeCode _runtime = new(index);
     private readonly Dictionary<CodeBody, (BodyFlow Flow, ValueOrigins Origins)> _flows = [];
@@ -25,14 +35,21 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
             return true;
         }
 
-        if ((member.Type.Name == "Channel" && ContainerOperations.DropsItems(owner, cancellationToken)) || (IsCounter(container) && CountsAttempts(member)))
+        if (
+            (member.Type.Name == "Channel" && ContainerOperations.DropsItems(owner, cancellationToken))
+            || (IsCounter(container) && CountsAttempts(member))
+        )
         {
             return false;
         }
 
         return (container.Key is null || !DomainContent.IsPlumbing(container.Key))
             && !DomainContent.IsPlumbing(container.Element)
-            && (IsCounter(container) || (index.Content.Find(container.Element) is { } domain && !IsCopy(domain)) || MeaningOf(member) is not null);
+            && (
+                IsCounter(container)
+                || (index.Content.Find(container.Element) is { } domain && !IsCopy(domain))
+                || MeaningOf(member) is not null
+            );
     }
 
     /// <summary>Conditions 3, 4 and 6 and the tier, from what the code does to the member; null when one does not hold.</summary>
@@ -53,8 +70,13 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
         }
 
         var shape = meaning is null ? ShapeOf(member) : member.Container!.Shape;
-        if ((shape == StateShape.Scalar && !uses.Any(u => u.IsCondition))
-            || (shape == StateShape.Counter && (CountsLogLines(member) || (IsStatistic(member) && !uses.Any(u => u.IsCondition || u.IsLookup)))))
+        if (
+            (shape == StateShape.Scalar && !uses.Any(u => u.IsCondition))
+            || (
+                shape == StateShape.Counter
+                && (CountsLogLines(member) || (IsStatistic(member) && !uses.Any(u => u.IsCondition || u.IsLookup)))
+            )
+        )
         {
             return null;
         }
@@ -67,8 +89,10 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
                 continue;
             }
 
-            var content = meaning is null || (!holdsData && IsKeyMade(use))
-                ? InsertionContent.ContentOfInsertion(use, shape, Flow(use.Body).Origins, uses) : ContentOfMark(use, Flow(use.Body).Origins);
+            var content =
+                meaning is null || (!holdsData && IsKeyMade(use))
+                    ? InsertionContent.ContentOfInsertion(use, shape, Flow(use.Body).Origins, uses)
+                    : ContentOfMark(use, Flow(use.Body).Origins);
             if (content is InsertedContent.Original or InsertedContent.Pile && !KeyIsConnection(use))
             {
                 insertions.Add((use, content));
@@ -77,20 +101,31 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
 
         // The costly question comes last: who calls the code that inserts.
         var runtime = insertions
-            .Where(i => !RuntimeCode.IsShutdown(i.Use) && !DevelopmentOnly.Covers(i.Use.Site) && _runtime.Runs(i.Use, cancellationToken))
-            .OrderBy(i => i.Use.IsNested).ThenBy(i => i.Content == InsertedContent.Pile)
-            .ThenBy(i => i.Use.Site.Syntax.SyntaxTree.FilePath, StringComparer.Ordinal).ThenBy(i => i.Use.Site.Syntax.SpanStart)
+            .Where(i =>
+                !RuntimeCode.IsShutdown(i.Use) && !DevelopmentOnly.Covers(i.Use.Site) && _runtime.Runs(i.Use, cancellationToken)
+            )
+            .OrderBy(i => i.Use.IsNested)
+            .ThenBy(i => i.Content == InsertedContent.Pile)
+            .ThenBy(i => i.Use.Site.Syntax.SyntaxTree.FilePath, StringComparer.Ordinal)
+            .ThenBy(i => i.Use.Site.Syntax.SpanStart)
             .ToArray();
-        if (runtime.Length == 0
+        if (
+            runtime.Length == 0
             || (shape == StateShape.Scalar && runtime.All(i => IsSetup(i.Use)))
-            || runtime.Any(i => IsBacked(i.Use)))
+            || runtime.Any(i => IsBacked(i.Use))
+        )
         {
             return null;
         }
 
-        var removals = uses
-            .Where(u => u.Kind is ContainerOperation.Remove or ContainerOperation.Clear && !RuntimeCode.IsShutdown(u) && !IsConstruction(u))
-            .OrderBy(u => u.Kind).ThenBy(u => u.Site.Syntax.SyntaxTree.FilePath, StringComparer.Ordinal).ThenBy(u => u.Site.Syntax.SpanStart)
+        var removals = uses.Where(u =>
+                u.Kind is ContainerOperation.Remove or ContainerOperation.Clear
+                && !RuntimeCode.IsShutdown(u)
+                && !IsConstruction(u)
+            )
+            .OrderBy(u => u.Kind)
+            .ThenBy(u => u.Site.Syntax.SyntaxTree.FilePath, StringComparer.Ordinal)
+            .ThenBy(u => u.Site.Syntax.SpanStart)
             .ToArray();
         if (shape == StateShape.Queue && IsPool(removals, member.Container!.Element))
         {
@@ -103,7 +138,8 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
             Member = member.Symbol,
             Shape = shape,
             Tier = meaning is null ? TierOf(member, shape, runtime, uses, removals) : StateTier.B,
-            IsOriginal = shape != StateShape.Scalar && !MayBeCopy(member, runtime) && !IsRingBuffer(runtime.Select(i => i.Use), removals),
+            IsOriginal =
+                shape != StateShape.Scalar && !MayBeCopy(member, runtime) && !IsRingBuffer(runtime.Select(i => i.Use), removals),
             Description = member.Type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat),
             Element = meaning ?? ElementName(member),
             Location = member.Symbol.Locations.FirstOrDefault(l => l.IsInSource) ?? Location.None,
@@ -119,22 +155,30 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
     /// <summary><c>CacheEntry</c>: the items themselves say that they are copies.</summary>
     private static bool IsCopy(INamedTypeSymbol element) => HasWord(element.Name, "Cache") || HasWord(element.Name, "Cached");
 
-    private static bool IsInsertion(StateUse use, StateShape shape) => shape switch
-    {
-        StateShape.Scalar => use.IsAssignment,
-        StateShape.Counter => use.IsReadModifyWrite && !use.IsAssignment,
-        _ => !use.IsAssignment && use.Kind is ContainerOperation.Insert or ContainerOperation.GetOrAdd or ContainerOperation.Update,
-    };
+    private static bool IsInsertion(StateUse use, StateShape shape) =>
+        shape switch
+        {
+            StateShape.Scalar => use.IsAssignment,
+            StateShape.Counter => use.IsReadModifyWrite && !use.IsAssignment,
+            _ => !use.IsAssignment
+                && use.Kind is ContainerOperation.Insert or ContainerOperation.GetOrAdd or ContainerOperation.Update,
+        };
 
     private static StateShape ShapeOf(StateMember member) =>
-        member.Container is not { } container ? StateShape.Scalar : IsCounter(container) ? StateShape.Counter : container.Shape;
+        member.Container is not { } container ? StateShape.Scalar
+        : IsCounter(container) ? StateShape.Counter
+        : container.Shape;
 
     private static bool IsCounter(StateContainer container) =>
         container.Shape == StateShape.Map && DomainContent.IsNumber(container.Element);
 
     /// <summary>Where nothing can be taken out, a new item is made: the container saves allocations.</summary>
     private static bool IsPool(IReadOnlyList<StateUse> removals, ITypeSymbol element) =>
-        removals.Any(r => r.Scope.Descendants().OfType<IObjectCreationOperation>().Any(c => SymbolEqualityComparer.Default.Equals(c.Type, DomainContent.Unwrap(element))));
+        removals.Any(r =>
+            r.Scope.Descendants()
+                .OfType<IObjectCreationOperation>()
+                .Any(c => SymbolEqualityComparer.Default.Equals(c.Type, DomainContent.Unwrap(element)))
+        );
 
     /// <summary>A registry's own method that nobody calls here: other projects fill it, at start by its name.</summary>
     private bool IsSetup(StateUse use) =>
@@ -144,9 +188,12 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
 
     /// <summary>Connections live in one process by nature; a backplane, not a store, is what they need.</summary>
     private static bool KeyIsConnection(StateUse use) =>
-        use.Key is { } key && key.Unwrapped() switch
+        use.Key is { } key
+        && key.Unwrapped() switch
         {
-            IPropertyReferenceOperation { Property: { Name: "ConnectionId" } property } => !property.ContainingType.Locations.Any(l => l.IsInSource),
+            IPropertyReferenceOperation { Property: { Name: "ConnectionId" } property } => !property.ContainingType.Locations.Any(
+                l => l.IsInSource
+            ),
             IParameterReferenceOperation parameter => parameter.Parameter.Name == "connectionId",
             _ => false,
         };
@@ -164,8 +211,15 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
         }
 
         // A private step of a method that persists.
-        var callers = index.BodiesOf(method.ContainingType, new HashSet<string>(StringComparer.Ordinal) { method.Name }, cancellationToken);
-        var calls = callers.SelectMany(b => b.Operations).SelectMany(o => o.DescendantsAndSelf()).OfType<IInvocationOperation>()
+        var callers = index.BodiesOf(
+            method.ContainingType,
+            new HashSet<string>(StringComparer.Ordinal) { method.Name },
+            cancellationToken
+        );
+        var calls = callers
+            .SelectMany(b => b.Operations)
+            .SelectMany(o => o.DescendantsAndSelf())
+            .OfType<IInvocationOperation>()
             .Where(c => SymbolEqualityComparer.Default.Equals(c.TargetMethod.OriginalDefinition, method.OriginalDefinition))
             .ToArray();
         return calls.Length > 0 && calls.All(c => WriteThrough.IsIn(RuntimeCode.ScopeOf(c)));
@@ -196,23 +250,32 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
     }
 
     private bool IsUsedByHostedService(ISymbol member) =>
-        index.References(member, cancellationToken).Any(r =>
-            RuntimeCode.OwnerOf(r.Name, r.Model, cancellationToken) is { } user && CodePhase.IsHosted(user.ContainingType));
+        index
+            .References(member, cancellationToken)
+            .Any(r =>
+                RuntimeCode.OwnerOf(r.Name, r.Model, cancellationToken) is { } user && CodePhase.IsHosted(user.ContainingType)
+            );
 
     private static bool ExposesReader(StateUse use) =>
-        use.Site.Ancestors().TakeWhile(a => a is IPropertyReferenceOperation or IConversionOperation or IReturnOperation).Any(a => a is IReturnOperation);
+        use
+            .Site.Ancestors()
+            .TakeWhile(a => a is IPropertyReferenceOperation or IConversionOperation or IReturnOperation)
+            .Any(a => a is IReturnOperation);
 
     private static bool IsConstruction(StateUse use) =>
         use.Body.Owner is IFieldSymbol or IMethodSymbol { MethodKind: MethodKind.Constructor or MethodKind.StaticConstructor };
 
     private static bool IsMessagingContract(string name) =>
-        name.IndexOf("Outbox", StringComparison.Ordinal) >= 0 || name.IndexOf("Saga", StringComparison.Ordinal) >= 0
+        name.IndexOf("Outbox", StringComparison.Ordinal) >= 0
+        || name.IndexOf("Saga", StringComparison.Ordinal) >= 0
         || name.IndexOf("MessagePersistence", StringComparison.Ordinal) >= 0;
 
     private bool IsListedElement(ITypeSymbol element) =>
         index.Context.Options.StateTypesCritical.Count > 0
-        && (IsListed(element, index.Context.Options.StateTypesCritical)
-            || (index.Content.Find(element) is { } domain && IsListed(domain, index.Context.Options.StateTypesCritical)));
+        && (
+            IsListed(element, index.Context.Options.StateTypesCritical)
+            || (index.Content.Find(element) is { } domain && IsListed(domain, index.Context.Options.StateTypesCritical))
+        );
 
     private static bool IsListed(ITypeSymbol type, IReadOnlyCollection<string> names) =>
         names.Count > 0 && (names.Contains(type.Name) || names.Contains(type.ToDisplayString()));

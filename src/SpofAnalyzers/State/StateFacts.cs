@@ -7,7 +7,11 @@ namespace SpofAnalyzers.State;
 internal static class StateFacts
 {
     /// <summary>Facts of all given files, by position; binds only types that declare a candidate and code that names it.</summary>
-    public static IReadOnlyList<StateFact> Extract(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
+    public static IReadOnlyList<StateFact> Extract(
+        FactContext context,
+        IReadOnlyList<SyntaxTree> trees,
+        CancellationToken cancellationToken
+    )
     {
         if (!Applies(context))
         {
@@ -31,8 +35,10 @@ internal static class StateFacts
 
         return
         [
-            .. facts.Where(f => f.Location.SourceTree is { } tree && wanted.Contains(tree))
-                .OrderBy(f => f.Location.SourceTree!.FilePath, StringComparer.Ordinal).ThenBy(f => f.Location.SourceSpan),
+            .. facts
+                .Where(f => f.Location.SourceTree is { } tree && wanted.Contains(tree))
+                .OrderBy(f => f.Location.SourceTree!.FilePath, StringComparer.Ordinal)
+                .ThenBy(f => f.Location.SourceSpan),
         ];
     }
 
@@ -52,7 +58,11 @@ internal static class StateFacts
         };
 
     /// <summary>Members of process lifetime that could hold state, by type and registration alone.</summary>
-    private static IEnumerable<StateMember> Candidates(INamedTypeSymbol type, StateIndex index, CancellationToken cancellationToken) =>
+    private static IEnumerable<StateMember> Candidates(
+        INamedTypeSymbol type,
+        StateIndex index,
+        CancellationToken cancellationToken
+    ) =>
         StateMembers.MayHold(type) && !IsGrain(type)
             ? StateMembers.MembersOfType(type, FormsThatFill(type, index, cancellationToken), index.Content)
             : [];
@@ -61,10 +71,18 @@ internal static class StateFacts
     /// The forms in which the type is a singleton; none where nothing is inserted into its instances. What registers the services of a
     /// program is the longest method it has: it is not bound for types that only carry data.
     /// </summary>
-    private static IReadOnlyList<INamedTypeSymbol> FormsThatFill(INamedTypeSymbol type, StateIndex index, CancellationToken cancellationToken)
+    private static IReadOnlyList<INamedTypeSymbol> FormsThatFill(
+        INamedTypeSymbol type,
+        StateIndex index,
+        CancellationToken cancellationToken
+    )
     {
         var containers = StateMembers.OfInstances(type).ToArray();
-        return containers.Length > 0 && index.InsertedNames(type, NamesOf(containers), NamesOf(containers.Where(IsReachableElsewhere)), cancellationToken).Count > 0
+        return
+            containers.Length > 0
+            && index
+                .InsertedNames(type, NamesOf(containers), NamesOf(containers.Where(IsReachableElsewhere)), cancellationToken)
+                .Count > 0
             ? index.SingletonForms(type, cancellationToken)
             : [];
     }
@@ -99,13 +117,22 @@ internal static class StateFacts
             bodies.AddRange(index.BodiesElsewhere(type, reachable, cancellationToken));
         }
 
-        return candidates.Select(c => judgement.StateFromUses(c, bodies)).OfType<StateFact>()
-            .GroupBy(f => f.Member, SymbolEqualityComparer.Default).Select(g => g.First() with { RegisteredBy = g.Key!.IsStatic ? [] : index.RegisteredOnlyBy(type, cancellationToken) });
+        return candidates
+            .Select(c => judgement.StateFromUses(c, bodies))
+            .OfType<StateFact>()
+            .GroupBy(f => f.Member, SymbolEqualityComparer.Default)
+            .Select(g =>
+                g.First() with
+                {
+                    RegisteredBy = g.Key!.IsStatic ? [] : index.RegisteredOnlyBy(type, cancellationToken),
+                }
+            );
     }
 
     private static HashSet<string> NamesOf(IEnumerable<StateMember> members) => NamesOf(members.Select(m => m.Symbol));
 
-    private static HashSet<string> NamesOf(IEnumerable<ISymbol> members) => new(members.Select(m => m.Name), StringComparer.Ordinal);
+    private static HashSet<string> NamesOf(IEnumerable<ISymbol> members) =>
+        new(members.Select(m => m.Name), StringComparer.Ordinal);
 
     /// <summary>A private member is used by its own type and the types nested in it only.</summary>
     private static bool IsReachableElsewhere(ISymbol member) =>

@@ -32,20 +32,31 @@ internal sealed class StateIndex
         }
 
         return Singletons(Context.Compilation, cancellationToken).TryGetValue(type.OriginalDefinition, out var forms) ? forms
-            : RegisteredOnlyBy(type, cancellationToken).Count > 0 ? [type] : [];
+            : RegisteredOnlyBy(type, cancellationToken).Count > 0 ? [type]
+            : [];
     }
 
     /// <summary>Assemblies that make a singleton of a library's type which the library itself does not register.</summary>
     public IReadOnlyList<string> RegisteredOnlyBy(INamedTypeSymbol type, CancellationToken cancellationToken) =>
-        IsMarkedSingleton(type) || Singletons(Context.Compilation, cancellationToken).ContainsKey(type.OriginalDefinition) ? [] :
-        [
-            .. Context.Sources.Users
-                .Where(user => user.SyntaxTrees.Any(t => TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(type.Name)) && Singletons(user, cancellationToken).ContainsKey(type.OriginalDefinition))
-                .Select(user => user.Assembly.Name),
-        ];
+        IsMarkedSingleton(type) || Singletons(Context.Compilation, cancellationToken).ContainsKey(type.OriginalDefinition)
+            ? []
+            :
+            [
+                .. Context
+                    .Sources.Users.Where(user =>
+                        user.SyntaxTrees.Any(t => TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(type.Name))
+                        && Singletons(user, cancellationToken).ContainsKey(type.OriginalDefinition)
+                    )
+                    .Select(user => user.Assembly.Name),
+            ];
 
     /// <summary>Those of the names that syntax shows as the possible target of an insertion, in the type or, where reachable, elsewhere.</summary>
-    public HashSet<string> InsertedNames(INamedTypeSymbol type, ISet<string> names, ISet<string> reachable, CancellationToken cancellationToken)
+    public HashSet<string> InsertedNames(
+        INamedTypeSymbol type,
+        ISet<string> names,
+        ISet<string> reachable,
+        CancellationToken cancellationToken
+    )
     {
         var inserted = new HashSet<string>(StringComparer.Ordinal);
         foreach (var reference in type.DeclaringSyntaxReferences)
@@ -87,7 +98,11 @@ internal sealed class StateIndex
         foreach (var tree in TreesNaming(type, names, cancellationToken))
         {
             var spans = own.Where(r => r.SyntaxTree == tree).Select(r => r.Span).ToArray();
-            foreach (var body in Bodies(tree.GetRoot(cancellationToken), names, cancellationToken, n => !spans.Any(s => s.Contains(n.Span))))
+            foreach (
+                var body in Bodies(tree.GetRoot(cancellationToken), names, cancellationToken, n =>
+                    !spans.Any(s => s.Contains(n.Span))
+                )
+            )
             {
                 yield return body;
             }
@@ -98,7 +113,10 @@ internal sealed class StateIndex
     /// Every place that names the method or property, bound; own overrides and interface members count as it. Looks into files that also
     /// name its type or a contract of it: a member called <c>Add</c> must not cost the binding of every <c>Add</c> there is.
     /// </summary>
-    public IEnumerable<(SimpleNameSyntax Name, SemanticModel Model)> References(ISymbol member, CancellationToken cancellationToken)
+    public IEnumerable<(SimpleNameSyntax Name, SemanticModel Model)> References(
+        ISymbol member,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var tree in Context.Compilation.SyntaxTrees)
         {
@@ -155,58 +173,88 @@ internal sealed class StateIndex
             return true;
         }
 
-        return used.Kind == member.Kind && used.ContainingType is { } usedType && member.ContainingType is { } owner
-            && (owner.AllInterfaces.Any(i => SymbolEqualityComparer.Default.Equals(i.OriginalDefinition, usedType.OriginalDefinition))
-                || Bases(owner).Any(b => SymbolEqualityComparer.Default.Equals(b.OriginalDefinition, usedType.OriginalDefinition)));
+        return used.Kind == member.Kind
+            && used.ContainingType is { } usedType
+            && member.ContainingType is { } owner
+            && (
+                owner.AllInterfaces.Any(i =>
+                    SymbolEqualityComparer.Default.Equals(i.OriginalDefinition, usedType.OriginalDefinition)
+                )
+                || Bases(owner).Any(b => SymbolEqualityComparer.Default.Equals(b.OriginalDefinition, usedType.OriginalDefinition))
+            );
     }
 
     private IEnumerable<CodeBody> Bodies(
-        SyntaxNode node, ISet<string> names, CancellationToken cancellationToken, Func<SyntaxNode, bool>? filter = null)
+        SyntaxNode node,
+        ISet<string> names,
+        CancellationToken cancellationToken,
+        Func<SyntaxNode, bool>? filter = null
+    )
     {
         var seen = new HashSet<SyntaxNode>();
         foreach (var name in node.DescendantNodes().OfType<IdentifierNameSyntax>())
         {
-            if (names.Contains(name.Identifier.ValueText)
+            if (
+                names.Contains(name.Identifier.ValueText)
                 && (filter is null || filter(name))
                 && CodeBody.RootAround(name) is { } root
                 && seen.Add(root)
-                && CodeBody.Bind(root, Context.Model(root.SyntaxTree), cancellationToken) is { } body)
+                && CodeBody.Bind(root, Context.Model(root.SyntaxTree), cancellationToken) is { } body
+            )
             {
                 yield return body;
             }
         }
     }
 
-    private Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>> Singletons(Compilation compilation, CancellationToken cancellationToken)
+    private Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>> Singletons(
+        Compilation compilation,
+        CancellationToken cancellationToken
+    )
     {
         // A lock and no lazy value: a cancelled first caller must not poison the index.
         lock (_gate)
         {
-            return _singletons.TryGetValue(compilation, out var known) ? known : _singletons[compilation] = FindSingletons(compilation, cancellationToken);
+            return _singletons.TryGetValue(compilation, out var known)
+                ? known
+                : _singletons[compilation] = FindSingletons(compilation, cancellationToken);
         }
     }
 
-    private Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>> FindSingletons(Compilation compilation, CancellationToken cancellationToken)
+    private Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>> FindSingletons(
+        Compilation compilation,
+        CancellationToken cancellationToken
+    )
     {
         var registrations = new List<ServiceRegistration>();
         foreach (var tree in compilation.SyntaxTrees)
         {
             foreach (var position in TreeSummary.SummaryOfFile(tree, cancellationToken).Registrations)
             {
-                if (ServiceRegistrations.Read(tree.GetRoot(cancellationToken), position, Context, cancellationToken) is { } registration)
+                if (
+                    ServiceRegistrations.Read(tree.GetRoot(cancellationToken), position, Context, cancellationToken) is
+                    { } registration
+                )
                 {
                     registrations.Add(registration);
                 }
             }
         }
 
-        var alternatives = registrations.Where(r => r.Service is not null)
-            .ToLookup(r => r.Service!, r => r.Implementation, (IEqualityComparer<INamedTypeSymbol>)SymbolEqualityComparer.Default);
+        var alternatives = registrations
+            .Where(r => r.Service is not null)
+            .ToLookup(
+                r => r.Service!,
+                r => r.Implementation,
+                (IEqualityComparer<INamedTypeSymbol>)SymbolEqualityComparer.Default
+            );
         var singletons = new Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>>(SymbolsAcross.Comparer);
         foreach (var registration in registrations)
         {
             // An arm of a choice, or a default that another registration replaces, is an option and no decision.
-            var isOption = registration is { Service: { } service } && (registration.IsConditional || registration.IsTry)
+            var isOption =
+                registration is { Service: { } service }
+                && (registration.IsConditional || registration.IsTry)
                 && alternatives[service].Any(other => !SymbolEqualityComparer.Default.Equals(other, registration.Implementation));
             if (registration.IsSingleton && !isOption)
             {
@@ -235,9 +283,12 @@ internal sealed class StateIndex
     }
 
     /// <summary><c>[Singleton]</c>, <c>[RegisterSingleton]</c>, <c>[Service(ServiceLifetime.Singleton)]</c> of generators and scanners.</summary>
-    private static bool IsMarkedSingleton(INamedTypeSymbol type) => type.GetAttributes().Any(a =>
-        a.AttributeClass?.Name is "SingletonAttribute" or "RegisterSingletonAttribute" or "SingletonServiceAttribute"
-        || a.ConstructorArguments.Concat(a.NamedArguments.Select(n => n.Value)).Any(IsSingletonLifetime));
+    private static bool IsMarkedSingleton(INamedTypeSymbol type) =>
+        type.GetAttributes()
+            .Any(a =>
+                a.AttributeClass?.Name is "SingletonAttribute" or "RegisterSingletonAttribute" or "SingletonServiceAttribute"
+                || a.ConstructorArguments.Concat(a.NamedArguments.Select(n => n.Value)).Any(IsSingletonLifetime)
+            );
 
     private static bool IsSingletonLifetime(TypedConstant value) =>
         value is { Kind: TypedConstantKind.Enum, Type: { Name: "ServiceLifetime" } type }

@@ -16,7 +16,12 @@ internal static class StateMembers
     public static IEnumerable<TypeDeclarationSyntax> DeclaringTypes(SyntaxNode root)
     {
         var aliases = ContainerAliases(root);
-        foreach (var type in root.DescendantNodes(n => n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax).OfType<TypeDeclarationSyntax>())
+        foreach (
+            var type in root.DescendantNodes(n =>
+                    n is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax or TypeDeclarationSyntax
+                )
+                .OfType<TypeDeclarationSyntax>()
+        )
         {
             foreach (var member in type.Members)
             {
@@ -39,11 +44,18 @@ internal static class StateMembers
     /// <param name="type">The type as declared.</param>
     /// <param name="singletons">The forms in which it is created once per process; empty when it is not.</param>
     /// <param name="content">Tells own types from others.</param>
-    public static IEnumerable<StateMember> MembersOfType(INamedTypeSymbol type, IReadOnlyList<INamedTypeSymbol> singletons, DomainContent content)
+    public static IEnumerable<StateMember> MembersOfType(
+        INamedTypeSymbol type,
+        IReadOnlyList<INamedTypeSymbol> singletons,
+        DomainContent content
+    )
     {
         foreach (var member in type.GetMembers())
         {
-            if (member is not IFieldSymbol { IsConst: false, AssociatedSymbol: null or IPropertySymbol } field || IsPerThread(field))
+            if (
+                member is not IFieldSymbol { IsConst: false, AssociatedSymbol: null or IPropertySymbol } field
+                || IsPerThread(field)
+            )
             {
                 continue;
             }
@@ -73,8 +85,11 @@ internal static class StateMembers
 
     /// <summary>What instances of the type may keep things in: containers, and members that a constructed form may make one.</summary>
     public static IEnumerable<ISymbol> OfInstances(INamedTypeSymbol type) =>
-        type.GetMembers().OfType<IFieldSymbol>()
-            .Where(f => !f.IsStatic && (f.Type.TypeKind == TypeKind.TypeParameter || StateContainer.ContainerOfType(f.Type) is not null))
+        type.GetMembers()
+            .OfType<IFieldSymbol>()
+            .Where(f =>
+                !f.IsStatic && (f.Type.TypeKind == TypeKind.TypeParameter || StateContainer.ContainerOfType(f.Type) is not null)
+            )
             .Select(f => f.AssociatedSymbol ?? f);
 
     /// <summary>True when the type has a container or a static variable at all; asks no semantic model and no index.</summary>
@@ -82,7 +97,10 @@ internal static class StateMembers
     {
         foreach (var member in type.GetMembers())
         {
-            if (member is IFieldSymbol { IsConst: false } field && (StateContainer.ContainerOfType(field.Type) is not null || IsScalar(field)))
+            if (
+                member is IFieldSymbol { IsConst: false } field
+                && (StateContainer.ContainerOfType(field.Type) is not null || IsScalar(field))
+            )
             {
                 return true;
             }
@@ -101,18 +119,27 @@ internal static class StateMembers
     private static bool IsStaticScalar(MemberDeclarationSyntax member, TypeSyntax type) =>
         member.Modifiers.Any(SyntaxKind.StaticKeyword)
         && !member.Modifiers.Any(SyntaxKind.ReadOnlyKeyword)
-        && (member is FieldDeclarationSyntax || (member is PropertyDeclarationSyntax { AccessorList: { } accessors } && accessors.Accessors.Any(a => a.IsKind(SyntaxKind.SetAccessorDeclaration))))
+        && (
+            member is FieldDeclarationSyntax
+            || (
+                member is PropertyDeclarationSyntax { AccessorList: { } accessors }
+                && accessors.Accessors.Any(a => a.IsKind(SyntaxKind.SetAccessorDeclaration))
+            )
+        )
         && StripNullable(type) is IdentifierNameSyntax or QualifiedNameSyntax or GenericNameSyntax;
 
-    private static bool IsContainer(TypeSyntax type, HashSet<string>? aliases) => StripNullable(type) switch
-    {
-        ArrayTypeSyntax { ElementType: not PredefinedTypeSyntax } => true,
-        GenericNameSyntax generic => StateContainer.IsKnownName(generic.Identifier.ValueText),
-        QualifiedNameSyntax { Right: GenericNameSyntax generic } => StateContainer.IsKnownName(generic.Identifier.ValueText),
-        AliasQualifiedNameSyntax { Name: GenericNameSyntax generic } => StateContainer.IsKnownName(generic.Identifier.ValueText),
-        IdentifierNameSyntax name => aliases?.Contains(name.Identifier.ValueText) ?? false,
-        _ => false,
-    };
+    private static bool IsContainer(TypeSyntax type, HashSet<string>? aliases) =>
+        StripNullable(type) switch
+        {
+            ArrayTypeSyntax { ElementType: not PredefinedTypeSyntax } => true,
+            GenericNameSyntax generic => StateContainer.IsKnownName(generic.Identifier.ValueText),
+            QualifiedNameSyntax { Right: GenericNameSyntax generic } => StateContainer.IsKnownName(generic.Identifier.ValueText),
+            AliasQualifiedNameSyntax { Name: GenericNameSyntax generic } => StateContainer.IsKnownName(
+                generic.Identifier.ValueText
+            ),
+            IdentifierNameSyntax name => aliases?.Contains(name.Identifier.ValueText) ?? false,
+            _ => false,
+        };
 
     private static HashSet<string>? ContainerAliases(SyntaxNode root)
     {

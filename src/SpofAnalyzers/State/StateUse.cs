@@ -59,7 +59,10 @@ internal static class StateUses
         var used = reference.Member.OriginalDefinition;
         var wanted = member.OriginalDefinition;
         return SymbolEqualityComparer.Default.Equals(used, wanted)
-            || (used is IFieldSymbol { AssociatedSymbol: { } property } && SymbolEqualityComparer.Default.Equals(property.OriginalDefinition, wanted));
+            || (
+                used is IFieldSymbol { AssociatedSymbol: { } property }
+                && SymbolEqualityComparer.Default.Equals(property.OriginalDefinition, wanted)
+            );
     }
 
     private static IEnumerable<StateUse> Classify(IOperation reference, CodeBody body, StateMember member, BodyFlow flow)
@@ -70,27 +73,59 @@ internal static class StateUses
             case IInvocationOperation call when call.Instance == current:
                 return OfCall(call, call.Arguments, body, member, flow);
 
-            case IArgumentOperation { Parent: IInvocationOperation call } argument when call.TargetMethod.IsExtensionMethod && call.Arguments[0] == argument:
+            case IArgumentOperation { Parent: IInvocationOperation call } argument
+                when call.TargetMethod.IsExtensionMethod && call.Arguments[0] == argument:
                 return OfCall(call, call.Arguments.Skip(1).ToArray(), body, member, flow);
 
-            case IArgumentOperation { Parent: IInvocationOperation { TargetMethod.Name: "GetValueRefOrAddDefault", Arguments.Length: > 1 } call }:
-                return [new StateUse(ContainerOperation.Update, call, body) { Key = call.Arguments[1].Value, IsReadModifyWrite = true }];
+            case IArgumentOperation
+            {
+                Parent: IInvocationOperation { TargetMethod.Name: "GetValueRefOrAddDefault", Arguments.Length: > 1 } call
+            }:
+                return
+                [
+                    new StateUse(ContainerOperation.Update, call, body)
+                    {
+                        Key = call.Arguments[1].Value,
+                        IsReadModifyWrite = true,
+                    },
+                ];
 
-            case IArgumentOperation { Parent: IInvocationOperation { TargetMethod: { Name: "Exchange" or "CompareExchange", ContainingType.Name: "Interlocked" }, Arguments.Length: > 1 } call }
-                when member.Container is null:
-                return [new StateUse(ContainerOperation.Insert, call, body) { Values = [call.Arguments[1].Value], IsAssignment = true }];
+            case IArgumentOperation
+            {
+                Parent: IInvocationOperation
+                {
+                    TargetMethod: { Name: "Exchange" or "CompareExchange", ContainingType.Name: "Interlocked" },
+                    Arguments.Length: > 1
+                } call
+            } when member.Container is null:
+                return
+                [
+                    new StateUse(ContainerOperation.Insert, call, body)
+                    {
+                        Values = [call.Arguments[1].Value],
+                        IsAssignment = true,
+                    },
+                ];
 
             case IConditionalAccessOperation { WhenNotNull: IInvocationOperation call }:
                 return OfCall(call, call.Arguments, body, member, flow);
 
-            case IPropertyReferenceOperation { Property.IsIndexer: true, Arguments.Length: > 0 } element when element.Instance == current:
+            case IPropertyReferenceOperation { Property.IsIndexer: true, Arguments.Length: > 0 } element
+                when element.Instance == current:
                 return OfElement(element, element.Arguments[0].Value, body, member, flow);
 
             case IArrayElementReferenceOperation { Indices.Length: > 0 } element when element.ArrayReference == current:
                 return OfElement(element, element.Indices[0], body, member, flow);
 
             case ISimpleAssignmentOperation assignment when assignment.Target == current:
-                return [new StateUse(ContainerOperation.Insert, assignment, body) { Values = [assignment.Value], IsAssignment = true }];
+                return
+                [
+                    new StateUse(ContainerOperation.Insert, assignment, body)
+                    {
+                        Values = [assignment.Value],
+                        IsAssignment = true,
+                    },
+                ];
 
             default:
                 return [new StateUse(ContainerOperation.None, reference, body) { IsCondition = IsInCondition(reference) }];
@@ -98,7 +133,12 @@ internal static class StateUses
     }
 
     private static IEnumerable<StateUse> OfCall(
-        IInvocationOperation call, IReadOnlyList<IArgumentOperation> arguments, CodeBody body, StateMember member, BodyFlow flow)
+        IInvocationOperation call,
+        IReadOnlyList<IArgumentOperation> arguments,
+        CodeBody body,
+        StateMember member,
+        BodyFlow flow
+    )
     {
         var name = call.TargetMethod.Name;
         var kind = ContainerOperations.OperationOfMethod(name);
@@ -116,8 +156,16 @@ internal static class StateUses
         }
         else
         {
-            var values = arguments.Skip(isMap && arguments.Count > 1 ? 1 : 0).Take(name == "TryUpdate" ? 1 : int.MaxValue).Select(a => a.Value);
-            yield return new StateUse(kind, call, body) { Key = key, Values = [.. values], IsReadModifyWrite = kind == ContainerOperation.Update };
+            var values = arguments
+                .Skip(isMap && arguments.Count > 1 ? 1 : 0)
+                .Take(name == "TryUpdate" ? 1 : int.MaxValue)
+                .Select(a => a.Value);
+            yield return new StateUse(kind, call, body)
+            {
+                Key = key,
+                Values = [.. values],
+                IsReadModifyWrite = kind == ContainerOperation.Update,
+            };
         }
 
         if (isMap && (kind == ContainerOperation.GetOrAdd || name is "TryGetValue" or "GetValueOrDefault"))
@@ -129,7 +177,13 @@ internal static class StateUses
         }
     }
 
-    private static IEnumerable<StateUse> OfElement(IOperation element, IOperation key, CodeBody body, StateMember member, BodyFlow flow)
+    private static IEnumerable<StateUse> OfElement(
+        IOperation element,
+        IOperation key,
+        CodeBody body,
+        StateMember member,
+        BodyFlow flow
+    )
     {
         var current = Outermost(element);
         switch (current.Parent)
@@ -143,12 +197,22 @@ internal static class StateUses
                 };
                 yield break;
 
-            case ICompoundAssignmentOperation or IIncrementOrDecrementOperation:
-                yield return new StateUse(ContainerOperation.Update, current.Parent, body) { Key = key, IsReadModifyWrite = true };
+            case ICompoundAssignmentOperation
+            or IIncrementOrDecrementOperation:
+                yield return new StateUse(ContainerOperation.Update, current.Parent, body)
+                {
+                    Key = key,
+                    IsReadModifyWrite = true,
+                };
                 yield break;
         }
 
-        yield return new StateUse(ContainerOperation.None, element, body) { Key = key, IsLookup = true, UsesFetched = true };
+        yield return new StateUse(ContainerOperation.None, element, body)
+        {
+            Key = key,
+            IsLookup = true,
+            UsesFetched = true,
+        };
         foreach (var use in OfFetched(element, key, body, flow))
         {
             yield return use;
@@ -157,12 +221,17 @@ internal static class StateUses
 
     /// <summary>True when the member, or a local that was fetched from it, takes part in the value.</summary>
     private static bool Reads(IOperation value, ISymbol member, BodyFlow flow, int depth) =>
-        value.DescendantsAndSelf().Any(o => o switch
-        {
-            IMemberReferenceOperation reference => Refers(reference, member),
-            ILocalReferenceOperation local => depth < 3 && flow.Sources(local.Local).Any(s => s != value && Reads(s, member, flow, depth + 1)),
-            _ => false,
-        });
+        value
+            .DescendantsAndSelf()
+            .Any(o =>
+                o switch
+                {
+                    IMemberReferenceOperation reference => Refers(reference, member),
+                    ILocalReferenceOperation local => depth < 3
+                        && flow.Sources(local.Local).Any(s => s != value && Reads(s, member, flow, depth + 1)),
+                    _ => false,
+                }
+            );
 
     /// <summary>Changes of an item that was fetched from the container, directly or through a local.</summary>
     private static IEnumerable<StateUse> OfFetched(IOperation fetch, IOperation? key, CodeBody body, BodyFlow flow)
@@ -175,7 +244,9 @@ internal static class StateUses
                 continue;
             }
 
-            var isOfFetched = BodyFlow.RootLocal(mutation.Target) is { } local ? locals.Contains(local) : StartsAt(mutation.Target, fetch);
+            var isOfFetched = BodyFlow.RootLocal(mutation.Target) is { } local
+                ? locals.Contains(local)
+                : StartsAt(mutation.Target, fetch);
             if (isOfFetched && mutation.Values.ToArray() is { Length: > 0 } values)
             {
                 yield return new StateUse(ContainerOperation.Update, operation, body)
@@ -215,8 +286,10 @@ internal static class StateUses
         {
             foreach (var argument in call.Arguments)
             {
-                if (argument.Parameter?.RefKind == RefKind.Out
-                    && argument.Value.DescendantsAndSelf().OfType<ILocalReferenceOperation>().FirstOrDefault() is { } local)
+                if (
+                    argument.Parameter?.RefKind == RefKind.Out
+                    && argument.Value.DescendantsAndSelf().OfType<ILocalReferenceOperation>().FirstOrDefault() is { } local
+                )
                 {
                     yield return local.Local;
                 }
@@ -235,10 +308,19 @@ internal static class StateUses
     }
 
     private static bool IsUsedBeyondReturn(ILocalSymbol local, CodeBody body) =>
-        body.Operations.SelectMany(o => o.DescendantsAndSelf()).OfType<ILocalReferenceOperation>().Any(r =>
-            SymbolEqualityComparer.Default.Equals(r.Local, local)
-            && !r.IsDeclaration
-            && Outermost(r).Parent is IPropertyReferenceOperation or IFieldReferenceOperation or IBinaryOperation or IWithOperation or IInvocationOperation);
+        body
+            .Operations.SelectMany(o => o.DescendantsAndSelf())
+            .OfType<ILocalReferenceOperation>()
+            .Any(r =>
+                SymbolEqualityComparer.Default.Equals(r.Local, local)
+                && !r.IsDeclaration
+                && Outermost(r).Parent
+                    is IPropertyReferenceOperation
+                        or IFieldReferenceOperation
+                        or IBinaryOperation
+                        or IWithOperation
+                        or IInvocationOperation
+            );
 
     private static bool IsInCondition(IOperation operation)
     {
@@ -267,10 +349,16 @@ internal static class StateUses
     /// <summary>The reference with what stands for it: conversions, channel ends, <c>_items ??= []</c>.</summary>
     private static IOperation Outermost(IOperation operation)
     {
-        while (operation.Parent is IConversionOperation
+        while (
+            operation.Parent is IConversionOperation
             || (operation.Parent is ICoalesceAssignmentOperation made && made.Target == operation)
-            || (operation.Parent is IPropertyReferenceOperation { Property: { Name: "Writer" or "Reader" } } end && end.Instance == operation
-                && end.Type is { } type && ContainerOperations.IsChannelEnd(type)))
+            || (
+                operation.Parent is IPropertyReferenceOperation { Property: { Name: "Writer" or "Reader" } } end
+                && end.Instance == operation
+                && end.Type is { } type
+                && ContainerOperations.IsChannelEnd(type)
+            )
+        )
         {
             operation = operation.Parent;
         }

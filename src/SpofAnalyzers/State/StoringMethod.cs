@@ -14,7 +14,10 @@ internal static class StoringMethod
             return false;
         }
 
-        var names = new HashSet<string>(method.Parameters.Where(p => DomainContent.IsInformation(p.Type)).Select(p => p.Name), StringComparer.Ordinal);
+        var names = new HashSet<string>(
+            method.Parameters.Where(p => DomainContent.IsInformation(p.Type)).Select(p => p.Name),
+            StringComparer.Ordinal
+        );
         return names.Count > 0 && method.DeclaringSyntaxReferences.Any(r => Stores(r.GetSyntax(), names));
     }
 
@@ -34,7 +37,9 @@ internal static class StoringMethod
                     break;
 
                 case InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access } call
-                    when ContainerOperations.OperationOfMethod(access.Name.Identifier.ValueText) is ContainerOperation.Insert or ContainerOperation.Update:
+                    when ContainerOperations.OperationOfMethod(access.Name.Identifier.ValueText)
+                        is ContainerOperation.Insert
+                            or ContainerOperation.Update:
                     if (call.ArgumentList.Arguments.Any(a => Mentions(a.Expression, parameters)))
                     {
                         return true;
@@ -47,7 +52,8 @@ internal static class StoringMethod
         return false;
     }
 
-    private static string? Root(ExpressionSyntax target) => target is IdentifierNameSyntax name ? name.Identifier.ValueText : null;
+    private static string? Root(ExpressionSyntax target) =>
+        target is IdentifierNameSyntax name ? name.Identifier.ValueText : null;
 
     private static bool IsLocal(SyntaxNode method, string name) =>
         method.DescendantNodes().Any(n => n is VariableDeclaratorSyntax local && local.Identifier.ValueText == name);

@@ -38,7 +38,8 @@ internal sealed class ValueOrigins(BodyFlow flow)
                 AddInput(new ValueInput(property.Property, path), isThrough, origin);
                 return;
 
-            case IMemberReferenceOperation member and not IMethodReferenceOperation:
+            case IMemberReferenceOperation member
+            and not IMethodReferenceOperation:
                 Walk(member.Instance, "." + member.Member.Name + path, isThrough, origin);
                 return;
 
@@ -88,7 +89,11 @@ internal sealed class ValueOrigins(BodyFlow flow)
             // What a database context hands out is there to be read again.
             origin.IsRead = true;
         }
-        else if (path.Length > 0 || !DomainContent.IsPlumbing(parameter.Type) || parameter.Type.SpecialType == SpecialType.System_Object)
+        else if (
+            path.Length > 0
+            || !DomainContent.IsPlumbing(parameter.Type)
+            || parameter.Type.SpecialType == SpecialType.System_Object
+        )
         {
             if (parameter.Type.Name != "CancellationToken")
             {
@@ -157,18 +162,25 @@ internal sealed class ValueOrigins(BodyFlow flow)
         }
     }
 
-    private static void AddInput(ValueInput input, bool isThrough, ValueOrigin origin) => (isThrough ? origin.Through : origin.Direct).Add(input);
+    private static void AddInput(ValueInput input, bool isThrough, ValueOrigin origin) =>
+        (isThrough ? origin.Through : origin.Direct).Add(input);
 
     /// <summary>The call that the parameter's lambda is an argument of; null for parameters of methods and of free lambdas.</summary>
     private static IInvocationOperation? LambdaCall(IOperation use, IParameterSymbol parameter)
     {
-        var lambda = use.Ancestors().OfType<IAnonymousFunctionOperation>().FirstOrDefault(f => SymbolEqualityComparer.Default.Equals(f.Symbol, parameter.ContainingSymbol));
+        var lambda = use.Ancestors()
+            .OfType<IAnonymousFunctionOperation>()
+            .FirstOrDefault(f => SymbolEqualityComparer.Default.Equals(f.Symbol, parameter.ContainingSymbol));
         return lambda?.ReceivingCall();
     }
 
     private static bool IsElementwise(IInvocationOperation call) =>
         call.TargetMethod.ContainingType is { } type
-        && (type.ContainingNamespace is { Name: "Linq", ContainingNamespace.Name: "System" } || StateContainer.ContainerOfType(type) is not null || type.Name == "Parallel");
+        && (
+            type.ContainingNamespace is { Name: "Linq", ContainingNamespace.Name: "System" }
+            || StateContainer.ContainerOfType(type) is not null
+            || type.Name == "Parallel"
+        );
 
     private static bool IsTransparent(IMethodSymbol method)
     {
@@ -179,21 +191,47 @@ internal sealed class ValueOrigins(BodyFlow flow)
         }
 
         var space = type.ContainingNamespace;
-        return space.Name is "System" or "Linq" or "Collections" or "Generic" or "Concurrent" or "Immutable" or "Frozen" or "Text" or "Tasks" or "Globalization"
+        return space.Name
+                is "System"
+                    or "Linq"
+                    or "Collections"
+                    or "Generic"
+                    or "Concurrent"
+                    or "Immutable"
+                    or "Frozen"
+                    or "Text"
+                    or "Tasks"
+                    or "Globalization"
             || space is { Name: "Json", ContainingNamespace.Name: "Text" };
     }
 
     /// <summary>What is asked for items and is no item itself: an interface, a class that holds services, one's own loading method.</summary>
-    private static bool IsService(IInvocationOperation call) => call.Instance switch
-    {
-        null or IInstanceReferenceOperation => !call.TargetMethod.IsExtensionMethod && CallVerbs.SurelyReads(call.TargetMethod.Name),
-        { Type: { } type } => DomainContent.IsPlumbing(type) || !DomainContent.IsData(type),
-        _ => false,
-    };
+    private static bool IsService(IInvocationOperation call) =>
+        call.Instance switch
+        {
+            null or IInstanceReferenceOperation => !call.TargetMethod.IsExtensionMethod
+                && CallVerbs.SurelyReads(call.TargetMethod.Name),
+            { Type: { } type } => DomainContent.IsPlumbing(type) || !DomainContent.IsData(type),
+            _ => false,
+        };
 
     private static bool IsFilter(IMethodSymbol method) =>
-        method.ContainingType is { Name: "Enumerable" or "Queryable" } && method.Name is not ("Select" or "SelectMany" or "Concat" or "Append" or "Prepend" or "Zip" or "Union"
-            or "Aggregate" or "DefaultIfEmpty" or "ToDictionary" or "GroupBy" or "Join");
+        method.ContainingType is { Name: "Enumerable" or "Queryable" }
+        && method.Name
+            is not (
+                "Select"
+                or "SelectMany"
+                or "Concat"
+                or "Append"
+                or "Prepend"
+                or "Zip"
+                or "Union"
+                or "Aggregate"
+                or "DefaultIfEmpty"
+                or "ToDictionary"
+                or "GroupBy"
+                or "Join"
+            );
 
     private static bool InheritsContext(ITypeSymbol type)
     {
@@ -213,7 +251,13 @@ internal sealed class ValueOrigins(BodyFlow flow)
         || method.ContainingType?.Name is "Random" or "RandomNumberGenerator";
 
     private static bool IsQuery(IMethodSymbol method) =>
-        method.ContainingType?.Name is "DbSet" or "EntityFrameworkQueryableExtensions" or "Queryable" or "File" or "SqlMapper" or "HttpClient";
+        method.ContainingType?.Name
+            is "DbSet"
+                or "EntityFrameworkQueryableExtensions"
+                or "Queryable"
+                or "File"
+                or "SqlMapper"
+                or "HttpClient";
 
     private static bool IsAwaited(IOperation call)
     {

@@ -27,16 +27,17 @@ internal static class AddressClass
         return address.AddressFamily == AddressFamily.InterNetwork ? OfV4(bytes) : OfV6(address, bytes);
     }
 
-    private static HostClass OfV4(byte[] b) => (b[0], b[1], b[2]) switch
-    {
-        (169, 254, _) => HostClass.LinkLocal,
-        (192, 0, 2) or (198, 51, 100) or (203, 0, 113) => HostClass.Documentation,
-        ( >= 224 and <= 239, _, _) => HostClass.Multicast,
-        (10, _, _) or (192, 168, _) => HostClass.PrivateIp,
-        (172, >= 16 and <= 31, _) => HostClass.PrivateIp,
-        (100, >= 64 and <= 127, _) => HostClass.PrivateIp,
-        _ => HostClass.PublicIp,
-    };
+    private static HostClass OfV4(byte[] b) =>
+        (b[0], b[1], b[2]) switch
+        {
+            (169, 254, _) => HostClass.LinkLocal,
+            (192, 0, 2) or (198, 51, 100) or (203, 0, 113) => HostClass.Documentation,
+            (>= 224 and <= 239, _, _) => HostClass.Multicast,
+            (10, _, _) or (192, 168, _) => HostClass.PrivateIp,
+            (172, >= 16 and <= 31, _) => HostClass.PrivateIp,
+            (100, >= 64 and <= 127, _) => HostClass.PrivateIp,
+            _ => HostClass.PublicIp,
+        };
 
     private static HostClass OfV6(IPAddress address, byte[] b)
     {

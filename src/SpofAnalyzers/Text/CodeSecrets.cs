@@ -5,12 +5,37 @@ internal static class CodeSecrets
 {
     private static readonly HashSet<string> CredentialWords = new(StringComparer.Ordinal)
     {
-        "credential", "credentials", "authentication", "password", "passwd", "pwd", "token", "apikey", "secret", "login", "auth", "authorization", "authenticate",
-        "authenticator", "basic", "bearer",
+        "credential",
+        "credentials",
+        "authentication",
+        "password",
+        "passwd",
+        "pwd",
+        "token",
+        "apikey",
+        "secret",
+        "login",
+        "auth",
+        "authorization",
+        "authenticate",
+        "authenticator",
+        "basic",
+        "bearer",
     };
 
     /// <summary>Calls of a broker whose texts are names of queues, exchanges and routes, and nothing else.</summary>
-    private static readonly string[] NamingCalls = ["QueueDeclare", "QueueBind", "QueueUnbind", "QueueDelete", "QueuePurge", "ExchangeDeclare", "ExchangeBind", "ExchangeUnbind", "ExchangeDelete"];
+    private static readonly string[] NamingCalls =
+    [
+        "QueueDeclare",
+        "QueueBind",
+        "QueueUnbind",
+        "QueueDelete",
+        "QueuePurge",
+        "ExchangeDeclare",
+        "ExchangeBind",
+        "ExchangeUnbind",
+        "ExchangeDelete",
+    ];
 
     private static readonly string[] Schemes = ["Bearer ", "Basic ", "Token ", "ApiKey ", "Digest ", "Negotiate "];
 
@@ -19,7 +44,9 @@ internal static class CodeSecrets
     /// (<c>new NetworkCredential("joe", "x")</c>); null otherwise.
     /// </summary>
     public static (int Start, int End)? Arguments(string text, int parenthesis) =>
-        text[parenthesis] == '(' && TakesCredentials(NameBefore(text, parenthesis)) ? (parenthesis + 1, Close(text, parenthesis)) : null;
+        text[parenthesis] == '(' && TakesCredentials(NameBefore(text, parenthesis))
+            ? (parenthesis + 1, Close(text, parenthesis))
+            : null;
 
     /// <summary>True for the name of a call or type that speaks of credentials.</summary>
     public static bool TakesCredentials(string name) => KeyWords.SplitIntoWords(name).Any(CredentialWords.Contains);
@@ -29,10 +56,18 @@ internal static class CodeSecrets
     {
         foreach (var scheme in Schemes)
         {
-            if (text[at] == scheme[0] && string.CompareOrdinal(text, at, scheme, 0, scheme.Length) == 0 && (at == 0 || !char.IsLetterOrDigit(text[at - 1])))
+            if (
+                text[at] == scheme[0]
+                && string.CompareOrdinal(text, at, scheme, 0, scheme.Length) == 0
+                && (at == 0 || !char.IsLetterOrDigit(text[at - 1]))
+            )
             {
                 var end = at + scheme.Length;
-                while (end < text.Length && !char.IsWhiteSpace(text[end]) && text[end] is not ('"' or '\'' or '`' or ',' or ';' or ')'))
+                while (
+                    end < text.Length
+                    && !char.IsWhiteSpace(text[end])
+                    && text[end] is not ('"' or '\'' or '`' or ',' or ';' or ')')
+                )
                 {
                     end++;
                 }
@@ -76,7 +111,7 @@ internal static class CodeSecrets
         var showsNames = !holdsKey && !SecretPairs.Any(line.Replace("cancellationToken:", "cancel:"));
         var result = new System.Text.StringBuilder(line.Length);
         var calls = new Stack<string>();
-        for (var i = 0; i < line.Length;)
+        for (var i = 0; i < line.Length; )
         {
             if (line[i] == '(')
             {
@@ -88,8 +123,14 @@ internal static class CodeSecrets
             }
 
             var end = line[i] == '"' ? LiteralEnd(line, i) : i + 1;
-            var isBare = line[i] == '"' && end - i > 2 && IsLiteral(line, i) && (i == 0 || line[i - 1] is not ('[' or '$')) && line.Substring(i, end - i).TrimEnd('"', '=').IndexOf('=') < 0;
-            var isName = showsNames && calls.Count > 0 && NamingCalls.Any(name => calls.Peek().StartsWith(name, StringComparison.Ordinal));
+            var isBare =
+                line[i] == '"'
+                && end - i > 2
+                && IsLiteral(line, i)
+                && (i == 0 || line[i - 1] is not ('[' or '$'))
+                && line.Substring(i, end - i).TrimEnd('"', '=').IndexOf('=') < 0;
+            var isName =
+                showsNames && calls.Count > 0 && NamingCalls.Any(name => calls.Peek().StartsWith(name, StringComparison.Ordinal));
             result.Append(isBare && !isName ? "\"" + Redaction.Mask + "\"" : line.Substring(i, end - i));
             i = end;
         }
@@ -115,7 +156,11 @@ internal static class CodeSecrets
     /// <summary>True when a literal of the line begins with an address of a host that tells its callers apart by secret paths.</summary>
     private static bool NamesSecretAddress(string line)
     {
-        for (var at = line.IndexOf("://", StringComparison.Ordinal); at >= 0; at = line.IndexOf("://", at + 3, StringComparison.Ordinal))
+        for (
+            var at = line.IndexOf("://", StringComparison.Ordinal);
+            at >= 0;
+            at = line.IndexOf("://", at + 3, StringComparison.Ordinal)
+        )
         {
             var end = at + 3;
             while (end < line.Length && (char.IsLetterOrDigit(line[end]) || line[end] is '.' or '-'))
@@ -143,7 +188,10 @@ internal static class CodeSecrets
             }
             else
             {
-                depth += text[i] == '(' ? 1 : text[i] == ')' ? -1 : 0;
+                depth +=
+                    text[i] == '(' ? 1
+                    : text[i] == ')' ? -1
+                    : 0;
                 if (depth == 0)
                 {
                     return i;

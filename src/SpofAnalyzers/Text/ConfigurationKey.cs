@@ -7,21 +7,71 @@ internal static class ConfigurationKey
 
     /// <summary>Prefixes by which Azure App Service hands over connection strings.</summary>
     private static readonly string[] ConnectionPrefixes =
-        ["SQLCONNSTR_", "SQLAZURECONNSTR_", "CUSTOMCONNSTR_", "MYSQLCONNSTR_", "POSTGRESQLCONNSTR_"];
+    [
+        "SQLCONNSTR_",
+        "SQLAZURECONNSTR_",
+        "CUSTOMCONNSTR_",
+        "MYSQLCONNSTR_",
+        "POSTGRESQLCONNSTR_",
+    ];
 
     private static readonly string[] HostWords =
     [
-        "host", "hosts", "hostname", "hostnames", "server", "servers", "endpoint", "endpoints", "address", "addresses", "baseaddress",
-        "url", "urls", "uri", "uris", "baseurl", "baseuri", "serviceurl", "broker", "brokers", "bootstrapservers", "authority", "node", "nodes",
-        "connectionstring", "connection", "pghost",
+        "host",
+        "hosts",
+        "hostname",
+        "hostnames",
+        "server",
+        "servers",
+        "endpoint",
+        "endpoints",
+        "address",
+        "addresses",
+        "baseaddress",
+        "url",
+        "urls",
+        "uri",
+        "uris",
+        "baseurl",
+        "baseuri",
+        "serviceurl",
+        "broker",
+        "brokers",
+        "bootstrapservers",
+        "authority",
+        "node",
+        "nodes",
+        "connectionstring",
+        "connection",
+        "pghost",
     ];
 
     /// <summary>Leaf names of values that look like endpoints and are none: listeners, origins, identifiers, links.</summary>
     private static readonly HashSet<string> NeverEndpoints = new(StringComparer.Ordinal)
     {
-        "allowedhosts", "allowedorigins", "origin", "origins", "audience", "validaudience", "validaudiences", "issuer", "issueruri", "issuerurl", "validissuer",
-        "validissuers", "launchurl", "applicationurl", "urls", "aspnetcoreurls", "dotneturls", "redirecturi", "redirecturis", "redirecturl",
-        "postlogoutredirecturi", "postlogoutredirecturis", "callbackurl",
+        "allowedhosts",
+        "allowedorigins",
+        "origin",
+        "origins",
+        "audience",
+        "validaudience",
+        "validaudiences",
+        "issuer",
+        "issueruri",
+        "issuerurl",
+        "validissuer",
+        "validissuers",
+        "launchurl",
+        "applicationurl",
+        "urls",
+        "aspnetcoreurls",
+        "dotneturls",
+        "redirecturi",
+        "redirecturis",
+        "redirecturl",
+        "postlogoutredirecturi",
+        "postlogoutredirecturis",
+        "callbackurl",
     };
 
     /// <summary>The form with ':' that configuration uses; keys are compared without case.</summary>
@@ -85,15 +135,21 @@ internal static class ConfigurationKey
     {
         var normalized = Normalize(key);
         var compact = KeyWords.Compact(Leaf(normalized));
-        if (NeverEndpoints.Contains(compact) || compact.IndexOf("redirecturi", StringComparison.Ordinal) >= 0
+        if (
+            NeverEndpoints.Contains(compact)
+            || compact.IndexOf("redirecturi", StringComparison.Ordinal) >= 0
             || compact.IndexOf("alloworigin", StringComparison.Ordinal) >= 0
-            || compact.IndexOf("allowedorigin", StringComparison.Ordinal) >= 0)
+            || compact.IndexOf("allowedorigin", StringComparison.Ordinal) >= 0
+        )
         {
             return true;
         }
 
-        return HasSegment(normalized, "Kestrel:Endpoints:") || HasSegment(normalized, "Cors:") || HasSegment(normalized, "CorsOptions:")
-            || HasSegment(normalized, "Contact:") || HasSegment(normalized, "License:")
+        return HasSegment(normalized, "Kestrel:Endpoints:")
+            || HasSegment(normalized, "Cors:")
+            || HasSegment(normalized, "CorsOptions:")
+            || HasSegment(normalized, "Contact:")
+            || HasSegment(normalized, "License:")
             || (compact == "endpoint" && normalized.IndexOf("Rules:", StringComparison.OrdinalIgnoreCase) >= 0);
     }
 
@@ -101,9 +157,12 @@ internal static class ConfigurationKey
     public static bool IsTelemetry(string key)
     {
         var compact = KeyWords.Compact(key);
-        return compact.IndexOf("otlp", StringComparison.Ordinal) >= 0 || compact.IndexOf("otelexporter", StringComparison.Ordinal) >= 0
+        return compact.IndexOf("otlp", StringComparison.Ordinal) >= 0
+            || compact.IndexOf("otelexporter", StringComparison.Ordinal) >= 0
             || compact.IndexOf("applicationinsights", StringComparison.Ordinal) >= 0
-            || KeyWords.SplitIntoWords(key).Any(word => word is "zipkin" or "jaeger" or "instana" or "datadog" or "dynatrace" or "statsd");
+            || KeyWords
+                .SplitIntoWords(key)
+                .Any(word => word is "zipkin" or "jaeger" or "instana" or "datadog" or "dynatrace" or "statsd");
     }
 
     private static bool HasSegment(string key, string segment)

@@ -5,7 +5,15 @@ namespace Spof.Text;
 /// <summary>Keywords of an ADO.NET style connection string; looked up without case and spaces. User names and secrets are dropped.</summary>
 internal sealed class ConnectionKeywords
 {
-    private static readonly HashSet<string> UserKeys = new(StringComparer.Ordinal) { "user", "userid", "uid", "username", "login", "accountname" };
+    private static readonly HashSet<string> UserKeys = new(StringComparer.Ordinal)
+    {
+        "user",
+        "userid",
+        "uid",
+        "username",
+        "login",
+        "accountname",
+    };
 
     private readonly Dictionary<string, string> _values = new(StringComparer.Ordinal);
     private readonly HashSet<string> _dropped = new(StringComparer.Ordinal);
@@ -149,5 +157,7 @@ internal sealed class ConnectionKeywords
     }
 
     private static bool IsKey(string key) =>
-        key.Length is > 0 and <= 64 && char.IsLetter(key[0]) && key.All(c => char.IsLetterOrDigit(c) || c is ' ' or '_' or '-' or '.');
+        key.Length is > 0 and <= 64
+        && char.IsLetter(key[0])
+        && key.All(c => char.IsLetterOrDigit(c) || c is ' ' or '_' or '-' or '.');
 }

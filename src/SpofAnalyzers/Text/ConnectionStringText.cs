@@ -6,29 +6,73 @@ namespace Spof.Text;
 internal static class ConnectionStringText
 {
     private static readonly string[] ServerKeys =
-        ["server", "datasource", "host", "hostname", "address", "addr", "networkaddress", "servers", "hosts", "contactpoints", "bootstrapservers"];
+    [
+        "server",
+        "datasource",
+        "host",
+        "hostname",
+        "address",
+        "addr",
+        "networkaddress",
+        "servers",
+        "hosts",
+        "contactpoints",
+        "bootstrapservers",
+    ];
 
     private static readonly string[] SqlServerMarks =
     [
-        "initialcatalog", "trustedconnection", "integratedsecurity", "multipleactiveresultsets", "trustservercertificate", "encrypt",
-        "failoverpartner", "multisubnetfailover", "applicationintent", "attachdbfilename",
+        "initialcatalog",
+        "trustedconnection",
+        "integratedsecurity",
+        "multipleactiveresultsets",
+        "trustservercertificate",
+        "encrypt",
+        "failoverpartner",
+        "multisubnetfailover",
+        "applicationintent",
+        "attachdbfilename",
     ];
 
     private static readonly string[] PostgresMarks =
-        ["targetsessionattributes", "searchpath", "loadbalancehosts", "includeerrordetail", "maxautoprepare", "hostrecheckseconds"];
+    [
+        "targetsessionattributes",
+        "searchpath",
+        "loadbalancehosts",
+        "includeerrordetail",
+        "maxautoprepare",
+        "hostrecheckseconds",
+    ];
 
     private static readonly string[] MySqlMarks =
-        ["allowuservariables", "sslmode", "charset", "characterset", "allowpublickeyretrieval", "serverredirectionmode", "convertzerodatetime",
-         "treattinyasboolean", "guidformat", "dnssrv"];
+    [
+        "allowuservariables",
+        "sslmode",
+        "charset",
+        "characterset",
+        "allowpublickeyretrieval",
+        "serverredirectionmode",
+        "convertzerodatetime",
+        "treattinyasboolean",
+        "guidformat",
+        "dnssrv",
+    ];
 
     private static readonly string[] RabbitMarks =
-        ["virtualhost", "prefetchcount", "requestedheartbeat", "publisherconfirms", "persistentmessages"];
+    [
+        "virtualhost",
+        "prefetchcount",
+        "requestedheartbeat",
+        "publisherconfirms",
+        "persistentmessages",
+    ];
 
     private static readonly string[] FileEndings = [".db", ".sqlite", ".sqlite3", ".db3", ".sdf", ".litedb"];
 
     /// <summary>True when a keyword carries a host, a file or an endpoint, so that the text is a connection string at all.</summary>
     public static bool NamesAnEndpoint(ConnectionKeywords keywords) =>
-        keywords.HasAny(ServerKeys) || keywords.HasAny("filename", "usedevelopmentstorage", "defaultendpointsprotocol", "accountendpoint")
+        keywords.HasAny(ServerKeys)
+        || keywords.HasAny("filename", "usedevelopmentstorage", "defaultendpointsprotocol", "accountendpoint")
         || keywords.All.Any(p => IsEndpointKey(p.Key));
 
     public static ParsedAddress Parse(ConnectionKeywords keywords, ConnectionProvider given)
@@ -55,8 +99,18 @@ internal static class ConnectionStringText
         AddEndpointUris(keywords, endpoints);
         return new ParsedAddress
         {
-            Form = AddressForm.ConnectionString, Provider = provider, Endpoints = endpoints, Options = options,
-            CommandSeconds = int.TryParse(keywords.First("commandtimeout", "defaultcommandtimeout"), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds) ? seconds : null,
+            Form = AddressForm.ConnectionString,
+            Provider = provider,
+            Endpoints = endpoints,
+            Options = options,
+            CommandSeconds = int.TryParse(
+                keywords.First("commandtimeout", "defaultcommandtimeout"),
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var seconds
+            )
+                ? seconds
+                : null,
         };
     }
 
@@ -72,7 +126,9 @@ internal static class ConnectionStringText
             return ConnectionProvider.ServiceBus;
         }
 
-        if (keywords.HasAny("defaultendpointsprotocol", "usedevelopmentstorage", "blobendpoint", "queueendpoint", "tableendpoint"))
+        if (
+            keywords.HasAny("defaultendpointsprotocol", "usedevelopmentstorage", "blobendpoint", "queueendpoint", "tableendpoint")
+        )
         {
             return ConnectionProvider.Storage;
         }
@@ -85,7 +141,11 @@ internal static class ConnectionStringText
 
         // "Data Source" alone is a file: a server would need a database or a login.
         var isAlone = keywords.Count == 1 && keywords.Has("datasource") && source.IndexOfAny(['.', ',', '\\', ':', '(']) < 0;
-        if (isAlone || IsFile(keywords["datasource"] ?? "") || keywords["mode"]?.ToLowerInvariant() is "memory" or "readwritecreate" or "readwrite")
+        if (
+            isAlone
+            || IsFile(keywords["datasource"] ?? "")
+            || keywords["mode"]?.ToLowerInvariant() is "memory" or "readwritecreate" or "readwrite"
+        )
         {
             return ConnectionProvider.Sqlite;
         }
@@ -110,7 +170,9 @@ internal static class ConnectionStringText
         if (keywords.HasAny("host", "hosts"))
         {
             // SqlClient rejects "Host"; "SslMode" alone is known to Npgsql and MySqlConnector.
-            return port == "3306" || (isMySql && !keywords.Has("username") && port != "5432") ? ConnectionProvider.MySql : ConnectionProvider.PostgreSql;
+            return port == "3306" || (isMySql && !keywords.Has("username") && port != "5432")
+                ? ConnectionProvider.MySql
+                : ConnectionProvider.PostgreSql;
         }
 
         if (keywords.HasAny(PostgresMarks) || port == "5432")
@@ -118,8 +180,13 @@ internal static class ConnectionStringText
             return ConnectionProvider.PostgreSql;
         }
 
-        if (keywords.HasAny(SqlServerMarks) || source.IndexOf('\\') >= 0 || source.StartsWith("(local", StringComparison.OrdinalIgnoreCase)
-            || source.StartsWith("tcp:", StringComparison.OrdinalIgnoreCase) || source == ".")
+        if (
+            keywords.HasAny(SqlServerMarks)
+            || source.IndexOf('\\') >= 0
+            || source.StartsWith("(local", StringComparison.OrdinalIgnoreCase)
+            || source.StartsWith("tcp:", StringComparison.OrdinalIgnoreCase)
+            || source == "."
+        )
         {
             return ConnectionProvider.SqlServer;
         }
@@ -135,7 +202,9 @@ internal static class ConnectionStringText
         }
 
         var comma = source.IndexOf(',');
-        return comma > 0 && HostText.Port(source.Substring(comma + 1).Trim()) is not null ? ConnectionProvider.SqlServer : ConnectionProvider.Unknown;
+        return comma > 0 && HostText.Port(source.Substring(comma + 1).Trim()) is not null
+            ? ConnectionProvider.SqlServer
+            : ConnectionProvider.Unknown;
     }
 
     private static void AddServers(ConnectionKeywords keywords, ConnectionProvider provider, List<ParsedEndpoint> endpoints)
@@ -216,7 +285,13 @@ internal static class ConnectionStringText
             var host = account + ".blob." + (keywords["endpointsuffix"] ?? "core.windows.net");
             if (HostText.IsHost(host))
             {
-                endpoints.Add(new ParsedEndpoint(HostClassifier.Normalize(host), null, keywords["defaultendpointsprotocol"]?.ToLowerInvariant()));
+                endpoints.Add(
+                    new ParsedEndpoint(
+                        HostClassifier.Normalize(host),
+                        null,
+                        keywords["defaultendpointsprotocol"]?.ToLowerInvariant()
+                    )
+                );
             }
         }
     }
@@ -238,7 +313,9 @@ internal static class ConnectionStringText
 
     /// <summary>True for the place of a database that is a file, or in memory.</summary>
     public static bool IsFile(string source) =>
-        source == ":memory:" || source.StartsWith("file:", StringComparison.OrdinalIgnoreCase)
-        || source.IndexOf("|DataDirectory|", StringComparison.OrdinalIgnoreCase) >= 0 || source.StartsWith("/", StringComparison.Ordinal)
+        source == ":memory:"
+        || source.StartsWith("file:", StringComparison.OrdinalIgnoreCase)
+        || source.IndexOf("|DataDirectory|", StringComparison.OrdinalIgnoreCase) >= 0
+        || source.StartsWith("/", StringComparison.Ordinal)
         || FileEndings.Any(e => source.EndsWith(e, StringComparison.OrdinalIgnoreCase));
 }

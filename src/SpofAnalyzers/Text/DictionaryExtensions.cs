@@ -6,8 +6,7 @@ internal static class DictionaryExtensions
     /// <summary>The value of the key: a new one, which is kept, where there is none yet.</summary>
     public static TValue GetOrNew<TKey, TValue>(this Dictionary<TKey, TValue> map, TKey key)
         where TKey : notnull
-        where TValue : new() =>
-        map.GetOrAdd(key, static _ => new TValue());
+        where TValue : new() => map.GetOrAdd(key, static _ => new TValue());
 
     /// <summary>The value of the key: what is made of it, and kept, where there is none yet.</summary>
     public static TValue GetOrAdd<TKey, TValue>(this Dictionary<TKey, TValue> map, TKey key, Func<TKey, TValue> make)

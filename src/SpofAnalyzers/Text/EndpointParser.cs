@@ -17,7 +17,12 @@ internal static class EndpointParser
 
         if (UriText.ShareHost(text) is { } machine)
         {
-            return new ParsedAddress { Form = AddressForm.Uri, Provider = provider, Endpoints = [new(HostClassifier.Normalize(machine), null, "smb")] };
+            return new ParsedAddress
+            {
+                Form = AddressForm.Uri,
+                Provider = provider,
+                Endpoints = [new(HostClassifier.Normalize(machine), null, "smb")],
+            };
         }
 
         if (UriText.Parse(text) is { } uri)
@@ -30,8 +35,11 @@ internal static class EndpointParser
             return RedisText.Parse(text);
         }
 
-        if (text.IndexOf('=') > 0 && ConnectionKeywords.Read(text) is { } keywords
-            && (provider != ConnectionProvider.Unknown || ConnectionStringText.NamesAnEndpoint(keywords)))
+        if (
+            text.IndexOf('=') > 0
+            && ConnectionKeywords.Read(text) is { } keywords
+            && (provider != ConnectionProvider.Unknown || ConnectionStringText.NamesAnEndpoint(keywords))
+        )
         {
             return ConnectionStringText.Parse(keywords, provider);
         }
@@ -62,8 +70,14 @@ internal static class EndpointParser
             endpoints.Add(new ParsedEndpoint(host, port));
         }
 
-        return endpoints.Count == 0 ? ParsedAddress.Nothing
-            : new ParsedAddress { Form = hasPort ? AddressForm.HostAndPort : AddressForm.Word, Provider = provider, Endpoints = endpoints };
+        return endpoints.Count == 0
+            ? ParsedAddress.Nothing
+            : new ParsedAddress
+            {
+                Form = hasPort ? AddressForm.HostAndPort : AddressForm.Word,
+                Provider = provider,
+                Endpoints = endpoints,
+            };
     }
 
     private static bool IsPlausible(int port) => port >= 80 || port is 21 or 22 or 25 or 53;

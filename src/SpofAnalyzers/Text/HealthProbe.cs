@@ -3,7 +3,18 @@ namespace Spof.Text;
 /// <summary>Tells addresses that are asked only whether somebody is well from addresses that are used.</summary>
 internal static class HealthProbe
 {
-    private static readonly string[] Pages = ["hc", "health", "healthz", "healthcheck", "healthchecks", "livez", "readyz", "liveness", "readiness"];
+    private static readonly string[] Pages =
+    [
+        "hc",
+        "health",
+        "healthz",
+        "healthcheck",
+        "healthchecks",
+        "livez",
+        "readyz",
+        "liveness",
+        "readiness",
+    ];
 
     /// <summary>True for a key that speaks of health checks (<c>OrdersUrlHC</c>, <c>HealthChecksUI:HealthChecks:0:Uri</c>).</summary>
     public static bool IsKey(string key)
@@ -11,7 +22,8 @@ internal static class HealthProbe
         var words = KeyWords.SplitIntoWords(key);
         for (var i = 0; i < words.Count; i++)
         {
-            var speaksOfChecks = words[i] is "healthcheck" or "healthchecks" or "healthz" or "liveness" or "readiness"
+            var speaksOfChecks =
+                words[i] is "healthcheck" or "healthchecks" or "healthz" or "liveness" or "readiness"
                 || (words[i] == "health" && i + 1 < words.Count && words[i + 1] is "check" or "checks");
             if (speaksOfChecks)
             {
@@ -33,6 +45,10 @@ internal static class HealthProbe
 
         var last = segments[segments.Length - 1].ToLowerInvariant().Replace("-", "");
         return Array.IndexOf(Pages, last) >= 0
-            || (last is "live" or "ready" or "startup" && segments.Length > 1 && segments[segments.Length - 2].Equals("health", StringComparison.OrdinalIgnoreCase));
+            || (
+                last is "live" or "ready" or "startup"
+                && segments.Length > 1
+                && segments[segments.Length - 2].Equals("health", StringComparison.OrdinalIgnoreCase)
+            );
     }
 }

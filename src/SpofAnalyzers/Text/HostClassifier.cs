@@ -11,7 +11,12 @@ internal static class HostClassifier
 
     private static readonly HashSet<string> LoopbackNames = new(StringComparer.Ordinal)
     {
-        "localhost", ".", "(local)", "host.docker.internal", "gateway.docker.internal", "kubernetes.docker.internal",
+        "localhost",
+        ".",
+        "(local)",
+        "host.docker.internal",
+        "gateway.docker.internal",
+        "kubernetes.docker.internal",
         "host.containers.internal",
     };
 
@@ -22,7 +27,16 @@ internal static class HostClassifier
     private static readonly string[] KubernetesEndings = [".svc", ".svc.cluster.local", ".cluster.local"];
 
     private static readonly string[] InternalEndings =
-        [".local", ".internal", ".lan", ".intranet", ".corp", ".home", ".home.arpa", ".private"];
+    [
+        ".local",
+        ".internal",
+        ".lan",
+        ".intranet",
+        ".corp",
+        ".home",
+        ".home.arpa",
+        ".private",
+    ];
 
     /// <param name="host">Host of a URI or connection string; brackets, a trailing dot and case do not matter.</param>
     /// <param name="context">Own domains and extra hosts.</param>
@@ -104,8 +118,11 @@ internal static class HostClassifier
 
     private static HostVerdict ClassifyName(string name, HostContext context, string? path)
     {
-        if (LoopbackNames.Contains(name) || name.EndsWith(".localhost", StringComparison.Ordinal)
-            || name.StartsWith("(localdb)", StringComparison.Ordinal))
+        if (
+            LoopbackNames.Contains(name)
+            || name.EndsWith(".localhost", StringComparison.Ordinal)
+            || name.StartsWith("(localdb)", StringComparison.Ordinal)
+        )
         {
             return new(HostClass.Loopback, null);
         }
@@ -150,7 +167,8 @@ internal static class HostClassifier
             return new(HostClass.Own, null);
         }
 
-        return KnownHosts.SaasCategory(name, path) is { } category ? new(HostClass.Saas, category)
+        return KnownHosts.SaasCategory(name, path) is { } category
+            ? new(HostClass.Saas, category)
             : new(KnownHosts.IsManaged(name) ? HostClass.CloudManaged : HostClass.PublicName, null);
     }
 
@@ -165,7 +183,9 @@ internal static class HostClassifier
             }
         }
 
-        return context.ManagedSuffixes.Any(s => IsOrEndsWith(name, s.TrimStart('*', '.').ToLowerInvariant())) ? new(HostClass.CloudManaged, null) : null;
+        return context.ManagedSuffixes.Any(s => IsOrEndsWith(name, s.TrimStart('*', '.').ToLowerInvariant()))
+            ? new(HostClass.CloudManaged, null)
+            : null;
     }
 
     private static bool IsPlaceholder(string name)
@@ -174,7 +194,12 @@ internal static class HostClassifier
         {
             // The zone of an IPv6 address also has a percent sign: fe80::1%eth0.
             var zone = name.IndexOf('%');
-            return !(zone > 0 && name.IndexOfAny(PlaceholderMarks) == zone && name.IndexOf(':') >= 0 && IsAddress(name.Substring(0, zone)));
+            return !(
+                zone > 0
+                && name.IndexOfAny(PlaceholderMarks) == zone
+                && name.IndexOf(':') >= 0
+                && IsAddress(name.Substring(0, zone))
+            );
         }
 
         foreach (var word in PlaceholderWords)
@@ -193,8 +218,10 @@ internal static class HostClassifier
         // "todo" and "your" count from the start of a label: yourstore.com, todo.contoso.com, but not mytodoapp or armyourself.
         for (var start = 0; start >= 0 && start < name.Length; start = NextLabel(name, start))
         {
-            if (string.CompareOrdinal(name, start, "your", 0, 4) == 0
-                || (string.CompareOrdinal(name, start, "todo", 0, 4) == 0 && (start + 4 == name.Length || name[start + 4] == '.')))
+            if (
+                string.CompareOrdinal(name, start, "your", 0, 4) == 0
+                || (string.CompareOrdinal(name, start, "todo", 0, 4) == 0 && (start + 4 == name.Length || name[start + 4] == '.'))
+            )
             {
                 return true;
             }
@@ -246,7 +273,10 @@ internal static class HostClassifier
     {
         var labels = name.Split('.');
         var last = labels.Length - 1;
-        var isTwoPart = last >= 2 && labels[last].Length == 2 && labels[last - 1] is "co" or "com" or "org" or "net" or "gov" or "ac" or "edu";
+        var isTwoPart =
+            last >= 2
+            && labels[last].Length == 2
+            && labels[last - 1] is "co" or "com" or "org" or "net" or "gov" or "ac" or "edu";
         var first = Math.Max(0, isTwoPart ? last - 2 : last - 1);
         return string.Join(".", labels, first, labels.Length - first);
     }
@@ -272,7 +302,8 @@ internal static class HostClassifier
         name.EndsWith(suffix, StringComparison.Ordinal)
         && (name.Length == suffix.Length || name[name.Length - suffix.Length - 1] == '.');
 
-    private static bool EndsWithAny(string name, string[] endings) => Array.Exists(endings, e => name.EndsWith(e, StringComparison.Ordinal));
+    private static bool EndsWithAny(string name, string[] endings) =>
+        Array.Exists(endings, e => name.EndsWith(e, StringComparison.Ordinal));
 
     private static bool IsDigit(char c) => c is >= '0' and <= '9';
 }

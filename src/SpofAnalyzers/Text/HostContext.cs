@@ -38,7 +38,10 @@ internal sealed class HostContext
     public static HostContext Empty { get; } = new([], [], []);
 
     public HostContext(
-        IReadOnlyList<string> ownDomains, IReadOnlyList<KeyValuePair<string, string>> thirdPartyHosts, IReadOnlyList<string> managedSuffixes)
+        IReadOnlyList<string> ownDomains,
+        IReadOnlyList<KeyValuePair<string, string>> thirdPartyHosts,
+        IReadOnlyList<string> managedSuffixes
+    )
     {
         OwnDomains = ownDomains;
         ThirdPartyHosts = thirdPartyHosts;

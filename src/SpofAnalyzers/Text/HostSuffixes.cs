@@ -8,8 +8,11 @@ internal static class HostSuffixes
         foreach (var entry in list)
         {
             var suffix = entry.TrimStart('*', '.');
-            if (suffix.Length > 0 && host.EndsWith(suffix, StringComparison.OrdinalIgnoreCase)
-                && (host.Length == suffix.Length || host[host.Length - suffix.Length - 1] == '.'))
+            if (
+                suffix.Length > 0
+                && host.EndsWith(suffix, StringComparison.OrdinalIgnoreCase)
+                && (host.Length == suffix.Length || host[host.Length - suffix.Length - 1] == '.')
+            )
             {
                 return true;
             }

@@ -43,11 +43,15 @@ internal static class HostText
             return null;
         }
 
-        return Port(rest) is { } number ? (Normalize(host), number) : IsPlaceholder(rest) ? (Normalize(host), null) : null;
+        return Port(rest) is { } number ? (Normalize(host), number)
+            : IsPlaceholder(rest) ? (Normalize(host), null)
+            : null;
     }
 
     public static int? Port(string text) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port) && port is > 0 and <= 65535 ? port : null;
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port) && port is > 0 and <= 65535
+            ? port
+            : null;
 
     /// <summary>True when the text can be a host: letters, digits, '-', '.', '_', or a placeholder between them.</summary>
     public static bool IsHost(string text)
@@ -138,5 +142,6 @@ internal static class HostText
     private static string Normalize(string host) => host is "*" or "+" ? "0.0.0.0" : HostClassifier.Normalize(host);
 
     /// <summary>Service discovery calls a named endpoint of a service <c>_name.service</c>.</summary>
-    public static string WithoutEndpointName(string host) => host.StartsWith("_", StringComparison.Ordinal) && host.Split('.') is [_, var service] ? service : host;
+    public static string WithoutEndpointName(string host) =>
+        host.StartsWith("_", StringComparison.Ordinal) && host.Split('.') is [_, var service] ? service : host;
 }

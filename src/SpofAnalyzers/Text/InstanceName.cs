@@ -6,15 +6,54 @@ internal static class InstanceName
     /// <summary>Terms that end in a digit and number nothing.</summary>
     private static readonly HashSet<string> Terms = new(StringComparer.Ordinal)
     {
-        "oauth2", "auth0", "s3", "ec2", "h2", "http2", "http3", "ipv4", "ipv6", "x509", "route53", "sha1", "sha256", "md5", "base64", "utf8", "mp3", "mp4",
-        "log4", "k3", "d365", "o365", "office365", "dynamics365", "mod10", "l2", "l7",
+        "oauth2",
+        "auth0",
+        "s3",
+        "ec2",
+        "h2",
+        "http2",
+        "http3",
+        "ipv4",
+        "ipv6",
+        "x509",
+        "route53",
+        "sha1",
+        "sha256",
+        "md5",
+        "base64",
+        "utf8",
+        "mp3",
+        "mp4",
+        "log4",
+        "k3",
+        "d365",
+        "o365",
+        "office365",
+        "dynamics365",
+        "mod10",
+        "l2",
+        "l7",
     };
 
     /// <summary>Products whose image is often named with its version: <c>postgres16</c>, <c>redis7</c>.</summary>
     private static readonly HashSet<string> Versioned = new(StringComparer.Ordinal)
     {
-        "postgres", "postgresql", "pgsql", "mysql", "mariadb", "mssql", "sqlserver", "oracle", "redis", "valkey", "mongo", "mongodb", "rabbitmq", "elastic",
-        "elasticsearch", "opensearch",
+        "postgres",
+        "postgresql",
+        "pgsql",
+        "mysql",
+        "mariadb",
+        "mssql",
+        "sqlserver",
+        "oracle",
+        "redis",
+        "valkey",
+        "mongo",
+        "mongodb",
+        "rabbitmq",
+        "elastic",
+        "elasticsearch",
+        "opensearch",
     };
 
     /// <summary>True for a name inside of the own network whose first label ends with the number of an instance.</summary>
@@ -22,8 +61,14 @@ internal static class InstanceName
     /// <param name="context">Options.</param>
     public static bool Is(string host, HostContext context) =>
         HostClassifier.Classify(host, context).Class
-            is HostClass.SingleLabel or HostClass.KubernetesService or HostClass.Consul or HostClass.Internal or HostClass.PrivateName or HostClass.Own
-        && EndsWithNumber(host) && HostClassifier.IsNumbered(host);
+            is HostClass.SingleLabel
+                or HostClass.KubernetesService
+                or HostClass.Consul
+                or HostClass.Internal
+                or HostClass.PrivateName
+                or HostClass.Own
+        && EndsWithNumber(host)
+        && HostClassifier.IsNumbered(host);
 
     private static bool EndsWithNumber(string host)
     {
@@ -43,7 +88,10 @@ internal static class InstanceName
 
         var name = host.Substring(word, digits - word);
         var number = host.Substring(digits, end - digits);
-        return number.Length > 0 && !Terms.Contains(name + number) && !IsYear(number) && !(Versioned.Contains(name) && IsVersion(number));
+        return number.Length > 0
+            && !Terms.Contains(name + number)
+            && !IsYear(number)
+            && !(Versioned.Contains(name) && IsVersion(number));
     }
 
     private static bool IsYear(string number) => number.Length == 4 && number.StartsWith("20", StringComparison.Ordinal);

@@ -69,7 +69,9 @@ internal sealed class JsonReader
             case '[':
                 return Array(start, depth);
             case '"':
-                return String() is { } text ? new JsonValue(JsonKind.String, start) { Text = text, Length = _at - start.Offset } : null;
+                return String() is { } text
+                    ? new JsonValue(JsonKind.String, start) { Text = text, Length = _at - start.Offset }
+                    : null;
             default:
                 return Word(start);
         }
@@ -85,7 +87,9 @@ internal sealed class JsonReader
             if (IsAt('}'))
             {
                 _at++;
-                return _error is null ? new JsonValue(JsonKind.Object, start) { Members = members, Length = _at - start.Offset } : null;
+                return _error is null
+                    ? new JsonValue(JsonKind.Object, start) { Members = members, Length = _at - start.Offset }
+                    : null;
             }
 
             var nameAt = Here;
@@ -125,7 +129,9 @@ internal sealed class JsonReader
             if (IsAt(']'))
             {
                 _at++;
-                return _error is null ? new JsonValue(JsonKind.Array, start) { Items = items, Length = _at - start.Offset } : null;
+                return _error is null
+                    ? new JsonValue(JsonKind.Array, start) { Items = items, Length = _at - start.Offset }
+                    : null;
             }
 
             if (Value(depth + 1) is not { } value)
@@ -173,8 +179,9 @@ internal sealed class JsonReader
             "true" => JsonKind.True,
             "false" => JsonKind.False,
             "null" => JsonKind.Null,
-            _ when word.Length > 0 && (word[0] == '-' || char.IsDigit(word[0]))
-                && double.TryParse(word, NumberStyles.Float, CultureInfo.InvariantCulture, out _) => JsonKind.Number,
+            _ when word.Length > 0
+                    && (word[0] == '-' || char.IsDigit(word[0]))
+                    && double.TryParse(word, NumberStyles.Float, CultureInfo.InvariantCulture, out _) => JsonKind.Number,
             _ => null,
         };
         if (kind is null)
@@ -249,8 +256,16 @@ internal sealed class JsonReader
             return true;
         }
 
-        if (c == 'u' && _at + 6 <= _text.Length
-            && int.TryParse(_text.Substring(_at + 2, 4), NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var code))
+        if (
+            c == 'u'
+            && _at + 6 <= _text.Length
+            && int.TryParse(
+                _text.Substring(_at + 2, 4),
+                NumberStyles.AllowHexSpecifier,
+                CultureInfo.InvariantCulture,
+                out var code
+            )
+        )
         {
             _buffer.Append((char)code);
             _at += 6;

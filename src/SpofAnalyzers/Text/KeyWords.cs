@@ -17,7 +17,9 @@ internal static class KeyWords
                 continue;
             }
 
-            var startsWord = start >= 0 && char.IsUpper(c)
+            var startsWord =
+                start >= 0
+                && char.IsUpper(c)
                 && (!char.IsUpper(name[i - 1]) || (i + 1 < name.Length && char.IsLower(name[i + 1])));
             if (startsWord)
             {

@@ -8,35 +8,57 @@ internal static class KnownHosts
     public const string Payments = "payments";
 
     private static readonly Dictionary<string, string> SaasSuffixes = Table(
-        (Payments, """
+        (
+            Payments,
+            """
             api.stripe.com api-m.paypal.com api-m.sandbox.paypal.com api.paypal.com api.braintreegateway.com connect.squareup.com
             api.mollie.com api.razorpay.com api.klarna.com api.gocardless.com api.checkout.com
-            """),
-        ("identity", """
+            """
+        ),
+        (
+            "identity",
+            """
             login.microsoftonline.com b2clogin.com graph.microsoft.com auth0.com okta.com accounts.google.com oauth2.googleapis.com
             appleid.apple.com
-            """),
+            """
+        ),
         ("compliance", "ec.europa.eu rest.avatax.com api.haveibeenpwned.com haveibeenpwned.com"),
-        ("email", """
+        (
+            "email",
+            """
             api.sendgrid.com api.mailgun.net api.postmarkapp.com smtp.gmail.com smtp.office365.com
-            """),
+            """
+        ),
         ("messaging", "twilio.com api.nexmo.com platform.clickatell.com fcm.googleapis.com push.apple.com"),
-        ("ai", """
+        (
+            "ai",
+            """
             api.openai.com api.anthropic.com openai.azure.com cognitiveservices.azure.com generativelanguage.googleapis.com
             api.mistral.ai api.cohere.com
-            """),
-        ("maps", """
+            """
+        ),
+        (
+            "maps",
+            """
             maps.googleapis.com atlas.microsoft.com api.mapbox.com nominatim.openstreetmap.org api.ipify.org ipinfo.io
-            """),
+            """
+        ),
         ("source", "api.github.com raw.githubusercontent.com gitlab.com"),
         ("chat", "slack.com hooks.slack.com discord.com webhook.office.com api.telegram.org"),
-        ("finance", "www.ecb.europa.eu api.nbp.pl openexchangerates.org exchangerate.host exchangerate-api.com exchangeratesapi.io data.fixer.io api.frankfurter.app"),
+        (
+            "finance",
+            "www.ecb.europa.eu api.nbp.pl openexchangerates.org exchangerate.host exchangerate-api.com exchangeratesapi.io data.fixer.io api.frankfurter.app"
+        ),
         ("cdn", "api.fastly.com api.cloudflare.com api.prerender.io"),
         ("search", "algolia.net algolianet.com api.contentful.com"),
-        (Telemetry, """
+        (
+            Telemetry,
+            """
             ingest.sentry.io applicationinsights.azure.com dc.services.visualstudio.com api.honeycomb.io datadoghq.com newrelic.com
             api.segment.io
-            """));
+            """
+        )
+    );
 
     /// <summary>Patterns with one free part in the middle or at the end: text before it, text after it.</summary>
     private static readonly (string Before, string After, string Category)[] SaasPatterns =
@@ -58,17 +80,22 @@ internal static class KnownHosts
         servicebus.windows.net servicebus.chinacloudapi.cn servicebus.usgovcloudapi.net
         blob.core.windows.net queue.core.windows.net table.core.windows.net file.core.windows.net vault.azure.net
         amazonaws.com amazonaws.com.cn
-        """.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries), StringComparer.Ordinal);
+        """.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries),
+        StringComparer.Ordinal
+    );
 
     private static readonly HashSet<string> IdentifierAuthorities = new(
         """
         www.w3.org schemas.xmlsoap.org schemas.microsoft.com schemas.openxmlformats.org docs.oasis-open.org purl.org www.sitemaps.org
         www.itunes.com www.idpf.org tools.ietf.org datatracker.ietf.org opensource.org creativecommons.org json-schema.org
-        """.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries), StringComparer.Ordinal);
+        """.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries),
+        StringComparer.Ordinal
+    );
 
     /// <summary>True for an authority of identifiers: its URIs name a schema, a claim or a licence and are never called.</summary>
     /// <param name="name">Host in lower case.</param>
-    public static bool IsIdentifierAuthority(string name) => IdentifierAuthorities.Contains(name) || name.StartsWith("xmlns.", StringComparison.Ordinal);
+    public static bool IsIdentifierAuthority(string name) =>
+        IdentifierAuthorities.Contains(name) || name.StartsWith("xmlns.", StringComparison.Ordinal);
 
     /// <summary>Category of a well-known third party, or null.</summary>
     /// <param name="name">Host in lower case.</param>
@@ -90,8 +117,11 @@ internal static class KnownHosts
 
         foreach (var (before, after, category) in SaasPatterns)
         {
-            if (name.Length > before.Length + after.Length && name.StartsWith(before, StringComparison.Ordinal)
-                && name.EndsWith(after, StringComparison.Ordinal))
+            if (
+                name.Length > before.Length + after.Length
+                && name.StartsWith(before, StringComparison.Ordinal)
+                && name.EndsWith(after, StringComparison.Ordinal)
+            )
             {
                 return category;
             }

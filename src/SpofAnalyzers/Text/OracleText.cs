@@ -53,10 +53,16 @@ internal static class OracleText
     /// <summary>Index of <c>(name=</c> at or after that place.</summary>
     private static int Next(string source, string name, int start)
     {
-        for (var at = source.IndexOf(name, start, StringComparison.OrdinalIgnoreCase); at >= 0;
-            at = source.IndexOf(name, at + 1, StringComparison.OrdinalIgnoreCase))
+        for (
+            var at = source.IndexOf(name, start, StringComparison.OrdinalIgnoreCase);
+            at >= 0;
+            at = source.IndexOf(name, at + 1, StringComparison.OrdinalIgnoreCase)
+        )
         {
-            var before = at == 0 ? '\0' : source.Substring(0, at).TrimEnd() is { Length: > 0 } head ? head[head.Length - 1] : '\0';
+            var before =
+                at == 0 ? '\0'
+                : source.Substring(0, at).TrimEnd() is { Length: > 0 } head ? head[head.Length - 1]
+                : '\0';
             var after = source.Substring(at + name.Length).TrimStart();
             if (before == '(' && after.StartsWith("=", StringComparison.Ordinal))
             {

@@ -48,7 +48,13 @@ internal enum AddressForm
 /// <param name="Scheme">URI scheme in lower case when stated.</param>
 /// <param name="Path">Path of a web URI when longer than "/"; segments that look like secrets are masked.</param>
 /// <param name="Database">When stated.</param>
-internal sealed record ParsedEndpoint(string Host, int? Port = null, string? Scheme = null, string? Path = null, string? Database = null);
+internal sealed record ParsedEndpoint(
+    string Host,
+    int? Port = null,
+    string? Scheme = null,
+    string? Path = null,
+    string? Database = null
+);
 
 /// <summary>What a value says about endpoints.</summary>
 internal sealed record ParsedAddress

@@ -13,19 +13,44 @@ internal static class PathText
     /// <summary>Services whose addresses are secrets themselves, with the part of the path that every address of theirs begins with.</summary>
     private static readonly (string Host, string Start)[] SecretAddresses =
     [
-        ("hooks.slack.com", "/services"), ("hooks.slack.com", "/workflows"), ("hooks.slack.com", "/triggers"), ("discord.com", "/api/webhooks"),
-        ("discordapp.com", "/api/webhooks"), ("webhook.office.com", "/webhookb2"), ("outlook.office.com", "/webhook"), ("hooks.zapier.com", "/hooks"),
+        ("hooks.slack.com", "/services"),
+        ("hooks.slack.com", "/workflows"),
+        ("hooks.slack.com", "/triggers"),
+        ("discord.com", "/api/webhooks"),
+        ("discordapp.com", "/api/webhooks"),
+        ("webhook.office.com", "/webhookb2"),
+        ("outlook.office.com", "/webhook"),
+        ("hooks.zapier.com", "/hooks"),
         ("maker.ifttt.com", "/trigger"),
     ];
 
     /// <summary>Segments behind which the key of a caller stands.</summary>
     private static readonly HashSet<string> BeforeKeys = new(StringComparer.OrdinalIgnoreCase)
     {
-        "hook", "hooks", "webhook", "webhooks", "callback", "token", "tokens", "key", "keys", "apikey", "secret", "secrets", "sig", "signature",
+        "hook",
+        "hooks",
+        "webhook",
+        "webhooks",
+        "callback",
+        "token",
+        "tokens",
+        "key",
+        "keys",
+        "apikey",
+        "secret",
+        "secrets",
+        "sig",
+        "signature",
     };
 
     /// <summary>First labels of hosts that take webhooks.</summary>
-    private static readonly HashSet<string> HookLabels = new(StringComparer.OrdinalIgnoreCase) { "hook", "hooks", "webhook", "webhooks" };
+    private static readonly HashSet<string> HookLabels = new(StringComparer.OrdinalIgnoreCase)
+    {
+        "hook",
+        "hooks",
+        "webhook",
+        "webhooks",
+    };
 
     /// <param name="path">Path, from its first slash.</param>
     /// <param name="host">Host in lower case when known.</param>
@@ -57,7 +82,11 @@ internal static class PathText
         for (var i = 0; i < segments.Length; i++)
         {
             var mayBeKey = i > 0 && BeforeKeys.Contains(segments[i - 1]);
-            if (IsSecretSegment(segments[i]) || (isPath && i > 0 && !IsNamed(segments[i], mayBeKey)) || (isHook && i > 1 && segments[i].Length > 0))
+            if (
+                IsSecretSegment(segments[i])
+                || (isPath && i > 0 && !IsNamed(segments[i], mayBeKey))
+                || (isHook && i > 1 && segments[i].Length > 0)
+            )
             {
                 segments[i] = Redaction.Mask;
             }
@@ -67,7 +96,8 @@ internal static class PathText
     }
 
     /// <summary>True for a host all or some of whose addresses are secrets themselves.</summary>
-    public static bool HoldsSecretAddresses(string host) => IsHook(host) || Array.Exists(SecretAddresses, a => IsOf(host, a.Host)) || IsOf(host, BotHost);
+    public static bool HoldsSecretAddresses(string host) =>
+        IsHook(host) || Array.Exists(SecretAddresses, a => IsOf(host, a.Host)) || IsOf(host, BotHost);
 
     private static bool IsHook(string host) => host.IndexOf('.') > 0 && HookLabels.Contains(host.Split('.')[0]);
 
@@ -93,7 +123,8 @@ internal static class PathText
         }
 
         var text = segment.IndexOf('%') < 0 ? segment : Uri.UnescapeDataString(segment);
-        int letters = 0, digits = 0;
+        int letters = 0,
+            digits = 0;
         for (var i = 0; i <= text.Length; i++)
         {
             if (i < text.Length && char.IsDigit(text[i]))
@@ -108,7 +139,15 @@ internal static class PathText
                     return false;
                 }
             }
-            else if ((letters > 0 ? digits > 2 : digits > 4) || (mayBeKey && digits > 0) || (i < text.Length && text[i] is '!' or '@' or '=' or '&' or '#' or '%' or ';' or '"' or '\'' or '`' or '<' && !IsGroup(text, i)))
+            else if (
+                (letters > 0 ? digits > 2 : digits > 4)
+                || (mayBeKey && digits > 0)
+                || (
+                    i < text.Length
+                    && text[i] is '!' or '@' or '=' or '&' or '#' or '%' or ';' or '"' or '\'' or '`' or '<'
+                    && !IsGroup(text, i)
+                )
+            )
             {
                 return false;
             }
@@ -122,7 +161,11 @@ internal static class PathText
     }
 
     /// <summary>The signs of a named or looking group in a pattern: <c>(?&lt;id&gt;</c>, <c>(?!</c>, <c>(?=</c>.</summary>
-    private static bool IsGroup(string text, int at) => at > 1 && text[at] is '<' or '!' or '=' && text[at - 1] is '?' or '<' && text.LastIndexOf("(?", at, StringComparison.Ordinal) >= at - 2;
+    private static bool IsGroup(string text, int at) =>
+        at > 1
+        && text[at] is '<' or '!' or '='
+        && text[at - 1] is '?' or '<'
+        && text.LastIndexOf("(?", at, StringComparison.Ordinal) >= at - 2;
 
     /// <summary>
     /// Index of the question mark before a query, or -1. A path may also be a pattern (<c>^/api/?$</c>, <c>(?&lt;id&gt;…)</c>); there only a
@@ -154,18 +197,23 @@ internal static class PathText
     }
 
     private static bool IsOf(string? host, string owner) =>
-        host is not null && host.EndsWith(owner, StringComparison.OrdinalIgnoreCase)
+        host is not null
+        && host.EndsWith(owner, StringComparison.OrdinalIgnoreCase)
         && (host.Length == owner.Length || host[host.Length - owner.Length - 1] == '.');
 
     private static bool IsBotToken(string text)
     {
         var colon = text.IndexOf(':');
-        return colon > 3 && colon + 1 < text.Length && text.StartsWith("bot", StringComparison.OrdinalIgnoreCase) && char.IsDigit(text[colon - 1]);
+        return colon > 3
+            && colon + 1 < text.Length
+            && text.StartsWith("bot", StringComparison.OrdinalIgnoreCase)
+            && char.IsDigit(text[colon - 1]);
     }
 
     private static bool HasLongMixedRun(string text)
     {
-        int run = 0, digits = 0;
+        int run = 0,
+            digits = 0;
         foreach (var c in text)
         {
             if (!char.IsLetterOrDigit(c))

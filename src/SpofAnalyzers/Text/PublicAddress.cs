@@ -6,7 +6,10 @@ namespace Spof.Text;
 internal static class PublicAddress
 {
     public static string Repository { get; } =
-        typeof(PublicAddress).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().First(a => a.Key == "RepositoryUrl").Value!;
+        typeof(PublicAddress)
+            .Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
+            .First(a => a.Key == "RepositoryUrl")
+            .Value!;
 
     /// <summary>The page of a rule, as the forge shows it.</summary>
     public static string OfRule(string ruleId) => Repository + "/blob/HEAD/docs/rules/" + ruleId + ".md";

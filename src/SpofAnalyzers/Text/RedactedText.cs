@@ -92,8 +92,12 @@ internal static class RedactedText
 
     private static int WordEnd(string text, int at, bool isUri)
     {
-        while (at < text.Length && !char.IsWhiteSpace(text[at]) && text[at] is not ('"' or '\'' or '`' or '<' or '>' or '(' or ')')
-            && (isUri || text[at] is not (';' or ',' or '=' or '&' or '{' or '}' or '[' or ']' or '?')))
+        while (
+            at < text.Length
+            && !char.IsWhiteSpace(text[at])
+            && text[at] is not ('"' or '\'' or '`' or '<' or '>' or '(' or ')')
+            && (isUri || text[at] is not (';' or ',' or '=' or '&' or '{' or '}' or '[' or ']' or '?'))
+        )
         {
             at++;
         }
@@ -132,7 +136,12 @@ internal static class RedactedText
         var query = text.IndexOfAny(['?', '#'], hostEnd, pathEnd - hostEnd);
         var name = text.Substring(host, hostEnd - host);
         var colon = name.IndexOf(':');
-        result.Append(PathText.PathOfUrl(text.Substring(hostEnd, (query < 0 ? pathEnd : query) - hostEnd), (colon < 0 ? name : name.Substring(0, colon)).ToLowerInvariant()));
+        result.Append(
+            PathText.PathOfUrl(
+                text.Substring(hostEnd, (query < 0 ? pathEnd : query) - hostEnd),
+                (colon < 0 ? name : name.Substring(0, colon)).ToLowerInvariant()
+            )
+        );
         if (query >= 0 && query + 1 < pathEnd)
         {
             result.Append(text[query]).Append(Redaction.Mask);

@@ -10,32 +10,139 @@ internal static class Redaction
 
     private static readonly HashSet<string> SecretWords = new(StringComparer.Ordinal)
     {
-        "password", "passwords", "passwd", "passphrase", "pwd", "pass", "secret", "secrets", "token", "tokens", "apikey", "apikeys", "accesskey",
-        "privatekey", "credential", "credentials", "sas", "sig", "signature", "pin", "jwt", "cert", "certificate", "salt", "dsn", "auth",
-        "authorization", "bearer", "cookie", "requirepass", "masterauth", "rootpw",
+        "password",
+        "passwords",
+        "passwd",
+        "passphrase",
+        "pwd",
+        "pass",
+        "secret",
+        "secrets",
+        "token",
+        "tokens",
+        "apikey",
+        "apikeys",
+        "accesskey",
+        "privatekey",
+        "credential",
+        "credentials",
+        "sas",
+        "sig",
+        "signature",
+        "pin",
+        "jwt",
+        "cert",
+        "certificate",
+        "salt",
+        "dsn",
+        "auth",
+        "authorization",
+        "bearer",
+        "cookie",
+        "requirepass",
+        "masterauth",
+        "rootpw",
     };
 
     /// <summary>Last words that make a key harmless although it speaks of a secret: <c>TokenLifetime</c>, <c>SecretName</c>.</summary>
     private static readonly HashSet<string> HarmlessEndings = new(StringComparer.Ordinal)
     {
-        "url", "uri", "endpoint", "host", "port", "name", "lifetime", "expiry", "expiration", "minutes", "seconds", "hours", "days", "enabled",
-        "version", "count", "length", "type", "required", "timeout", "issuer", "audience", "authority", "address", "server", "id", "provider", "mode",
+        "url",
+        "uri",
+        "endpoint",
+        "host",
+        "port",
+        "name",
+        "lifetime",
+        "expiry",
+        "expiration",
+        "minutes",
+        "seconds",
+        "hours",
+        "days",
+        "enabled",
+        "version",
+        "count",
+        "length",
+        "type",
+        "required",
+        "timeout",
+        "issuer",
+        "audience",
+        "authority",
+        "address",
+        "server",
+        "id",
+        "provider",
+        "mode",
     };
 
     private static readonly HashSet<string> KeyKinds = new(StringComparer.Ordinal)
     {
-        "api", "access", "account", "private", "shared", "secret", "primary", "secondary", "signing", "encryption", "master", "subscription",
-        "function", "instrumentation", "license", "auth", "client", "host", "storage", "cosmos", "symmetric", "public", "security", "system", "app",
+        "api",
+        "access",
+        "account",
+        "private",
+        "shared",
+        "secret",
+        "primary",
+        "secondary",
+        "signing",
+        "encryption",
+        "master",
+        "subscription",
+        "function",
+        "instrumentation",
+        "license",
+        "auth",
+        "client",
+        "host",
+        "storage",
+        "cosmos",
+        "symmetric",
+        "public",
+        "security",
+        "system",
+        "app",
     };
 
     /// <summary>Sections that hold nothing but secrets.</summary>
-    private static readonly HashSet<string> SecretGroups =
-        new(StringComparer.Ordinal) { "passwords", "secrets", "tokens", "apikeys", "credentials" };
+    private static readonly HashSet<string> SecretGroups = new(StringComparer.Ordinal)
+    {
+        "passwords",
+        "secrets",
+        "tokens",
+        "apikeys",
+        "credentials",
+    };
 
     private static readonly string[] SecretStarts =
     [
-        "eyJ", "AKIA", "ASIA", "ghp_", "gho_", "ghs_", "github_pat_", "glpat-", "sk_live_", "sk_test_", "rk_live_", "pk_live_", "whsec_", "sk-", "xoxb-",
-        "xoxp-", "xoxa-", "xapp-", "SG.", "AIza", "ya29.", "npm_", "dop_v1_", "hvs.", "-----BEGIN",
+        "eyJ",
+        "AKIA",
+        "ASIA",
+        "ghp_",
+        "gho_",
+        "ghs_",
+        "github_pat_",
+        "glpat-",
+        "sk_live_",
+        "sk_test_",
+        "rk_live_",
+        "pk_live_",
+        "whsec_",
+        "sk-",
+        "xoxb-",
+        "xoxp-",
+        "xoxa-",
+        "xapp-",
+        "SG.",
+        "AIza",
+        "ya29.",
+        "npm_",
+        "dop_v1_",
+        "hvs.",
+        "-----BEGIN",
     ];
 
     /// <summary>True when the key says that its value is a secret.</summary>
@@ -59,8 +166,11 @@ internal static class Redaction
     public static bool IsUserKey(string key)
     {
         var words = KeyWords.SplitIntoWords(ConfigurationKey.Leaf(ConfigurationKey.Normalize(key)));
-        return words.Count > 0 && (words[words.Count - 1] is "user" or "username" or "login" or "userid" or "uid"
-            || (words.Count > 1 && words[words.Count - 2] == "user" && words[words.Count - 1] is "name" or "id"));
+        return words.Count > 0
+            && (
+                words[words.Count - 1] is "user" or "username" or "login" or "userid" or "uid"
+                || (words.Count > 1 && words[words.Count - 2] == "user" && words[words.Count - 1] is "name" or "id")
+            );
     }
 
     /// <summary>True when the value has the shape of a password, token or key, or carries one.</summary>
@@ -68,7 +178,12 @@ internal static class Redaction
     {
         foreach (var start in SecretStarts)
         {
-            if (value.Length >= ShortestKey && value[0] == start[0] && value.Length >= start.Length + (start.Length <= 3 ? 16 : 6) && value.StartsWith(start, StringComparison.Ordinal))
+            if (
+                value.Length >= ShortestKey
+                && value[0] == start[0]
+                && value.Length >= start.Length + (start.Length <= 3 ? 16 : 6)
+                && value.StartsWith(start, StringComparison.Ordinal)
+            )
             {
                 return true;
             }
@@ -96,11 +211,20 @@ internal static class Redaction
             return false;
         }
 
-        int digits = 0, lower = 0, upper = 0, other = 0, switches = 0;
+        int digits = 0,
+            lower = 0,
+            upper = 0,
+            other = 0,
+            switches = 0;
         var previous = 0;
         foreach (var c in word)
         {
-            var kind = c is >= '0' and <= '9' ? 1 : c is >= 'a' and <= 'z' ? 2 : c is >= 'A' and <= 'Z' ? 3 : c is '+' or '/' or '=' or '_' or '-' or '~' ? 4 : 0;
+            var kind =
+                c is >= '0' and <= '9' ? 1
+                : c is >= 'a' and <= 'z' ? 2
+                : c is >= 'A' and <= 'Z' ? 3
+                : c is '+' or '/' or '=' or '_' or '-' or '~' ? 4
+                : 0;
             switch (kind)
             {
                 case 0:
@@ -165,8 +289,11 @@ internal static class Redaction
         }
 
         var compact = string.Concat(words);
-        if (compact.EndsWith("password", StringComparison.Ordinal) || compact.EndsWith("secret", StringComparison.Ordinal)
-            || compact.EndsWith("pwd", StringComparison.Ordinal))
+        if (
+            compact.EndsWith("password", StringComparison.Ordinal)
+            || compact.EndsWith("secret", StringComparison.Ordinal)
+            || compact.EndsWith("pwd", StringComparison.Ordinal)
+        )
         {
             return true;
         }

@@ -7,10 +7,37 @@ internal static class RedisText
 {
     private static readonly HashSet<string> OptionNames = new(StringComparer.Ordinal)
     {
-        "abortconnect", "allowadmin", "asyncrtimeout", "asynctimeout", "channelprefix", "checkcertificaterevocation", "configchannel",
-        "configcheckseconds", "connectretry", "connecttimeout", "defaultdatabase", "heartbeatinterval", "highintegrity", "keepalive", "name",
-        "password", "protocol", "proxy", "resolvedns", "responsetimeout", "servicename", "setlib", "ssl", "sslhost", "sslprotocols",
-        "synctimeout", "tiebreaker", "tunnel", "user", "version", "writebuffer",
+        "abortconnect",
+        "allowadmin",
+        "asyncrtimeout",
+        "asynctimeout",
+        "channelprefix",
+        "checkcertificaterevocation",
+        "configchannel",
+        "configcheckseconds",
+        "connectretry",
+        "connecttimeout",
+        "defaultdatabase",
+        "heartbeatinterval",
+        "highintegrity",
+        "keepalive",
+        "name",
+        "password",
+        "protocol",
+        "proxy",
+        "resolvedns",
+        "responsetimeout",
+        "servicename",
+        "setlib",
+        "ssl",
+        "sslhost",
+        "sslprotocols",
+        "synctimeout",
+        "tiebreaker",
+        "tunnel",
+        "user",
+        "version",
+        "writebuffer",
     };
 
     /// <summary>True when the text has an endpoint first and a Redis option later.</summary>
@@ -22,8 +49,9 @@ internal static class RedisText
             return false;
         }
 
-        return HostText.Pieces(text, ',').Any(p => p.IndexOf('=') is var equals and > 0
-            && OptionNames.Contains(KeyWords.Compact(p.Substring(0, equals))));
+        return HostText
+            .Pieces(text, ',')
+            .Any(p => p.IndexOf('=') is var equals and > 0 && OptionNames.Contains(KeyWords.Compact(p.Substring(0, equals))));
     }
 
     public static ParsedAddress Parse(string text)
@@ -44,7 +72,10 @@ internal static class RedisText
                 {
                     database = value;
                 }
-                else if (name is "synctimeout" or "asynctimeout" && int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds))
+                else if (
+                    name is "synctimeout" or "asynctimeout"
+                    && int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds)
+                )
                 {
                     seconds = Math.Max(seconds ?? 0, milliseconds / 1000d);
                 }
@@ -55,13 +86,15 @@ internal static class RedisText
             }
         }
 
-        return hosts.Count == 0 ? ParsedAddress.Nothing : new ParsedAddress
-        {
-            Form = AddressForm.RedisConfiguration,
-            Provider = ConnectionProvider.Redis,
-            Endpoints = [.. hosts.Select(h => new ParsedEndpoint(h.Host, h.Port, Database: database))],
-            Options = options,
-            CommandSeconds = seconds,
-        };
+        return hosts.Count == 0
+            ? ParsedAddress.Nothing
+            : new ParsedAddress
+            {
+                Form = AddressForm.RedisConfiguration,
+                Provider = ConnectionProvider.Redis,
+                Endpoints = [.. hosts.Select(h => new ParsedEndpoint(h.Host, h.Port, Database: database))],
+                Options = options,
+                CommandSeconds = seconds,
+            };
     }
 }

@@ -38,8 +38,17 @@ internal static class SecretPairs
         var separator = SkipToSeparator(text, keyEnd);
 
         // "User ID = x": the key of a connection string may be two words.
-        if (withUsers && separator == keyEnd + 1 && separator < text.Length && text[keyEnd] == ' ' && char.IsLetter(text[separator])
-            && KeyEnd(text, separator) is var secondEnd && SkipToSeparator(text, secondEnd) is var next && next < text.Length && text[next] == '=')
+        if (
+            withUsers
+            && separator == keyEnd + 1
+            && separator < text.Length
+            && text[keyEnd] == ' '
+            && char.IsLetter(text[separator])
+            && KeyEnd(text, separator) is var secondEnd
+            && SkipToSeparator(text, secondEnd) is var next
+            && next < text.Length
+            && text[next] == '='
+        )
         {
             (keyEnd, separator) = (secondEnd, next);
         }
@@ -71,8 +80,11 @@ internal static class SecretPairs
             start++;
         }
 
-        if (start >= text.Length || (start + 1 < text.Length && text[separator] == ':' && text[start] == '/' && text[start + 1] == '/')
-            || (isNext && !CodeSecrets.IsLiteral(text, start)))
+        if (
+            start >= text.Length
+            || (start + 1 < text.Length && text[separator] == ':' && text[start] == '/' && text[start + 1] == '/')
+            || (isNext && !CodeSecrets.IsLiteral(text, start))
+        )
         {
             return null;
         }
@@ -111,9 +123,14 @@ internal static class SecretPairs
         }
 
         var end = start;
-        while (end < text.Length && !(isConnectionString ? text[end] is ';' or '"' or '\n'
-            : isFlag ? text[end] is ' ' or '\n'
-            : text[end] is ',' or '&' or '\n' or '"' or '}' or ']'))
+        while (
+            end < text.Length
+            && !(
+                isConnectionString ? text[end] is ';' or '"' or '\n'
+                : isFlag ? text[end] is ' ' or '\n'
+                : text[end] is ',' or '&' or '\n' or '"' or '}' or ']'
+            )
+        )
         {
             end++;
         }

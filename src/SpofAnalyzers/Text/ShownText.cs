@@ -8,8 +8,28 @@ internal static class ShownText
     /// <summary>Keywords of connection strings that say where something is and how it is reached.</summary>
     private static readonly HashSet<string> Places = new(StringComparer.Ordinal)
     {
-        "host", "hostname", "server", "servers", "datasource", "addr", "address", "networkaddress", "port", "database", "initialcatalog", "endpoint", "accountendpoint", "defaultdatabase",
-        "virtualhost", "vhost", "bootstrapservers", "failoverpartner", "endpointsuffix", "defaultendpointsprotocol", "targetsessionattributes", "sslmode",
+        "host",
+        "hostname",
+        "server",
+        "servers",
+        "datasource",
+        "addr",
+        "address",
+        "networkaddress",
+        "port",
+        "database",
+        "initialcatalog",
+        "endpoint",
+        "accountendpoint",
+        "defaultdatabase",
+        "virtualhost",
+        "vhost",
+        "bootstrapservers",
+        "failoverpartner",
+        "endpointsuffix",
+        "defaultendpointsprotocol",
+        "targetsessionattributes",
+        "sslmode",
     };
 
     /// <param name="text">Content of a string literal.</param>
@@ -34,7 +54,9 @@ internal static class ShownText
             AddressForm.HostAndPort when text.Split(',').All(IsPlace) => text,
             AddressForm.Word when TopLevelDomains.End(text) && PathText.IsName(text) => text,
             _ when !isName => Redaction.Mask,
-            _ when text.IndexOf('/') >= 0 => text[0] == '/' ? PathText.PathOfUrl(text) : PathText.PathOfUrl("/" + text).Substring(1),
+            _ when text.IndexOf('/') >= 0 => text[0] == '/'
+                ? PathText.PathOfUrl(text)
+                : PathText.PathOfUrl("/" + text).Substring(1),
             _ => PathText.IsName(text) ? text : Redaction.Mask,
         };
     }
@@ -46,10 +68,15 @@ internal static class ShownText
         if (isWhole || scheme == 0)
         {
             // "Host=db;Password={pw}" ends within a pair.
-            return text.IndexOf('=') > 0 ? Pairs(text, text.IndexOf(';') >= 0 || text.IndexOf(',') < 0 ? ';' : ',') : TextToShow(text, isName);
+            return text.IndexOf('=') > 0
+                ? Pairs(text, text.IndexOf(';') >= 0 || text.IndexOf(',') < 0 ? ';' : ',')
+                : TextToShow(text, isName);
         }
 
-        return scheme == text.Length || HostText.IndexOf(text, scheme, text.Length, '/', '?', '#') >= 0 || HostText.IndexOf(text, scheme, text.Length, ':', '@', '%') < 0
+        return
+            scheme == text.Length
+            || HostText.IndexOf(text, scheme, text.Length, '/', '?', '#') >= 0
+            || HostText.IndexOf(text, scheme, text.Length, ':', '@', '%') < 0
             ? Redaction.Text(text)
             : text.Substring(0, scheme) + Redaction.Mask;
     }
@@ -58,7 +85,7 @@ internal static class ShownText
     public static string Expression(string text)
     {
         var shown = new StringBuilder(text.Length);
-        for (var at = 0; at < text.Length;)
+        for (var at = 0; at < text.Length; )
         {
             var end = at;
             while (end < text.Length && (char.IsLetterOrDigit(text[end]) || text[end] is '!' or '#' or '&' or '~' or '_' or '-'))
@@ -67,7 +94,11 @@ internal static class ShownText
             }
 
             var word = text.Substring(at, Math.Max(end, at + 1) - at);
-            shown.Append(end == at || PathText.IsName(word) || word.StartsWith("net", StringComparison.OrdinalIgnoreCase) ? word : Redaction.Mask);
+            shown.Append(
+                end == at || PathText.IsName(word) || word.StartsWith("net", StringComparison.OrdinalIgnoreCase)
+                    ? word
+                    : Redaction.Mask
+            );
             at += word.Length;
         }
 
@@ -88,7 +119,10 @@ internal static class ShownText
             }
             else
             {
-                var isShown = value.Length == 0 || IsSwitch(value) || (Places.Contains(KeyWords.Compact(piece.Substring(0, equals))) && IsPlace(value));
+                var isShown =
+                    value.Length == 0
+                    || IsSwitch(value)
+                    || (Places.Contains(KeyWords.Compact(piece.Substring(0, equals))) && IsPlace(value));
                 shown.Append(piece, 0, equals + 1).Append(isShown ? Redaction.Text(value) : Redaction.Mask);
             }
         }
@@ -96,10 +130,16 @@ internal static class ShownText
         return shown.ToString();
     }
 
-    private static bool IsSwitch(string value) => value.ToLowerInvariant() is "true" or "false" or "yes" or "no" or "on" or "off" || (value.Length <= 3 && value.All(char.IsDigit));
+    private static bool IsSwitch(string value) =>
+        value.ToLowerInvariant() is "true" or "false" or "yes" or "no" or "on" or "off"
+        || (value.Length <= 3 && value.All(char.IsDigit));
 
     /// <summary>True for a host, with or without scheme and port, a name of a database, or a list of them.</summary>
     private static bool IsPlace(string value) =>
         UriText.SchemeLength(value, 0) > 0
-        || (value.All(c => char.IsLetterOrDigit(c) || c is '.' or '-' or '_' or ':' or ',' or '\\' or '/' or '[' or ']' or '(' or ')') && !Redaction.LooksSecret(value));
+        || (
+            value.All(c =>
+                char.IsLetterOrDigit(c) || c is '.' or '-' or '_' or ':' or ',' or '\\' or '/' or '[' or ']' or '(' or ')'
+            ) && !Redaction.LooksSecret(value)
+        );
 }

@@ -8,8 +8,10 @@ internal static class SqliteText
     {
         var keywords = ConnectionKeywords.Read(text);
         var source = Source(keywords);
-        return text.Trim() == ":memory:" || string.Equals(keywords?["mode"], "Memory", StringComparison.OrdinalIgnoreCase)
-            || source is ":memory:" || (source is not null && source.Length == 0)
+        return text.Trim() == ":memory:"
+            || string.Equals(keywords?["mode"], "Memory", StringComparison.OrdinalIgnoreCase)
+            || source is ":memory:"
+            || (source is not null && source.Length == 0)
             || (source is not null && source.IndexOf("mode=memory", StringComparison.OrdinalIgnoreCase) >= 0);
     }
 

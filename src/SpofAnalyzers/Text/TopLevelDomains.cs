@@ -71,7 +71,8 @@ internal static class TopLevelDomains
         wme wolterskluwer woodside work works world wow ws wtc wtf xbox xerox xfinity xihuan xin xxx xyz yachts yahoo yamaxun yandex ye
         yodobashi yoga yokohama you youtube yt yun za zappos zara zero zip zm zone zuerich zw
         """.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries),
-        StringComparer.Ordinal);
+        StringComparer.Ordinal
+    );
 
     /// <summary>True when the last label of the name is one.</summary>
     /// <param name="name">A name with dots, in lower case.</param>

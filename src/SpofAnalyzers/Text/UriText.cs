@@ -6,19 +6,45 @@ internal static class UriText
     /// <summary>Schemes whose authority is no host.</summary>
     private static readonly HashSet<string> NoHost = new(StringComparer.Ordinal)
     {
-        "file", "s3", "gs", "unix", "npipe", "pack", "docker", "oci", "res", "urn", "vault", "abfs", "wasb", "ms-appx",
+        "file",
+        "s3",
+        "gs",
+        "unix",
+        "npipe",
+        "pack",
+        "docker",
+        "oci",
+        "res",
+        "urn",
+        "vault",
+        "abfs",
+        "wasb",
+        "ms-appx",
     };
 
     private static readonly HashSet<string> DatabaseInPath = new(StringComparer.Ordinal)
     {
-        "mongodb", "mongodb+srv", "postgres", "postgresql", "mysql", "mariadb", "sqlserver", "mssql", "redis", "rediss", "oracle", "mysqlx",
+        "mongodb",
+        "mongodb+srv",
+        "postgres",
+        "postgresql",
+        "mysql",
+        "mariadb",
+        "sqlserver",
+        "mssql",
+        "redis",
+        "rediss",
+        "oracle",
+        "mysqlx",
     };
 
     /// <summary>The machine that shares the folder of a path, <c>\\files\reports</c>; null for any other text, and for a pipe or device of this machine.</summary>
     public static string? ShareHost(string text)
     {
         var end = text.StartsWith(@"\\", StringComparison.Ordinal) ? text.IndexOf('\\', 2) : -1;
-        return end > 3 && text.Length > end + 1 && HostText.IsHost(text.Substring(2, end - 2)) ? text.Substring(2, end - 2) : null;
+        return end > 3 && text.Length > end + 1 && HostText.IsHost(text.Substring(2, end - 2))
+            ? text.Substring(2, end - 2)
+            : null;
     }
 
     /// <summary>Length of the <c>scheme://</c> at that place, or 0.</summary>
@@ -57,7 +83,13 @@ internal static class UriText
             provider = One(piece, endpoints, options);
         }
 
-        return new ParsedAddress { Form = AddressForm.Uri, Provider = provider, Endpoints = endpoints, Options = options };
+        return new ParsedAddress
+        {
+            Form = AddressForm.Uri,
+            Provider = provider,
+            Endpoints = endpoints,
+            Options = options,
+        };
     }
 
     /// <summary>
@@ -78,8 +110,10 @@ internal static class UriText
         if (at < 0 && authorityEnd < end)
         {
             var authority = text.Substring(start, authorityEnd - start);
-            var isBroken = authority.IndexOf(':') >= 0
-                && HostText.Pieces(authority, ',').Any(p => HostText.Split(p) is null) && authority[0] != '[';
+            var isBroken =
+                authority.IndexOf(':') >= 0
+                && HostText.Pieces(authority, ',').Any(p => HostText.Split(p) is null)
+                && authority[0] != '[';
             at = isBroken ? LastAt(text, start, end) : -1;
         }
 
@@ -132,7 +166,10 @@ internal static class UriText
         authorityEnd = authorityEnd < 0 ? end : authorityEnd;
         var query = text.IndexOf('?', authorityEnd, end - authorityEnd);
         var fragment = text.IndexOf('#', authorityEnd, end - authorityEnd);
-        var pathEnd = query >= 0 ? query : fragment >= 0 ? fragment : end;
+        var pathEnd =
+            query >= 0 ? query
+            : fragment >= 0 ? fragment
+            : end;
         var path = text.Substring(authorityEnd, pathEnd - authorityEnd);
         var keywords = end < text.Length ? ConnectionKeywords.Read(text.Substring(end + 1)) : null;
         var database = keywords?.First("databasename", "database")
@@ -144,7 +181,9 @@ internal static class UriText
             var instance = piece.IndexOf('\\');
             if (HostText.Split(instance < 0 ? piece : piece.Substring(0, instance)) is var (host, port))
             {
-                endpoints.Add(new ParsedEndpoint(host, port, scheme, hasWebPath ? PathText.PathOfUrl(path, host) : null, database));
+                endpoints.Add(
+                    new ParsedEndpoint(host, port, scheme, hasWebPath ? PathText.PathOfUrl(path, host) : null, database)
+                );
             }
         }
 
@@ -176,7 +215,12 @@ internal static class UriText
         var parts = address.Split(':');
         var hostAndPort = parts.Length > 1 ? parts[0] + ":" + parts[1] : address;
         return at >= 0 && HostText.Split(hostAndPort) is var (host, port)
-            ? new ParsedAddress { Form = AddressForm.Uri, Provider = ConnectionProvider.Oracle, Endpoints = [new(host, port, "oracle")] }
+            ? new ParsedAddress
+            {
+                Form = AddressForm.Uri,
+                Provider = ConnectionProvider.Oracle,
+                Endpoints = [new(host, port, "oracle")],
+            }
             : ParsedAddress.Nothing;
     }
 
@@ -188,17 +232,18 @@ internal static class UriText
         return name.Length is 0 or > 128 || Redaction.LooksSecret(name) ? null : name;
     }
 
-    private static ConnectionProvider ProviderOf(string scheme) => scheme switch
-    {
-        "postgres" or "postgresql" => ConnectionProvider.PostgreSql,
-        "mysql" or "mariadb" or "mysqlx" => ConnectionProvider.MySql,
-        "sqlserver" or "mssql" => ConnectionProvider.SqlServer,
-        "redis" or "rediss" => ConnectionProvider.Redis,
-        "amqp" or "amqps" or "rabbitmq" => ConnectionProvider.RabbitMq,
-        "mongodb" or "mongodb+srv" => ConnectionProvider.MongoDb,
-        "nats" => ConnectionProvider.Nats,
-        "kafka" => ConnectionProvider.Kafka,
-        "sb" => ConnectionProvider.ServiceBus,
-        _ => ConnectionProvider.Unknown,
-    };
+    private static ConnectionProvider ProviderOf(string scheme) =>
+        scheme switch
+        {
+            "postgres" or "postgresql" => ConnectionProvider.PostgreSql,
+            "mysql" or "mariadb" or "mysqlx" => ConnectionProvider.MySql,
+            "sqlserver" or "mssql" => ConnectionProvider.SqlServer,
+            "redis" or "rediss" => ConnectionProvider.Redis,
+            "amqp" or "amqps" or "rabbitmq" => ConnectionProvider.RabbitMq,
+            "mongodb" or "mongodb+srv" => ConnectionProvider.MongoDb,
+            "nats" => ConnectionProvider.Nats,
+            "kafka" => ConnectionProvider.Kafka,
+            "sb" => ConnectionProvider.ServiceBus,
+            _ => ConnectionProvider.Unknown,
+        };
 }

@@ -23,7 +23,9 @@ public sealed class OpenPsaExportTests
         {
             var target = RandomSystems.Create(seed);
             var model = OpenPsaReader.Read([new MemoryStream(Export(target))]);
-            foreach (var estimate in AvailabilityAnalysis.Estimate(new TargetIndex(target), AvailabilityFigures.Default).EntryPoints)
+            foreach (
+                var estimate in AvailabilityAnalysis.Estimate(new TargetIndex(target), AvailabilityFigures.Default).EntryPoints
+            )
             {
                 var top = FaultTree.Compile(model, $"{estimate.EntryPointId}-{estimate.Mode.ToString().ToLowerInvariant()}");
                 Assert.Equal(estimate.Percent!.Value, 100 * (1 - FaultTreeSolution.Solve(top).Probability!.Value), 1e-8);
@@ -47,11 +49,19 @@ public sealed class OpenPsaExportTests
                 var file = Path.Combine(folder.FullName, "system.xml");
                 File.WriteAllBytes(file, Export(target));
                 var found = Solve(file);
-                foreach (var estimate in AvailabilityAnalysis.Estimate(new TargetIndex(target), AvailabilityFigures.Default).EntryPoints.Where(e => e.Percent < 100))
+                foreach (
+                    var estimate in AvailabilityAnalysis
+                        .Estimate(new TargetIndex(target), AvailabilityFigures.Default)
+                        .EntryPoints.Where(e => e.Percent < 100)
+                )
                 {
                     // It prints six digits.
                     var unavailability = 1 - (estimate.Percent!.Value / 100);
-                    Assert.Equal(unavailability, found[$"{estimate.EntryPointId}-{estimate.Mode.ToString().ToLowerInvariant()}"], (unavailability * 1e-5) + 1e-10);
+                    Assert.Equal(
+                        unavailability,
+                        found[$"{estimate.EntryPointId}-{estimate.Mode.ToString().ToLowerInvariant()}"],
+                        (unavailability * 1e-5) + 1e-10
+                    );
                 }
             }
         }
@@ -70,10 +80,16 @@ public sealed class OpenPsaExportTests
 
     private static Dictionary<string, double> Solve(string file)
     {
-        using var scram = Process.Start(new ProcessStartInfo(Scram, ["--bdd", "--probability", "true", file]) { RedirectStandardOutput = true })!;
+        using var scram = Process.Start(
+            new ProcessStartInfo(Scram, ["--bdd", "--probability", "true", file]) { RedirectStandardOutput = true }
+        )!;
         var report = XDocument.Load(scram.StandardOutput.BaseStream);
         scram.WaitForExit();
-        return report.Descendants("sum-of-products")
-            .ToDictionary(s => s.Attribute("name")!.Value, s => double.Parse(s.Attribute("probability")!.Value, CultureInfo.InvariantCulture));
+        return report
+            .Descendants("sum-of-products")
+            .ToDictionary(
+                s => s.Attribute("name")!.Value,
+                s => double.Parse(s.Attribute("probability")!.Value, CultureInfo.InvariantCulture)
+            );
     }
 }

@@ -10,11 +10,19 @@ public sealed class PublishedAnswerTests
 {
     private static readonly (string Name, double Percent)[] OneRegion =
     [
-        ("App Service", 99.95), ("Redis", 99.9), ("SQL", 99.995), ("Storage", 99.9), ("Key Vault", 99.99), ("App Configuration", 99.9),
+        ("App Service", 99.95),
+        ("Redis", 99.9),
+        ("SQL", 99.995),
+        ("Storage", 99.9),
+        ("Key Vault", 99.99),
+        ("App Configuration", 99.9),
     ];
 
     private static readonly (string Name, double Percent)[] Network =
-        [("Private DNS", 100), .. Enumerable.Range(1, 7).Select(i => ($"Private Link {i}", 99.99))];
+    [
+        ("Private DNS", 100),
+        .. Enumerable.Range(1, 7).Select(i => ($"Private Link {i}", 99.99)),
+    ];
 
     [Fact]
     public void A_web_application_in_a_development_environment()
@@ -56,10 +64,13 @@ public sealed class PublishedAnswerTests
     {
         // M. Brooker: A = D (1 - (1 - a)^N).
         const double Shared = 0.999;
-        var system = new SystemBuilder().Component(Route("web"))
+        var system = new SystemBuilder()
+            .Component(Route("web"))
             .Component(Stated(Made("service") with { Instances = Count.Exactly(instances) }, 100 * each))
             .Component(Stated(Made("shared"), 100 * Shared))
-            .Needs("web", "service").Needs("web", "shared").Entry("web");
+            .Needs("web", "service")
+            .Needs("web", "shared")
+            .Entry("web");
         Assert.Equal(100 * Shared * (1 - Math.Pow(1 - each, instances)), Percent(system), 1e-9);
     }
 
@@ -71,9 +82,19 @@ public sealed class PublishedAnswerTests
     {
         const double Each = 0.995;
         var system = new SystemBuilder()
-            .Component(Stated(Made("quorum") with { Instances = Count.Exactly(instances), Required = Count.Exactly(required) }, 100 * Each))
+            .Component(
+                Stated(
+                    Made("quorum") with
+                    {
+                        Instances = Count.Exactly(instances),
+                        Required = Count.Exactly(required),
+                    },
+                    100 * Each
+                )
+            )
             .Entry("quorum");
-        double up = 0, ways = 1;
+        double up = 0,
+            ways = 1;
         for (var down = 0; down <= instances - required; down++)
         {
             up += ways * Math.Pow(Each, instances - down) * Math.Pow(1 - Each, down);
@@ -83,16 +104,22 @@ public sealed class PublishedAnswerTests
         Assert.Equal(100 * up, Percent(system), 1e-9);
     }
 
-    internal static Component Stated(Component component, double percent, bool isOfOneInstance = true) => component with
-    {
-        Availability = new StatedAvailability(percent, false, isOfOneInstance, null, new SourcePosition("spof.yml", 3)),
-    };
+    internal static Component Stated(Component component, double percent, bool isOfOneInstance = true) =>
+        component with
+        {
+            Availability = new StatedAvailability(percent, false, isOfOneInstance, null, new SourcePosition("spof.yml", 3)),
+        };
 
     internal static Component Route(string id) => Made(id) with { Kind = ComponentKind.Route, CanFail = false };
 
-    private static SystemBuilder Shared() => new SystemBuilder()
-        .Component(Route("web")).Component(Stated(Made("Front Door"), 99.99)).Component(Stated(Made("Entra ID"), 99.99))
-        .Needs("web", "Front Door").Needs("web", "Entra ID").Entry("web");
+    private static SystemBuilder Shared() =>
+        new SystemBuilder()
+            .Component(Route("web"))
+            .Component(Stated(Made("Front Door"), 99.99))
+            .Component(Stated(Made("Entra ID"), 99.99))
+            .Needs("web", "Front Door")
+            .Needs("web", "Entra ID")
+            .Entry("web");
 
     private static void Region(SystemBuilder system, string name, (string Name, double Percent)[] parts)
     {
@@ -112,7 +139,10 @@ public sealed class PublishedAnswerTests
         target = target with { Components = [.. target.Components.Select(c => perfect.Contains(c.Id) ? Stated(c, 100) : c)] };
         var index = new TargetIndex(target);
         var answers = AvailabilityAnalysis.Estimate(index, AvailabilityFigures.Default).EntryPoints;
-        Assert.Equal(answers.ToDictionary(e => (e.EntryPointId, e.Mode), e => e.Percent!.Value), new KeptEstimates(index, AvailabilityFigures.Default, TestContext.Current.CancellationToken).Today);
+        Assert.Equal(
+            answers.ToDictionary(e => (e.EntryPointId, e.Mode), e => e.Percent!.Value),
+            new KeptEstimates(index, AvailabilityFigures.Default, TestContext.Current.CancellationToken).Today
+        );
         return answers[0].Percent!.Value;
     }
 }

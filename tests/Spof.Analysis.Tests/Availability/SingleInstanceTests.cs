@@ -25,25 +25,46 @@ public sealed class SingleInstanceTests
     public void A_host_that_others_share_is_told_apart_and_counts_once()
     {
         var placed = In(DomainKind.Host, ("vm", 1));
-        var system = new SystemBuilder().Domain(DomainKind.Host, "vm").Component(Service(SelfRepair.OnExit, Relocation.None) with { Placements = [placed] });
+        var system = new SystemBuilder()
+            .Domain(DomainKind.Host, "vm")
+            .Component(Service(SelfRepair.OnExit, Relocation.None) with { Placements = [placed] });
         Assert.Equal(Restart + (HostsAYear * 240), Down(system.Entry("web")), 0.5);
         Assert.Equal(
             (2 * Restart) + (HostsAYear * 240),
-            Down(system.Component(Service(SelfRepair.OnExit, Relocation.None) with { Id = "api", Name = "api", Placements = [placed] }).Needs("web", "api")),
-            0.5);
+            Down(
+                system
+                    .Component(
+                        Service(SelfRepair.OnExit, Relocation.None) with
+                        {
+                            Id = "api",
+                            Name = "api",
+                            Placements = [placed],
+                        }
+                    )
+                    .Needs("web", "api")
+            ),
+            0.5
+        );
     }
 
     [Fact]
     public void Two_instances_on_one_host_are_away_until_they_run_elsewhere()
     {
-        var both = Service(SelfRepair.OnExitOrUnhealthy, Relocation.Elsewhere) with { Instances = Count.Exactly(2), Placements = [Together(DomainKind.Host, 2, 2)] };
+        var both = Service(SelfRepair.OnExitOrUnhealthy, Relocation.Elsewhere) with
+        {
+            Instances = Count.Exactly(2),
+            Placements = [Together(DomainKind.Host, 2, 2)],
+        };
         Assert.Equal(HostsAYear * 380 / 60, Down(new SystemBuilder().Component(both).Entry("web")), 0.05);
     }
 
     [Fact]
     public void What_a_platform_does_is_read_favourably_where_it_is_not_known_and_unfavourably_at_the_lower_end()
     {
-        var (known, unknown) = (Estimate(SelfRepair.OnExitOrUnhealthy, Relocation.Elsewhere), Estimate(SelfRepair.Unknown, Relocation.Unknown));
+        var (known, unknown) = (
+            Estimate(SelfRepair.OnExitOrUnhealthy, Relocation.Elsewhere),
+            Estimate(SelfRepair.Unknown, Relocation.Unknown)
+        );
         Assert.Equal(known.Percent, unknown.Percent);
         Assert.Equal(Estimate(SelfRepair.None, Relocation.None).LowestPercent, unknown.LowestPercent);
         Assert.True(unknown.LowestPercent < known.LowestPercent);
@@ -64,23 +85,34 @@ public sealed class SingleInstanceTests
     public void The_page_shows_the_minutes_of_each_kind()
     {
         var text = new StringBuilder();
-        foreach (var (name, repair, relocation) in new[]
+        foreach (
+            var (name, repair, relocation) in new[]
+            {
+                ("Kubernetes, Deployment", SelfRepair.OnExitOrUnhealthy, Relocation.Elsewhere),
+                ("the same with a volume of one host", SelfRepair.OnExitOrUnhealthy, Relocation.WithVolume),
+                ("Kubernetes, StatefulSet", SelfRepair.OnExitOrUnhealthy, Relocation.OnceHostIsGone),
+                ("Compose, restart: always", SelfRepair.OnExit, Relocation.None),
+                ("Compose without restart", SelfRepair.None, Relocation.None),
+            }
+        )
         {
-            ("Kubernetes, Deployment", SelfRepair.OnExitOrUnhealthy, Relocation.Elsewhere),
-            ("the same with a volume of one host", SelfRepair.OnExitOrUnhealthy, Relocation.WithVolume),
-            ("Kubernetes, StatefulSet", SelfRepair.OnExitOrUnhealthy, Relocation.OnceHostIsGone),
-            ("Compose, restart: always", SelfRepair.OnExit, Relocation.None),
-            ("Compose without restart", SelfRepair.None, Relocation.None),
-        })
-        {
-            text.Append(CultureInfo.InvariantCulture, $"{name,-36}{Down(new SystemBuilder().Component(Service(repair, relocation)).Entry("web")),7:0.0} minutes a year\n");
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"{name, -36}{Down(new SystemBuilder().Component(Service(repair, relocation)).Entry("web")), 7:0.0} minutes a year\n"
+            );
         }
 
-        var page = File.ReadAllText(Path.Combine(WorkedExampleTests.RepositoryRoot(), "docs", "analysis.md")).ReplaceLineEndings("\n");
+        var page = File.ReadAllText(Path.Combine(WorkedExampleTests.RepositoryRoot(), "docs", "analysis.md"))
+            .ReplaceLineEndings("\n");
         Assert.Contains("```text\n" + text + "```\n", page, StringComparison.Ordinal);
     }
 
-    private static Component Service(SelfRepair repair, Relocation relocation) => Made("web") with { Repair = repair, Relocation = relocation };
+    private static Component Service(SelfRepair repair, Relocation relocation) =>
+        Made("web") with
+        {
+            Repair = repair,
+            Relocation = relocation,
+        };
 
     private static EntryPointAvailability Of(SystemBuilder system) => system.Analyse().Targets[0].Availability!.EntryPoints[0];
 

@@ -22,7 +22,13 @@ public sealed class TakeoverTests
 
     private static (double? Read, double? Write) Estimate(ReplicationStyle replication, Failover failover)
     {
-        var store = SystemBuilder.Made("db") with { Kind = ComponentKind.Database, Instances = Count.Exactly(2), Replication = replication, Failover = failover };
+        var store = SystemBuilder.Made("db") with
+        {
+            Kind = ComponentKind.Database,
+            Instances = Count.Exactly(2),
+            Replication = replication,
+            Failover = failover,
+        };
         var target = new SystemBuilder().Component("web", 3).Component(store).Needs("web", "db").Entry("web").Build().Targets[0];
         var answers = AvailabilityAnalysis.Estimate(new TargetIndex(target), AvailabilityFigures.Default).EntryPoints;
         return (answers.Single(a => a.Mode == Mode.Read).Percent, answers.Single(a => a.Mode == Mode.Write).Percent);

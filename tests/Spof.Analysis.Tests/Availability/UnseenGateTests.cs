@@ -25,15 +25,22 @@ public sealed class UnseenGateTests
             system.Component(PublishedAnswerTests.Stated(Made($"rack-{pod}"), 99));
             for (var i = 0; i < Switches; i++)
             {
-                system.Component($"switch-{pod}-{i}")
-                    .NeedsOf(1, $"switch-{pod}-{i}", [.. Enumerable.Range(i * Switches, Switches).Select(core => $"core-{core}")]);
+                system
+                    .Component($"switch-{pod}-{i}")
+                    .NeedsOf(
+                        1,
+                        $"switch-{pod}-{i}",
+                        [.. Enumerable.Range(i * Switches, Switches).Select(core => $"core-{core}")]
+                    );
             }
 
             system.NeedsOf(1, $"rack-{pod}", [.. Enumerable.Range(0, Switches).Select(i => $"switch-{pod}-{i}")]);
         }
 
         system.NeedsOf(1, "web", "rack-0", "rack-1", "rack-2");
-        var answer = AvailabilityAnalysis.Estimate(new TargetIndex(system.Build().Targets[0]), AvailabilityFigures.Default).EntryPoints[0];
+        var answer = AvailabilityAnalysis
+            .Estimate(new TargetIndex(system.Build().Targets[0]), AvailabilityFigures.Default)
+            .EntryPoints[0];
         Assert.Null(answer.WhyNotExact);
         Assert.Equal(99.9999, answer.Percent!.Value, 1e-9);
     }
@@ -48,8 +55,11 @@ public sealed class UnseenGateTests
         {
             var random = new Random(seed);
             var gates = new GateTable();
-            var nodes = Enumerable.Range(0, Events)
-                .Select(e => gates.Event(new SystemEvent(SystemEventKind.Instances, new FailureEvent(FailureClass.Instance, $"c{e}"), e)))
+            var nodes = Enumerable
+                .Range(0, Events)
+                .Select(e =>
+                    gates.Event(new SystemEvent(SystemEventKind.Instances, new FailureEvent(FailureClass.Instance, $"c{e}"), e))
+                )
                 .ToList();
             double[] most = [.. nodes.Select(_ => choices[random.Next(choices.Length)])];
             for (var gate = 0; gate < Events; gate++)
@@ -85,9 +95,10 @@ public sealed class UnseenGateTests
         return sum;
     }
 
-    private static bool Happens(GateTable gates, int node, int state) => gates[node] switch
-    {
-        { Event: { } e } => (state >> e.Place & 1) != 0,
-        var (threshold, children, _) => children.Count(c => Happens(gates, c, state)) >= threshold,
-    };
+    private static bool Happens(GateTable gates, int node, int state) =>
+        gates[node] switch
+        {
+            { Event: { } e } => (state >> e.Place & 1) != 0,
+            var (threshold, children, _) => children.Count(c => Happens(gates, c, state)) >= threshold,
+        };
 }

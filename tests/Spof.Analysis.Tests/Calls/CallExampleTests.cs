@@ -8,10 +8,14 @@ namespace Spof.Analysis.Tests.Calls;
 /// <summary>Recomputes the example about retries and timeouts of <c>docs/analysis.md</c>.</summary>
 public sealed class CallExampleTests
 {
-    private static SystemBuilder Shop() => CallSystems.Services("shop", "orders", "catalogue", "database")
-        .Calls("shop", "orders", retries: 2, seconds: 5).Calls("shop", "catalogue", seconds: 5, strength: Strength.Soft)
-        .Calls("orders", "database", retries: 2, seconds: 4).Calls("catalogue", "database", retries: 1, seconds: 1)
-        .Entry("shop");
+    private static SystemBuilder Shop() =>
+        CallSystems
+            .Services("shop", "orders", "catalogue", "database")
+            .Calls("shop", "orders", retries: 2, seconds: 5)
+            .Calls("shop", "catalogue", seconds: 5, strength: Strength.Soft)
+            .Calls("orders", "database", retries: 2, seconds: 4)
+            .Calls("catalogue", "database", retries: 1, seconds: 1)
+            .Entry("shop");
 
     [Fact]
     public void The_page_shows_what_the_analysis_answers()
@@ -25,10 +29,17 @@ public sealed class CallExampleTests
             var component = index.IndexOf(name);
             var attempts = worst.PathTo(component).Select(h => h.Attempts).Where(a => a > 1).ToArray();
             var product = attempts.Length > 1 ? string.Join(" x ", attempts) + " = " : "";
-            text.Append($"{name,-9}  {counts[component]} {(counts[component] == 1 ? "call" : "calls")}, worst path {product}{worst.Factor(component)}\n");
+            text.Append(
+                $"{name, -9}  {counts[component]} {(counts[component] == 1 ? "call" : "calls")}, worst path {product}{worst.Factor(component)}\n"
+            );
         }
 
-        foreach (var finding in Shop().Analyse().Findings.Where(f => f.RuleId.StartsWith("SPOF702", StringComparison.Ordinal)).OrderBy(f => f.RuleId, StringComparer.Ordinal))
+        foreach (
+            var finding in Shop()
+                .Analyse()
+                .Findings.Where(f => f.RuleId.StartsWith("SPOF702", StringComparison.Ordinal))
+                .OrderBy(f => f.RuleId, StringComparer.Ordinal)
+        )
         {
             text.Append($"{finding.RuleId} {finding.Level.ToString().ToLowerInvariant()} {finding.Message}\n");
         }
@@ -39,6 +50,9 @@ public sealed class CallExampleTests
             root = Path.GetDirectoryName(root)!;
         }
 
-        Assert.Contains("```text\n" + text + "```\n", File.ReadAllText(Path.Combine(root, "docs", "analysis.md")).ReplaceLineEndings("\n"));
+        Assert.Contains(
+            "```text\n" + text + "```\n",
+            File.ReadAllText(Path.Combine(root, "docs", "analysis.md")).ReplaceLineEndings("\n")
+        );
     }
 }

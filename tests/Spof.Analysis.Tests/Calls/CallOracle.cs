@@ -17,7 +17,11 @@ internal sealed class CallOracle
         _distance = new() { [entry] = 0 };
         for (var step = 0; step < graph.Index.Components.Length; step++)
         {
-            foreach (var hop in _hops.Where(h => _distance.GetValueOrDefault(h.From, -1) == step && !_distance.ContainsKey(h.To)).ToArray())
+            foreach (
+                var hop in _hops
+                    .Where(h => _distance.GetValueOrDefault(h.From, -1) == step && !_distance.ContainsKey(h.To))
+                    .ToArray()
+            )
             {
                 _distance.TryAdd(hop.To, step + 1);
             }
@@ -31,7 +35,8 @@ internal sealed class CallOracle
 
     /// <summary>Calls of a component that fails: a call is repeated when what it calls fails, that is when each later hop fails its caller.</summary>
     public static double Calls(ComponentCall[] path) =>
-        path.Select((hop, i) => path.Skip(i + 1).All(later => later.Fails) ? (double)hop.Attempts : 1).Aggregate(1d, (product, attempts) => product * attempts);
+        path.Select((hop, i) => path.Skip(i + 1).All(later => later.Fails) ? (double)hop.Attempts : 1)
+            .Aggregate(1d, (product, attempts) => product * attempts);
 
     /// <summary>Largest product over a part of the path that ends in the component, starts with a repeated call and is wholly repeated.</summary>
     public static double Factor(ComponentCall[] path, int leastRepeated, bool isSustained)
@@ -40,7 +45,12 @@ internal sealed class CallOracle
         for (var start = 0; start < path.Length; start++)
         {
             var part = path[start..];
-            if (part[0].Repeats && part.Skip(1).All(h => h.Fails) && part.Count(h => h.Repeats) >= leastRepeated && !(isSustained && part.Any(h => h.MayEnd)))
+            if (
+                part[0].Repeats
+                && part.Skip(1).All(h => h.Fails)
+                && part.Count(h => h.Repeats) >= leastRepeated
+                && !(isSustained && part.Any(h => h.MayEnd))
+            )
             {
                 best = Math.Max(best, part.Aggregate(1d, (product, hop) => product * hop.Attempts));
             }
@@ -68,9 +78,7 @@ internal sealed class CallOracle
         if (!_reached.TryGetValue(component, out var reached))
         {
             reached = _reached[component] = [component];
-            while (_hops.Where(h => reached.Contains(h.From)).Count(h => reached.Add(h.To)) > 0)
-            {
-            }
+            while (_hops.Where(h => reached.Contains(h.From)).Count(h => reached.Add(h.To)) > 0) { }
         }
 
         return reached;
@@ -90,7 +98,11 @@ public sealed class CallOracleTests
             var target = Create(new Random(seed));
             var graph = new CallGraph(new TargetIndex(target));
             var paths = new RequestPaths(graph, graph.Index.IndexOf("c0"));
-            var (counts, worst, sustained) = (new CallCounts(paths), new WorstPaths(paths), new WorstPaths(paths, isSustained: true));
+            var (counts, worst, sustained) = (
+                new CallCounts(paths),
+                new WorstPaths(paths),
+                new WorstPaths(paths, isSustained: true)
+            );
             var oracle = new CallOracle(graph, paths.Entry);
             var ways = oracle.Paths.ToLookup(p => p.Length == 0 ? paths.Entry : p[^1].To);
             Assert.Equal(ways.Select(w => w.Key).Order(), paths.Components.Order());
@@ -105,7 +117,10 @@ public sealed class CallOracleTests
                 // The path that is shown gives what is said of it.
                 var shown = worst.PathTo(way.Key);
                 Assert.True(shown.Aggregate(1d, (product, hop) => product * hop.Attempts) == worst.Factor(way.Key), where);
-                Assert.True(shown.Select(h => h.Hop.From).Append(way.Key).SequenceEqual(shown.Select(h => h.Hop.To).Prepend(paths.Entry)), where);
+                Assert.True(
+                    shown.Select(h => h.Hop.From).Append(way.Key).SequenceEqual(shown.Select(h => h.Hop.To).Prepend(paths.Entry)),
+                    where
+                );
                 multiplied += worst.Multiplied(way.Key) > 1 ? 1 : 0;
                 ended += sustained.Multiplied(way.Key) < worst.Multiplied(way.Key) ? 1 : 0;
             }
@@ -114,7 +129,10 @@ public sealed class CallOracleTests
         }
 
         // The systems must really exercise the question.
-        Assert.True(circles > 300 && multiplied > 1000 && ended > 300, $"{circles} with circles, {multiplied} multiplied, {ended} ended by breakers");
+        Assert.True(
+            circles > 300 && multiplied > 1000 && ended > 300,
+            $"{circles} with circles, {multiplied} multiplied, {ended} ended by breakers"
+        );
     }
 
     private static DeploymentTarget Create(Random random)
@@ -125,18 +143,34 @@ public sealed class CallOracleTests
         {
             // A request reaches every component; further calls go anywhere, back too.
             var (from, to) = i < count ? (random.Next(i), i) : (random.Next(count), random.Next(count));
-            system.Depends(new Dependency
-            {
-                From = "c" + from,
-                Targets = [.. new[] { "c" + to, "c" + random.Next(count) }.Take(random.Next(6) == 0 ? 2 : 1).Distinct().Where(t => t != "c" + from)],
-                Strength = random.Next(4) == 0 ? Strength.Soft : Strength.Hard,
-                Client = random.Next(5) == 0 ? null : new Resilience
+            system.Depends(
+                new Dependency
                 {
-                    HasRetry = random.Next(3) != 0,
-                    Retries = random.Next(4) is > 0 and var retries ? retries : null,
-                    HasCircuitBreaker = random.Next(3) switch { 0 => true, 1 => null, _ => false },
-                },
-            });
+                    From = "c" + from,
+                    Targets =
+                    [
+                        .. new[] { "c" + to, "c" + random.Next(count) }
+                            .Take(random.Next(6) == 0 ? 2 : 1)
+                            .Distinct()
+                            .Where(t => t != "c" + from),
+                    ],
+                    Strength = random.Next(4) == 0 ? Strength.Soft : Strength.Hard,
+                    Client =
+                        random.Next(5) == 0
+                            ? null
+                            : new Resilience
+                            {
+                                HasRetry = random.Next(3) != 0,
+                                Retries = random.Next(4) is > 0 and var retries ? retries : null,
+                                HasCircuitBreaker = random.Next(3) switch
+                                {
+                                    0 => true,
+                                    1 => null,
+                                    _ => false,
+                                },
+                            },
+                }
+            );
         }
 
         return system.Entry("c0").Build().Targets[0];

@@ -21,30 +21,56 @@ internal static class CallSystems
         double? seconds = null,
         double? total = null,
         bool? hasBreaker = false,
-        Strength strength = Strength.Hard) => system.Calls(from, to, new Resilience
-        {
-            HasRetry = retries is null ? null : retries > 0,
-            Retries = retries > 0 ? retries : null,
-            HasTimeout = seconds is null ? null : true,
-            TimeoutSeconds = seconds,
-            TotalSeconds = total ?? (retries + 1) * seconds,
-            HasCircuitBreaker = hasBreaker,
-        }, strength);
+        Strength strength = Strength.Hard
+    ) =>
+        system.Calls(
+            from,
+            to,
+            new Resilience
+            {
+                HasRetry = retries is null ? null : retries > 0,
+                Retries = retries > 0 ? retries : null,
+                HasTimeout = seconds is null ? null : true,
+                TimeoutSeconds = seconds,
+                TotalSeconds = total ?? (retries + 1) * seconds,
+                HasCircuitBreaker = hasBreaker,
+            },
+            strength
+        );
 
-    public static SystemBuilder Calls(this SystemBuilder system, string from, string to, Resilience client, Strength strength = Strength.Hard) =>
-        system.Depends(new Dependency
-        {
-            From = from,
-            Targets = [to],
-            Strength = strength,
-            Client = client with { Evidence = [new Evidence(EvidenceLayer.Code, new SourcePosition($"src/{from}/Program.cs", 12), $"client of {to}")] },
-            Evidence = [new Evidence(EvidenceLayer.Code, new SourcePosition($"src/{from}/Program.cs", 10), $"AddHttpClient {to}")],
-        });
+    public static SystemBuilder Calls(
+        this SystemBuilder system,
+        string from,
+        string to,
+        Resilience client,
+        Strength strength = Strength.Hard
+    ) =>
+        system.Depends(
+            new Dependency
+            {
+                From = from,
+                Targets = [to],
+                Strength = strength,
+                Client = client with
+                {
+                    Evidence =
+                    [
+                        new Evidence(EvidenceLayer.Code, new SourcePosition($"src/{from}/Program.cs", 12), $"client of {to}"),
+                    ],
+                },
+                Evidence =
+                [
+                    new Evidence(EvidenceLayer.Code, new SourcePosition($"src/{from}/Program.cs", 10), $"AddHttpClient {to}"),
+                ],
+            }
+        );
 
-    public static SystemBuilder Services(params string[] names) => names.Aggregate(new SystemBuilder(), (system, name) => system.Component(name, 3));
+    public static SystemBuilder Services(params string[] names) =>
+        names.Aggregate(new SystemBuilder(), (system, name) => system.Component(name, 3));
 
     public static RequestAssessment Request(this SystemBuilder system, string? entry = null) =>
         system.Analyse().Targets[0].Requests.Single(r => entry is null || r.EntryPointId == "entry:" + entry);
 
-    public static Finding[] Found(this SystemBuilder system, string rule) => [.. system.Analyse().Findings.Where(f => f.RuleId == rule)];
+    public static Finding[] Found(this SystemBuilder system, string rule) =>
+        [.. system.Analyse().Findings.Where(f => f.RuleId == rule)];
 }

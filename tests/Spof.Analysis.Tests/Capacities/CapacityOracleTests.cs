@@ -40,7 +40,22 @@ public sealed class CapacityOracleTests
             string[] gone = [.. target.Components.Where(_ => random.Next(4) == 0).Select(c => c.Id).DefaultIfEmpty("c0")];
 
             var expected = new LoadSimulation(target, random).Run(gone.ToDictionary(id => id, _ => int.MaxValue));
-            AssertSame(expected, WhatIf.Lose(new SystemModel { Name = "s", Environment = "p", Targets = [target] }, "k8s", gone).Stops, $"seed {seed}");
+            AssertSame(
+                expected,
+                WhatIf
+                    .Lose(
+                        new SystemModel
+                        {
+                            Name = "s",
+                            Environment = "p",
+                            Targets = [target],
+                        },
+                        "k8s",
+                        gone
+                    )
+                    .Stops,
+                $"seed {seed}"
+            );
         }
     }
 
@@ -78,11 +93,36 @@ public sealed class CapacityOracleTests
         [.. (Analyse(target, factor).Capacity?.Cascades ?? []).SelectMany(c => c.StopsByLoad.Select(s => (c.Loss.NodeId, s)))];
 
     private static DeploymentTarget With(DeploymentTarget target, Func<Capacity, int, Capacity> change) =>
-        target with { Components = [.. target.Components.Select((c, i) => c.Capacity is { } capacity ? c with { Capacity = change(capacity, i) } : c)] };
+        target with
+        {
+            Components =
+            [
+                .. target.Components.Select((c, i) => c.Capacity is { } capacity ? c with { Capacity = change(capacity, i) } : c),
+            ],
+        };
 
-    private static TargetAssessment Analyse(DeploymentTarget target, decimal loadFactor = 1) => SystemAnalyzer.Analyse(
-        new SystemModel { Name = "s", Environment = "p", Targets = [target] }, new AnalysisOptions { LoadFactor = loadFactor, Availability = false, Advice = false }, CancellationToken.None).Targets[0];
+    private static TargetAssessment Analyse(DeploymentTarget target, decimal loadFactor = 1) =>
+        SystemAnalyzer
+            .Analyse(
+                new SystemModel
+                {
+                    Name = "s",
+                    Environment = "p",
+                    Targets = [target],
+                },
+                new AnalysisOptions
+                {
+                    LoadFactor = loadFactor,
+                    Availability = false,
+                    Advice = false,
+                },
+                CancellationToken.None
+            )
+            .Targets[0];
 
-    private static void AssertSame(IEnumerable<string> expected, IEnumerable<string> actual, string where) => Assert.Equal(
-        $"{where}: {string.Join(' ', expected.Order(StringComparer.Ordinal))}", $"{where}: {string.Join(' ', actual.Order(StringComparer.Ordinal))}");
+    private static void AssertSame(IEnumerable<string> expected, IEnumerable<string> actual, string where) =>
+        Assert.Equal(
+            $"{where}: {string.Join(' ', expected.Order(StringComparer.Ordinal))}",
+            $"{where}: {string.Join(' ', actual.Order(StringComparer.Ordinal))}"
+        );
 }

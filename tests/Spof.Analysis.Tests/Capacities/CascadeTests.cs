@@ -7,16 +7,24 @@ namespace Spof.Analysis.Tests.Capacities;
 public sealed class CascadeTests
 {
     /// <summary>Three providers share 240 requests a second. The smallest cannot stand in, so that the last one gets everything.</summary>
-    private static SystemBuilder Providers(decimal last = 200) => new SystemBuilder()
-        .Component("shop", 2).Loaded("a", 1, 80, 100).Loaded("b", 1, 80, 100).Loaded("c", 1, 80, last)
-        .NeedsOf(1, "shop", "a", "b", "c").Entry("shop");
+    private static SystemBuilder Providers(decimal last = 200) =>
+        new SystemBuilder()
+            .Component("shop", 2)
+            .Loaded("a", 1, 80, 100)
+            .Loaded("b", 1, 80, 100)
+            .Loaded("c", 1, 80, last)
+            .NeedsOf(1, "shop", "a", "b", "c")
+            .Entry("shop");
 
     [Fact]
     public void Load_moves_to_the_alternatives_and_overloads_one_after_the_other()
     {
         var cascade = Providers().Analyse().Targets[0].Capacity!.Cascades.Single(c => c.Loss.NodeId == "a");
 
-        Assert.Equal([(1, "b", 120m, 1.2m), (2, "c", 240m, 1.2m)], cascade.Steps.Select(s => (s.Round, s.ComponentId, s.Load, s.Utilisation)));
+        Assert.Equal(
+            [(1, "b", 120m, 1.2m), (2, "c", 240m, 1.2m)],
+            cascade.Steps.Select(s => (s.Round, s.ComponentId, s.Load, s.Utilisation))
+        );
         Assert.Equal(["a", "b"], cascade.Steps[1].From);
         Assert.Equal((Verdict.Certain, "entry:shop"), (cascade.Verdict, Assert.Single(cascade.StopsByLoad)));
     }
@@ -26,7 +34,10 @@ public sealed class CascadeTests
     {
         var assessment = Providers(last: 240).Analyse();
 
-        Assert.Equal(["b"], assessment.Targets[0].Capacity!.Cascades.Single(c => c.Loss.NodeId == "a").Steps.Select(s => s.ComponentId));
+        Assert.Equal(
+            ["b"],
+            assessment.Targets[0].Capacity!.Cascades.Single(c => c.Loss.NodeId == "a").Steps.Select(s => s.ComponentId)
+        );
         Assert.DoesNotContain(assessment.Findings, f => f is { RuleId: "SPOF7011", NodeId: "a", Level: > FindingLevel.Note });
     }
 
@@ -38,7 +49,8 @@ public sealed class CascadeTests
         Assert.Equal((FindingLevel.Warning, Verdict.Certain), (finding.Level, finding.Verdict));
         Assert.Equal(
             "Losing 'a' stops the only entry point: shop. What is left cannot carry the load: 'b' gets 120 % on 1 instance, then 'c' gets 120 % on 1 instance.",
-            finding.Message);
+            finding.Message
+        );
         Assert.Contains(finding.Chain, e => e.Text == "capacity: max 100, load 80");
     }
 
@@ -46,8 +58,13 @@ public sealed class CascadeTests
     public void What_takes_an_alternative_down_moves_its_load_as_well()
     {
         var system = new SystemBuilder()
-            .Component("shop", 2).Loaded("a", 2, 60, 100).Loaded("b", 1, 60, 100).Component("a-db")
-            .Needs("a", "a-db").NeedsOf(1, "shop", "a", "b").Entry("shop");
+            .Component("shop", 2)
+            .Loaded("a", 2, 60, 100)
+            .Loaded("b", 1, 60, 100)
+            .Component("a-db")
+            .Needs("a", "a-db")
+            .NeedsOf(1, "shop", "a", "b")
+            .Entry("shop");
 
         Assert.Contains(system.Analyse().Findings, f => f is { RuleId: "SPOF7011", NodeId: "a-db", Level: FindingLevel.Warning });
     }
@@ -56,8 +73,15 @@ public sealed class CascadeTests
     public void Where_callers_have_different_alternatives_no_load_is_moved()
     {
         var system = new SystemBuilder()
-            .Component("shop", 2).Component("app", 2).Loaded("a", 1, 80, 100).Loaded("b", 1, 80, 100).Loaded("c", 1, 80, 100)
-            .NeedsOf(1, "shop", "a", "b").NeedsOf(1, "app", "a", "c").Entry("shop").Entry("app");
+            .Component("shop", 2)
+            .Component("app", 2)
+            .Loaded("a", 1, 80, 100)
+            .Loaded("b", 1, 80, 100)
+            .Loaded("c", 1, 80, 100)
+            .NeedsOf(1, "shop", "a", "b")
+            .NeedsOf(1, "app", "a", "c")
+            .Entry("shop")
+            .Entry("app");
 
         Assert.DoesNotContain(system.Analyse().Targets[0].Capacity!.Cascades, c => c.Loss.NodeId == "a");
     }
@@ -65,27 +89,45 @@ public sealed class CascadeTests
     [Fact]
     public void An_overloaded_group_is_told_as_such_and_not_as_a_lost_instance()
     {
-        var findings = new SystemBuilder().Component("shop", 2).Loaded("api", 3, 225, 100).Needs("shop", "api").Entry("shop").Entry("api", 0, name: "admin").Analyse().Findings;
+        var findings = new SystemBuilder()
+            .Component("shop", 2)
+            .Loaded("api", 3, 225, 100)
+            .Needs("shop", "api")
+            .Entry("shop")
+            .Entry("api", 0, name: "admin")
+            .Analyse()
+            .Findings;
 
         var finding = Assert.Single(findings);
         Assert.Equal(("SPOF7010", FindingLevel.Warning), (finding.RuleId, finding.Level));
-        Assert.Equal("Losing one of 3 instances of 'api' stops 2 of 2 entry points: shop, admin. What is left cannot carry the load: 'api' gets 113 % on 2 instances.", finding.Message);
+        Assert.Equal(
+            "Losing one of 3 instances of 'api' stops 2 of 2 entry points: shop, admin. What is left cannot carry the load: 'api' gets 113 % on 2 instances.",
+            finding.Message
+        );
         Assert.Equal(["api"], finding.Witness);
     }
 
     [Fact]
-    public void What_is_overfull_before_the_loss_is_said_to_be() => Assert.EndsWith(
-        "'api' gets 250 % on 1 instance. It is overfull before anything is lost: 125 %.",
-        Assert.Single(new SystemBuilder().Loaded("api", 2, 250, 100).Entry("api").Analyse().Findings).Message,
-        StringComparison.Ordinal);
+    public void What_is_overfull_before_the_loss_is_said_to_be() =>
+        Assert.EndsWith(
+            "'api' gets 250 % on 1 instance. It is overfull before anything is lost: 125 %.",
+            Assert.Single(new SystemBuilder().Loaded("api", 2, 250, 100).Entry("api").Analyse().Findings).Message,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void What_an_autoscaler_keeps_is_a_note_at_most()
     {
-        var finding = Assert.Single(new SystemBuilder().Component(SurvivorTests.Autoscaled("web", 2, 0.8m, 1, 1)).Entry("web", 0).Analyse().Findings);
+        var finding = Assert.Single(
+            new SystemBuilder().Component(SurvivorTests.Autoscaled("web", 2, 0.8m, 1, 1)).Entry("web", 0).Analyse().Findings
+        );
 
         Assert.Equal(("SPOF7010", FindingLevel.Note, Verdict.Possible), (finding.RuleId, finding.Level, finding.Verdict));
-        Assert.StartsWith("Losing one of 2 instances of 'web' may stop the only entry point: web.", finding.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Losing one of 2 instances of 'web' may stop the only entry point: web.",
+            finding.Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

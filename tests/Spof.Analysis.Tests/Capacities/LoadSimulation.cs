@@ -22,9 +22,7 @@ internal sealed class LoadSimulation(DeploymentTarget target, Random order)
             _up[component.Id] = Math.Max(0, component.Instances.Min!.Value - lost.GetValueOrDefault(component.Id));
         }
 
-        while (target.Components.OrderBy(_ => order.Next()).Any(c => Falls(c, withLoad)))
-        {
-        }
+        while (target.Components.OrderBy(_ => order.Next()).Any(c => Falls(c, withLoad))) { }
 
         return [.. _down.Order(StringComparer.Ordinal)];
     }
@@ -36,7 +34,12 @@ internal sealed class LoadSimulation(DeploymentTarget target, Random order)
             return false;
         }
 
-        if (_up[component.Id] < component.Required.Min || target.Dependencies.Any(d => d.From == component.Id && d.Strength == Strength.Hard && d.Targets.Count(t => !_down.Contains(t)) < d.Needed))
+        if (
+            _up[component.Id] < component.Required.Min
+            || target.Dependencies.Any(d =>
+                d.From == component.Id && d.Strength == Strength.Hard && d.Targets.Count(t => !_down.Contains(t)) < d.Needed
+            )
+        )
         {
             return _down.Add(component.Id);
         }
@@ -62,7 +65,9 @@ internal sealed class LoadSimulation(DeploymentTarget target, Random order)
         foreach (var other in _down.Select(d => _components[d]).Where(o => o.Capacity is not null))
         {
             var callers = target.Dependencies.Where(d => d.Targets.Contains(other.Id)).ToArray();
-            var isOneSet = callers.Length > 0 && callers.All(d => d.Needed < d.Targets.Length && d.Targets.ToHashSet().SetEquals(callers[0].Targets));
+            var isOneSet =
+                callers.Length > 0
+                && callers.All(d => d.Needed < d.Targets.Length && d.Targets.ToHashSet().SetEquals(callers[0].Targets));
             if (isOneSet && callers[0].Targets.Contains(component.Id))
             {
                 load += other.Capacity!.Load * Parts / callers[0].Targets.Count(t => !_down.Contains(t));

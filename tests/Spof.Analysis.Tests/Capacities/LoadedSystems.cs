@@ -23,7 +23,13 @@ internal static class LoadedSystems
             ],
             EntryPoints =
             [
-                .. components.Select(c => new EntryPoint { Id = c.Id, Name = c.Id, Kind = EntryPointKind.Ingress, ComponentId = c.Id }),
+                .. components.Select(c => new EntryPoint
+                {
+                    Id = c.Id,
+                    Name = c.Id,
+                    Kind = EntryPointKind.Ingress,
+                    ComponentId = c.Id,
+                }),
             ],
         };
     }
@@ -37,7 +43,13 @@ internal static class LoadedSystems
         {
             Instances = Count.Exactly(instances),
             Required = Count.Exactly(random.Next(1, instances + 1)),
-            Capacity = random.Next(4) == 0 ? null : SystemBuilder.Declared(Math.Floor(instances * max * utilisation * random.Next(101) / 100), max) with { MaxUtilisation = utilisation },
+            Capacity =
+                random.Next(4) == 0
+                    ? null
+                    : SystemBuilder.Declared(Math.Floor(instances * max * utilisation * random.Next(101) / 100), max) with
+                    {
+                        MaxUtilisation = utilisation,
+                    },
         };
     }
 

@@ -8,7 +8,8 @@ public sealed class SurvivorTests
 {
     private static GroupLoad Group(SystemBuilder system) => Assert.Single(system.Analyse().Targets[0].Capacity!.Groups);
 
-    private static SurvivorLoad After(SystemBuilder system, FailureClass lost) => Group(system).Losses.Single(l => l.Class == lost);
+    private static SurvivorLoad After(SystemBuilder system, FailureClass lost) =>
+        Group(system).Losses.Single(l => l.Class == lost);
 
     [Fact]
     public void Two_nodes_at_60_percent_are_two_single_points_of_failure()
@@ -33,7 +34,8 @@ public sealed class SurvivorTests
     public void Zones_survive_the_loss_of_one_up_to_a_utilisation_of_n_minus_1_by_n(int zones, int percent)
     {
         Placement[] spread = [In(DomainKind.Zone, [.. Enumerable.Range(0, zones).Select(z => ($"z{z}", 2))])];
-        SystemBuilder At(int utilisation) => new SystemBuilder().Loaded("web", 2 * zones, 2 * zones * utilisation, 100, spread).Entry("web");
+        SystemBuilder At(int utilisation) =>
+            new SystemBuilder().Loaded("web", 2 * zones, 2 * zones * utilisation, 100, spread).Entry("web");
 
         Assert.Equal(LoadVerdict.Carried, After(At(percent), FailureClass.Zone).Verdict);
         Assert.Equal(LoadVerdict.Overloaded, After(At(percent + 1), FailureClass.Zone).Verdict);
@@ -44,7 +46,10 @@ public sealed class SurvivorTests
     [Fact]
     public void Three_zones_at_70_percent_are_overfull_without_one()
     {
-        var lost = After(new SystemBuilder().Loaded("web", 3, 210, 100, In(DomainKind.Zone, ("a", 1), ("b", 1), ("c", 1))).Entry("web"), FailureClass.Zone);
+        var lost = After(
+            new SystemBuilder().Loaded("web", 3, 210, 100, In(DomainKind.Zone, ("a", 1), ("b", 1), ("c", 1))).Entry("web"),
+            FailureClass.Zone
+        );
 
         Assert.Equal((1, 1.05m, LoadVerdict.Overloaded), (lost.Lost, lost.Utilisation, lost.Verdict));
     }
@@ -52,10 +57,20 @@ public sealed class SurvivorTests
     [Fact]
     public void An_instance_is_full_at_the_stated_utilisation()
     {
-        var careful = Made("web") with { Instances = Count.Exactly(3), Capacity = Declared(180, 100) with { MaxUtilisation = 0.8m } };
+        var careful = Made("web") with
+        {
+            Instances = Count.Exactly(3),
+            Capacity = Declared(180, 100) with { MaxUtilisation = 0.8m },
+        };
 
-        Assert.Equal((3, LoadVerdict.Overloaded), (Group(new SystemBuilder().Component(careful)).Needed, Group(new SystemBuilder().Component(careful)).Verdict));
-        Assert.Equal(LoadVerdict.Carried, Group(new SystemBuilder().Component(careful with { Capacity = Declared(180, 100) })).Verdict);
+        Assert.Equal(
+            (3, LoadVerdict.Overloaded),
+            (Group(new SystemBuilder().Component(careful)).Needed, Group(new SystemBuilder().Component(careful)).Verdict)
+        );
+        Assert.Equal(
+            LoadVerdict.Carried,
+            Group(new SystemBuilder().Component(careful with { Capacity = Declared(180, 100) })).Verdict
+        );
     }
 
     [Fact]
@@ -73,16 +88,24 @@ public sealed class SurvivorTests
     [Fact]
     public void A_standby_takes_the_load_of_the_primary_over_whole()
     {
-        SystemBuilder Db(decimal load) => new SystemBuilder().Component(Made("db") with
-        {
-            Kind = ComponentKind.Database,
-            Instances = Count.Exactly(2),
-            Replication = ReplicationStyle.PrimaryReplica,
-            Failover = Failover.Automatic,
-            Capacity = Declared(load, 100),
-        }).Entry("db");
+        SystemBuilder Db(decimal load) =>
+            new SystemBuilder()
+                .Component(
+                    Made("db") with
+                    {
+                        Kind = ComponentKind.Database,
+                        Instances = Count.Exactly(2),
+                        Replication = ReplicationStyle.PrimaryReplica,
+                        Failover = Failover.Automatic,
+                        Capacity = Declared(load, 100),
+                    }
+                )
+                .Entry("db");
 
-        Assert.Equal((0.9m, 0.9m, LoadVerdict.Carried), (Group(Db(90)).Utilisation, Group(Db(90)).Losses[0].Utilisation, Group(Db(90)).Verdict));
+        Assert.Equal(
+            (0.9m, 0.9m, LoadVerdict.Carried),
+            (Group(Db(90)).Utilisation, Group(Db(90)).Losses[0].Utilisation, Group(Db(90)).Verdict)
+        );
         Assert.Equal(LoadVerdict.Overloaded, Group(Db(110)).Verdict);
         Assert.Equal(["db x2"], Db(90).Cuts());
     }
@@ -92,9 +115,16 @@ public sealed class SurvivorTests
     [InlineData(0.8, 1.0, null, LoadVerdict.Unknown)] // 120 % of it, and no limit
     [InlineData(0.8, 1.0, 2.0, LoadVerdict.Unknown)] // 120 % of it, below the limit
     [InlineData(0.8, 1.0, 1.0, LoadVerdict.Overloaded)] // 120 % of the limit
-    public void An_instance_is_sure_of_its_request_and_takes_no_more_than_its_limit(double target, double request, double? limit, LoadVerdict expected)
+    public void An_instance_is_sure_of_its_request_and_takes_no_more_than_its_limit(
+        double target,
+        double request,
+        double? limit,
+        LoadVerdict expected
+    )
     {
-        var system = new SystemBuilder().Component(Autoscaled("web", 3, (decimal)target, (decimal)request, (decimal?)limit)).Entry("web");
+        var system = new SystemBuilder()
+            .Component(Autoscaled("web", 3, (decimal)target, (decimal)request, (decimal?)limit))
+            .Entry("web");
 
         Assert.Equal(expected, Group(system).Verdict);
         Assert.Empty(system.Cuts()); // What an autoscaler keeps is no proof of a load: three must be lost.
@@ -103,8 +133,10 @@ public sealed class SurvivorTests
     [Fact]
     public void How_many_instances_an_autoscaler_runs_at_peak_is_not_known()
     {
-        SystemBuilder With(decimal load) => new SystemBuilder()
-            .Component(Made("web") with { Instances = Count.Between(3, 9, "scaled"), Capacity = Declared(load, 100) }).Entry("web");
+        SystemBuilder With(decimal load) =>
+            new SystemBuilder()
+                .Component(Made("web") with { Instances = Count.Between(3, 9, "scaled"), Capacity = Declared(load, 100) })
+                .Entry("web");
 
         Assert.Equal(LoadVerdict.Carried, Group(With(200)).Verdict);
         Assert.Equal(LoadVerdict.Unknown, Group(With(500)).Verdict);
@@ -124,9 +156,19 @@ public sealed class SurvivorTests
     [Fact]
     public void Beside_a_known_load_the_others_say_why_theirs_is_not()
     {
-        var groups = new SystemBuilder().Loaded("web", 2, 50, 100).Component("api", 3).Component("db").Entry("web").Analyse().Targets[0].Capacity!.Groups;
+        var groups = new SystemBuilder()
+            .Loaded("web", 2, 50, 100)
+            .Component("api", 3)
+            .Component("db")
+            .Entry("web")
+            .Analyse()
+            .Targets[0]
+            .Capacity!.Groups;
 
-        Assert.Equal([("api", "no load is declared, and no autoscaler keeps one"), ("web", null)], groups.Select(g => (g.ComponentId, g.UnknownReason)));
+        Assert.Equal(
+            [("api", "no load is declared, and no autoscaler keeps one"), ("web", null)],
+            groups.Select(g => (g.ComponentId, g.UnknownReason))
+        );
     }
 
     [Fact]
@@ -135,13 +177,25 @@ public sealed class SurvivorTests
         var joined = Made("cluster") with { CanFail = false, Capacity = Declared(50, 100) };
         var twice = Made("web") with { Instances = new Count(null, 3, "defined 2 times"), Capacity = Declared(50, 100) };
 
-        Assert.Contains("state the capacity of its members", Group(new SystemBuilder().Component(joined)).UnknownReason, StringComparison.Ordinal);
+        Assert.Contains(
+            "state the capacity of its members",
+            Group(new SystemBuilder().Component(joined)).UnknownReason,
+            StringComparison.Ordinal
+        );
         Assert.Equal("defined 2 times", Group(new SystemBuilder().Component(twice)).UnknownReason);
     }
 
-    internal static Component Autoscaled(string id, int instances, decimal target, decimal request, decimal? limit) => Made(id) with
-    {
-        Instances = Count.Between(instances, instances + 5, "scaled"),
-        Capacity = new Capacity { Source = LoadSource.Autoscaler, Unit = "cores", Load = target * request, Assured = request, Most = limit },
-    };
+    internal static Component Autoscaled(string id, int instances, decimal target, decimal request, decimal? limit) =>
+        Made(id) with
+        {
+            Instances = Count.Between(instances, instances + 5, "scaled"),
+            Capacity = new Capacity
+            {
+                Source = LoadSource.Autoscaler,
+                Unit = "cores",
+                Load = target * request,
+                Assured = request,
+                Most = limit,
+            },
+        };
 }

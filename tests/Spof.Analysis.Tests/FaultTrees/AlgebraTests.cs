@@ -33,7 +33,10 @@ public sealed class AlgebraTests
         {
             var model = RandomTrees.Create(seed);
             var (before, after) = (SolvedTree.Solve(model, "g0"), SolvedTree.Solve(Relabelled(model, new Random(seed)), "Xg0"));
-            Assert.Equal(SolvedTree.Sets(before), SolvedTree.Sets(after).Select(s => s.Replace("X", "", StringComparison.Ordinal)).Order(StringComparer.Ordinal));
+            Assert.Equal(
+                SolvedTree.Sets(before),
+                SolvedTree.Sets(after).Select(s => s.Replace("X", "", StringComparison.Ordinal)).Order(StringComparer.Ordinal)
+            );
             Assert.Equal(before.Probability!.Value, after.Probability!.Value, 1e-13);
         }
     }
@@ -43,22 +46,47 @@ public sealed class AlgebraTests
         var spared = Formula.And(Formula.FormulaOfGate(name), Formula.FormulaOfGate("spare"));
         return model with
         {
-            Gates = [.. model.Gates.Select(g => g with { Formula = Map(g.Formula, n => n == name ? spared : Formula.FormulaOfGate(n), a => a) })],
+            Gates =
+            [
+                .. model.Gates.Select(g =>
+                    g with
+                    {
+                        Formula = Map(g.Formula, n => n == name ? spared : Formula.FormulaOfGate(n), a => a),
+                    }
+                ),
+            ],
             Events = model.Events.Add(new EventDefinition("spare", 0.5)),
         };
     }
 
-    private static FaultTreeModel Relabelled(FaultTreeModel model, Random random) => model with
-    {
-        Gates = [.. model.Gates.OrderBy(_ => random.Next()).Select(g => new GateDefinition("X" + g.Name, Map(g.Formula, n => Formula.FormulaOfGate("X" + n), a => [.. a.OrderBy(_ => random.Next())])))],
-        Events = [.. model.Events.OrderBy(_ => random.Next()).Select(e => e with { Name = "X" + e.Name })],
-        HouseEvents = [.. model.HouseEvents.Select(h => h with { Name = "X" + h.Name })],
-    };
+    private static FaultTreeModel Relabelled(FaultTreeModel model, Random random) =>
+        model with
+        {
+            Gates =
+            [
+                .. model
+                    .Gates.OrderBy(_ => random.Next())
+                    .Select(g => new GateDefinition(
+                        "X" + g.Name,
+                        Map(g.Formula, n => Formula.FormulaOfGate("X" + n), a => [.. a.OrderBy(_ => random.Next())])
+                    )),
+            ],
+            Events = [.. model.Events.OrderBy(_ => random.Next()).Select(e => e with { Name = "X" + e.Name })],
+            HouseEvents = [.. model.HouseEvents.Select(h => h with { Name = "X" + h.Name })],
+        };
 
-    private static Formula Map(Formula formula, Func<string, Formula> rename, Func<ImmutableArray<Formula>, ImmutableArray<Formula>> order) => formula switch
-    {
-        ReferenceFormula reference => rename(reference.Name),
-        OperationFormula operation => operation with { Arguments = order([.. operation.Arguments.Select(a => Map(a, rename, order))]) },
-        _ => formula,
-    };
+    private static Formula Map(
+        Formula formula,
+        Func<string, Formula> rename,
+        Func<ImmutableArray<Formula>, ImmutableArray<Formula>> order
+    ) =>
+        formula switch
+        {
+            ReferenceFormula reference => rename(reference.Name),
+            OperationFormula operation => operation with
+            {
+                Arguments = order([.. operation.Arguments.Select(a => Map(a, rename, order))]),
+            },
+            _ => formula,
+        };
 }

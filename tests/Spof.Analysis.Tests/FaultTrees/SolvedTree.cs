@@ -20,14 +20,21 @@ internal static class SolvedTree
             "test",
             [.. gates.Select(g => new GateDefinition(g.Name, g.Formula))],
             [.. names.Except(gates.Select(g => g.Name)).Select(n => new EventDefinition(n, probability))],
-            []);
+            []
+        );
     }
 
-    public static Formula[] Events(string prefix, int count) => [.. Enumerable.Range(1, count).Select(i => Formula.FormulaOfGate($"{prefix}{i}"))];
+    public static Formula[] Events(string prefix, int count) =>
+        [.. Enumerable.Range(1, count).Select(i => Formula.FormulaOfGate($"{prefix}{i}"))];
 
     /// <summary>The names of each set, sorted.</summary>
     public static List<string> Sets(FaultTreeSolution solution) =>
-        [.. solution.CutSets!.List().Select(s => TruthTable.Name(s.Select(e => solution.Tree.Events[e].Name))).Order(StringComparer.Ordinal)];
+        [
+            .. solution
+                .CutSets!.List()
+                .Select(s => TruthTable.Name(s.Select(e => solution.Tree.Events[e].Name)))
+                .Order(StringComparer.Ordinal),
+        ];
 
     private static void Collect(Formula formula, SortedSet<string> names)
     {

@@ -23,9 +23,29 @@ public sealed class TreeOracleTests
             large += expected.Count(s => Order(s) > 2);
             foreach (var engine in Enum.GetValues<FaultTreeEngine>())
             {
-                Same(seed, engine, expected, Solve(tree, new FaultTreeOptions { Engine = engine, Probability = false }), int.MaxValue);
+                Same(
+                    seed,
+                    engine,
+                    expected,
+                    Solve(tree, new FaultTreeOptions { Engine = engine, Probability = false }),
+                    int.MaxValue
+                );
                 var order = 1 + (seed % 3);
-                Same(seed, engine, expected, Solve(tree, new FaultTreeOptions { Engine = engine, Probability = false, MaxOrder = order }), order);
+                Same(
+                    seed,
+                    engine,
+                    expected,
+                    Solve(
+                        tree,
+                        new FaultTreeOptions
+                        {
+                            Engine = engine,
+                            Probability = false,
+                            MaxOrder = order,
+                        }
+                    ),
+                    order
+                );
             }
 
             Assert.Equal(UpTo(expected, 2).Where(s => s.Length > 0), Families(tree));
@@ -51,7 +71,11 @@ public sealed class TreeOracleTests
                 var (with, without) = (oracle.Numerator(e, true), oracle.Numerator(e, false));
                 var q = (long)(model.Events[e].Probability!.Value * RandomTrees.Denominator);
                 Near(seed, (with - without) * oracle.Unit, importance.Birnbaum);
-                Near(seed, Ratio((with - without) * (BigInteger)q, p * (BigInteger)RandomTrees.Denominator), importance.Criticality);
+                Near(
+                    seed,
+                    Ratio((with - without) * (BigInteger)q, p * (BigInteger)RandomTrees.Denominator),
+                    importance.Criticality
+                );
                 Near(seed, Ratio(with * (BigInteger)q, p * (BigInteger)RandomTrees.Denominator), importance.FussellVesely);
                 Near(seed, Ratio(with, p), importance.RiskAchievementWorth);
                 Near(seed, without == 0 ? double.PositiveInfinity : Ratio(p, without), importance.RiskReductionWorth);
@@ -76,7 +100,8 @@ public sealed class TreeOracleTests
         }
     }
 
-    private static FaultTreeSolution Solve(FaultTree tree, FaultTreeOptions options) => FaultTreeSolution.Solve(tree, options, TestContext.Current.CancellationToken);
+    private static FaultTreeSolution Solve(FaultTree tree, FaultTreeOptions options) =>
+        FaultTreeSolution.Solve(tree, options, TestContext.Current.CancellationToken);
 
     private static void Same(int seed, FaultTreeEngine engine, List<string> all, FaultTreeSolution solution, int maxOrder)
     {
@@ -84,7 +109,9 @@ public sealed class TreeOracleTests
         var actual = SolvedTree.Sets(solution);
         if (!expected.SequenceEqual(actual))
         {
-            Assert.Fail($"seed {seed}, {engine}, up to {maxOrder}: missing [{string.Join("; ", expected.Except(actual))}], too many [{string.Join("; ", actual.Except(expected))}]");
+            Assert.Fail(
+                $"seed {seed}, {engine}, up to {maxOrder}: missing [{string.Join("; ", expected.Except(actual))}], too many [{string.Join("; ", actual.Except(expected))}]"
+            );
         }
 
         var counts = solution.CutSets!.CountByOrder;
@@ -127,8 +154,18 @@ public sealed class TreeOracleTests
             GateChild = [.. tree.Gates.SelectMany(g => g.Children)],
         };
         var top = FamilySolver.Solve(
-            graph, new EvaluationOrder(graph, [tree.Top]), [tree.Top], leaves, tree.Events.Length, tree.Events.Length, 2, CancellationToken.None)[0];
-        var pairs = top.Pairs.Select(p => TruthTable.Name([tree.Events[CutFamily.First(p)].Name, tree.Events[CutFamily.Second(p)].Name]));
+            graph,
+            new EvaluationOrder(graph, [tree.Top]),
+            [tree.Top],
+            leaves,
+            tree.Events.Length,
+            tree.Events.Length,
+            2,
+            CancellationToken.None
+        )[0];
+        var pairs = top.Pairs.Select(p =>
+            TruthTable.Name([tree.Events[CutFamily.First(p)].Name, tree.Events[CutFamily.Second(p)].Name])
+        );
         return [.. top.Singles.Select(e => tree.Events[e].Name).Concat(pairs).Order(StringComparer.Ordinal)];
     }
 

@@ -51,7 +51,10 @@ internal sealed class TruthTable
         var values = Array.ConvertAll(_table, t => t ? 1L : 0);
         for (var e = _model.Events.Length - 1; e >= 0; e--)
         {
-            var q = e != fixedEvent ? (long)(_model.Events[e].Probability!.Value * RandomTrees.Denominator) : happens ? RandomTrees.Denominator : 0;
+            var q =
+                e != fixedEvent ? (long)(_model.Events[e].Probability!.Value * RandomTrees.Denominator)
+                : happens ? RandomTrees.Denominator
+                : 0;
             var half = 1 << e;
             for (var state = 0; state < half; state++)
             {
@@ -72,26 +75,28 @@ internal sealed class TruthTable
         }
     }
 
-    private bool Holds(Formula formula, int state) => formula switch
-    {
-        ConstantFormula constant => constant.Value,
-        ReferenceFormula { Name: var name } when _events.TryGetValue(name, out var e) => (state >> e & 1) != 0,
-        ReferenceFormula { Name: var name } when _houses.TryGetValue(name, out var house) => house,
-        ReferenceFormula { Name: var name } => Holds(_gates[name], state),
-        OperationFormula operation => Holds(operation, operation.Arguments.Count(a => Holds(a, state))),
-        _ => throw new InvalidOperationException(),
-    };
+    private bool Holds(Formula formula, int state) =>
+        formula switch
+        {
+            ConstantFormula constant => constant.Value,
+            ReferenceFormula { Name: var name } when _events.TryGetValue(name, out var e) => (state >> e & 1) != 0,
+            ReferenceFormula { Name: var name } when _houses.TryGetValue(name, out var house) => house,
+            ReferenceFormula { Name: var name } => Holds(_gates[name], state),
+            OperationFormula operation => Holds(operation, operation.Arguments.Count(a => Holds(a, state))),
+            _ => throw new InvalidOperationException(),
+        };
 
-    private static bool Holds(OperationFormula operation, int count) => operation.Operator switch
-    {
-        FormulaOperator.And => count == operation.Arguments.Length,
-        FormulaOperator.Nand => count < operation.Arguments.Length,
-        FormulaOperator.Or => count > 0,
-        FormulaOperator.Nor or FormulaOperator.Not => count == 0,
-        FormulaOperator.AtLeast => count >= operation.Minimum,
-        FormulaOperator.Cardinality => count >= operation.Minimum && count <= operation.Maximum,
-        FormulaOperator.Xor => count % 2 == 1,
-        FormulaOperator.Iff => count != 1,
-        _ => throw new InvalidOperationException(),
-    };
+    private static bool Holds(OperationFormula operation, int count) =>
+        operation.Operator switch
+        {
+            FormulaOperator.And => count == operation.Arguments.Length,
+            FormulaOperator.Nand => count < operation.Arguments.Length,
+            FormulaOperator.Or => count > 0,
+            FormulaOperator.Nor or FormulaOperator.Not => count == 0,
+            FormulaOperator.AtLeast => count >= operation.Minimum,
+            FormulaOperator.Cardinality => count >= operation.Minimum && count <= operation.Maximum,
+            FormulaOperator.Xor => count % 2 == 1,
+            FormulaOperator.Iff => count != 1,
+            _ => throw new InvalidOperationException(),
+        };
 }

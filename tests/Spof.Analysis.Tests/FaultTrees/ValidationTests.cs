@@ -7,7 +7,12 @@ public sealed class ValidationTests
     [Fact]
     public void A_cycle_is_refused_with_its_gates()
     {
-        var problem = Refused(("top", Of("a")), ("a", Formula.Or(Of("b"), Of("x"))), ("b", Formula.And(Of("c"), Of("x"))), ("c", Of("a")));
+        var problem = Refused(
+            ("top", Of("a")),
+            ("a", Formula.Or(Of("b"), Of("x"))),
+            ("b", Formula.And(Of("c"), Of("x"))),
+            ("c", Of("a"))
+        );
         Assert.Equal("gates form a cycle: a → b → c → a", problem);
     }
 
@@ -15,13 +20,21 @@ public sealed class ValidationTests
     public void A_name_that_is_not_defined_is_refused()
     {
         var model = new FaultTreeModel("m", [new GateDefinition("top", Formula.Or(Of("gone"), Of("gone")))], [], []);
-        Assert.Equal("gate 'top' uses 'gone', which is not defined", Assert.Throws<FaultTreeException>(() => FaultTree.Compile(model)).Message);
+        Assert.Equal(
+            "gate 'top' uses 'gone', which is not defined",
+            Assert.Throws<FaultTreeException>(() => FaultTree.Compile(model)).Message
+        );
     }
 
     [Fact]
     public void A_name_that_is_defined_twice_is_refused_also_as_another_kind()
     {
-        var model = new FaultTreeModel("m", [new GateDefinition("a", Of("b")), new GateDefinition("b", Of("c"))], [new EventDefinition("c"), new EventDefinition("b")], []);
+        var model = new FaultTreeModel(
+            "m",
+            [new GateDefinition("a", Of("b")), new GateDefinition("b", Of("c"))],
+            [new EventDefinition("c"), new EventDefinition("b")],
+            []
+        );
         Assert.Equal("'b' is defined twice", Assert.Throws<FaultTreeException>(() => FaultTree.Compile(model)).Message);
     }
 
@@ -31,13 +44,18 @@ public sealed class ValidationTests
         (string, Formula)[] gates = [("one", Of("x")), ("two", Of("y"))];
         Assert.Equal("several gates are used by no other one: 'one', 'two'; name the top event", Refused(gates));
         Assert.Equal("y", FaultTree.Compile(SolvedTree.Model(null, gates), "two").Events.Single().Name);
-        Assert.Equal("there is no gate 'x'", Assert.Throws<FaultTreeException>(() => FaultTree.Compile(SolvedTree.Model(null, gates), "x")).Message);
+        Assert.Equal(
+            "there is no gate 'x'",
+            Assert.Throws<FaultTreeException>(() => FaultTree.Compile(SolvedTree.Model(null, gates), "x")).Message
+        );
     }
 
     [Fact]
-    public void A_negation_that_stays_is_refused_with_gate_and_event() => Assert.Equal(
-        "gate 'inner' is not coherent: it needs 'y' not to happen; minimal cut sets need a tree without negation",
-        Refused(("top", Formula.Or(Of("inner"), Of("x"))), ("inner", Formula.And(Of("x"), Formula.Not(Of("y"))))));
+    public void A_negation_that_stays_is_refused_with_gate_and_event() =>
+        Assert.Equal(
+            "gate 'inner' is not coherent: it needs 'y' not to happen; minimal cut sets need a tree without negation",
+            Refused(("top", Formula.Or(Of("inner"), Of("x"))), ("inner", Formula.And(Of("x"), Formula.Not(Of("y")))))
+        );
 
     [Fact]
     public void An_exclusive_or_is_refused_unless_it_is_over_a_constant()
@@ -45,7 +63,8 @@ public sealed class ValidationTests
         static Formula Xor(params Formula[] arguments) => new OperationFormula(FormulaOperator.Xor, [.. arguments]);
         Assert.Equal(
             "gate 'top' is not coherent: 'top' holds an exclusive or; minimal cut sets need a tree without negation",
-            Refused(("top", Xor(Of("x"), Of("y")))));
+            Refused(("top", Xor(Of("x"), Of("y"))))
+        );
         var tree = FaultTree.Compile(SolvedTree.Model(null, ("top", Xor(Of("x"), new ConstantFormula(false)))));
         Assert.Equal("x", tree.Events.Single().Name);
     }
@@ -64,8 +83,18 @@ public sealed class ValidationTests
     public void A_negation_behind_a_constant_or_outside_of_the_top_is_no_matter()
     {
         var negative = Formula.Not(Of("y"));
-        Assert.Equal(["x"], SolvedTree.Sets(SolvedTree.Solve(SolvedTree.Model(null, ("top", Formula.Or(Of("x"), Formula.And(negative, new ConstantFormula(false))))))));
-        Assert.Equal(["x"], SolvedTree.Sets(SolvedTree.Solve(SolvedTree.Model(null, ("top", Of("x")), ("other", negative)), "top")));
+        Assert.Equal(
+            ["x"],
+            SolvedTree.Sets(
+                SolvedTree.Solve(
+                    SolvedTree.Model(null, ("top", Formula.Or(Of("x"), Formula.And(negative, new ConstantFormula(false)))))
+                )
+            )
+        );
+        Assert.Equal(
+            ["x"],
+            SolvedTree.Sets(SolvedTree.Solve(SolvedTree.Model(null, ("top", Of("x")), ("other", negative)), "top"))
+        );
     }
 
     [Theory]
@@ -78,10 +107,12 @@ public sealed class ValidationTests
     [InlineData(1.5)]
     [InlineData(-0.1)]
     [InlineData(double.NaN)]
-    public void A_probability_that_is_none_is_refused(double probability) => Assert.Contains(
-        "it lies between 0 and 1",
-        Assert.Throws<FaultTreeException>(() => FaultTree.Compile(SolvedTree.Model(probability, ("top", Of("a"))))).Message,
-        StringComparison.Ordinal);
+    public void A_probability_that_is_none_is_refused(double probability) =>
+        Assert.Contains(
+            "it lies between 0 and 1",
+            Assert.Throws<FaultTreeException>(() => FaultTree.Compile(SolvedTree.Model(probability, ("top", Of("a"))))).Message,
+            StringComparison.Ordinal
+        );
 
     private static Formula Of(string name) => Formula.FormulaOfGate(name);
 

@@ -14,14 +14,27 @@ public sealed class AvailabilityFindingTests
     {
         var finding = Assert.Single(Findings("SPOF7030", Target, PublishedAnswerTests.Stated(Made("orders-db"), 99.5)));
         Assert.Equal((FindingLevel.Warning, Verdict.Certain, "entry:shop"), (finding.Level, finding.Verdict, finding.NodeId));
-        Assert.StartsWith("'shop' reaches at most 99.5 %, below its target of 99.95 %: 44 hours of downtime a year where 4.4 hours are allowed.", finding.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "'shop' reaches at most 99.5 %, below its target of 99.95 %: 44 hours of downtime a year where 4.4 hours are allowed.",
+            finding.Message,
+            StringComparison.Ordinal
+        );
         Assert.Contains("'orders-db' (44 hours)", finding.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_default_or_a_promise_below_the_target_is_a_note()
     {
-        var promised = Made("orders-db") with { Availability = new StatedAvailability(99.5, IsSla: true, IsOfOneInstance: true, null, new SourcePosition("spof.yml", 3)) };
+        var promised = Made("orders-db") with
+        {
+            Availability = new StatedAvailability(
+                99.5,
+                IsSla: true,
+                IsOfOneInstance: true,
+                null,
+                new SourcePosition("spof.yml", 3)
+            ),
+        };
         Assert.Equal(FindingLevel.Note, Assert.Single(Findings("SPOF7030", Target, promised)).Level);
         Assert.Equal(FindingLevel.Note, Assert.Single(Findings("SPOF7030", 99.9999, Made("orders-db"))).Level);
     }
@@ -31,8 +44,14 @@ public sealed class AvailabilityFindingTests
     {
         Assert.StartsWith(
             "'shop' is estimated to be below its target of 99.9999 %: about 10 minutes of downtime a year where 32 seconds are allowed. Most comes from 'orders-db' (about 10 minutes).",
-            Assert.Single(Findings("SPOF7030", 99.9999, Made("orders-db"))).Message, StringComparison.Ordinal);
-        Assert.Contains(": 9.5 minutes of downtime a year where 7.9 minutes are allowed.", Assert.Single(Findings("SPOF7030", 99.9985, Made("orders-db"))).Message, StringComparison.Ordinal);
+            Assert.Single(Findings("SPOF7030", 99.9999, Made("orders-db"))).Message,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            ": 9.5 minutes of downtime a year where 7.9 minutes are allowed.",
+            Assert.Single(Findings("SPOF7030", 99.9985, Made("orders-db"))).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -50,7 +69,8 @@ public sealed class AvailabilityFindingTests
         Assert.Equal((FindingLevel.Note, "orders-db"), (finding.Level, finding.NodeId));
         Assert.Equal(
             "'orders-db' is available for 99.99 % of the time, but 'shop' cannot do without it and needs 99.995 %: a tenth of what its target of 99.95 % allows.",
-            finding.Message);
+            finding.Message
+        );
         Assert.Empty(Findings("SPOF7031", Target, PublishedAnswerTests.Stated(Made("orders-db"), 99.995)));
     }
 
@@ -58,7 +78,13 @@ public sealed class AvailabilityFindingTests
     public void A_general_default_and_a_redundant_dependency_lack_no_nine()
     {
         Assert.Empty(Findings("SPOF7031", Target, Made("orders-db")));
-        Assert.Empty(Findings("SPOF7031", Target, PublishedAnswerTests.Stated(Made("orders-db") with { Instances = Count.Exactly(2) }, 99.9)));
+        Assert.Empty(
+            Findings(
+                "SPOF7031",
+                Target,
+                PublishedAnswerTests.Stated(Made("orders-db") with { Instances = Count.Exactly(2) }, 99.9)
+            )
+        );
     }
 
     [Fact]
@@ -67,7 +93,9 @@ public sealed class AvailabilityFindingTests
         var system = System(PublishedAnswerTests.Stated(Made("orders-db"), 99.5)).Build();
         var target = system.Targets[0];
         system = system with { Targets = [target with { EntryPoints = [target.EntryPoints[0] with { WriteTarget = Target }] }] };
-        var finding = SystemAnalyzer.Analyse(system, AnalysisOptions.Default, CancellationToken.None).Findings.Single(f => f.RuleId == "SPOF7030");
+        var finding = SystemAnalyzer
+            .Analyse(system, AnalysisOptions.Default, CancellationToken.None)
+            .Findings.Single(f => f.RuleId == "SPOF7030");
         Assert.Equal([Mode.Write], finding.Modes);
         Assert.StartsWith("Writing through 'shop' reaches at most", finding.Message, StringComparison.Ordinal);
     }
@@ -80,6 +108,8 @@ public sealed class AvailabilityFindingTests
         var system = System(db).Build();
         var target = system.Targets[0];
         system = system with { Targets = [target with { EntryPoints = [target.EntryPoints[0] with { Target = wanted }] }] };
-        return SystemAnalyzer.Analyse(system, AnalysisOptions.Default, CancellationToken.None).Findings.Where(f => f.RuleId == rule);
+        return SystemAnalyzer
+            .Analyse(system, AnalysisOptions.Default, CancellationToken.None)
+            .Findings.Where(f => f.RuleId == rule);
     }
 }

@@ -6,8 +6,11 @@ namespace Spof.Analysis.Tests.Findings;
 
 public sealed class CodeJoinTests
 {
-    private static readonly Evidence CallSite =
-        new(EvidenceLayer.Code, new SourcePosition("src/Payments/Client.cs", 40, 9), "AddHttpClient<PaymentClient>()");
+    private static readonly Evidence CallSite = new(
+        EvidenceLayer.Code,
+        new SourcePosition("src/Payments/Client.cs", 40, 9),
+        "AddHttpClient<PaymentClient>()"
+    );
 
     [Fact]
     public void A_third_party_client_without_resilience_is_one_more_hop_of_its_third_party()
@@ -74,8 +77,16 @@ public sealed class CodeJoinTests
         var finding = Assert.Single(system.Analyse().Findings);
         Assert.Equal(("SPOF7001", FindingLevel.Error), (finding.RuleId, finding.Level));
         Assert.Equal(["entry:web"], finding.Stops);
-        Assert.EndsWith(" A second instance would not see what it keeps in the process (CartStore._carts).", finding.Message, StringComparison.Ordinal);
-        Assert.StartsWith("Move CartStore._carts to a shared store and then run two instances", finding.Fix, StringComparison.Ordinal);
+        Assert.EndsWith(
+            " A second instance would not see what it keeps in the process (CartStore._carts).",
+            finding.Message,
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "Move CartStore._carts to a shared store and then run two instances",
+            finding.Fix,
+            StringComparison.Ordinal
+        );
         Assert.Equal("src/CartStore.cs", finding.Chain[0].At.Path);
     }
 
@@ -91,15 +102,27 @@ public sealed class CodeJoinTests
     public void State_that_its_owner_accepts_in_the_code_stays_a_finding_of_its_own()
     {
         var system = WithState(3, true);
-        system.CodeFindings.Add(OfState() with { Stated = new StatedAcceptance("team", "planned", "2027-03-31", new SourcePosition("src/CartStore.cs", 8)) });
+        system.CodeFindings.Add(
+            OfState() with
+            {
+                Stated = new StatedAcceptance("team", "planned", "2027-03-31", new SourcePosition("src/CartStore.cs", 8)),
+            }
+        );
         Assert.Equal(["SPOF4001", "SPOF7060"], system.Analyse().Findings.Select(f => f.RuleId).Order());
     }
 
-    private static CodeFinding OfState() => Found("SPOF4001", "code:Cart/CartStore", null) with { Evidence = Project(true).State[0].Evidence };
+    private static CodeFinding OfState() =>
+        Found("SPOF4001", "code:Cart/CartStore", null) with
+        {
+            Evidence = Project(true).State[0].Evidence,
+        };
 
     [Fact]
     public void With_several_instances_the_state_differs_between_them() =>
-        Assert.Contains("runs 3 instances that each hold their own copy", WithState(3, true).Analyse().Findings.Single(f => f.RuleId == "SPOF7060").Message);
+        Assert.Contains(
+            "runs 3 instances that each hold their own copy",
+            WithState(3, true).Analyse().Findings.Single(f => f.RuleId == "SPOF7060").Message
+        );
 
     [Fact]
     public void State_that_is_not_critical_is_no_finding() =>
@@ -108,48 +131,58 @@ public sealed class CodeJoinTests
     [Fact]
     public void State_that_no_entry_point_needs_is_a_note()
     {
-        var system = new SystemBuilder().Component("web", 3).Entry("web").Component(Made("cart") with { Projects = ["code:Cart"] });
+        var system = new SystemBuilder()
+            .Component("web", 3)
+            .Entry("web")
+            .Component(Made("cart") with { Projects = ["code:Cart"] });
         system.Projects.Add(Project(true));
         Assert.Equal(FindingLevel.Note, system.Analyse().Findings.Single().Level);
     }
 
-    private static SystemBuilder Payments() => new SystemBuilder()
-        .Component("web", 3).ThirdParty("pay.example.com").Needs("web", "host:pay.example.com").Entry("web");
+    private static SystemBuilder Payments() =>
+        new SystemBuilder().Component("web", 3).ThirdParty("pay.example.com").Needs("web", "host:pay.example.com").Entry("web");
 
     private static SystemBuilder WithState(int instances, bool isCritical)
     {
         var system = new SystemBuilder()
             .Component("web", 3)
             .Component(Made("cart") with { Instances = Count.Exactly(instances), Projects = ["code:Cart"] })
-            .Needs("web", "cart").Entry("web");
+            .Needs("web", "cart")
+            .Entry("web");
         system.Projects.Add(Project(isCritical));
         return system;
     }
 
-    private static CodeProject Project(bool isCritical) => new()
-    {
-        Id = "code:Cart",
-        AssemblyName = "Cart",
-        RootNamespace = "Cart",
-        Path = "src/Cart.csproj",
-        State =
-        [
-            new StateHolder(
-                "code:Cart/CartStore",
-                "CartStore._carts",
-                "Dictionary<string, Cart>",
-                isCritical,
-                [new Evidence(EvidenceLayer.Code, new SourcePosition("src/CartStore.cs", 9), "_carts")]),
-        ],
-    };
+    private static CodeProject Project(bool isCritical) =>
+        new()
+        {
+            Id = "code:Cart",
+            AssemblyName = "Cart",
+            RootNamespace = "Cart",
+            Path = "src/Cart.csproj",
+            State =
+            [
+                new StateHolder(
+                    "code:Cart/CartStore",
+                    "CartStore._carts",
+                    "Dictionary<string, Cart>",
+                    isCritical,
+                    [new Evidence(EvidenceLayer.Code, new SourcePosition("src/CartStore.cs", 9), "_carts")]
+                ),
+            ],
+        };
 
-    private static CodeFinding Found(string rule, string node, string? host) => new(
-        rule,
-        FindingLevel.Warning,
-        "The client has neither resilience nor fallback.",
-        "Add a fallback.",
-        node,
-        "code:Payments",
-        [CallSite],
-        host is null ? ImmutableSortedDictionary<string, string>.Empty : ImmutableSortedDictionary<string, string>.Empty.Add("host", host));
+    private static CodeFinding Found(string rule, string node, string? host) =>
+        new(
+            rule,
+            FindingLevel.Warning,
+            "The client has neither resilience nor fallback.",
+            "Add a fallback.",
+            node,
+            "code:Payments",
+            [CallSite],
+            host is null
+                ? ImmutableSortedDictionary<string, string>.Empty
+                : ImmutableSortedDictionary<string, string>.Empty.Add("host", host)
+        );
 }

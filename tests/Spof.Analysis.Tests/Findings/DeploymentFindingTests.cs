@@ -6,12 +6,18 @@ namespace Spof.Analysis.Tests.Findings;
 /// <summary>SPOF7007, SPOF7008 and SPOF7050.</summary>
 public sealed class DeploymentFindingTests
 {
-    private static readonly Evidence Recreate = new(EvidenceLayer.Manifest, new SourcePosition("deploy/api.yaml", 14), "type: Recreate");
+    private static readonly Evidence Recreate = new(
+        EvidenceLayer.Manifest,
+        new SourcePosition("deploy/api.yaml", 14),
+        "type: Recreate"
+    );
 
     private static Finding[] Of(SystemBuilder system, string rule) => [.. system.Analyse().Findings.Where(f => f.RuleId == rule)];
 
-    private static SystemBuilder Updated(UpdateStyle style, Evidence? at, int instances = 3) => new SystemBuilder()
-        .Component(Made("api") with { Instances = Count.Exactly(instances), Update = style, UpdateAt = at }).Entry("api");
+    private static SystemBuilder Updated(UpdateStyle style, Evidence? at, int instances = 3) =>
+        new SystemBuilder()
+            .Component(Made("api") with { Instances = Count.Exactly(instances), Update = style, UpdateAt = at })
+            .Entry("api");
 
     [Fact]
     public void All_instances_replaced_at_once_are_told_with_the_line_that_asks_for_it()
@@ -35,7 +41,9 @@ public sealed class DeploymentFindingTests
     public void A_budget_that_blocks_every_drain_is_a_note_with_its_line(int instances, string told, string fix)
     {
         var budget = Recreate with { Text = "minAvailable: 100%" };
-        var system = new SystemBuilder().Component(Made("api") with { Instances = Count.Exactly(instances), DrainBlockedBy = budget }).Entry("api");
+        var system = new SystemBuilder()
+            .Component(Made("api") with { Instances = Count.Exactly(instances), DrainBlockedBy = budget })
+            .Entry("api");
 
         var finding = Assert.Single(Of(system, "SPOF7008"));
         Assert.Equal((FindingLevel.Note, budget), (finding.Level, finding.Chain[^1]));
@@ -44,10 +52,15 @@ public sealed class DeploymentFindingTests
         Assert.Empty(finding.Stops);
     }
 
-    private static SystemBuilder Starting(Phase phase, Strength strength = Strength.Hard) => new SystemBuilder()
-        .Component("a", 2).Component("b", 2).Component("c", 2)
-        .Needs("a", "b", phase: phase).Needs("b", "a", strength, phase: phase).Needs("c", "a", phase: phase)
-        .Entry("c");
+    private static SystemBuilder Starting(Phase phase, Strength strength = Strength.Hard) =>
+        new SystemBuilder()
+            .Component("a", 2)
+            .Component("b", 2)
+            .Component("c", 2)
+            .Needs("a", "b", phase: phase)
+            .Needs("b", "a", strength, phase: phase)
+            .Needs("c", "a", phase: phase)
+            .Entry("c");
 
     [Fact]
     public void Components_that_need_each_other_to_start_are_one_finding_without_those_that_only_wait()
@@ -68,8 +81,21 @@ public sealed class DeploymentFindingTests
     [Fact]
     public void A_second_provider_that_starts_alone_breaks_the_cycle()
     {
-        var system = new SystemBuilder().Component("a").Component("b").Component("other").Needs("b", "a", phase: Phase.Startup)
-            .Depends(new Dependency { From = "a", Targets = ["b", "other"], Strength = Strength.Hard, Phase = Phase.Startup }).Entry("a");
+        var system = new SystemBuilder()
+            .Component("a")
+            .Component("b")
+            .Component("other")
+            .Needs("b", "a", phase: Phase.Startup)
+            .Depends(
+                new Dependency
+                {
+                    From = "a",
+                    Targets = ["b", "other"],
+                    Strength = Strength.Hard,
+                    Phase = Phase.Startup,
+                }
+            )
+            .Entry("a");
         Assert.Empty(Of(system, "SPOF7050"));
     }
 }

@@ -5,19 +5,42 @@ namespace Spof.Analysis.Tests.Findings;
 /// <summary>Each finding says what decided its level.</summary>
 public sealed class LevelReasonTests
 {
-    private static Finding Database(int tier = 0, Certainty how = Certainty.Declared, Phase phase = Phase.Request) => new SystemBuilder()
-        .Component("web", 3).Component("db", kind: ComponentKind.Database).Needs("web", "db", phase: phase, how: how).Entry("web", tier)
-        .Analyse().Findings.Single();
+    private static Finding Database(int tier = 0, Certainty how = Certainty.Declared, Phase phase = Phase.Request) =>
+        new SystemBuilder()
+            .Component("web", 3)
+            .Component("db", kind: ComponentKind.Database)
+            .Needs("web", "db", phase: phase, how: how)
+            .Entry("web", tier)
+            .Analyse()
+            .Findings.Single();
 
     [Theory]
     [InlineData(0, Certainty.Declared, Phase.Request, FindingLevel.Error, "it certainly stops an entry point of tier 0")]
     [InlineData(1, Certainty.Declared, Phase.Request, FindingLevel.Error, "it certainly stops an entry point of tier 1")]
     [InlineData(2, Certainty.Declared, Phase.Request, FindingLevel.Warning, "no error, because the entry point is of tier 2")]
-    [InlineData(0, Certainty.Declared, Phase.Startup, FindingLevel.Warning, "no error, because it only keeps an entry point from starting")]
+    [InlineData(
+        0,
+        Certainty.Declared,
+        Phase.Startup,
+        FindingLevel.Warning,
+        "no error, because it only keeps an entry point from starting"
+    )]
     [InlineData(0, Certainty.Inferred, Phase.Request, FindingLevel.Warning, "no error, because the confidence is medium")]
-    [InlineData(2, Certainty.Inferred, Phase.Request, FindingLevel.Warning, "no error, because the entry point is of tier 2 and the confidence is medium")]
+    [InlineData(
+        2,
+        Certainty.Inferred,
+        Phase.Request,
+        FindingLevel.Warning,
+        "no error, because the entry point is of tier 2 and the confidence is medium"
+    )]
     [InlineData(3, Certainty.Declared, Phase.Request, FindingLevel.Note, "the entry point is of tier 3, the least critical")]
-    public void A_single_point_of_failure_says_what_it_lacks_for_an_error(int tier, Certainty how, Phase phase, FindingLevel level, string reason)
+    public void A_single_point_of_failure_says_what_it_lacks_for_an_error(
+        int tier,
+        Certainty how,
+        Phase phase,
+        FindingLevel level,
+        string reason
+    )
     {
         var finding = Database(tier, how, phase);
         Assert.Equal((level, reason), (finding.Level, finding.LevelReason));
@@ -27,8 +50,15 @@ public sealed class LevelReasonTests
     public void Of_several_entry_points_the_one_that_decides_is_named()
     {
         var finding = new SystemBuilder()
-            .Component("web", 3).Component("admin", 3).Component("db").Needs("web", "db").Needs("admin", "db").Entry("admin", 3).Entry("web", 1)
-            .Analyse().Findings.Single();
+            .Component("web", 3)
+            .Component("admin", 3)
+            .Component("db")
+            .Needs("web", "db")
+            .Needs("admin", "db")
+            .Entry("admin", 3)
+            .Entry("web", 1)
+            .Analyse()
+            .Findings.Single();
         Assert.Equal("it certainly stops an entry point of tier 1 (judged by 'web')", finding.LevelReason);
     }
 
@@ -36,9 +66,16 @@ public sealed class LevelReasonTests
     public void What_depends_on_something_unknown_says_so()
     {
         var finding = new SystemBuilder()
-            .Component("web", 3).Component("db", 3, style: ReplicationStyle.Unknown).Needs("web", "db").Entry("web")
-            .Analyse().Findings.First(f => f.RuleId == "SPOF7001");
-        Assert.Equal((FindingLevel.Note, "whether it stops anything depends on something unknown"), (finding.Level, finding.LevelReason));
+            .Component("web", 3)
+            .Component("db", 3, style: ReplicationStyle.Unknown)
+            .Needs("web", "db")
+            .Entry("web")
+            .Analyse()
+            .Findings.First(f => f.RuleId == "SPOF7001");
+        Assert.Equal(
+            (FindingLevel.Note, "whether it stops anything depends on something unknown"),
+            (finding.Level, finding.LevelReason)
+        );
     }
 
     [Theory]
@@ -47,7 +84,11 @@ public sealed class LevelReasonTests
     public void A_host_is_no_error(int tier, FindingLevel level, string reason)
     {
         var onOne = new Placement { Kind = DomainKind.Host, Shares = [new DomainShare("domain:host/h1", 2)] };
-        var finding = new SystemBuilder().Component("web", 2, placements: onOne).Entry("web", tier).Analyse().Findings.Single(f => f.RuleId == "SPOF7003");
+        var finding = new SystemBuilder()
+            .Component("web", 2, placements: onOne)
+            .Entry("web", tier)
+            .Analyse()
+            .Findings.Single(f => f.RuleId == "SPOF7003");
         Assert.Equal((level, reason), (finding.Level, finding.LevelReason));
     }
 
@@ -57,8 +98,13 @@ public sealed class LevelReasonTests
     public void A_pair_is_no_error(int tier, FindingLevel level, string reason)
     {
         var finding = new SystemBuilder()
-            .Component("web", 3).ThirdParty("a.example.com").ThirdParty("b.example.com").NeedsOf(1, "web", "host:a.example.com", "host:b.example.com").Entry("web", tier)
-            .Analyse().Findings.Single(f => f.RuleId == "SPOF7002");
+            .Component("web", 3)
+            .ThirdParty("a.example.com")
+            .ThirdParty("b.example.com")
+            .NeedsOf(1, "web", "host:a.example.com", "host:b.example.com")
+            .Entry("web", tier)
+            .Analyse()
+            .Findings.Single(f => f.RuleId == "SPOF7002");
         Assert.Equal((level, reason), (finding.Level, finding.LevelReason));
     }
 }

@@ -9,17 +9,36 @@ public sealed class SinglePointTests
     public void Where_a_call_may_lead_to_the_lost_thing_a_finding_says_that_it_is_not_known()
     {
         var assessment = SystemAnalyzer.Analyse(
-            new SystemBuilder().Component("web").Component("api").Component("help").Component("news").Needs("web", "api").Entry("web").Entry("help").Entry("news")
-                .CallsSomewhere("help", "http://{tenant}").Build(), AnalysisOptions.Default, CancellationToken.None);
+            new SystemBuilder()
+                .Component("web")
+                .Component("api")
+                .Component("help")
+                .Component("news")
+                .Needs("web", "api")
+                .Entry("web")
+                .Entry("help")
+                .Entry("news")
+                .CallsSomewhere("help", "http://{tenant}")
+                .Build(),
+            AnalysisOptions.Default,
+            CancellationToken.None
+        );
 
         var finding = Assert.Single(assessment.Findings, f => f.NodeId == "api");
         Assert.Equal(["entry:help"], finding.NotKnown);
         Assert.Equal(["entry:news"], finding.Survives);
         Assert.Equal(1, finding.SurvivesCount);
-        Assert.EndsWith(" Whether help goes on is not known: nothing shows where 'http://{tenant}' (src/help.cs:8) leads.", finding.Message, StringComparison.Ordinal);
+        Assert.EndsWith(
+            " Whether help goes on is not known: nothing shows where 'http://{tenant}' (src/help.cs:8) leads.",
+            finding.Message,
+            StringComparison.Ordinal
+        );
         Assert.Equal(["entry:help"], assessment.Targets[0].OpenCalls.Select(o => o.EntryPointId));
 
-        var estimates = assessment.Targets[0].Availability!.EntryPoints.Where(e => e.Mode == Mode.Read).ToDictionary(e => e.EntryPointId);
+        var estimates = assessment
+            .Targets[0]
+            .Availability!.EntryPoints.Where(e => e.Mode == Mode.Read)
+            .ToDictionary(e => e.EntryPointId);
         Assert.NotNull(estimates["entry:news"].Percent);
         Assert.Null(estimates["entry:help"].Percent);
         Assert.InRange(estimates["entry:help"].HighestPercent!.Value, 90, 99.99999);
@@ -36,7 +55,10 @@ public sealed class SinglePointTests
         Assert.Equal(["entry:checkout", "entry:orders"], finding.Stops);
         Assert.Equal(["entry:catalogue"], finding.Survives);
         Assert.Equal([Mode.Read, Mode.Write], finding.Modes);
-        Assert.Equal((FailureClass.Instance, Verdict.Certain, Confidence.VeryHigh), (finding.Class!.Value, finding.Verdict, finding.Confidence));
+        Assert.Equal(
+            (FailureClass.Instance, Verdict.Certain, Confidence.VeryHigh),
+            (finding.Class!.Value, finding.Verdict, finding.Confidence)
+        );
         Assert.Equal("k8s", finding.TargetId);
     }
 
@@ -57,10 +79,15 @@ public sealed class SinglePointTests
     [Fact]
     public void A_database_of_others_is_told_of_a_standby_and_not_of_a_second_payment_provider()
     {
-        static string FixOf(ComponentKind? store) => new SystemBuilder()
-            .Component("web", 3)
-            .Component(Made("host:db.acme.io") with { Kind = ComponentKind.ThirdParty, StoreBehind = store })
-            .Needs("web", "host:db.acme.io").Entry("web").Analyse().Findings.Single().Fix;
+        static string FixOf(ComponentKind? store) =>
+            new SystemBuilder()
+                .Component("web", 3)
+                .Component(Made("host:db.acme.io") with { Kind = ComponentKind.ThirdParty, StoreBehind = store })
+                .Needs("web", "host:db.acme.io")
+                .Entry("web")
+                .Analyse()
+                .Findings.Single()
+                .Fix;
         Assert.Contains("multi-AZ", FixOf(ComponentKind.Database));
         Assert.DoesNotContain("payments", FixOf(ComponentKind.Database));
         Assert.Contains("payments", FixOf(null));
@@ -72,13 +99,22 @@ public sealed class SinglePointTests
         var finding = Shop().Analyse().Findings.Single(f => f.NodeId == "orders-db");
         Assert.Equal(
             ["src/orders.cs:21", "src/orders.json:7", "deploy/orders-db.yaml:12"],
-            finding.Chain.Select(e => e.At.ToString()));
+            finding.Chain.Select(e => e.At.ToString())
+        );
         Assert.Equal(["orders-db", "orders"], finding.Witness);
     }
 
     [Fact]
     public void A_system_without_single_points_of_failure_has_no_findings() =>
-        Assert.Empty(new SystemBuilder().Component("web", 3).Component("db", 3, 2, style: ReplicationStyle.Quorum).Needs("web", "db").Entry("web").Analyse().Findings);
+        Assert.Empty(
+            new SystemBuilder()
+                .Component("web", 3)
+                .Component("db", 3, 2, style: ReplicationStyle.Quorum)
+                .Needs("web", "db")
+                .Entry("web")
+                .Analyse()
+                .Findings
+        );
 
     [Theory]
     [InlineData(0, Certainty.Declared, FindingLevel.Error)]
@@ -88,16 +124,30 @@ public sealed class SinglePointTests
     [InlineData(3, Certainty.Declared, FindingLevel.Note)]
     public void The_level_follows_tier_and_the_weakest_hop(int tier, Certainty how, FindingLevel level)
     {
-        var findings = new SystemBuilder().Component("web", 3).Component("db").Needs("web", "db", how: how).Entry("web", tier).Analyse().Findings;
+        var findings = new SystemBuilder()
+            .Component("web", 3)
+            .Component("db")
+            .Needs("web", "db", how: how)
+            .Entry("web", tier)
+            .Analyse()
+            .Findings;
         Assert.Equal(level, Assert.Single(findings).Level);
     }
 
     [Theory]
     [InlineData(ReplicationStyle.Unknown, FindingLevel.Note, "Show that the instances replicate")]
     [InlineData(ReplicationStyle.Sharded, FindingLevel.Error, "Lower the number of instances that are needed")]
-    public void Copies_that_may_not_replicate_ask_for_proof_and_shards_for_replicas(ReplicationStyle style, FindingLevel level, string fix)
+    public void Copies_that_may_not_replicate_ask_for_proof_and_shards_for_replicas(
+        ReplicationStyle style,
+        FindingLevel level,
+        string fix
+    )
     {
-        var system = new SystemBuilder().Component("web", 3).Component("db", 3, style == ReplicationStyle.Sharded ? 3 : 1, style: style).Needs("web", "db").Entry("web");
+        var system = new SystemBuilder()
+            .Component("web", 3)
+            .Component("db", 3, style == ReplicationStyle.Sharded ? 3 : 1, style: style)
+            .Needs("web", "db")
+            .Entry("web");
         var finding = system.Analyse().Findings.First(f => f.RuleId == "SPOF7001");
         Assert.Equal(level, finding.Level);
         Assert.StartsWith(fix, finding.Fix, StringComparison.Ordinal);
@@ -108,9 +158,15 @@ public sealed class SinglePointTests
     {
         var finding = Assert.Single(
             new SystemBuilder()
-                .Component("web", 3).Component("api", 3).Component("db")
-                .Needs("web", "api", how: Certainty.Inferred).Needs("api", "db")
-                .Entry("web").Analyse().Findings);
+                .Component("web", 3)
+                .Component("api", 3)
+                .Component("db")
+                .Needs("web", "api", how: Certainty.Inferred)
+                .Needs("api", "db")
+                .Entry("web")
+                .Analyse()
+                .Findings
+        );
         Assert.Equal((Confidence.Medium, FindingLevel.Warning), (finding.Confidence, finding.Level));
     }
 
@@ -118,10 +174,15 @@ public sealed class SinglePointTests
     public void The_surest_entry_point_speaks_for_the_finding()
     {
         var finding = new SystemBuilder()
-            .Component("web", 3).Component("admin", 3).Component("db")
-            .Needs("web", "db", how: Certainty.Inferred).Needs("admin", "db")
-            .Entry("web", 0).Entry("admin")
-            .Analyse().Findings.Single();
+            .Component("web", 3)
+            .Component("admin", 3)
+            .Component("db")
+            .Needs("web", "db", how: Certainty.Inferred)
+            .Needs("admin", "db")
+            .Entry("web", 0)
+            .Entry("admin")
+            .Analyse()
+            .Findings.Single();
         Assert.Equal((FindingLevel.Error, "src/admin.cs"), (finding.Level, finding.Chain[0].At.Path));
     }
 
@@ -131,11 +192,15 @@ public sealed class SinglePointTests
         var finding = Assert.Single(
             new SystemBuilder()
                 .Component(Made("web") with { Instances = Count.Unknown("variable 'replicas' has no default") })
-                .Entry("web", 0).Analyse().Findings);
+                .Entry("web", 0)
+                .Analyse()
+                .Findings
+        );
         Assert.Equal((FindingLevel.Note, Verdict.Possible), (finding.Level, finding.Verdict));
         Assert.Equal(
             "Losing 'web' may stop the only entry point: web. Not known: instances of 'web' (variable 'replicas' has no default).",
-            finding.Message);
+            finding.Message
+        );
         Assert.Single(finding.Unknowns);
     }
 
@@ -143,10 +208,16 @@ public sealed class SinglePointTests
     public void A_certain_stop_is_told_without_the_possible_ones()
     {
         var finding = new SystemBuilder()
-            .Component("web", 3).Component("admin", 3).Component("db")
-            .Needs("web", "db").Needs("admin", "db", Strength.Unknown)
-            .Entry("web").Entry("admin").Entry("other")
-            .Analyse().Findings.Single();
+            .Component("web", 3)
+            .Component("admin", 3)
+            .Component("db")
+            .Needs("web", "db")
+            .Needs("admin", "db", Strength.Unknown)
+            .Entry("web")
+            .Entry("admin")
+            .Entry("other")
+            .Analyse()
+            .Findings.Single();
         Assert.Equal(Verdict.Certain, finding.Verdict);
         Assert.Equal(["entry:web"], finding.Stops);
         Assert.Equal(["entry:other"], finding.Survives);
@@ -157,8 +228,13 @@ public sealed class SinglePointTests
     public void Only_what_stops_is_named_as_stopped()
     {
         var finding = new SystemBuilder()
-            .Component("web", 3).Component("queue").Needs("web", "queue", access: Access.Write).Entry("web").Entry("other")
-            .Analyse().Findings.Single();
+            .Component("web", 3)
+            .Component("queue")
+            .Needs("web", "queue", access: Access.Write)
+            .Entry("web")
+            .Entry("other")
+            .Analyse()
+            .Findings.Single();
         Assert.Equal("Losing 'queue' stops writes of 1 of 2 entry points: web.", finding.Message);
     }
 
@@ -166,8 +242,12 @@ public sealed class SinglePointTests
     public void What_only_keeps_from_starting_is_a_warning_with_its_own_fix()
     {
         var finding = new SystemBuilder()
-            .Component("web", 3).Component("cache", kind: ComponentKind.Cache).Needs("web", "cache", phase: Phase.Startup).Entry("web", 0)
-            .Analyse().Findings.Single();
+            .Component("web", 3)
+            .Component("cache", kind: ComponentKind.Cache)
+            .Needs("web", "cache", phase: Phase.Startup)
+            .Entry("web", 0)
+            .Analyse()
+            .Findings.Single();
         Assert.Equal(("SPOF7001", FindingLevel.Warning), (finding.RuleId, finding.Level));
         Assert.Equal([Mode.Start], finding.Modes);
         Assert.Equal("Losing 'cache' keeps the only entry point from starting: web.", finding.Message);
@@ -178,18 +258,34 @@ public sealed class SinglePointTests
     [InlineData(ComponentKind.Workload, 1, 10, "Let 'web' never run fewer than two instances")]
     [InlineData(ComponentKind.Workload, 1, 1, "Run two instances of 'web' on different hosts")]
     [InlineData(ComponentKind.Database, 1, 3, "Add a standby")]
-    public void Where_an_autoscaler_may_leave_one_instance_the_fix_is_its_minimum(ComponentKind kind, int min, int max, string expected)
+    public void Where_an_autoscaler_may_leave_one_instance_the_fix_is_its_minimum(
+        ComponentKind kind,
+        int min,
+        int max,
+        string expected
+    )
     {
-        var web = SystemBuilder.Made("web") with { Kind = kind, Instances = min == max ? Count.Exactly(min) : Count.Between(min, max, "scaled") };
-        Assert.StartsWith(expected, new SystemBuilder().Component(web).Entry("web").Analyse().Findings.First(f => f.RuleId == "SPOF7001").Fix);
+        var web = SystemBuilder.Made("web") with
+        {
+            Kind = kind,
+            Instances = min == max ? Count.Exactly(min) : Count.Between(min, max, "scaled"),
+        };
+        Assert.StartsWith(
+            expected,
+            new SystemBuilder().Component(web).Entry("web").Analyse().Findings.First(f => f.RuleId == "SPOF7001").Fix
+        );
     }
 
     [Fact]
     public void A_third_party_is_called_one()
     {
         var finding = new SystemBuilder()
-            .Component("web", 3).ThirdParty("api.example.com").Needs("web", "host:api.example.com").Entry("web")
-            .Analyse().Findings.Single();
+            .Component("web", 3)
+            .ThirdParty("api.example.com")
+            .Needs("web", "host:api.example.com")
+            .Entry("web")
+            .Analyse()
+            .Findings.Single();
         Assert.Equal(FailureClass.ThirdParty, finding.Class);
         Assert.Equal("Losing the third party 'api.example.com' stops the only entry point: web.", finding.Message);
         Assert.StartsWith("Give callers of 'api.example.com' an answer that does not need it", finding.Fix);
@@ -199,11 +295,25 @@ public sealed class SinglePointTests
     [Theory]
     [InlineData("host:seatmap.corp.local", TargetKind.Compose, "Give callers")]
     [InlineData("host:seatmap.corp.local", TargetKind.Kubernetes, "Give callers")]
-    [InlineData("compose:shop/seatmap", TargetKind.Compose, "Run two instances of 'compose:shop/seatmap' behind one address. On the one host of a Compose project")]
-    [InlineData("k8s:shop/Deployment/seatmap", TargetKind.Kubernetes, "Run two instances of 'k8s:shop/Deployment/seatmap' on different hosts.")]
+    [InlineData(
+        "compose:shop/seatmap",
+        TargetKind.Compose,
+        "Run two instances of 'compose:shop/seatmap' behind one address. On the one host of a Compose project"
+    )]
+    [InlineData(
+        "k8s:shop/Deployment/seatmap",
+        TargetKind.Kubernetes,
+        "Run two instances of 'k8s:shop/Deployment/seatmap' on different hosts."
+    )]
     public void The_fix_of_a_service_depends_on_who_runs_it(string id, TargetKind target, string fix)
     {
-        var findings = new SystemBuilder { Kind = target }.Component("web", 2).Component(id).Needs("web", id).Entry("web").Analyse().Findings;
+        var findings = new SystemBuilder { Kind = target }
+            .Component("web", 2)
+            .Component(id)
+            .Needs("web", id)
+            .Entry("web")
+            .Analyse()
+            .Findings;
         Assert.StartsWith(fix, findings.Single(f => f.RuleId == "SPOF7001").Fix, StringComparison.Ordinal);
     }
 
@@ -217,12 +327,19 @@ public sealed class SinglePointTests
             Replication = ReplicationStyle.PrimaryReplica,
             Failover = new Failover(FailoverKind.Manual, 900),
         };
-        var findings = new SystemBuilder().Component("web", 3).Component(component).Needs("web", "db").Entry("web").Analyse().Findings;
+        var findings = new SystemBuilder()
+            .Component("web", 3)
+            .Component(component)
+            .Needs("web", "db")
+            .Entry("web")
+            .Analyse()
+            .Findings;
         var finding = findings.Single(f => f.RuleId != "SPOF7002");
         Assert.Equal(("SPOF7006", FindingLevel.Error), (finding.RuleId, finding.Level));
         Assert.Equal(
             "Losing the primary of 'db' stops writes of the only entry point until a person fails over (about 15 min): web.",
-            finding.Message);
+            finding.Message
+        );
     }
 
     [Fact]
@@ -231,7 +348,10 @@ public sealed class SinglePointTests
         var finding = new SystemBuilder()
             .Component("web", 3)
             .Component("db", 2, style: ReplicationStyle.PrimaryReplica, failover: FailoverKind.None)
-            .Needs("web", "db").Entry("web").Analyse().Findings.Single(f => f.RuleId != "SPOF7002");
+            .Needs("web", "db")
+            .Entry("web")
+            .Analyse()
+            .Findings.Single(f => f.RuleId != "SPOF7002");
         Assert.Equal("SPOF7001", finding.RuleId);
         Assert.StartsWith("Losing the primary of 'db' stops writes", finding.Message);
     }
@@ -252,9 +372,7 @@ public sealed class SinglePointTests
     public void The_fingerprint_ignores_lines_counts_and_messages()
     {
         var one = Shop().Analyse().Findings.Single(f => f.NodeId == "orders-db");
-        var other = Shop()
-            .Component("late").Entry("late")
-            .Analyse().Findings.Single(f => f.NodeId == "orders-db");
+        var other = Shop().Component("late").Entry("late").Analyse().Findings.Single(f => f.NodeId == "orders-db");
         Assert.NotEqual(one.Message, other.Message);
         Assert.Equal(one.Fingerprint, other.Fingerprint);
         Assert.Matches("^[0-9a-f]{16}$", one.Fingerprint);
@@ -277,10 +395,18 @@ public sealed class SinglePointTests
     public void An_error_ranks_above_every_warning()
     {
         var findings = new SystemBuilder()
-            .Component("small", 3).Component("one").Needs("small", "one").Entry("small", 1)
-            .Component("a", 3).Component("two").Needs("a", "two", how: Certainty.Inferred)
-            .Entry("a", 0, name: "a1").Entry("a", 0, name: "a2").Entry("a", 0, name: "a3")
-            .Analyse().Findings;
+            .Component("small", 3)
+            .Component("one")
+            .Needs("small", "one")
+            .Entry("small", 1)
+            .Component("a", 3)
+            .Component("two")
+            .Needs("a", "two", how: Certainty.Inferred)
+            .Entry("a", 0, name: "a1")
+            .Entry("a", 0, name: "a2")
+            .Entry("a", 0, name: "a3")
+            .Analyse()
+            .Findings;
         Assert.Equal([FindingLevel.Error, FindingLevel.Warning], findings.Select(f => f.Level));
     }
 
@@ -295,7 +421,8 @@ public sealed class SinglePointTests
 
         Assert.Equal(
             "Losing 'db' stops 7 of 7 entry points: web0, web1, web2, web3, web4 and 2 more.",
-            system.Analyse().Findings.Single().Message);
+            system.Analyse().Findings.Single().Message
+        );
     }
 
     [Fact]
@@ -306,9 +433,15 @@ public sealed class SinglePointTests
         Assert.True(fixes.Distinct().Count() >= fixes.Length - 1);
     }
 
-    private static SystemBuilder Shop() => new SystemBuilder()
-        .Component("checkout", 3).Component("orders", 3).Component("catalogue", 3)
-        .Component("orders-db", kind: ComponentKind.Database)
-        .Needs("checkout", "orders").Needs("orders", "orders-db")
-        .Entry("checkout", 0).Entry("orders").Entry("catalogue");
+    private static SystemBuilder Shop() =>
+        new SystemBuilder()
+            .Component("checkout", 3)
+            .Component("orders", 3)
+            .Component("catalogue", 3)
+            .Component("orders-db", kind: ComponentKind.Database)
+            .Needs("checkout", "orders")
+            .Needs("orders", "orders-db")
+            .Entry("checkout", 0)
+            .Entry("orders")
+            .Entry("catalogue");
 }

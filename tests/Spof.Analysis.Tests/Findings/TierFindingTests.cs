@@ -13,7 +13,10 @@ public sealed class TierFindingTests
     {
         var finding = Assert.Single(Findings(entryTier: 0, tier: 3));
         Assert.Equal((FindingLevel.Warning, "recommendations"), (finding.Level, finding.NodeId));
-        Assert.Equal("'recommendations' is declared as tier 3, and shop (tier 0) stops without it: it may be away for longer than a critical entry point can bear.", finding.Message);
+        Assert.Equal(
+            "'recommendations' is declared as tier 3, and shop (tier 0) stops without it: it may be away for longer than a critical entry point can bear.",
+            finding.Message
+        );
         Assert.Contains(finding.Chain, e => e.At == At);
     }
 
@@ -28,12 +31,26 @@ public sealed class TierFindingTests
     public void Equal_and_unknown_tiers_are_silent(int entryTier, int? tier) => Assert.Empty(Findings(entryTier, tier));
 
     [Fact]
-    public void What_the_entry_point_can_do_without_is_silent() => Assert.Empty(Findings(entryTier: 0, tier: 3, strength: Strength.Soft));
+    public void What_the_entry_point_can_do_without_is_silent() =>
+        Assert.Empty(Findings(entryTier: 0, tier: 3, strength: Strength.Soft));
 
-    private static IEnumerable<Finding> Findings(int entryTier, int? tier, int instances = 1, Strength strength = Strength.Hard) => new SystemBuilder()
-        .Component("shop", 2)
-        .Component(Made("recommendations") with { Instances = Count.Exactly(instances), Tier = tier is { } t ? new StatedTier(t, At) : null })
-        .Needs("shop", "recommendations", strength)
-        .Entry("shop", entryTier)
-        .Analyse().Findings.Where(f => f.RuleId == "SPOF7040");
+    private static IEnumerable<Finding> Findings(
+        int entryTier,
+        int? tier,
+        int instances = 1,
+        Strength strength = Strength.Hard
+    ) =>
+        new SystemBuilder()
+            .Component("shop", 2)
+            .Component(
+                Made("recommendations") with
+                {
+                    Instances = Count.Exactly(instances),
+                    Tier = tier is { } t ? new StatedTier(t, At) : null,
+                }
+            )
+            .Needs("shop", "recommendations", strength)
+            .Entry("shop", entryTier)
+            .Analyse()
+            .Findings.Where(f => f.RuleId == "SPOF7040");
 }

@@ -25,17 +25,28 @@ public sealed class HigherOrderTests
                 Assert.Null(answer.WhyNotComputed);
                 Assert.Equal(
                     where + string.Join(' ', Enumerable.Range(1, MaxOrder).Select(o => expected.Count(s => Order(s) == o))),
-                    where + string.Join(' ', answer.Counts.Select(c => c.Sets)));
+                    where + string.Join(' ', answer.Counts.Select(c => c.Sets))
+                );
                 Assert.Equal(
-                    where + string.Join("; ", expected.Where(s => Order(s) > 2).Select(BruteForce.Name).Order(StringComparer.Ordinal)),
-                    where + string.Join("; ", answer.CutSets.Select(c => BruteForce.Name(c.Events)).Order(StringComparer.Ordinal)));
+                    where
+                        + string.Join(
+                            "; ",
+                            expected.Where(s => Order(s) > 2).Select(BruteForce.Name).Order(StringComparer.Ordinal)
+                        ),
+                    where + string.Join("; ", answer.CutSets.Select(c => BruteForce.Name(c.Events)).Order(StringComparer.Ordinal))
+                );
                 expected.ForEach(s => found[Order(s)]++);
 
                 // The families of order 2 count the same.
-                var families = answers.EntryPoints.Single(a => a.EntryPointId == answer.EntryPointId && a.Mode == answer.Mode).CutSets;
+                var families = answers
+                    .EntryPoints.Single(a => a.EntryPointId == answer.EntryPointId && a.Mode == answer.Mode)
+                    .CutSets;
                 Assert.Equal(
-                    families.Count(c => c is { Order: 2, Verdict: Verdict.Certain } && c.Events[0].Class <= FailureClass.ThirdParty),
-                    (int)answer.Counts[1].Sets);
+                    families.Count(c =>
+                        c is { Order: 2, Verdict: Verdict.Certain } && c.Events[0].Class <= FailureClass.ThirdParty
+                    ),
+                    (int)answer.Counts[1].Sets
+                );
             }
         }
 
@@ -56,7 +67,9 @@ public sealed class HigherOrderTests
                     Assert.Equal(target.EntryPoints.Single(e => e.Id == answer.EntryPointId).ComponentId, cut.Witness[^1]);
                     for (var i = 0; i + 1 < cut.Witness.Length; i++)
                     {
-                        Assert.Contains(target.Dependencies, d => d.From == cut.Witness[i + 1] && d.Targets.Contains(cut.Witness[i]));
+                        Assert.Contains(target.Dependencies, d =>
+                            d.From == cut.Witness[i + 1] && d.Targets.Contains(cut.Witness[i])
+                        );
                     }
                 }
             }
@@ -81,15 +94,35 @@ public sealed class HigherOrderTests
         var answer = system.Analyse(maxOrder: 4).Targets[0].HigherOrders[0];
 
         // One of six things stops a provider: itself, or one of the five that it needs.
-        Assert.Equal([new CutSetCount(1, 1), new CutSetCount(2, 0), new CutSetCount(3, 0), new CutSetCount(4, 6 * 6 * 6 * 6)], answer.Counts.AsEnumerable());
+        Assert.Equal(
+            [new CutSetCount(1, 1), new CutSetCount(2, 0), new CutSetCount(3, 0), new CutSetCount(4, 6 * 6 * 6 * 6)],
+            answer.Counts.AsEnumerable()
+        );
         Assert.Equal(100, answer.CutSets.Length);
     }
 
     [Fact]
-    public void Nothing_is_asked_beyond_pairs_by_default() => Assert.Empty(OracleTests.Analyse(RandomSystems.Create(1)).HigherOrders);
+    public void Nothing_is_asked_beyond_pairs_by_default() =>
+        Assert.Empty(OracleTests.Analyse(RandomSystems.Create(1)).HigherOrders);
 
-    private static TargetAssessment Analyse(DeploymentTarget target, int maxOrder) => SystemAnalyzer.Analyse(
-        new SystemModel { Name = "s", Environment = "Production", Targets = [target] }, new AnalysisOptions { MaxOrder = maxOrder, Availability = false, Advice = false }, CancellationToken.None).Targets[0];
+    private static TargetAssessment Analyse(DeploymentTarget target, int maxOrder) =>
+        SystemAnalyzer
+            .Analyse(
+                new SystemModel
+                {
+                    Name = "s",
+                    Environment = "Production",
+                    Targets = [target],
+                },
+                new AnalysisOptions
+                {
+                    MaxOrder = maxOrder,
+                    Availability = false,
+                    Advice = false,
+                },
+                CancellationToken.None
+            )
+            .Targets[0];
 
     private static int Order(FailureEvent[] set) => set.Sum(e => e.Count);
 
@@ -136,7 +169,10 @@ public sealed class HigherOrderTests
             }
 
             var hasPrimary = DownByDefinition.HasPrimary(component);
-            yield return (new FailureEvent(FailureClass.Instance, component.Id), DownByDefinition.Numbers(component, true).N - (hasPrimary ? 1 : 0));
+            yield return (
+                new FailureEvent(FailureClass.Instance, component.Id),
+                DownByDefinition.Numbers(component, true).N - (hasPrimary ? 1 : 0)
+            );
             if (hasPrimary)
             {
                 yield return (new FailureEvent(FailureClass.Instance, component.Id, 1, "primary"), 1);

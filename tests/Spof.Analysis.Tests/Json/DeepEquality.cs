@@ -36,7 +36,10 @@ internal static class DeepEquality
             return;
         }
 
-        foreach (var property in type.GetProperties().Where(p => p.GetIndexParameters().Length == 0 && p.GetMethod is { IsStatic: false }))
+        foreach (
+            var property in type.GetProperties()
+                .Where(p => p.GetIndexParameters().Length == 0 && p.GetMethod is { IsStatic: false })
+        )
         {
             Compare(property.GetValue(expected), property.GetValue(actual), $"{path}.{property.Name}");
         }

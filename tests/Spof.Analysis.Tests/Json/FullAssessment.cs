@@ -25,10 +25,22 @@ internal static class FullAssessment
             Failover = new Failover(FailoverKind.Automatic, 30.5),
             Placements =
             [
-                new Placement { Kind = DomainKind.Zone, Shares = [new DomainShare("domain:zone/a", 1)], Evidence = [evidence] },
+                new Placement
+                {
+                    Kind = DomainKind.Zone,
+                    Shares = [new DomainShare("domain:zone/a", 1)],
+                    Evidence = [evidence],
+                },
                 new Placement { Kind = DomainKind.Host, Together = Count.Unknown("not constrained") },
             ],
-            Resources = new InstanceResources { CpuRequest = 0.25m, CpuLimit = 1.5m, MemoryRequest = 134_217_728, MemoryLimit = 268_435_456, Evidence = [evidence] },
+            Resources = new InstanceResources
+            {
+                CpuRequest = 0.25m,
+                CpuLimit = 1.5m,
+                MemoryRequest = 134_217_728,
+                MemoryLimit = 268_435_456,
+                Evidence = [evidence],
+            },
             Capacity = new Capacity
             {
                 Source = LoadSource.Autoscaler,
@@ -55,7 +67,15 @@ internal static class FullAssessment
             Access = Access.Read,
             Phase = Phase.Startup | Phase.Request,
             Reaches = Access.Write,
-            Client = new Resilience { HasRetry = true, Retries = 3, TimeoutSeconds = 1.5, TotalSeconds = 6, DefaultLimit = "HttpClient.Timeout", Evidence = [evidence] },
+            Client = new Resilience
+            {
+                HasRetry = true,
+                Retries = 3,
+                TimeoutSeconds = 1.5,
+                TotalSeconds = 6,
+                DefaultLimit = "HttpClient.Timeout",
+                Evidence = [evidence],
+            },
             Evidence = [evidence],
             Unknowns = [unknown],
         };
@@ -91,7 +111,8 @@ internal static class FullAssessment
             [new FailureEvent(FailureClass.ThirdParty, "host:api.example.com", 2, "primary")],
             Verdict.Possible,
             ["host:api.example.com", "k8s:shop/Deployment/web"],
-            [unknown]);
+            [unknown]
+        );
         return new Assessment
         {
             System = new SystemModel
@@ -143,16 +164,38 @@ internal static class FullAssessment
                                 Evidence = [evidence],
                             },
                         ],
-                        State = [new StateHolder("code:Orders/Carts", "Carts._all", "Dictionary<string, Cart>", true, [evidence]) { RegisteredBy = ["Orders"] }],
+                        State =
+                        [
+                            new StateHolder("code:Orders/Carts", "Carts._all", "Dictionary<string, Cart>", true, [evidence])
+                            {
+                                RegisteredBy = ["Orders"],
+                            },
+                        ],
                         Configuration =
                         [
                             new ConfigurationFile(
                                 "src/Orders/appsettings.json",
                                 "Production",
-                                [new Setting { Key = "Db", Display = "orders-db", Options = ["abortConnect=false"], CommandSeconds = 4, Evidence = [evidence] }],
-                                true),
+                                [
+                                    new Setting
+                                    {
+                                        Key = "Db",
+                                        Display = "orders-db",
+                                        Options = ["abortConnect=false"],
+                                        CommandSeconds = 4,
+                                        Evidence = [evidence],
+                                    },
+                                ],
+                                true
+                            ),
                         ],
-                        Load = new LoadQuality { Files = 3, PackagesMissing = ["Npgsql"], Candidates = 5, Bound = 4 },
+                        Load = new LoadQuality
+                        {
+                            Files = 3,
+                            PackagesMissing = ["Npgsql"],
+                            Candidates = 5,
+                            Bound = 4,
+                        },
                     },
                 ],
                 CodeFindings =
@@ -165,7 +208,8 @@ internal static class FullAssessment
                         "host:api.example.com",
                         "code:Orders",
                         [evidence],
-                        ImmutableSortedDictionary<string, string>.Empty.Add("host", "api.example.com")),
+                        ImmutableSortedDictionary<string, string>.Empty.Add("host", "api.example.com")
+                    ),
                 ],
             },
             Targets =
@@ -175,11 +219,23 @@ internal static class FullAssessment
                     TargetId = "k8s",
                     EntryPoints =
                     [
-                        new EntryPointAssessment { EntryPointId = "k8s:shop/Ingress/web#/checkout", Mode = Mode.Write, CutSets = [cutSet] },
+                        new EntryPointAssessment
+                        {
+                            EntryPointId = "k8s:shop/Ingress/web#/checkout",
+                            Mode = Mode.Write,
+                            CutSets = [cutSet],
+                        },
                     ],
                     HigherOrders =
                     [
-                        new HigherOrderCutSets { EntryPointId = "k8s:shop/Ingress/web#/checkout", Mode = Mode.Read, Counts = [new CutSetCount(1, ulong.MaxValue)], CutSets = [cutSet], WhyNotComputed = "too large" },
+                        new HigherOrderCutSets
+                        {
+                            EntryPointId = "k8s:shop/Ingress/web#/checkout",
+                            Mode = Mode.Read,
+                            Counts = [new CutSetCount(1, ulong.MaxValue)],
+                            CutSets = [cutSet],
+                            WhyNotComputed = "too large",
+                        },
                     ],
                     Capacity = new CapacityAssessment
                     {
@@ -194,11 +250,26 @@ internal static class FullAssessment
                                 Unit = "rps",
                                 Utilisation = 0.6m,
                                 Needed = 2,
-                                Losses = [new SurvivorLoad(FailureClass.Zone, 1, 1.2m, -0.1667m, LoadVerdict.Unknown, "nothing keeps them apart")],
+                                Losses =
+                                [
+                                    new SurvivorLoad(
+                                        FailureClass.Zone,
+                                        1,
+                                        1.2m,
+                                        -0.1667m,
+                                        LoadVerdict.Unknown,
+                                        "nothing keeps them apart"
+                                    ),
+                                ],
                                 Verdict = LoadVerdict.Overloaded,
                                 Margin = -0.1667m,
                             },
-                            new GroupLoad { ComponentId = "k8s:shop/Deployment/web", Instances = 3, UnknownReason = "no load is declared" },
+                            new GroupLoad
+                            {
+                                ComponentId = "k8s:shop/Deployment/web",
+                                Instances = 3,
+                                UnknownReason = "no load is declared",
+                            },
                         ],
                         Cascades =
                         [
@@ -209,7 +280,8 @@ internal static class FullAssessment
                                 ["checkout"],
                                 ["checkout"],
                                 [Mode.Read],
-                                [component.Id]),
+                                [component.Id]
+                            ),
                         ],
                     },
                     Availability = new AvailabilityAssessment
@@ -225,10 +297,24 @@ internal static class FullAssessment
                                 HighestPercent = 99.9,
                                 AtMostPercent = 99.95,
                                 WhyNotExact = "the diagram grew too large",
-                                Shares = [new AvailabilityShare(FailureClass.Instance, component.Id, 2628, 0.9, 0.8, 0.7, 200, 5)],
+                                Shares =
+                                [
+                                    new AvailabilityShare(FailureClass.Instance, component.Id, 2628, 0.9, 0.8, 0.7, 200, 5),
+                                ],
                             },
                         ],
-                        Figures = [new AvailabilityFigure("one instance", 99.5, 99.5, 99.9, FigureGrade.Secondary, "a data set", [component.Id])],
+                        Figures =
+                        [
+                            new AvailabilityFigure(
+                                "one instance",
+                                99.5,
+                                99.5,
+                                99.9,
+                                FigureGrade.Secondary,
+                                "a data set",
+                                [component.Id]
+                            ),
+                        ],
                     },
                     Requests =
                     [
@@ -258,7 +344,13 @@ internal static class FullAssessment
                             OnlyWrites = true,
                         },
                     ],
-                    LeftOut = [new LeftOut(AnswerPart.Availability, "The availability of 1 entry point is not estimated: a cycle is too large.")],
+                    LeftOut =
+                    [
+                        new LeftOut(
+                            AnswerPart.Availability,
+                            "The availability of 1 entry point is not estimated: a cycle is too large."
+                        ),
+                    ],
                     Advice =
                     [
                         new Advice
@@ -271,7 +363,10 @@ internal static class FullAssessment
                             Effect = new ChangeEffect
                             {
                                 Removes = [component.Id],
-                                LeavesPairs = [["orders-db", "orders-db"]],
+                                LeavesPairs =
+                                [
+                                    ["orders-db", "orders-db"],
+                                ],
                                 Gains = [new AvailabilityGain("checkout", Mode.Write, 99.5, 99.95)],
                                 Worth = 2365.2,
                                 Cost = 3,
@@ -306,7 +401,14 @@ internal static class FullAssessment
                     Advice = "standby:orders-db",
                     Unknowns = [unknown],
                     Fingerprint = "0123456789abcdef",
-                    Acceptance = new Acceptance(AcceptanceState.Grace, "team", "planned", new DateOnly(2027, 3, 31), "OPS-1", new SourcePosition(".spof/risks.yml", 2, 3)),
+                    Acceptance = new Acceptance(
+                        AcceptanceState.Grace,
+                        "team",
+                        "planned",
+                        new DateOnly(2027, 3, 31),
+                        "OPS-1",
+                        new SourcePosition(".spof/risks.yml", 2, 3)
+                    ),
                     Rank = 87.5,
                     Properties = ImmutableSortedDictionary<string, string>.Empty.Add("technology", "PostgreSQL"),
                 },

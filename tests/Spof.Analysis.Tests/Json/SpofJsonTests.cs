@@ -19,9 +19,25 @@ public sealed class SpofJsonTests
     [Fact]
     public void The_value_of_a_setting_is_never_written()
     {
-        var setting = new Setting { Key = "Greeting", Display = "(not shown)", Plain = "hello-there" };
-        var project = FullAssessment.Create().System.Projects[0] with { Configuration = [new ConfigurationFile("appsettings.json", null, [setting])] };
-        var assessment = new Assessment { System = new SystemModel { Name = "shop", Environment = "Production", Projects = [project] } };
+        var setting = new Setting
+        {
+            Key = "Greeting",
+            Display = "(not shown)",
+            Plain = "hello-there",
+        };
+        var project = FullAssessment.Create().System.Projects[0] with
+        {
+            Configuration = [new ConfigurationFile("appsettings.json", null, [setting])],
+        };
+        var assessment = new Assessment
+        {
+            System = new SystemModel
+            {
+                Name = "shop",
+                Environment = "Production",
+                Projects = [project],
+            },
+        };
         Assert.DoesNotContain("hello-there", System.Text.Encoding.UTF8.GetString(Write(assessment)), StringComparison.Ordinal);
     }
 
@@ -51,15 +67,38 @@ public sealed class SpofJsonTests
         using var json = JsonDocument.Parse(Write(FullAssessment.Create()));
         var root = json.RootElement;
         Assert.Equal(
-            ["schemaVersion", "tool", "system", "environment", "inputs", "gaps", "remarks", "variants", "assumptions", "projects", "codeFindings", "targets",
-                "findings", "coverage"],
-            root.EnumerateObject().Select(p => p.Name));
+            [
+                "schemaVersion",
+                "tool",
+                "system",
+                "environment",
+                "inputs",
+                "gaps",
+                "remarks",
+                "variants",
+                "assumptions",
+                "projects",
+                "codeFindings",
+                "targets",
+                "findings",
+                "coverage",
+            ],
+            root.EnumerateObject().Select(p => p.Name)
+        );
         var target = root.GetProperty("targets")[0];
         Assert.Equal("kubernetes", target.GetProperty("kind").GetString());
         Assert.Equal("primaryReplica", target.GetProperty("components")[0].GetProperty("replication").GetString());
         Assert.Equal("startup, request", target.GetProperty("dependencies")[0].GetProperty("phase").GetString());
         Assert.Equal("write", target.GetProperty("assessment")[0].GetProperty("mode").GetString());
-        Assert.Equal("thirdParty", target.GetProperty("assessment")[0].GetProperty("cutSets")[0].GetProperty("events")[0].GetProperty("class").GetString());
+        Assert.Equal(
+            "thirdParty",
+            target
+                .GetProperty("assessment")[0]
+                .GetProperty("cutSets")[0]
+                .GetProperty("events")[0]
+                .GetProperty("class")
+                .GetString()
+        );
     }
 
     [Fact]
@@ -80,7 +119,10 @@ public sealed class SpofJsonTests
     public void A_sign_that_nobody_sees_is_written_by_its_number_and_read_back(string name, string written)
     {
         var assessment = FullAssessment.Create();
-        assessment = assessment with { System = assessment.System with { Name = name, Gaps = [new Gap(new SourcePosition(name, 1), name)] } };
+        assessment = assessment with
+        {
+            System = assessment.System with { Name = name, Gaps = [new Gap(new SourcePosition(name, 1), name)] },
+        };
 
         var text = Write(assessment);
 
@@ -91,9 +133,9 @@ public sealed class SpofJsonTests
 
     [Fact]
     public void A_cut_set_takes_one_line() =>
-        Assert.Contains(
-            Encoding.UTF8.GetString(Write(FullAssessment.Create())).Split('\n'),
-            line => line.TrimStart().StartsWith("{\"events\":[{\"class\":\"thirdParty\"", StringComparison.Ordinal) && line.EndsWith('}'));
+        Assert.Contains(Encoding.UTF8.GetString(Write(FullAssessment.Create())).Split('\n'), line =>
+            line.TrimStart().StartsWith("{\"events\":[{\"class\":\"thirdParty\"", StringComparison.Ordinal) && line.EndsWith('}')
+        );
 
     [Fact]
     public void Coverage_is_the_sum_over_judged_targets_and_of_what_was_not_read()
@@ -114,7 +156,19 @@ public sealed class SpofJsonTests
             {
                 Name = "shop",
                 Environment = "Production",
-                CodeFindings = [new CodeFinding("SPOF3001", FindingLevel.Warning, "M.", "F.", "n", "p", default, ImmutableSortedDictionary<string, string>.Empty)],
+                CodeFindings =
+                [
+                    new CodeFinding(
+                        "SPOF3001",
+                        FindingLevel.Warning,
+                        "M.",
+                        "F.",
+                        "n",
+                        "p",
+                        default,
+                        ImmutableSortedDictionary<string, string>.Empty
+                    ),
+                ],
             },
         };
         var read = Read(Write(assessment));
@@ -124,12 +178,17 @@ public sealed class SpofJsonTests
     [Fact]
     public void Members_that_a_newer_minor_version_adds_are_passed_over()
     {
-        var text = Encoding.UTF8.GetString(Write(FullAssessment.Create())).Replace("\"schemaVersion\": \"1.0\",", "\"schemaVersion\": \"1.9\", \"checks\": [1],");
+        var text = Encoding
+            .UTF8.GetString(Write(FullAssessment.Create()))
+            .Replace("\"schemaVersion\": \"1.0\",", "\"schemaVersion\": \"1.9\", \"checks\": [1],");
         DeepEquality.AssertSame(FullAssessment.Create(), Read(Encoding.UTF8.GetBytes(text)));
     }
 
     [Theory]
-    [InlineData("""{"schemaVersion":"2.0","tool":{"name":"spof","version":"9"},"system":"s","environment":"e","coverage":{}}""", "schema version 2.0")]
+    [InlineData(
+        """{"schemaVersion":"2.0","tool":{"name":"spof","version":"9"},"system":"s","environment":"e","coverage":{}}""",
+        "schema version 2.0"
+    )]
     [InlineData("""{"system":"s"}""", "schemaVersion")]
     [InlineData("null", "empty")]
     [InlineData("{", "")]

@@ -8,8 +8,11 @@ public sealed class ReadAndWriteTests
     public void Reads_and_writes_follow_the_dependencies_that_they_use()
     {
         var system = new SystemBuilder()
-            .Component("web", 3).Component("search").Component("queue")
-            .Needs("web", "search", access: Access.Read).Needs("web", "queue", access: Access.Write)
+            .Component("web", 3)
+            .Component("search")
+            .Component("queue")
+            .Needs("web", "search", access: Access.Read)
+            .Needs("web", "queue", access: Access.Write)
             .Entry("web");
         Assert.Equal(["search"], system.Cuts());
         Assert.Equal(["queue"], system.Cuts(Mode.Write));
@@ -108,11 +111,14 @@ public sealed class ReadAndWriteTests
                 .Component("patroni", 2, style: ReplicationStyle.PrimaryReplica, failover: FailoverKind.Automatic)
                 .Component("etcd", 3, 2, style: ReplicationStyle.Quorum)
                 .Needs("patroni", "etcd")
-                .Entry("patroni").Cuts(Mode.Write));
+                .Entry("patroni")
+                .Cuts(Mode.Write)
+        );
 
-    private static SystemBuilder Store(FailoverKind failover, int instances, Access reaches = Access.Both) => new SystemBuilder()
-        .Component("web", 3)
-        .Component("db", instances, kind: ComponentKind.Database, style: ReplicationStyle.PrimaryReplica, failover: failover)
-        .Needs("web", "db", reaches: reaches)
-        .Entry("web");
+    private static SystemBuilder Store(FailoverKind failover, int instances, Access reaches = Access.Both) =>
+        new SystemBuilder()
+            .Component("web", 3)
+            .Component("db", instances, kind: ComponentKind.Database, style: ReplicationStyle.PrimaryReplica, failover: failover)
+            .Needs("web", "db", reaches: reaches)
+            .Entry("web");
 }

@@ -23,7 +23,10 @@ public sealed class RedundancyTests
 
     [Fact]
     public void A_quorum_of_three_survives_one_loss_and_not_two() =>
-        Assert.Equal(["etcd x2"], new SystemBuilder().Component("etcd", 3, 2, style: ReplicationStyle.Quorum).Entry("etcd").Cuts());
+        Assert.Equal(
+            ["etcd x2"],
+            new SystemBuilder().Component("etcd", 3, 2, style: ReplicationStyle.Quorum).Entry("etcd").Cuts()
+        );
 
     [Fact]
     public void A_quorum_of_two_is_worse_than_one_instance_of_its_own() =>
@@ -31,11 +34,17 @@ public sealed class RedundancyTests
 
     [Fact]
     public void A_sharded_store_loses_a_part_with_every_instance() =>
-        Assert.Equal(["shards"], new SystemBuilder().Component("shards", 4, 1, style: ReplicationStyle.Sharded).Entry("shards").Cuts());
+        Assert.Equal(
+            ["shards"],
+            new SystemBuilder().Component("shards", 4, 1, style: ReplicationStyle.Sharded).Entry("shards").Cuts()
+        );
 
     [Fact]
     public void Several_copies_of_a_store_without_evidence_of_replication_are_possibly_no_redundancy() =>
-        Assert.Equal(["db?", "db x2"], new SystemBuilder().Component("db", 2, style: ReplicationStyle.Unknown).Entry("db").Cuts());
+        Assert.Equal(
+            ["db?", "db x2"],
+            new SystemBuilder().Component("db", 2, style: ReplicationStyle.Unknown).Entry("db").Cuts()
+        );
 
     [Fact]
     public void A_single_copy_of_a_store_is_certain_whatever_its_replication() =>
@@ -47,10 +56,11 @@ public sealed class RedundancyTests
         Assert.Equal(["web"], Autoscaled(1));
         Assert.Equal(["web x2"], Autoscaled(2));
 
-        static string[] Autoscaled(int min) => new SystemBuilder()
-            .Component(Made("web") with { Instances = Count.Between(min, 10, "autoscaled") })
-            .Entry("web")
-            .Cuts();
+        static string[] Autoscaled(int min) =>
+            new SystemBuilder()
+                .Component(Made("web") with { Instances = Count.Between(min, 10, "autoscaled") })
+                .Entry("web")
+                .Cuts();
     }
 
     [Fact]
@@ -61,7 +71,10 @@ public sealed class RedundancyTests
             .Entry("web");
         Assert.Equal(["web?"], system.Cuts());
         var cut = system.Analyse().Targets[0].EntryPoints[0].CutSets[0];
-        Assert.Equal([new Unknown("instances of 'web'", "variable 'replicas' has no default", new SourcePosition("deploy/web.yaml", 12))], cut.Unknowns);
+        Assert.Equal(
+            [new Unknown("instances of 'web'", "variable 'replicas' has no default", new SourcePosition("deploy/web.yaml", 12))],
+            cut.Unknowns
+        );
     }
 
     [Fact]
@@ -71,7 +84,10 @@ public sealed class RedundancyTests
         var cut = new SystemBuilder()
             .Component(Made("web") with { Instances = Count.Unknown("not known"), Unknowns = [stated] })
             .Entry("web")
-            .Analyse().Targets[0].EntryPoints[0].CutSets[0];
+            .Analyse()
+            .Targets[0]
+            .EntryPoints[0]
+            .CutSets[0];
         Assert.Equal([stated with { What = "instances of 'web'" }], cut.Unknowns);
     }
 
@@ -79,7 +95,8 @@ public sealed class RedundancyTests
     public void An_upper_bound_alone_is_no_redundancy_for_sure() =>
         Assert.Equal(
             ["web?", "web x2"],
-            new SystemBuilder().Component(Made("web") with { Instances = new Count(null, 2, "at most") }).Entry("web").Cuts());
+            new SystemBuilder().Component(Made("web") with { Instances = new Count(null, 2, "at most") }).Entry("web").Cuts()
+        );
 
     [Fact]
     public void A_component_scaled_to_zero_is_not_counted_as_lost() =>
@@ -95,10 +112,17 @@ public sealed class RedundancyTests
             ["web", "host:api.example.com"],
             new SystemBuilder()
                 .Component("web")
-                .Component(Made("host:api.example.com") with { Kind = ComponentKind.ThirdParty, Instances = Count.Unknown("not ours") })
+                .Component(
+                    Made("host:api.example.com") with
+                    {
+                        Kind = ComponentKind.ThirdParty,
+                        Instances = Count.Unknown("not ours"),
+                    }
+                )
                 .Needs("web", "host:api.example.com")
                 .Entry("web")
-                .Cuts());
+                .Cuts()
+        );
 
     [Fact]
     public void An_outside_host_that_is_no_third_party_is_judged_by_what_is_known_of_it()
@@ -111,13 +135,20 @@ public sealed class RedundancyTests
         };
         var system = new SystemBuilder().Component("web", 3).Component(managed).Needs("web", managed.Id).Entry("web");
         Assert.Equal(["host:orders.db.example.net?"], system.Cuts());
-        Assert.Equal("instances of 'host:orders.db.example.net'", Assert.Single(system.Analyse().Targets[0].EntryPoints[0].CutSets[0].Unknowns).What);
+        Assert.Equal(
+            "instances of 'host:orders.db.example.net'",
+            Assert.Single(system.Analyse().Targets[0].EntryPoints[0].CutSets[0].Unknowns).What
+        );
     }
 
     [Fact]
     public void A_scheduled_job_starts_anew_and_is_no_instance_to_lose()
     {
-        var system = new SystemBuilder().Component("job").Component("db").Needs("job", "db").Entry("job", kind: EntryPointKind.ScheduledJob);
+        var system = new SystemBuilder()
+            .Component("job")
+            .Component("db")
+            .Needs("job", "db")
+            .Entry("job", kind: EntryPointKind.ScheduledJob);
         Assert.Equal(["db"], system.Cuts());
         Assert.Equal(["db", "job"], system.Entry("job", name: "also public").Cuts(entry: "job"));
     }
@@ -133,5 +164,6 @@ public sealed class RedundancyTests
                 .Needs("route", "proxy")
                 .Needs("route", "api")
                 .Entry("route")
-                .Cuts());
+                .Cuts()
+        );
 }

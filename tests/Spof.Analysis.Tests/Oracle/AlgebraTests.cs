@@ -18,12 +18,19 @@ public sealed class AlgebraTests
             var renamed = target with
             {
                 Components = [.. target.Components.Reverse().Select(c => c with { Id = Renamed(c.Id) })],
-                Dependencies = [.. target.Dependencies.Reverse().Select(d => d with { From = Renamed(d.From), Targets = [.. d.Targets.Select(Renamed)] })],
+                Dependencies =
+                [
+                    .. target
+                        .Dependencies.Reverse()
+                        .Select(d => d with { From = Renamed(d.From), Targets = [.. d.Targets.Select(Renamed)] }),
+                ],
                 Domains = [.. target.Domains.Reverse()],
                 EntryPoints = [.. target.EntryPoints.Select(e => e with { ComponentId = Renamed(e.ComponentId) })],
             };
             Assert.Equal(
-                Lines(target, cut => cut.Events.Select(e => e with { NodeId = Renamed(e.NodeId) })), Lines(renamed, cut => cut.Events));
+                Lines(target, cut => cut.Events.Select(e => e with { NodeId = Renamed(e.NodeId) })),
+                Lines(renamed, cut => cut.Events)
+            );
         }
     }
 
@@ -38,9 +45,15 @@ public sealed class AlgebraTests
                 Components =
                 [
                     .. target.Components.Select(c =>
-                        c.Replication == ReplicationStyle.None && c.Instances.IsExact && c.Instances.Min >= (c.Required.Max ?? int.MaxValue)
-                            ? c with { Instances = Count.Exactly(c.Instances.Min!.Value + 1) }
-                            : c),
+                        c.Replication == ReplicationStyle.None
+                        && c.Instances.IsExact
+                        && c.Instances.Min >= (c.Required.Max ?? int.MaxValue)
+                            ? c with
+                            {
+                                Instances = Count.Exactly(c.Instances.Min!.Value + 1),
+                            }
+                            : c
+                    ),
                 ],
             };
             AssertNothingNew(target, more, seed);
@@ -53,7 +66,10 @@ public sealed class AlgebraTests
         for (var seed = 0; seed < Systems; seed++)
         {
             var target = RandomSystems.Create(seed);
-            var softer = target with { Dependencies = [.. target.Dependencies.Select((d, i) => i == 0 ? d with { Strength = Strength.Soft } : d)] };
+            var softer = target with
+            {
+                Dependencies = [.. target.Dependencies.Select((d, i) => i == 0 ? d with { Strength = Strength.Soft } : d)],
+            };
             AssertNothingNew(target, softer, seed);
         }
     }
@@ -66,7 +82,10 @@ public sealed class AlgebraTests
             var target = RandomSystems.Create(seed);
             var more = target with
             {
-                Dependencies = [.. target.Dependencies.Select((d, i) => i == 0 ? d with { Targets = d.Targets.Add("host:spare") } : d)],
+                Dependencies =
+                [
+                    .. target.Dependencies.Select((d, i) => i == 0 ? d with { Targets = d.Targets.Add("host:spare") } : d),
+                ],
             };
             AssertNothingNew(target, more, seed);
         }
@@ -77,7 +96,10 @@ public sealed class AlgebraTests
     {
         for (var seed = 0; seed < 50; seed++)
         {
-            Json.DeepEquality.AssertSame(OracleTests.Analyse(RandomSystems.Create(seed)), OracleTests.Analyse(RandomSystems.Create(seed)));
+            Json.DeepEquality.AssertSame(
+                OracleTests.Analyse(RandomSystems.Create(seed)),
+                OracleTests.Analyse(RandomSystems.Create(seed))
+            );
         }
     }
 
@@ -94,22 +116,30 @@ public sealed class AlgebraTests
                 continue;
             }
 
-            foreach (var cut in after.EntryPoints[i].CutSets.Where(c => c.Verdict == Verdict.Certain && c.Events[0].Class <= FailureClass.ThirdParty))
+            foreach (
+                var cut in after
+                    .EntryPoints[i]
+                    .CutSets.Where(c => c.Verdict == Verdict.Certain && c.Events[0].Class <= FailureClass.ThirdParty)
+            )
             {
                 Assert.True(
                     before.EntryPoints[i].CutSets.Any(b => b.Verdict == Verdict.Certain && Covers(cut.Events, b.Events)),
-                    $"seed {seed}: {BruteForce.Name(cut.Events)} is new");
+                    $"seed {seed}: {BruteForce.Name(cut.Events)} is new"
+                );
             }
         }
     }
 
-    private static bool Covers(ImmutableArray<FailureEvent> larger, ImmutableArray<FailureEvent> smaller) => smaller.All(
-        s => larger.Any(l => l.Class == s.Class && l.NodeId == s.NodeId && l.Role == s.Role && l.Count >= s.Count));
+    private static bool Covers(ImmutableArray<FailureEvent> larger, ImmutableArray<FailureEvent> smaller) =>
+        smaller.All(s => larger.Any(l => l.Class == s.Class && l.NodeId == s.NodeId && l.Role == s.Role && l.Count >= s.Count));
 
     private static string[] Lines(DeploymentTarget target, Func<CutSet, IEnumerable<FailureEvent>> events) =>
-    [
-        .. OracleTests.Analyse(target).EntryPoints
-            .SelectMany(a => a.CutSets.Select(c => $"{a.EntryPointId} {a.Mode} {BruteForce.Name(events(c))} {c.Verdict}"))
-            .Order(StringComparer.Ordinal),
-    ];
+        [
+            .. OracleTests
+                .Analyse(target)
+                .EntryPoints.SelectMany(a =>
+                    a.CutSets.Select(c => $"{a.EntryPointId} {a.Mode} {BruteForce.Name(events(c))} {c.Verdict}")
+                )
+                .Order(StringComparer.Ordinal),
+        ];
 }

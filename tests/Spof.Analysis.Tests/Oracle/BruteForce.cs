@@ -34,14 +34,20 @@ internal sealed class BruteForce
         return [.. lines];
     }
 
-    public static string Name(IEnumerable<FailureEvent> events) => string.Join(
-        " + ", events.Select(e => $"{e.Class}:{e.NodeId}{(e.Role is null ? "" : ":" + e.Role)}x{e.Count}").Order(StringComparer.Ordinal));
+    public static string Name(IEnumerable<FailureEvent> events) =>
+        string.Join(
+            " + ",
+            events
+                .Select(e => $"{e.Class}:{e.NodeId}{(e.Role is null ? "" : ":" + e.Role)}x{e.Count}")
+                .Order(StringComparer.Ordinal)
+        );
 
     /// <summary>True when this domain stops the entry point also if no instance that stops it alone can be lost.</summary>
     public bool IsNews(EntryPoint entryPoint, Mode mode, FailureEvent domain, bool favourable)
     {
         var immune = Minimal(entryPoint, mode, "Instance", favourable)
-            .Where(s => s.Events is [{ Count: 1 }]).Select(s => (s.Events[0].NodeId, s.Events[0].Role is not null));
+            .Where(s => s.Events is [{ Count: 1 }])
+            .Select(s => (s.Events[0].NodeId, s.Events[0].Role is not null));
         return _definition.Without(immune).IsDown(entryPoint, mode, [domain], favourable);
     }
 
@@ -51,23 +57,34 @@ internal sealed class BruteForce
         return
         [
             .. from set in sets
-               where set.Events.Length == 1 || set.Events[0].Class <= FailureClass.ThirdParty || !instances.Any(i => Implies(set.Events, i.Events, favourable))
-               where mode != Mode.Start
-                   || (!_definition.IsDown(entryPoint, Mode.Read, set.Down, favourable) && !_definition.IsDown(entryPoint, Mode.Write, set.Down, favourable))
-               select set,
+            where
+                set.Events.Length == 1
+                || set.Events[0].Class <= FailureClass.ThirdParty
+                || !instances.Any(i => Implies(set.Events, i.Events, favourable))
+            where
+                mode != Mode.Start
+                || (
+                    !_definition.IsDown(entryPoint, Mode.Read, set.Down, favourable)
+                    && !_definition.IsDown(entryPoint, Mode.Write, set.Down, favourable)
+                )
+            select set,
         ];
     }
 
-    private bool Implies(FailureEvent[] domains, FailureEvent[] instances, bool favourable) => instances
-        .GroupBy(e => e.NodeId)
-        .All(g =>
-        {
-            var component = _definition.Components[g.Key];
-            var lost = Math.Min(_definition.LostInDomains(component, domains, favourable), DownByDefinition.Numbers(component, favourable).N);
-            return g.All(e => e.Class == FailureClass.Instance)
-                && lost >= g.Sum(e => e.Count)
-                && (g.All(e => e.Role is null) || _definition.PrimaryIsLost(component, domains, favourable));
-        });
+    private bool Implies(FailureEvent[] domains, FailureEvent[] instances, bool favourable) =>
+        instances
+            .GroupBy(e => e.NodeId)
+            .All(g =>
+            {
+                var component = _definition.Components[g.Key];
+                var lost = Math.Min(
+                    _definition.LostInDomains(component, domains, favourable),
+                    DownByDefinition.Numbers(component, favourable).N
+                );
+                return g.All(e => e.Class == FailureClass.Instance)
+                    && lost >= g.Sum(e => e.Count)
+                    && (g.All(e => e.Role is null) || _definition.PrimaryIsLost(component, domains, favourable));
+            });
 
     private List<Loss> Minimal(EntryPoint entryPoint, Mode mode, string scope, bool favourable)
     {
@@ -100,7 +117,10 @@ internal sealed class BruteForce
         }
 
         var events = Events(scope, favourable);
-        _losses.Add((scope, favourable), losses = [.. events.Select((e, i) => new Loss([e], 1UL << i, _definition.Lost([e], favourable)))]);
+        _losses.Add(
+            (scope, favourable),
+            losses = [.. events.Select((e, i) => new Loss([e], 1UL << i, _definition.Lost([e], favourable)))]
+        );
         for (var i = 0; i < events.Count; i++)
         {
             if (_definition.IsUnnamed(events[i]))
@@ -121,7 +141,13 @@ internal sealed class BruteForce
                     // Instances of different components are lost independently of each other.
                     FailureEvent[] both = [events[i], events[j]];
                     var areApart = scope == "Instance" && events[i].NodeId != events[j].NodeId;
-                    losses.Add(new Loss(both, (1UL << i) | (1UL << j), areApart ? losses[i].Down | losses[j].Down : _definition.Lost(both, favourable)));
+                    losses.Add(
+                        new Loss(
+                            both,
+                            (1UL << i) | (1UL << j),
+                            areApart ? losses[i].Down | losses[j].Down : _definition.Lost(both, favourable)
+                        )
+                    );
                 }
             }
         }
@@ -164,11 +190,16 @@ internal sealed class BruteForce
         }
 
         var kind = Enum.Parse<DomainKind>(scope);
-        events.AddRange(_definition.Target.Domains.Where(d => d.Kind == kind).Select(d => new FailureEvent(Enum.Parse<FailureClass>(scope), d.Id)));
+        events.AddRange(
+            _definition
+                .Target.Domains.Where(d => d.Kind == kind)
+                .Select(d => new FailureEvent(Enum.Parse<FailureClass>(scope), d.Id))
+        );
         events.AddRange(
             from component in _definition.Target.Components
             where component.CanFail && component.Placements.Any(p => p.Kind == kind && p.Shares.IsEmpty)
-            select new FailureEvent(Enum.Parse<FailureClass>(scope), component.Id));
+            select new FailureEvent(Enum.Parse<FailureClass>(scope), component.Id)
+        );
         return events;
     }
 

@@ -41,12 +41,18 @@ public sealed class ChangedSystemTests
                     }
 
                     var expected = anew.Families.Select(f => Names(f, anew.Event));
-                    Assert.True(expected.SequenceEqual(answers), $"seed {seed} {mode}: [{string.Join("; ", expected)}] against [{string.Join("; ", answers)}]");
+                    Assert.True(
+                        expected.SequenceEqual(answers),
+                        $"seed {seed} {mode}: [{string.Join("; ", expected)}] against [{string.Join("; ", answers)}]"
+                    );
                 }
             }
         }
 
-        Assert.True(parts > Systems / 2 && smaller > Systems / 4 && different > Systems, $"{parts} parts, {smaller} smaller than the system, {different} answers differ");
+        Assert.True(
+            parts > Systems / 2 && smaller > Systems / 4 && different > Systems,
+            $"{parts} parts, {smaller} smaller than the system, {different} answers differ"
+        );
     }
 
     private static KeptCutSets[] Solve(TargetIndex index, Mode mode)
@@ -67,10 +73,25 @@ public sealed class ChangedSystemTests
             var d = random.Next(target.Dependencies.Length);
             target = random.Next(4) switch
             {
-                0 => target with { Components = target.Components.SetItem(c, other.Components[c % other.Components.Length] with { Id = target.Components[c].Id }) },
+                0 => target with
+                {
+                    Components = target.Components.SetItem(
+                        c,
+                        other.Components[c % other.Components.Length] with
+                        {
+                            Id = target.Components[c].Id,
+                        }
+                    ),
+                },
                 1 when target.Dependencies.Length > 1 => target with { Dependencies = target.Dependencies.RemoveAt(d) },
-                2 when fitting.Length > 0 => target with { Dependencies = target.Dependencies.Add(fitting[random.Next(fitting.Length)]) },
-                _ when fitting.Length > 0 => target with { Dependencies = target.Dependencies.SetItem(d, fitting[random.Next(fitting.Length)]) },
+                2 when fitting.Length > 0 => target with
+                {
+                    Dependencies = target.Dependencies.Add(fitting[random.Next(fitting.Length)]),
+                },
+                _ when fitting.Length > 0 => target with
+                {
+                    Dependencies = target.Dependencies.SetItem(d, fitting[random.Next(fitting.Length)]),
+                },
                 _ => target,
             };
         }
@@ -86,7 +107,10 @@ public sealed class ChangedSystemTests
         {
             var random = new Random(seed);
             var target = RandomSystems.Create(seed);
-            target = target with { Components = [.. target.Components.Select(c => c with { Placements = [], Instances = Count.Exactly(1) })] };
+            target = target with
+            {
+                Components = [.. target.Components.Select(c => c with { Placements = [], Instances = Count.Exactly(1) })],
+            };
             var changed = target;
             for (var i = random.Next(1, 3); i > 0; i--)
             {
@@ -117,7 +141,9 @@ public sealed class ChangedSystemTests
     private static string Names(CutFamily family, Func<int, FailureEvent> eventOf)
     {
         string Name(int e) => $"{eventOf(e).Class}:{eventOf(e).NodeId}:{eventOf(e).Role}";
-        var pairs = family.Pairs.Select(p => string.Join(" + ", new[] { Name(CutFamily.First(p)), Name(CutFamily.Second(p)) }.Order(StringComparer.Ordinal)));
+        var pairs = family.Pairs.Select(p =>
+            string.Join(" + ", new[] { Name(CutFamily.First(p)), Name(CutFamily.Second(p)) }.Order(StringComparer.Ordinal))
+        );
         return string.Join(", ", family.Singles.Select(Name).Concat(pairs).Order(StringComparer.Ordinal));
     }
 }

@@ -21,9 +21,14 @@ internal sealed class DownByDefinition
             Components =
             [
                 .. target.Components.Select(c =>
-                    target.EntryPoints.Where(e => e.ComponentId == c.Id).Select(e => e.Kind).Distinct().ToArray() is [EntryPointKind.ScheduledJob]
-                        ? c with { CanFail = false }
-                        : c),
+                    target.EntryPoints.Where(e => e.ComponentId == c.Id).Select(e => e.Kind).Distinct().ToArray()
+                        is [EntryPointKind.ScheduledJob]
+                        ? c with
+                        {
+                            CanFail = false,
+                        }
+                        : c
+                ),
             ],
         };
         Target = target;
@@ -44,10 +49,12 @@ internal sealed class DownByDefinition
     public Dictionary<string, Component> Components { get; } = [];
 
     /// <summary>The same where these instances, or these primaries, cannot be lost.</summary>
-    public DownByDefinition Without(IEnumerable<(string Component, bool IsPrimary)> immune) => new(Target) { _immune = [.. immune] };
+    public DownByDefinition Without(IEnumerable<(string Component, bool IsPrimary)> immune) =>
+        new(Target) { _immune = [.. immune] };
 
     /// <summary>True when these losses bring the entry point down.</summary>
-    public bool IsDown(EntryPoint entryPoint, Mode mode, FailureEvent[] lost, bool favourable) => IsDown(entryPoint, mode, Lost(lost, favourable), favourable);
+    public bool IsDown(EntryPoint entryPoint, Mode mode, FailureEvent[] lost, bool favourable) =>
+        IsDown(entryPoint, mode, Lost(lost, favourable), favourable);
 
     /// <summary>The same where these components, and these primaries, are down by themselves.</summary>
     public bool IsDown(EntryPoint entryPoint, Mode mode, HashSet<(string Component, bool IsPrimary)> down, bool favourable) =>
@@ -58,7 +65,12 @@ internal sealed class DownByDefinition
     {
         if (!_needs.TryGetValue((mode, favourable), out var needs))
         {
-            needs = [.. Target.Dependencies.Where(d => Components.TryGetValue(d.From, out var from) && Matters(d, from, mode, favourable)).Select(d => NeedOf(d, mode))];
+            needs =
+            [
+                .. Target
+                    .Dependencies.Where(d => Components.TryGetValue(d.From, out var from) && Matters(d, from, mode, favourable))
+                    .Select(d => NeedOf(d, mode)),
+            ];
             _needs.Add((mode, favourable), needs);
         }
 
@@ -73,8 +85,7 @@ internal sealed class DownByDefinition
                     down |= need.From;
                 }
             }
-        }
-        while (down != before);
+        } while (down != before);
         return (down & Bit(entryPoint.ComponentId, mode != Mode.Read)) != 0;
     }
 
@@ -91,12 +102,15 @@ internal sealed class DownByDefinition
         return down;
     }
 
-    private ulong Bit(string component, bool isPrimary) => _numbers.TryGetValue(component, out var number) ? 1UL << ((2 * number) + (isPrimary ? 1 : 0)) : 0;
+    private ulong Bit(string component, bool isPrimary) =>
+        _numbers.TryGetValue(component, out var number) ? 1UL << ((2 * number) + (isPrimary ? 1 : 0)) : 0;
 
-    private Need NeedOf(Dependency dependency, Mode mode) => new(
-        Bit(dependency.From, false) | Bit(dependency.From, true),
-        [.. dependency.Targets.Select(t => Bit(t, NeedsPrimary(dependency, mode)))],
-        Math.Min(dependency.Needed, dependency.Targets.Length));
+    private Need NeedOf(Dependency dependency, Mode mode) =>
+        new(
+            Bit(dependency.From, false) | Bit(dependency.From, true),
+            [.. dependency.Targets.Select(t => Bit(t, NeedsPrimary(dependency, mode)))],
+            Math.Min(dependency.Needed, dependency.Targets.Length)
+        );
 
     /// <summary>A dependency; a target outside of the system has no bit and is always up.</summary>
     private sealed record Need(ulong From, ulong[] Targets, int Needed)
@@ -139,8 +153,10 @@ internal sealed class DownByDefinition
 
         var kinds = Target.EntryPoints.Where(e => e.ComponentId == from.Id).Select(e => e.Kind).ToArray();
         return dependency.Phase.HasFlag(Phase.Background)
-            && (kinds.Any(k => k is EntryPointKind.Consumer or EntryPointKind.ScheduledJob or EntryPointKind.Root)
-                || (kinds.Contains(EntryPointKind.Declared) && !favourable));
+            && (
+                kinds.Any(k => k is EntryPointKind.Consumer or EntryPointKind.ScheduledJob or EntryPointKind.Root)
+                || (kinds.Contains(EntryPointKind.Declared) && !favourable)
+            );
     }
 
     private static bool NeedsPrimary(Dependency dependency, Mode mode)
@@ -161,7 +177,8 @@ internal sealed class DownByDefinition
     /// <summary>n instances of which k are needed, as the reading takes them.</summary>
     public static (long N, long K) Numbers(Component c, bool favourable)
     {
-        long n, k;
+        long n,
+            k;
         if (favourable)
         {
             n = c.Instances.Min ?? c.Instances.Max ?? 1_000_000;
@@ -222,8 +239,8 @@ internal sealed class DownByDefinition
                 return false;
             }
 
-            return c.Placements
-                .Where(p => p.Kind.ToString() == lost[0].Class.ToString() && p.Shares.IsEmpty)
+            return c
+                .Placements.Where(p => p.Kind.ToString() == lost[0].Class.ToString() && p.Shares.IsEmpty)
                 .Any(p => n - Mortal(c, n, favourable ? p.Together.Min ?? 1 : p.Together.Max ?? n) < k);
         }
 

@@ -17,27 +17,43 @@ internal static class RandomSystems
             Kind = TargetKind.Kubernetes,
             Components = components,
             Domains = Domains(random),
-            Dependencies = [.. Enumerable.Range(0, random.Next(1, 2 * components.Length + 2)).Select(_ => Dependency(random, components))],
+            Dependencies =
+            [
+                .. Enumerable.Range(0, random.Next(1, 2 * components.Length + 2)).Select(_ => Dependency(random, components)),
+            ],
             EntryPoints =
             [
-                .. Enumerable.Range(0, random.Next(1, 3)).Select(i => new EntryPoint
-                {
-                    Id = $"entry{i}",
-                    Name = $"entry{i}",
-                    Kind = Pick(random, EntryPointKind.Ingress, EntryPointKind.Ingress, EntryPointKind.Consumer, EntryPointKind.ScheduledJob, EntryPointKind.Declared),
-                    ComponentId = components[random.Next(components.Length)].Id,
-                    Tier = random.Next(4),
-                }),
+                .. Enumerable
+                    .Range(0, random.Next(1, 3))
+                    .Select(i => new EntryPoint
+                    {
+                        Id = $"entry{i}",
+                        Name = $"entry{i}",
+                        Kind = Pick(
+                            random,
+                            EntryPointKind.Ingress,
+                            EntryPointKind.Ingress,
+                            EntryPointKind.Consumer,
+                            EntryPointKind.ScheduledJob,
+                            EntryPointKind.Declared
+                        ),
+                        ComponentId = components[random.Next(components.Length)].Id,
+                        Tier = random.Next(4),
+                    }),
             ],
             Unlinked = Unlinked(new Random(~seed), components),
         };
     }
 
     private static ImmutableArray<UnlinkedEndpoint> Unlinked(Random random, ImmutableArray<Component> components) =>
-    [
-        .. Enumerable.Range(0, Math.Max(0, random.Next(-2, 3))).Select(i =>
-            new UnlinkedEndpoint($"call{i}", "not shown", components[random.Next(components.Length)].Id, [], []) { IsSoft = random.Next(4) == 0 }),
-    ];
+        [
+            .. Enumerable
+                .Range(0, Math.Max(0, random.Next(-2, 3)))
+                .Select(i => new UnlinkedEndpoint($"call{i}", "not shown", components[random.Next(components.Length)].Id, [], [])
+                {
+                    IsSoft = random.Next(4) == 0,
+                }),
+        ];
 
     private static ImmutableArray<Domain> Domains(Random random)
     {
@@ -47,9 +63,9 @@ internal static class RandomSystems
             new Domain("domain:region/r1", DomainKind.Region, "r1", null, []),
             new Domain("domain:region/r2", DomainKind.Region, "r2", null, []),
             .. from i in Enumerable.Range(1, 3)
-               select new Domain($"domain:zone/z{i}", DomainKind.Zone, $"z{i}", Maybe($"domain:region/r{1 + (i / 3)}"), []),
+            select new Domain($"domain:zone/z{i}", DomainKind.Zone, $"z{i}", Maybe($"domain:region/r{1 + (i / 3)}"), []),
             .. from i in Enumerable.Range(1, 4)
-               select new Domain($"domain:host/h{i}", DomainKind.Host, $"h{i}", Maybe($"domain:zone/z{1 + (i / 2)}"), []),
+            select new Domain($"domain:host/h{i}", DomainKind.Host, $"h{i}", Maybe($"domain:zone/z{1 + (i / 2)}"), []),
         ];
     }
 
@@ -64,7 +80,8 @@ internal static class RandomSystems
             Name = $"c{i}",
             Kind = isThirdParty ? ComponentKind.ThirdParty : ComponentKind.Workload,
             Instances = isThirdParty ? Count.Exactly(1) : instances,
-            Required = style == ReplicationStyle.Quorum && instances.Min is { } n ? Count.Exactly((n / 2) + 1) : Number(random, 1, 2),
+            Required =
+                style == ReplicationStyle.Quorum && instances.Min is { } n ? Count.Exactly((n / 2) + 1) : Number(random, 1, 2),
             Replication = style,
             Failover = new Failover(Pick(random, Enum.GetValues<FailoverKind>())),
             CanFail = random.Next(8) != 0,
@@ -89,8 +106,14 @@ internal static class RandomSystems
                 continue;
             }
 
-            var (letter, count) = kind switch { DomainKind.Host => ("host/h", 4), DomainKind.Zone => ("zone/z", 3), _ => ("region/r", 2) };
-            var shares = Enumerable.Range(1, count)
+            var (letter, count) = kind switch
+            {
+                DomainKind.Host => ("host/h", 4),
+                DomainKind.Zone => ("zone/z", 3),
+                _ => ("region/r", 2),
+            };
+            var shares = Enumerable
+                .Range(1, count)
                 .Where(_ => random.Next(2) == 0)
                 .Select(d => new DomainShare($"domain:{letter}{d}", random.Next(1, 3)))
                 .ToImmutableArray();
@@ -100,7 +123,11 @@ internal static class RandomSystems
 
     private static Dependency Dependency(Random random, ImmutableArray<Component> components)
     {
-        var targets = components.OrderBy(_ => random.Next()).Take(random.Next(3) > 0 ? 1 : random.Next(2, 5)).Select(c => c.Id).ToList();
+        var targets = components
+            .OrderBy(_ => random.Next())
+            .Take(random.Next(3) > 0 ? 1 : random.Next(2, 5))
+            .Select(c => c.Id)
+            .ToList();
         if (random.Next(12) == 0)
         {
             targets.Add("host:elsewhere");
@@ -113,18 +140,27 @@ internal static class RandomSystems
             Needed = random.Next(1, targets.Count + 1),
             Strength = Pick(random, Strength.Hard, Strength.Hard, Strength.Hard, Strength.Unknown, Strength.Soft),
             Access = Pick(random, Access.Both, Access.Both, Access.Read, Access.Write),
-            Phase = Pick(random, Phase.Request, Phase.Request, Phase.Request, Phase.Startup, Phase.Background, Phase.Startup | Phase.Request),
+            Phase = Pick(
+                random,
+                Phase.Request,
+                Phase.Request,
+                Phase.Request,
+                Phase.Startup,
+                Phase.Background,
+                Phase.Startup | Phase.Request
+            ),
             Reaches = Pick(random, Access.Both, Access.Both, Access.Read, Access.Write),
         };
     }
 
-    private static Count Number(Random random, int from, int to) => random.Next(6) switch
-    {
-        0 => Count.Unknown("not given"),
-        1 => Count.Between(random.Next(from, to + 1), to + 2, "autoscaled"),
-        2 => new Count(null, random.Next(from, to + 1), "at most"),
-        _ => Count.Exactly(random.Next(from, to + 1)),
-    };
+    private static Count Number(Random random, int from, int to) =>
+        random.Next(6) switch
+        {
+            0 => Count.Unknown("not given"),
+            1 => Count.Between(random.Next(from, to + 1), to + 2, "autoscaled"),
+            2 => new Count(null, random.Next(from, to + 1), "at most"),
+            _ => Count.Exactly(random.Next(from, to + 1)),
+        };
 
     private static T Pick<T>(Random random, params T[] choices) => choices[random.Next(choices.Length)];
 }

@@ -18,8 +18,13 @@ internal sealed class ProbabilityByDefinition(DownByDefinition definition, Func<
         var sum = BigInteger.Zero;
         for (var state = 0; state < 1 << domains.Length; state++)
         {
-            FailureEvent[] gone = [.. domains.Where((_, d) => (state >> d & 1) != 0).Select(d => new FailureEvent(FailureClass.Host, d.Id))];
-            var weight = domains.Select((d, i) => (BigInteger)((state >> i & 1) != 0 ? sixteenths(d.Id) : Unit - sixteenths(d.Id))).Aggregate(BigInteger.Multiply);
+            FailureEvent[] gone =
+            [
+                .. domains.Where((_, d) => (state >> d & 1) != 0).Select(d => new FailureEvent(FailureClass.Host, d.Id)),
+            ];
+            var weight = domains
+                .Select((d, i) => (BigInteger)((state >> i & 1) != 0 ? sixteenths(d.Id) : Unit - sixteenths(d.Id)))
+                .Aggregate(BigInteger.Multiply);
             sum += weight * Components(0, [], gone);
         }
 
@@ -54,11 +59,16 @@ internal sealed class ProbabilityByDefinition(DownByDefinition definition, Func<
         }
     }
 
-    private int InstancesOf(Component component) => !component.CanFail ? 0
+    private int InstancesOf(Component component) =>
+        !component.CanFail ? 0
         : component.Kind == ComponentKind.ThirdParty ? 1
         : (int)DownByDefinition.Numbers(component, true).N;
 
-    private IEnumerable<(bool AnyCopy, bool Primary, BigInteger Weight)> States(Component component, FailureEvent[] gone, bool favourable)
+    private IEnumerable<(bool AnyCopy, bool Primary, BigInteger Weight)> States(
+        Component component,
+        FailureEvent[] gone,
+        bool favourable
+    )
     {
         var n = InstancesOf(component);
         var q = sixteenths(component.Id);

@@ -27,16 +27,29 @@ public sealed class ProbabilityTests
             var definition = new DownByDefinition(target);
             var oracle = new ProbabilityByDefinition(definition, id => Sixteenths(id, seed));
             var index = new TargetIndex(target);
-            foreach (var (mode, reading) in new[] { (Mode.Read, Reading.Favourable), (Mode.Write, Reading.Favourable), (Mode.Write, Reading.Unfavourable) })
+            foreach (
+                var (mode, reading) in new[]
+                {
+                    (Mode.Read, Reading.Favourable),
+                    (Mode.Write, Reading.Favourable),
+                    (Mode.Write, Reading.Unfavourable),
+                }
+            )
             {
-                var system = SystemTree.FromGraph(FunctionGraphBuilder.Build(index, mode, reading), EventScope.Everything & ~EventScope.OnDemand);
+                var system = SystemTree.FromGraph(
+                    FunctionGraphBuilder.Build(index, mode, reading),
+                    EventScope.Everything & ~EventScope.OnDemand
+                );
                 for (var e = 0; e < target.EntryPoints.Length; e++)
                 {
                     var below = system.Below(e);
                     var expected = oracle.Of(target.EntryPoints[e], mode, reading == Reading.Favourable);
                     var tree = below.WithProbabilities([.. below.Events.Select(x => Probability(x, seed))]);
                     var actual = FaultTreeSolution.Solve(tree, new FaultTreeOptions { CutSets = false }).Probability!.Value;
-                    Assert.True(Math.Abs(expected - actual) < 1e-12, $"seed {seed}, {mode}, {reading}, entry point {e}: {expected} expected, {actual} found");
+                    Assert.True(
+                        Math.Abs(expected - actual) < 1e-12,
+                        $"seed {seed}, {mode}, {reading}, entry point {e}: {expected} expected, {actual} found"
+                    );
                     asked++;
                     withDomains += below.Events.Any(x => x.Kind == SystemEventKind.Domain) ? 1 : 0;
                     withPrimary += below.Events.Any(x => x.Rung.WithPrimary) ? 1 : 0;
@@ -45,7 +58,10 @@ public sealed class ProbabilityTests
             }
         }
 
-        Assert.True(asked > 300 && withDomains > 100 && withPrimary > 10 && withRungs > 50, $"{asked} asked, {withDomains}, {withPrimary}, {withRungs}");
+        Assert.True(
+            asked > 300 && withDomains > 100 && withPrimary > 10 && withRungs > 50,
+            $"{asked} asked, {withDomains}, {withPrimary}, {withRungs}"
+        );
     }
 
     private static double Probability(SystemEvent e, int seed)
@@ -63,20 +79,28 @@ public sealed class ProbabilityTests
     private static DeploymentTarget? Small(DeploymentTarget target, int seed)
     {
         var random = new Random(seed);
-        var components = target.Components.Take(4).Select(c =>
-        {
-            var placement = c.Placements.FirstOrDefault(p => !p.Shares.IsEmpty);
-            var n = placement?.Shares.Sum(s => s.Instances) ?? random.Next(1, 4);
-            return c with
+        var components = target
+            .Components.Take(4)
+            .Select(c =>
             {
-                Instances = Count.Exactly(c.Kind == ComponentKind.ThirdParty ? 1 : n),
-                Required = Count.Exactly(random.Next(1, n + 1)),
-                Placements = placement is null ? [] : [placement],
-            };
-        }).ToArray();
+                var placement = c.Placements.FirstOrDefault(p => !p.Shares.IsEmpty);
+                var n = placement?.Shares.Sum(s => s.Instances) ?? random.Next(1, 4);
+                return c with
+                {
+                    Instances = Count.Exactly(c.Kind == ComponentKind.ThirdParty ? 1 : n),
+                    Required = Count.Exactly(random.Next(1, n + 1)),
+                    Placements = placement is null ? [] : [placement],
+                };
+            })
+            .ToArray();
         HashSet<string> ids = [.. components.Select(c => c.Id)];
-        var domains = target.Domains.Where(d => components.Any(c => c.Placements.Any(p => p.Shares.Any(s => Around(s.DomainId).Contains(d.Id))))).ToArray();
-        return domains.Length is 0 or > 4 || components.Sum(c => c.Instances.Min) > 9 || !target.EntryPoints.All(e => ids.Contains(e.ComponentId))
+        var domains = target
+            .Domains.Where(d => components.Any(c => c.Placements.Any(p => p.Shares.Any(s => Around(s.DomainId).Contains(d.Id)))))
+            .ToArray();
+        return
+            domains.Length is 0 or > 4
+            || components.Sum(c => c.Instances.Min) > 9
+            || !target.EntryPoints.All(e => ids.Contains(e.ComponentId))
             ? null
             : target with
             {

@@ -32,16 +32,23 @@ public sealed class TreeByDefinitionTests
                         var tree = SystemTree.FromGraph(graph, ScopeOfUniverse(universe));
                         for (var i = 0; i < LossesTried; i++)
                         {
-                            var lost = universe == Universe.Instances
-                                ? SomeInstances(random, definition, reading == Reading.Favourable)
-                                : SomeDomains(random, definition, Enum.Parse<FailureClass>(universe.ToString()[..^1]));
+                            var lost =
+                                universe == Universe.Instances
+                                    ? SomeInstances(random, definition, reading == Reading.Favourable)
+                                    : SomeDomains(random, definition, Enum.Parse<FailureClass>(universe.ToString()[..^1]));
                             for (var e = 0; lost.Length > 0 && e < target.EntryPoints.Length; e++)
                             {
-                                var expected = definition.IsDown(target.EntryPoints[e], mode, lost, reading == Reading.Favourable);
+                                var expected = definition.IsDown(
+                                    target.EntryPoints[e],
+                                    mode,
+                                    lost,
+                                    reading == Reading.Favourable
+                                );
                                 (down, up) = expected ? (down + 1, up) : (down, up + 1);
                                 Assert.True(
                                     expected == IsDown(tree.Below(e), lost),
-                                    $"seed {seed}, {mode}, {reading}, {universe}, entry point {e}: {BruteForce.Name(lost)} should {(expected ? "" : "not ")}stop it");
+                                    $"seed {seed}, {mode}, {reading}, {universe}, entry point {e}: {BruteForce.Name(lost)} should {(expected ? "" : "not ")}stop it"
+                                );
                             }
                         }
                     }
@@ -80,10 +87,19 @@ public sealed class TreeByDefinitionTests
 
     private static FailureEvent[] SomeDomains(Random random, DownByDefinition definition, FailureClass kind)
     {
-        var unnamed = definition.Target.Components.Where(c => c.CanFail && c.Placements.Any(p => p.Kind.ToString() == kind.ToString() && p.Shares.IsEmpty)).ToArray();
+        var unnamed = definition
+            .Target.Components.Where(c =>
+                c.CanFail && c.Placements.Any(p => p.Kind.ToString() == kind.ToString() && p.Shares.IsEmpty)
+            )
+            .ToArray();
         return random.Next(4) == 0 && unnamed.Length > 0
             ? [new FailureEvent(kind, unnamed[random.Next(unnamed.Length)].Id)]
-            : [.. definition.Target.Domains.Where(d => d.Kind.ToString() == kind.ToString() && random.Next(2) == 0).Select(d => new FailureEvent(kind, d.Id))];
+            :
+            [
+                .. definition
+                    .Target.Domains.Where(d => d.Kind.ToString() == kind.ToString() && random.Next(2) == 0)
+                    .Select(d => new FailureEvent(kind, d.Id)),
+            ];
     }
 
     private static bool IsDown(EntryPointTree below, FailureEvent[] lost)
@@ -105,11 +121,12 @@ public sealed class TreeByDefinitionTests
     }
 
     /// <summary>What can be lost in one question for cut sets.</summary>
-    private static EventScope ScopeOfUniverse(Universe universe) => universe switch
-    {
-        Universe.Instances => EventScope.Instances,
-        Universe.Hosts => EventScope.Hosts,
-        Universe.Zones => EventScope.Zones,
-        _ => EventScope.Regions,
-    };
+    private static EventScope ScopeOfUniverse(Universe universe) =>
+        universe switch
+        {
+            Universe.Instances => EventScope.Instances,
+            Universe.Hosts => EventScope.Hosts,
+            Universe.Zones => EventScope.Zones,
+            _ => EventScope.Regions,
+        };
 }

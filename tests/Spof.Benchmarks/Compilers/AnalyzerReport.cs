@@ -17,7 +17,10 @@ internal static partial class AnalyzerReport
                 continue;
             }
 
-            var spent = row.Groups["seconds"].Value is var text && text.StartsWith('<') ? 0 : double.Parse(text, CultureInfo.InvariantCulture);
+            var spent =
+                row.Groups["seconds"].Value is var text && text.StartsWith('<')
+                    ? 0
+                    : double.Parse(text, CultureInfo.InvariantCulture);
             var name = row.Groups["name"].Value;
             if (name.Contains(", Version=", StringComparison.Ordinal))
             {

@@ -29,7 +29,9 @@ internal static class BuildLog
     private static IReadOnlyList<string> Arguments(string commandLine)
     {
         var words = CommandLineParser.SplitCommandLineIntoArguments(commandLine, removeHashComments: false).ToArray();
-        var compiler = Array.FindIndex(words, w => Path.GetFileNameWithoutExtension(w.Trim('"')).Equals("csc", StringComparison.OrdinalIgnoreCase));
+        var compiler = Array.FindIndex(words, w =>
+            Path.GetFileNameWithoutExtension(w.Trim('"')).Equals("csc", StringComparison.OrdinalIgnoreCase)
+        );
         return words[(compiler + 1)..];
     }
 }

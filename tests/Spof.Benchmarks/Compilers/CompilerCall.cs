@@ -8,11 +8,17 @@ internal sealed record CompilerCall(string Folder, IReadOnlyList<string> Argumen
     /// <summary>The same call without what a package brings to it: its analyzers, configuration and additional files.</summary>
     /// <param name="packages">Ids of packages; they are folders of the package folder.</param>
     public CompilerCall Without(params IReadOnlyList<string> packages) =>
-        this with { Arguments = [.. Arguments.Where(a => !packages.Any(p => IsOf(p, a)))] };
+        this with
+        {
+            Arguments = [.. Arguments.Where(a => !packages.Any(p => IsOf(p, a)))],
+        };
 
     /// <summary>The same call with the analyzers of one package alone.</summary>
     public CompilerCall WithOnly(string package) =>
-        this with { Arguments = [.. Arguments.Where(a => !a.StartsWith("/analyzer:", StringComparison.Ordinal) || IsOf(package, a))] };
+        this with
+        {
+            Arguments = [.. Arguments.Where(a => !a.StartsWith("/analyzer:", StringComparison.Ordinal) || IsOf(package, a))],
+        };
 
     public CompilerCall With(params IReadOnlyList<string> more) => this with { Arguments = [.. Arguments, .. more] };
 

@@ -28,8 +28,16 @@ internal sealed class CompilerServer(string compiler) : IDisposable
         var response = Path.GetTempFileName();
         try
         {
-            await File.WriteAllLinesAsync(response, call.Arguments.Where(a => !a.StartsWith("/noconfig", StringComparison.Ordinal)).Select(a => '"' + a.Replace("\"", "") + '"'), Encoding.UTF8);
-            var start = new ProcessStartInfo("dotnet", [compiler, "/noconfig", "/shared:" + _pipe, "/keepalive:600", "@" + response])
+            await File.WriteAllLinesAsync(
+                response,
+                call.Arguments.Where(a => !a.StartsWith("/noconfig", StringComparison.Ordinal))
+                    .Select(a => '"' + a.Replace("\"", "") + '"'),
+                Encoding.UTF8
+            );
+            var start = new ProcessStartInfo(
+                "dotnet",
+                [compiler, "/noconfig", "/shared:" + _pipe, "/keepalive:600", "@" + response]
+            )
             {
                 WorkingDirectory = call.Folder,
                 RedirectStandardOutput = true,
@@ -60,11 +68,13 @@ internal sealed class CompilerServer(string compiler) : IDisposable
     }
 
     private Process Find() =>
-        Directory.EnumerateDirectories("/proc")
+        Directory
+            .EnumerateDirectories("/proc")
             .Select(d => int.TryParse(Path.GetFileName(d), out var id) ? id : 0)
             .Where(id => id > 0 && CommandLine(id).Contains("-pipename:" + _pipe, StringComparison.Ordinal))
             .Select(Process.GetProcessById)
-            .FirstOrDefault() ?? throw new InvalidOperationException("The compiler compiled by itself: it could not start its server.");
+            .FirstOrDefault()
+        ?? throw new InvalidOperationException("The compiler compiled by itself: it could not start its server.");
 
     private static string CommandLine(int process)
     {

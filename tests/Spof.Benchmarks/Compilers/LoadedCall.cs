@@ -15,7 +15,13 @@ internal sealed class LoadedCall
     private LoadedCall(CSharpCompilation compilation, ImmutableArray<DiagnosticAnalyzer> analyzers, AnalyzerOptions options)
     {
         (Compilation, Analyzers) = (compilation, analyzers);
-        _options = new(options, onAnalyzerException: null, concurrentAnalysis: true, logAnalyzerExecutionTime: true, reportSuppressedDiagnostics: false);
+        _options = new(
+            options,
+            onAnalyzerException: null,
+            concurrentAnalysis: true,
+            logAnalyzerExecutionTime: true,
+            reportSuppressedDiagnostics: false
+        );
     }
 
     public CSharpCompilation Compilation { get; }
@@ -26,24 +32,32 @@ internal sealed class LoadedCall
     public static LoadedCall Load(CompilerCall call)
     {
         var arguments = CSharpCommandLineParser.Default.Parse(call.Arguments, call.Folder, sdkDirectory: null);
-        var trees = arguments.SourceFiles.Select(f => CSharpSyntaxTree.ParseText(SourceText.From(File.ReadAllText(f.Path)), arguments.ParseOptions, f.Path)).ToList();
-        var references = arguments.MetadataReferences.Select(r => MetadataReference.CreateFromFile(Path.Combine(call.Folder, r.Reference)));
-        var configurations = AnalyzerConfigSet.Create(arguments.AnalyzerConfigPaths.Select(p => AnalyzerConfig.Parse(File.ReadAllText(p), p)).ToList());
+        var trees = arguments
+            .SourceFiles.Select(f =>
+                CSharpSyntaxTree.ParseText(SourceText.From(File.ReadAllText(f.Path)), arguments.ParseOptions, f.Path)
+            )
+            .ToList();
+        var references = arguments.MetadataReferences.Select(r =>
+            MetadataReference.CreateFromFile(Path.Combine(call.Folder, r.Reference))
+        );
+        var configurations = AnalyzerConfigSet.Create(
+            arguments.AnalyzerConfigPaths.Select(p => AnalyzerConfig.Parse(File.ReadAllText(p), p)).ToList()
+        );
         var compilation = CSharpCompilation.Create(arguments.CompilationName, trees, references, arguments.CompilationOptions);
         var files = arguments.AdditionalFiles.Select(AdditionalText (f) => new FileText(f.Path));
         var loader = new Loader();
-        var analyzers = arguments.AnalyzerReferences
-            .SelectMany(r => new AnalyzerFileReference(Path.Combine(call.Folder, r.FilePath), loader).GetAnalyzers(LanguageNames.CSharp));
+        var analyzers = arguments.AnalyzerReferences.SelectMany(r =>
+            new AnalyzerFileReference(Path.Combine(call.Folder, r.FilePath), loader).GetAnalyzers(LanguageNames.CSharp)
+        );
         return new LoadedCall(compilation, [.. analyzers], new AnalyzerOptions([.. files], new Configurations(configurations)));
     }
 
-    public CompilationWithAnalyzers With(Compilation compilation, ImmutableArray<DiagnosticAnalyzer> analyzers) => new(compilation, analyzers, _options);
+    public CompilationWithAnalyzers With(Compilation compilation, ImmutableArray<DiagnosticAnalyzer> analyzers) =>
+        new(compilation, analyzers, _options);
 
     private sealed class Loader : IAnalyzerAssemblyLoader
     {
-        public void AddDependencyLocation(string fullPath)
-        {
-        }
+        public void AddDependencyLocation(string fullPath) { }
 
         public Assembly LoadFromPath(string fullPath) => Assembly.LoadFrom(fullPath);
     }
@@ -61,13 +75,16 @@ internal sealed class LoadedCall
     {
         public override AnalyzerConfigOptions GlobalOptions { get; } = new Values(set.GlobalConfigOptions.AnalyzerOptions);
 
-        public override AnalyzerConfigOptions GetOptions(SyntaxTree tree) => new Values(set.GetOptionsForSourcePath(tree.FilePath).AnalyzerOptions);
+        public override AnalyzerConfigOptions GetOptions(SyntaxTree tree) =>
+            new Values(set.GetOptionsForSourcePath(tree.FilePath).AnalyzerOptions);
 
-        public override AnalyzerConfigOptions GetOptions(AdditionalText textFile) => new Values(set.GetOptionsForSourcePath(textFile.Path).AnalyzerOptions);
+        public override AnalyzerConfigOptions GetOptions(AdditionalText textFile) =>
+            new Values(set.GetOptionsForSourcePath(textFile.Path).AnalyzerOptions);
     }
 
     private sealed class Values(ImmutableDictionary<string, string> values) : AnalyzerConfigOptions
     {
-        public override bool TryGetValue(string key, [System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out string? value) => values.TryGetValue(key, out value);
+        public override bool TryGetValue(string key, [System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out string? value) =>
+            values.TryGetValue(key, out value);
     }
 }

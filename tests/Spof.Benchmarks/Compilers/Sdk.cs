@@ -10,6 +10,9 @@ internal static class Sdk
         using var process = Process.Start(new ProcessStartInfo("dotnet", ["--info"]) { RedirectStandardOutput = true })!;
         var text = process.StandardOutput.ReadToEnd();
         process.WaitForExit();
-        return text.Split('\n').Select(l => l.Trim()).First(l => l.StartsWith("Base Path:", StringComparison.Ordinal))["Base Path:".Length..].Trim();
+        return text.Split('\n')
+            .Select(l => l.Trim())
+            .First(l => l.StartsWith("Base Path:", StringComparison.Ordinal))["Base Path:".Length..]
+            .Trim();
     }
 }

@@ -97,7 +97,8 @@ internal static class ClusterDump
 
     private static string Workload(string space, int number, string name, bool isDatabase, int port)
     {
-        var text = new StringBuilder($$"""
+        var text = new StringBuilder(
+            $$"""
             apiVersion: apps/v1
             kind: {{(isDatabase ? "StatefulSet" : "Deployment")}}
             metadata:
@@ -132,10 +133,13 @@ internal static class ClusterDump
                       limits:
                         memory: 256Mi
 
-            """);
+            """
+        );
         if (!isDatabase)
         {
-            text.Append(CultureInfo.InvariantCulture, $$"""
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $$"""
                         env:
                         - name: DATABASE_HOST
                           value: {{NameOf(number - (number % Group) + Group - 1)}}
@@ -145,14 +149,18 @@ internal static class ClusterDump
                               name: {{name}}
                               key: log-level
 
-                """);
+                """
+            );
             if (number % Group > 0)
             {
-                text.Append(CultureInfo.InvariantCulture, $$"""
+                text.Append(
+                    CultureInfo.InvariantCulture,
+                    $$"""
                             - name: UPSTREAM_URL
                               value: http://{{NameOf(number - 1)}}.{{space}}.svc.cluster.local:8080
 
-                    """);
+                    """
+                );
             }
         }
 

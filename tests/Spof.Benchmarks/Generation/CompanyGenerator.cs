@@ -17,13 +17,18 @@ internal static class CompanyGenerator
     public static string[] Write(string folder, int repositories)
     {
         var random = new Random(1);
-        return [.. Enumerable.Range(0, repositories).Select(number =>
-        {
-            Directory.CreateDirectory(Path.Join(folder, NameOf(number)));
-            File.WriteAllText(Path.Join(folder, NameOf(number), "CODEOWNERS"), $"* @company/area-{number / Area}\n");
-            File.WriteAllText(Path.Join(folder, NameOf(number), "deploy.yaml"), Manifests(number, random));
-            return NameOf(number);
-        })];
+        return
+        [
+            .. Enumerable
+                .Range(0, repositories)
+                .Select(number =>
+                {
+                    Directory.CreateDirectory(Path.Join(folder, NameOf(number)));
+                    File.WriteAllText(Path.Join(folder, NameOf(number), "CODEOWNERS"), $"* @company/area-{number / Area}\n");
+                    File.WriteAllText(Path.Join(folder, NameOf(number), "deploy.yaml"), Manifests(number, random));
+                    return NameOf(number);
+                }),
+        ];
     }
 
     private static string NameOf(int repository) => string.Create(CultureInfo.InvariantCulture, $"r{repository:0000}");
@@ -32,12 +37,19 @@ internal static class CompanyGenerator
     private static string Manifests(int number, Random random)
     {
         var (text, space) = (new StringBuilder(), NameOf(number));
-        var above = number < Platform ? -1 : number % Area == 0 ? random.Next(Platform) : number - (number % Area) + (((number % Area) - 1) / 2);
+        var above =
+            number < Platform ? -1
+            : number % Area == 0 ? random.Next(Platform)
+            : number - (number % Area) + (((number % Area) - 1) / 2);
         for (var i = 0; i < Workloads; i++)
         {
             var isStore = i >= Workloads - 2;
-            var variables = isStore ? [] : Variables(i, above, number >= Platform, random).Select(v => $"{{ name: {v.Name}, value: '{v.Value}' }}");
-            text.Append(CultureInfo.InvariantCulture, $$"""
+            var variables = isStore
+                ? []
+                : Variables(i, above, number >= Platform, random).Select(v => $"{{ name: {v.Name}, value: '{v.Value}' }}");
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $$"""
                 apiVersion: apps/v1
                 kind: Deployment
                 metadata: { name: w{{i}}, namespace: {{space}} }
@@ -49,7 +61,11 @@ internal static class CompanyGenerator
                     spec:
                       containers:
                       - name: main
-                        image: {{(!isStore ? $"company/{space}-w{i}:1" : i % 2 == 0 ? "postgres:17" : "redis:7")}}
+                        image: {{(
+                    !isStore ? $"company/{space}-w{i}:1"
+                    : i % 2 == 0 ? "postgres:17"
+                    : "redis:7"
+                )}}
                         env: [{{string.Join(", ", variables)}}]
                 ---
                 apiVersion: v1
@@ -58,15 +74,22 @@ internal static class CompanyGenerator
                 spec: { selector: { app: w{{i}} }, ports: [{ port: 80 }] }
                 ---
 
-                """);
+                """
+            );
         }
 
-        return number % 2 == 0 ? text.ToString() : text.Append(CultureInfo.InvariantCulture, $$"""
-            apiVersion: networking.k8s.io/v1
-            kind: Ingress
-            metadata: { name: web, namespace: {{space}} }
-            spec: { rules: [{ host: {{space}}.company.com, http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: w0, port: { number: 80 } } } }] } }] }
-            """).ToString();
+        return number % 2 == 0
+            ? text.ToString()
+            : text.Append(
+                    CultureInfo.InvariantCulture,
+                    $$"""
+                    apiVersion: networking.k8s.io/v1
+                    kind: Ingress
+                    metadata: { name: web, namespace: {{space}} }
+                    spec: { rules: [{ host: {{space}}.company.com, http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: w0, port: { number: 80 } } } }] } }] }
+                    """
+                )
+                .ToString();
     }
 
     /// <summary>Six or seven: both stores, the next service, and one of the repository above, which it needs; the others only take telemetry or tell their health.</summary>
@@ -74,10 +97,20 @@ internal static class CompanyGenerator
     {
         yield return ("DATABASE_URL", "postgres://w8/main");
         yield return ("CACHE_URL", "redis://w9");
-        yield return ("NEXT_URL", service < Workloads - 3 ? $"http://w{service + 1}" : above < 0 ? "https://api.stripe.com" : $"http://w{(above % 2 == 0 ? 0 : random.Next(Workloads - 2))}.{NameOf(above)}.svc.cluster.local");
+        yield return (
+            "NEXT_URL",
+            service < Workloads - 3 ? $"http://w{service + 1}"
+            : above < 0 ? "https://api.stripe.com"
+            : $"http://w{(above % 2 == 0 ? 0 : random.Next(Workloads - 2))}.{NameOf(above)}.svc.cluster.local"
+        );
         for (var i = 0; i < (service < 2 ? 4 : 3); i++)
         {
-            yield return ($"PEER{i}_HEALTH_URL", usesPlatform ? $"http://w{(2 * i) + random.Next(2)}.{NameOf(random.Next(Platform))}.svc.cluster.local/health" : $"http://w{(service + i + 2) % (Workloads - 2)}/health");
+            yield return (
+                $"PEER{i}_HEALTH_URL",
+                usesPlatform
+                    ? $"http://w{(2 * i) + random.Next(2)}.{NameOf(random.Next(Platform))}.svc.cluster.local/health"
+                    : $"http://w{(service + i + 2) % (Workloads - 2)}/health"
+            );
         }
     }
 }

@@ -5,41 +5,43 @@ internal static class MigrationTemplates
 {
     private const int Tables = 24;
 
-    public static string Migration(string area, int number) => $$"""
-        using System;
-        using Microsoft.EntityFrameworkCore.Migrations;
+    public static string Migration(string area, int number) =>
+        $$"""
+            using System;
+            using Microsoft.EntityFrameworkCore.Migrations;
 
-        #nullable disable
+            #nullable disable
 
-        namespace Shop.{{area}}.Infrastructure.Migrations
-        {
-            /// <inheritdoc />
-            public partial class Change{{number}} : Migration
+            namespace Shop.{{area}}.Infrastructure.Migrations
             {
                 /// <inheritdoc />
-                protected override void Up(MigrationBuilder migrationBuilder)
+                public partial class Change{{number}} : Migration
                 {
-        {{string.Join('\n', Enumerable.Range(0, Tables).Select(Table))}}
+                    /// <inheritdoc />
+                    protected override void Up(MigrationBuilder migrationBuilder)
+                    {
+            {{string.Join('\n', Enumerable.Range(0, Tables).Select(Table))}}
+                    }
                 }
             }
-        }
-        """;
+            """;
 
-    private static string Table(int number) => $$"""
-                    migrationBuilder.CreateTable(
-                        name: "Entities{{number}}",
-                        columns: table => new
-                        {
-                            Id = table.Column<Guid>(type: "uuid", nullable: false),
-                            Name = table.Column<string>(type: "text", nullable: false),
-                            Remark = table.Column<string>(type: "text", nullable: true),
-                            ChangedAt = table.Column<DateTimeOffset>(type: "timestamp with time zone", nullable: false),
-                            IsClosed = table.Column<bool>(type: "boolean", nullable: false)
-                        },
-                        constraints: table =>
-                        {
-                            table.PrimaryKey("PK_Entities{{number}}", x => x.Id);
-                        });
+    private static string Table(int number) =>
+        $$"""
+                        migrationBuilder.CreateTable(
+                            name: "Entities{{number}}",
+                            columns: table => new
+                            {
+                                Id = table.Column<Guid>(type: "uuid", nullable: false),
+                                Name = table.Column<string>(type: "text", nullable: false),
+                                Remark = table.Column<string>(type: "text", nullable: true),
+                                ChangedAt = table.Column<DateTimeOffset>(type: "timestamp with time zone", nullable: false),
+                                IsClosed = table.Column<bool>(type: "boolean", nullable: false)
+                            },
+                            constraints: table =>
+                            {
+                                table.PrimaryKey("PK_Entities{{number}}", x => x.Id);
+                            });
 
-        """;
+            """;
 }

@@ -8,7 +8,11 @@ internal static class SingleManifest
     {
         var one = Path.Join(folder, "one");
         Directory.CreateDirectory(one);
-        File.Copy(Directory.EnumerateFiles(sample, "*.yaml", SearchOption.AllDirectories).Order(StringComparer.Ordinal).First(), Path.Join(one, "app.yaml"), overwrite: true);
+        File.Copy(
+            Directory.EnumerateFiles(sample, "*.yaml", SearchOption.AllDirectories).Order(StringComparer.Ordinal).First(),
+            Path.Join(one, "app.yaml"),
+            overwrite: true
+        );
         return one;
     }
 }

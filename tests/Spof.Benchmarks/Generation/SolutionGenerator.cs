@@ -19,7 +19,13 @@ internal sealed class SolutionGenerator
     private int _writtenFiles;
     private int _writtenLines;
 
-    private SolutionGenerator(string folder, int projects, int files, int migrations, IReadOnlyList<(string Id, string Version)> analyzers)
+    private SolutionGenerator(
+        string folder,
+        int projects,
+        int files,
+        int migrations,
+        IReadOnlyList<(string Id, string Version)> analyzers
+    )
     {
         _folder = folder;
         _analyzers = analyzers;
@@ -34,7 +40,12 @@ internal sealed class SolutionGenerator
     /// <param name="migrations">Number of database migrations on top, over all business areas.</param>
     /// <param name="analyzers">Id and version of analyzer packages that every project gets.</param>
     public static GeneratedSolution Write(
-        string folder, int projects, int files, int migrations = 0, params IReadOnlyList<(string Id, string Version)> analyzers)
+        string folder,
+        int projects,
+        int files,
+        int migrations = 0,
+        params IReadOnlyList<(string Id, string Version)> analyzers
+    )
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(projects, 2 + ProjectsPerArea);
         var generator = new SolutionGenerator(folder, projects, files, migrations, analyzers);
@@ -76,7 +87,19 @@ internal sealed class SolutionGenerator
 
     private static string AreaName(int number)
     {
-        string[] names = ["Orders", "Catalogue", "Inventory", "Payments", "Shipping", "Customers", "Pricing", "Reviews", "Search", "Basket"];
+        string[] names =
+        [
+            "Orders",
+            "Catalogue",
+            "Inventory",
+            "Payments",
+            "Shipping",
+            "Customers",
+            "Pricing",
+            "Reviews",
+            "Search",
+            "Basket",
+        ];
         return names[number % names.Length] + (number < names.Length ? "" : (number / names.Length).ToString());
     }
 

@@ -11,31 +11,48 @@ internal static partial class ChildProcess
     private static readonly TimeSpan SampleEvery = TimeSpan.FromMilliseconds(10);
 
     /// <summary>The executable of the benchmarks, however this run was started.</summary>
-    public static string ThisProgram { get; } = Path.Join(AppContext.BaseDirectory, "Spof.Benchmarks" + (OperatingSystem.IsWindows() ? ".exe" : ""));
+    public static string ThisProgram { get; } =
+        Path.Join(AppContext.BaseDirectory, "Spof.Benchmarks" + (OperatingSystem.IsWindows() ? ".exe" : ""));
 
     /// <param name="program">The executable.</param>
     /// <param name="arguments">Its arguments.</param>
     /// <param name="folder">Working folder.</param>
     /// <param name="environment">Variables to set; null removes one.</param>
     public static async Task<Measured> RunAsync(
-        string program, IReadOnlyList<string> arguments, string folder, IReadOnlyDictionary<string, string?>? environment = null)
+        string program,
+        IReadOnlyList<string> arguments,
+        string folder,
+        IReadOnlyDictionary<string, string?>? environment = null
+    )
     {
         var (measured, text) = await RunAsync(program, arguments, folder, environment, Timeout.InfiniteTimeSpan);
         return measured.ExitCode <= 1
             ? measured
-            : throw new InvalidOperationException($"'{program} {string.Join(' ', arguments)}' ended with {measured.ExitCode}:\n{text}");
+            : throw new InvalidOperationException(
+                $"'{program} {string.Join(' ', arguments)}' ended with {measured.ExitCode}:\n{text}"
+            );
     }
 
     /// <summary>Like <see cref="RunAsync(string, IReadOnlyList{string}, string, IReadOnlyDictionary{string, string})"/>, for a program that may fail or never end.</summary>
     /// <returns>Null when it does not end well in time.</returns>
-    public static async Task<Measured?> TryRunAsync(string program, IReadOnlyList<string> arguments, string folder, TimeSpan limit)
+    public static async Task<Measured?> TryRunAsync(
+        string program,
+        IReadOnlyList<string> arguments,
+        string folder,
+        TimeSpan limit
+    )
     {
         var (measured, _) = await RunAsync(program, arguments, folder, null, limit);
         return measured.ExitCode == 0 ? measured : null;
     }
 
     private static async Task<(Measured Measured, string Text)> RunAsync(
-        string program, IReadOnlyList<string> arguments, string folder, IReadOnlyDictionary<string, string?>? environment, TimeSpan limit)
+        string program,
+        IReadOnlyList<string> arguments,
+        string folder,
+        IReadOnlyDictionary<string, string?>? environment,
+        TimeSpan limit
+    )
     {
         var start = new ProcessStartInfo(program, arguments)
         {
@@ -93,7 +110,10 @@ internal static partial class ChildProcess
             {
                 if (line.StartsWith("VmHWM:", StringComparison.Ordinal))
                 {
-                    return double.Parse(line.AsSpan("VmHWM:".Length, line.Length - "VmHWM:".Length - "kB".Length).Trim(), CultureInfo.InvariantCulture) / 1024;
+                    return double.Parse(
+                            line.AsSpan("VmHWM:".Length, line.Length - "VmHWM:".Length - "kB".Length).Trim(),
+                            CultureInfo.InvariantCulture
+                        ) / 1024;
                 }
             }
         }

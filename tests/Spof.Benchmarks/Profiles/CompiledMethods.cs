@@ -30,11 +30,18 @@ internal sealed class CompiledMethods(string tool)
                 foreach (var type in Enumerable.Range(0, e.Count).Select(e.Values))
                 {
                     _types[type.TypeID] = new(
-                        (long)type.ModuleID, (int)type.TypeNameID, type.Flags.HasFlag(TypeFlags.Array), [.. Enumerable.Range(0, type.TypeParameterCount).Select(type.TypeParameterID)]);
+                        (long)type.ModuleID,
+                        (int)type.TypeNameID,
+                        type.Flags.HasFlag(TypeFlags.Array),
+                        [.. Enumerable.Range(0, type.TypeParameterCount).Select(type.TypeParameterID)]
+                    );
                 }
             };
-            source.Clr.MethodMethodDetails += e => instances[(long)e.MethodID] =
-                ((ulong)e.TypeID, [.. Enumerable.Range(0, (int)e.TypeParameterCount).Select(i => (ulong)e.TypeParameters(i))]);
+            source.Clr.MethodMethodDetails += e =>
+                instances[(long)e.MethodID] = (
+                    (ulong)e.TypeID,
+                    [.. Enumerable.Range(0, (int)e.TypeParameterCount).Select(i => (ulong)e.TypeParameters(i))]
+                );
             source.Clr.MethodLoadVerbose += e =>
             {
                 if (e is { IsJitted: true, IsDynamic: false })
@@ -45,7 +52,14 @@ internal sealed class CompiledMethods(string tool)
             source.Process();
         }
 
-        return [.. compiled.Where(m => instances.ContainsKey(m.Key)).Select(m => Method(m.Value, instances[m.Key])).OfType<MethodBase>().Distinct()];
+        return
+        [
+            .. compiled
+                .Where(m => instances.ContainsKey(m.Key))
+                .Select(m => Method(m.Value, instances[m.Key]))
+                .OfType<MethodBase>()
+                .Distinct(),
+        ];
     }
 
     /// <summary>Null for a method that is not generic: it is compiled where it stands, or cannot be.</summary>
@@ -58,8 +72,13 @@ internal sealed class CompiledMethods(string tool)
 
         var ofType = owner.IsGenericType ? MethodBase.GetMethodFromHandle(method.MethodHandle, owner.TypeHandle) : method;
         Type?[] arguments = [.. instance.Arguments.Select(TypeOf)];
-        return ofType is MethodInfo { IsGenericMethodDefinition: true } generic ? arguments.Contains(null) ? null : generic.MakeGenericMethod(arguments!)
-            : owner.IsGenericType ? ofType : null;
+        return ofType is MethodInfo { IsGenericMethodDefinition: true } generic
+            ? arguments.Contains(null)
+                ? null
+                : generic.MakeGenericMethod(arguments!)
+            : owner.IsGenericType
+                ? ofType
+                : null;
     }
 
     private Type? TypeOf(ulong id)
@@ -73,7 +92,8 @@ internal sealed class CompiledMethods(string tool)
         return arguments.Contains(null) ? null
             : type.IsArray ? arguments[0]!.MakeArrayType()
             : ModuleOf(type.Module)?.ResolveType(type.Token) is not { } written ? null
-            : arguments.Length == 0 ? written : written.MakeGenericType(arguments!);
+            : arguments.Length == 0 ? written
+            : written.MakeGenericType(arguments!);
     }
 
     private Module? ModuleOf(long id)
@@ -84,7 +104,9 @@ internal sealed class CompiledMethods(string tool)
         }
 
         var ofTool = Path.Join(tool, Path.GetFileName(path));
-        return (File.Exists(ofTool) ? Assembly.LoadFrom(ofTool) : Assembly.Load(Path.GetFileNameWithoutExtension(path))).ManifestModule;
+        return (
+            File.Exists(ofTool) ? Assembly.LoadFrom(ofTool) : Assembly.Load(Path.GetFileNameWithoutExtension(path))
+        ).ManifestModule;
     }
 
     private sealed record LoadedType(long Module, int Token, bool IsArray, ulong[] Arguments);

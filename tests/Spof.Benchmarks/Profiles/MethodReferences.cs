@@ -19,7 +19,10 @@ internal sealed class MethodReferences(MetadataBuilder metadata)
         var signature = new BlobBuilder();
         var parameters = written.GetParameters();
         new BlobEncoder(signature)
-            .MethodSignature(genericParameterCount: written.IsGenericMethod ? written.GetGenericArguments().Length : 0, isInstanceMethod: !written.IsStatic)
+            .MethodSignature(
+                genericParameterCount: written.IsGenericMethod ? written.GetGenericArguments().Length : 0,
+                isInstanceMethod: !written.IsStatic
+            )
             .Parameters(
                 parameters.Length,
                 result =>
@@ -40,8 +43,13 @@ internal sealed class MethodReferences(MetadataBuilder metadata)
                         var one = all.AddParameter();
                         Encode(parameter, one.CustomModifiers(), one.Type);
                     }
-                });
-        var member = metadata.AddMemberReference(To(method.DeclaringType!), metadata.GetOrAddString(method.Name), metadata.GetOrAddBlob(signature));
+                }
+            );
+        var member = metadata.AddMemberReference(
+            To(method.DeclaringType!),
+            metadata.GetOrAddString(method.Name),
+            metadata.GetOrAddBlob(signature)
+        );
         if (!method.IsGenericMethod)
         {
             return member;
@@ -78,14 +86,28 @@ internal sealed class MethodReferences(MetadataBuilder metadata)
     private EntityHandle ToDefinition(Type type)
     {
         var key = type.IsGenericType ? type.GetGenericTypeDefinition() : type;
-        return _types.TryGetValue(key, out var known) ? known : _types[key] = metadata.AddTypeReference(
-            IsShared(type) ? ToAssembly("System.Private.Canon") : type.DeclaringType is { } outer ? ToDefinition(outer) : ToAssembly(type.Assembly.GetName().Name!),
-            type.IsNested ? default : metadata.GetOrAddString(type.Namespace ?? ""),
-            metadata.GetOrAddString(type.Name));
+        return _types.TryGetValue(key, out var known)
+            ? known
+            : _types[key] = metadata.AddTypeReference(
+                IsShared(type) ? ToAssembly("System.Private.Canon")
+                    : type.DeclaringType is { } outer ? ToDefinition(outer)
+                    : ToAssembly(type.Assembly.GetName().Name!),
+                type.IsNested ? default : metadata.GetOrAddString(type.Namespace ?? ""),
+                metadata.GetOrAddString(type.Name)
+            );
     }
 
-    private AssemblyReferenceHandle ToAssembly(string name) => _assemblies.TryGetValue(name, out var known) ? known
-        : _assemblies[name] = metadata.AddAssemblyReference(metadata.GetOrAddString(name), new Version(0, 0, 0, 0), default, default, default, default);
+    private AssemblyReferenceHandle ToAssembly(string name) =>
+        _assemblies.TryGetValue(name, out var known)
+            ? known
+            : _assemblies[name] = metadata.AddAssemblyReference(
+                metadata.GetOrAddString(name),
+                new Version(0, 0, 0, 0),
+                default,
+                default,
+                default,
+                default
+            );
 
     private void Encode(ParameterInfo parameter, CustomModifiersEncoder modifiers, Func<bool, SignatureTypeEncoder> type)
     {

@@ -41,9 +41,20 @@ internal sealed class ProfileFile
     private BlobBuilder Assembly(string name, IEnumerable<MethodBase> methods, string home)
     {
         _metadata.AddModule(0, _metadata.GetOrAddString(name), _metadata.GetOrAddGuid(Guid.Empty), default, default);
-        _metadata.AddAssembly(_metadata.GetOrAddString(name), new Version(0, 0, 0, 0), default, default, default, AssemblyHashAlgorithm.None);
+        _metadata.AddAssembly(
+            _metadata.GetOrAddString(name),
+            new Version(0, 0, 0, 0),
+            default,
+            default,
+            default,
+            AssemblyHashAlgorithm.None
+        );
         var groups = new InstructionEncoder(new BlobBuilder());
-        foreach (var group in methods.GroupBy(m => string.Join(';', [.. AssembliesOf(m), home])).OrderBy(g => g.Key, StringComparer.Ordinal))
+        foreach (
+            var group in methods
+                .GroupBy(m => string.Join(';', [.. AssembliesOf(m), home]))
+                .OrderBy(g => g.Key, StringComparer.Ordinal)
+        )
         {
             var code = new InstructionEncoder(new BlobBuilder());
             foreach (var method in group.OrderBy(m => $"{m.DeclaringType} {m}", StringComparer.Ordinal))
@@ -57,10 +68,20 @@ internal sealed class ProfileFile
 
         Method("AssemblyDictionary", groups);
         _metadata.AddTypeDefinition(
-            default, default, _metadata.GetOrAddString("<Module>"), default, MetadataTokens.FieldDefinitionHandle(1), MetadataTokens.MethodDefinitionHandle(1));
+            default,
+            default,
+            _metadata.GetOrAddString("<Module>"),
+            default,
+            MetadataTokens.FieldDefinitionHandle(1),
+            MetadataTokens.MethodDefinitionHandle(1)
+        );
         var image = new BlobBuilder();
         new ManagedPEBuilder(
-            PEHeaderBuilder.CreateLibraryHeader(), new MetadataRootBuilder(_metadata), _bodies.Builder, deterministicIdProvider: _ => new BlobContentId(Guid.Empty, 1)).Serialize(image);
+            PEHeaderBuilder.CreateLibraryHeader(),
+            new MetadataRootBuilder(_metadata),
+            _bodies.Builder,
+            deterministicIdProvider: _ => new BlobContentId(Guid.Empty, 1)
+        ).Serialize(image);
         return image;
     }
 
@@ -71,15 +92,29 @@ internal sealed class ProfileFile
         code.OpCode(ILOpCode.Pop);
     }
 
-    private MethodDefinitionHandle Method(string name, InstructionEncoder code) => _metadata.AddMethodDefinition(
-        MethodAttributes.Public | MethodAttributes.Static, MethodImplAttributes.IL, _metadata.GetOrAddString(name), _signature, _bodies.AddMethodBody(code, StackOfNames), default);
+    private MethodDefinitionHandle Method(string name, InstructionEncoder code) =>
+        _metadata.AddMethodDefinition(
+            MethodAttributes.Public | MethodAttributes.Static,
+            MethodImplAttributes.IL,
+            _metadata.GetOrAddString(name),
+            _signature,
+            _bodies.AddMethodBody(code, StackOfNames),
+            default
+        );
 
     /// <summary>The assembly that defines the method, then those of the types that it is compiled for.</summary>
     private static IEnumerable<string> AssembliesOf(MethodBase method)
     {
-        var types = method.IsGenericMethod ? method.GetGenericArguments().Prepend(method.DeclaringType!) : [method.DeclaringType!];
-        return types.SelectMany(Parts).Where(t => !t.IsPrimitive && !MethodReferences.IsShared(t)).Select(t => t.Assembly.GetName().Name!).Distinct(StringComparer.Ordinal);
+        var types = method.IsGenericMethod
+            ? method.GetGenericArguments().Prepend(method.DeclaringType!)
+            : [method.DeclaringType!];
+        return types
+            .SelectMany(Parts)
+            .Where(t => !t.IsPrimitive && !MethodReferences.IsShared(t))
+            .Select(t => t.Assembly.GetName().Name!)
+            .Distinct(StringComparer.Ordinal);
     }
 
-    private static IEnumerable<Type> Parts(Type type) => type.HasElementType ? Parts(type.GetElementType()!) : type.GetGenericArguments().SelectMany(Parts).Prepend(type);
+    private static IEnumerable<Type> Parts(Type type) =>
+        type.HasElementType ? Parts(type.GetElementType()!) : type.GetGenericArguments().SelectMany(Parts).Prepend(type);
 }

@@ -24,13 +24,18 @@ internal sealed class ScanProfile(string tool)
         foreach (var scan in scans)
         {
             var trace = Path.Join(folder, "scan.nettrace");
-            await ChildProcess.RunAsync("dotnet", [Path.Join(tool, "spof.dll"), .. scan], folder, new Dictionary<string, string?>
-            {
-                ["SPOF_CACHE"] = Path.Join(folder, ".cache"),
-                ["DOTNET_EnableEventPipe"] = "1",
-                ["DOTNET_EventPipeConfig"] = CompiledMethods.Events,
-                ["DOTNET_EventPipeOutputPath"] = trace,
-            });
+            await ChildProcess.RunAsync(
+                "dotnet",
+                [Path.Join(tool, "spof.dll"), .. scan],
+                folder,
+                new Dictionary<string, string?>
+                {
+                    ["SPOF_CACHE"] = Path.Join(folder, ".cache"),
+                    ["DOTNET_EnableEventPipe"] = "1",
+                    ["DOTNET_EventPipeConfig"] = CompiledMethods.Events,
+                    ["DOTNET_EventPipeOutputPath"] = trace,
+                }
+            );
             methods.UnionWith(new CompiledMethods(tool).In(trace));
         }
 

@@ -16,9 +16,14 @@ internal sealed class KeptSystem
         var graph = FunctionGraphBuilder.Build(index, Mode.Read, Reading.Favourable);
         _needs = new NeedIndex(index);
         _cutSets = new KeptCutSets(
-            graph, new EvaluationOrder(graph, Enumerable.Range(0, graph.FunctionCount)), EventTable.ForInstances(index), CancellationToken.None);
+            graph,
+            new EvaluationOrder(graph, Enumerable.Range(0, graph.FunctionCount)),
+            EventTable.ForInstances(index),
+            CancellationToken.None
+        );
     }
 
     /// <summary>From the changed model to the cut sets of all entry points that the change can touch.</summary>
-    public CutFamily[] After(DeploymentTarget changed) => _cutSets.After(ChangedPart.Between(_needs, changed)!, CancellationToken.None);
+    public CutFamily[] After(DeploymentTarget changed) =>
+        _cutSets.After(ChangedPart.Between(_needs, changed)!, CancellationToken.None);
 }

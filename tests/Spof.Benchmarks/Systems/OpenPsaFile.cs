@@ -85,7 +85,11 @@ internal static class OpenPsaFile
             return;
         }
 
-        xml.WriteStartElement(down == dependency.Targets.Length ? "and" : down == 1 ? "or" : "atleast");
+        xml.WriteStartElement(
+            down == dependency.Targets.Length ? "and"
+            : down == 1 ? "or"
+            : "atleast"
+        );
         if (down > 1 && down < dependency.Targets.Length)
         {
             xml.WriteAttributeString("min", down.ToString(CultureInfo.InvariantCulture));

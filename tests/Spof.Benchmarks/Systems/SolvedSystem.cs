@@ -26,6 +26,15 @@ internal sealed class SolvedSystem
     public int MaxOrder { get; }
 
     /// <summary>All minimal cut sets up to the order, of every entry point, from the compiled graph.</summary>
-    public CutFamily[] Solve() => FamilySolver.Solve(
-        _graph, new EvaluationOrder(_graph, _asked), _asked, _leaves, Events.Count, Events.PairedCount, MaxOrder, CancellationToken.None);
+    public CutFamily[] Solve() =>
+        FamilySolver.Solve(
+            _graph,
+            new EvaluationOrder(_graph, _asked),
+            _asked,
+            _leaves,
+            Events.Count,
+            Events.PairedCount,
+            MaxOrder,
+            CancellationToken.None
+        );
 }

@@ -46,7 +46,17 @@ internal static class SystemGenerator
         var all = target.Dependencies;
         var changed = random.Next(all.Length);
         var (targets, needed) = (all[random.Next(all.Length)].Targets, all[changed].Needed);
-        return target with { Dependencies = all.SetItem(changed, all[changed] with { Targets = targets, Needed = Math.Min(needed, targets.Length) }) };
+        return target with
+        {
+            Dependencies = all.SetItem(
+                changed,
+                all[changed] with
+                {
+                    Targets = targets,
+                    Needed = Math.Min(needed, targets.Length),
+                }
+            ),
+        };
     }
 
     private static void Place(string service, FatTree tree, SystemParts parts, Random random)
@@ -56,7 +66,11 @@ internal static class SystemGenerator
         if (random.NextDouble() < 0.15)
         {
             var rack = random.Next(tree.Racks);
-            parts.Need(service, [.. Distinct(random, replicas, tree.ServersInRack).Select(slot => tree.Server(rack, slot))], needed);
+            parts.Need(
+                service,
+                [.. Distinct(random, replicas, tree.ServersInRack).Select(slot => tree.Server(rack, slot))],
+                needed
+            );
             return;
         }
 

@@ -15,33 +15,54 @@ internal sealed class SystemParts
     public void AddService(string id) => Add(id, ComponentKind.Workload, canFail: false);
 
     public void Need(string from, ImmutableArray<string> targets, int needed = 1) =>
-        _dependencies.Add(new Dependency { From = from, Targets = targets, Needed = needed, Strength = Strength.Hard });
-
-    public SystemModel ToSystem(string name, IEnumerable<string> entryPoints) => new()
-    {
-        Name = name,
-        Environment = "Production",
-        Targets =
-        [
-            new DeploymentTarget
+        _dependencies.Add(
+            new Dependency
             {
-                Id = name,
-                Name = name,
-                Kind = TargetKind.Kubernetes,
-                Components = _components.ToImmutable(),
-                Dependencies = _dependencies.ToImmutable(),
-                EntryPoints = [.. entryPoints.Select(id => new EntryPoint { Id = $"entry:{id}", Name = id, Kind = EntryPointKind.Ingress, ComponentId = id })],
-            },
-        ],
-    };
+                From = from,
+                Targets = targets,
+                Needed = needed,
+                Strength = Strength.Hard,
+            }
+        );
 
-    private void Add(string id, ComponentKind kind, bool canFail) => _components.Add(new Component
-    {
-        Id = id,
-        Name = id,
-        Kind = kind,
-        Instances = Count.Exactly(1),
-        Required = Count.Exactly(1),
-        CanFail = canFail,
-    });
+    public SystemModel ToSystem(string name, IEnumerable<string> entryPoints) =>
+        new()
+        {
+            Name = name,
+            Environment = "Production",
+            Targets =
+            [
+                new DeploymentTarget
+                {
+                    Id = name,
+                    Name = name,
+                    Kind = TargetKind.Kubernetes,
+                    Components = _components.ToImmutable(),
+                    Dependencies = _dependencies.ToImmutable(),
+                    EntryPoints =
+                    [
+                        .. entryPoints.Select(id => new EntryPoint
+                        {
+                            Id = $"entry:{id}",
+                            Name = id,
+                            Kind = EntryPointKind.Ingress,
+                            ComponentId = id,
+                        }),
+                    ],
+                },
+            ],
+        };
+
+    private void Add(string id, ComponentKind kind, bool canFail) =>
+        _components.Add(
+            new Component
+            {
+                Id = id,
+                Name = id,
+                Kind = kind,
+                Instances = Count.Exactly(1),
+                Required = Count.Exactly(1),
+                CanFail = canFail,
+            }
+        );
 }

@@ -7,7 +7,14 @@ namespace Spof.Benchmarks.Systems;
 /// <param name="Entries">How many of them, from the first, are entry points.</param>
 /// <param name="HasDependencies">True to let services need each other.</param>
 /// <param name="MaxOrder">Order of the cut sets that are asked for.</param>
-internal sealed record SystemShape(string Name, int Ports, int Services, int Entries, bool HasDependencies = false, int MaxOrder = 2)
+internal sealed record SystemShape(
+    string Name,
+    int Ports,
+    int Services,
+    int Entries,
+    bool HasDependencies = false,
+    int MaxOrder = 2
+)
 {
     public int Devices => (5 * Ports * Ports / 4) + (Ports * Ports * Ports / 4);
 }

@@ -16,8 +16,13 @@ public sealed class CalledRouteTests
     public async Task Method_and_path_are_read(string call, string? expected)
     {
         using var repository = new Repository()
-            .With("Pier.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""")
-            .With("Program.cs", $$"""
+            .With(
+                "Pier.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+            )
+            .With(
+                "Program.cs",
+                $$"""
                 var builder = WebApplication.CreateBuilder(args);
                 builder.Services.AddHttpClient<Almanac>(c => c.BaseAddress = new Uri("http://almanac"));
                 var app = builder.Build();
@@ -28,9 +33,12 @@ public sealed class CalledRouteTests
                     private const string Start = "tides";
                     public Task AskAsync(string port) => {{call}};
                 }
-                """);
+                """
+            );
 
-        var need = Assert.Single(Assert.Single((await repository.ReadAsync()).Projects).Entries, e => e.Name == "GET /{port}").Needs;
+        var need = Assert
+            .Single(Assert.Single((await repository.ReadAsync()).Projects).Entries, e => e.Name == "GET /{port}")
+            .Needs;
         Assert.Equal(expected, Assert.Single(need).Route);
     }
 }

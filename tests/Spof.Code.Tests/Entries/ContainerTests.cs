@@ -15,27 +15,37 @@ public sealed class ContainerTests
         """;
 
     [Fact]
-    public async Task A_route_needs_what_its_own_call_asks() => Assert.Equal(
-        """
-        GET /berths:
-        GET /ships: Ships
-        GET /weather: Weather
-        start-up:
-        """,
-        await Harbour.NeedsAsync("", """
-            app.MapGet("/ships", (NpgsqlDataSource ships) => ships.CountAsync());
-            app.MapGet("/weather", (Weather weather) => weather.NowAsync());
-            app.MapGet("/berths", (NpgsqlDataSource ships) => 12);
-            """));
+    public async Task A_route_needs_what_its_own_call_asks() =>
+        Assert.Equal(
+            """
+            GET /berths:
+            GET /ships: Ships
+            GET /weather: Weather
+            start-up:
+            """,
+            await Harbour.NeedsAsync(
+                "",
+                """
+                app.MapGet("/ships", (NpgsqlDataSource ships) => ships.CountAsync());
+                app.MapGet("/weather", (Weather weather) => weather.NowAsync());
+                app.MapGet("/berths", (NpgsqlDataSource ships) => 12);
+                """
+            )
+        );
 
     [Fact]
-    public async Task A_variable_of_the_file_is_not_a_parameter_of_the_same_name() => Assert.Equal(
-        "GET /kept: Ships\nGET /named:\nstart-up:",
-        await Harbour.NeedsAsync("", """
-            var ships = app.Services.GetRequiredService<NpgsqlDataSource>();
-            app.MapGet("/named", (string ships) => ships.Trim());
-            app.MapGet("/kept", () => ships.OpenConnection());
-            """));
+    public async Task A_variable_of_the_file_is_not_a_parameter_of_the_same_name() =>
+        Assert.Equal(
+            "GET /kept: Ships\nGET /named:\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                """
+                var ships = app.Services.GetRequiredService<NpgsqlDataSource>();
+                app.MapGet("/named", (string ships) => ships.Trim());
+                app.MapGet("/kept", () => ships.OpenConnection());
+                """
+            )
+        );
 
     [Theory]
     [InlineData("foreach ((int n, TYPE one) in Find()) MAP;")]
@@ -43,136 +53,183 @@ public sealed class ContainerTests
     [InlineData("while (Find(out TYPE one)) MAP;")]
     [InlineData("_ = Find() switch { TYPE one => MAP };")]
     [InlineData("if (args.Length > 0) if (Find() is TYPE one) MAP;")]
-    public async Task Each_statement_of_the_file_may_have_its_own_variable(string statement) => Assert.Equal(
-        "GET /NpgsqlDataSource: Ships\nGET /string:\nstart-up:",
-        await Harbour.NeedsAsync("", string.Join('\n', "string NpgsqlDataSource".Split(' ').Select(type =>
-            statement.Replace("MAP", """app.MapGet("/TYPE", () => one.OpenConnection())""", StringComparison.Ordinal).Replace("TYPE", type, StringComparison.Ordinal)))));
+    public async Task Each_statement_of_the_file_may_have_its_own_variable(string statement) =>
+        Assert.Equal(
+            "GET /NpgsqlDataSource: Ships\nGET /string:\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                string.Join(
+                    '\n',
+                    "string NpgsqlDataSource"
+                        .Split(' ')
+                        .Select(type =>
+                            statement
+                                .Replace("MAP", """app.MapGet("/TYPE", () => one.OpenConnection())""", StringComparison.Ordinal)
+                                .Replace("TYPE", type, StringComparison.Ordinal)
+                        )
+                )
+            )
+        );
 
     [Fact]
-    public async Task Two_loops_may_call_their_elements_alike() => Assert.Equal(
-        "GET /all: Ships\nstart-up:",
-        await Harbour.NeedsAsync("", """
-            app.MapGet("/all", (string[] names, NpgsqlDataSource[] harbours) =>
-            {
-                foreach (var one in names) { one.Trim(); }
-                foreach (var one in harbours) { one.OpenConnection(); }
-            });
-            """));
+    public async Task Two_loops_may_call_their_elements_alike() =>
+        Assert.Equal(
+            "GET /all: Ships\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                """
+                app.MapGet("/all", (string[] names, NpgsqlDataSource[] harbours) =>
+                {
+                    foreach (var one in names) { one.Trim(); }
+                    foreach (var one in harbours) { one.OpenConnection(); }
+                });
+                """
+            )
+        );
 
     [Fact]
-    public async Task A_type_of_ours_is_not_that_of_a_library_with_the_same_name() => Assert.Equal(
-        "GET /all:\nstart-up:",
-        await Harbour.NeedsAsync("services.AddScoped<IDatabase, Shelf>();", """app.MapGet("/all", (IDatabase all) => all.CountAll());""",
-            "public interface IDatabase { int CountAll(); } public class Shelf : IDatabase { public int CountAll() => 3; }"));
+    public async Task A_type_of_ours_is_not_that_of_a_library_with_the_same_name() =>
+        Assert.Equal(
+            "GET /all:\nstart-up:",
+            await Harbour.NeedsAsync(
+                "services.AddScoped<IDatabase, Shelf>();",
+                """app.MapGet("/all", (IDatabase all) => all.CountAll());""",
+                "public interface IDatabase { int CountAll(); } public class Shelf : IDatabase { public int CountAll() => 3; }"
+            )
+        );
 
     [Fact]
-    public async Task A_wrapper_asks_before_it_passes_on() => Assert.Equal(
-        """
-        GET /name:
-        POST /log: Ships, tides
-        start-up:
-        """,
-        await Harbour.NeedsAsync(
-            "services.AddScoped<ILog, ShipLog>(); services.Decorate<ILog, CountedLog>();",
-            """app.MapPost("/log", (ILog log) => log.WriteAsync("")); app.MapGet("/name", (ILog log) => log.Name);""", Logs));
-
-    [Fact]
-    public async Task A_key_tells_two_implementations_apart() => Assert.Equal(
-        """
-        POST /both: Ships, tides
-        POST /ships: Ships
-        POST /tides: tides
-        start-up:
-        """,
-        await Harbour.NeedsAsync(
-            """services.AddKeyedScoped<ILog, ShipLog>("ships"); services.AddKeyedScoped<ILog, TideLog>("tides");""",
+    public async Task A_wrapper_asks_before_it_passes_on() =>
+        Assert.Equal(
             """
-            app.MapPost("/ships", ([FromKeyedServices("ships")] ILog log) => log.WriteAsync(""));
-            app.MapPost("/tides", ([FromKeyedServices("tides")] ILog log) => log.WriteAsync(""));
-            app.MapPost("/both", async (IServiceProvider all) =>
-            {
-                await all.GetRequiredKeyedService<ILog>("ships").WriteAsync("");
-                await all.GetRequiredKeyedService<ILog>("tides").WriteAsync("");
-            });
-            """, Logs));
-
-    [Fact]
-    public async Task Of_two_that_a_branch_chooses_from_it_is_open_which_is_asked() => Assert.Equal(
-        """
-        POST /log: Ships (Unknown), tides (Unknown)
-        start-up:
-        """,
-        await Harbour.NeedsAsync(
-            """if (DateTime.Now.Hour > 6) { services.AddScoped<ILog, TideLog>(); } else { services.AddScoped<ILog, ShipLog>(); }""",
-            """app.MapPost("/log", (ILog log) => log.WriteAsync(""));""", Logs));
-
-    [Fact]
-    public async Task A_registration_for_one_type_wins_over_one_for_all() => Assert.Equal(
-        """
-        POST /boats: Ships
-        POST /buoys: tides
-        start-up:
-        """,
-        await Harbour.NeedsAsync(
-            "services.AddScoped(typeof(IKeeper<>), typeof(ShipKeeper<>)); services.AddScoped<IKeeper<Buoy>, BuoyKeeper>(); services.AddScoped<Pier>();",
-            """app.MapPost("/boats", (Pier pier) => pier.KeepAsync(new Boat())); app.MapPost("/buoys", (Pier pier) => pier.KeepAsync(new Buoy()));""",
-            """
-            public record Boat; public record Buoy;
-            public interface IKeeper<T> { Task KeepAsync(T one); }
-            public class ShipKeeper<T>(NpgsqlDataSource ships) : IKeeper<T> { public Task KeepAsync(T one) => ships.CountAsync(); }
-            public class BuoyKeeper(IConnectionMultiplexer tides) : IKeeper<Buoy> { public Task KeepAsync(Buoy one) => tides.GetDatabase().SetAddAsync("buoys", "1"); }
-            public class Pier(IServiceProvider all) { public Task KeepAsync<T>(T one) => all.GetRequiredService<IKeeper<T>>().KeepAsync(one); }
-            """));
-
-    [Fact]
-    public async Task What_is_handed_over_unopened_is_needed_where_it_is_opened() => Assert.Equal(
-        """
-        GET /level: tides
-        GET /name:
-        GET /now: Weather
-        start-up:
-        """,
-        await Harbour.NeedsAsync(
-            "services.AddSingleton<Func<Weather>>(all => all.GetRequiredService<Weather>); services.AddScoped<Gauge>();",
-            """
-            app.MapGet("/level", (Gauge gauge) => gauge.LevelAsync());
-            app.MapGet("/now", (Gauge gauge) => gauge.NowAsync());
-            app.MapGet("/name", (Gauge gauge) => gauge.Name);
+            GET /name:
+            POST /log: Ships, tides
+            start-up:
             """,
-            """
-            public class Gauge(Lazy<IConnectionMultiplexer> tides, Func<Weather> weather)
-            {
-                public async Task<string?> LevelAsync() => await tides.Value.GetDatabase().StringGetAsync("level");
-                public Task<string> NowAsync() => weather().NowAsync();
-                public string Name => "west";
-            }
-            """));
+            await Harbour.NeedsAsync(
+                "services.AddScoped<ILog, ShipLog>(); services.Decorate<ILog, CountedLog>();",
+                """app.MapPost("/log", (ILog log) => log.WriteAsync("")); app.MapGet("/name", (ILog log) => log.Name);""",
+                Logs
+            )
+        );
 
     [Fact]
-    public async Task A_factory_that_asks_is_needed_by_all_that_are_handed_its_service() => Assert.Equal(
-        """
-        GET /free:
-        GET /names: Ships
-        start-up:
-        """,
-        await Harbour.NeedsAsync(
-            "services.AddScoped(all => { var ships = all.GetRequiredService<NpgsqlDataSource>(); ships.OpenConnection(); return new Register(); }); services.AddScoped<Names>();",
-            """app.MapGet("/names", (Names names) => names.All); app.MapGet("/free", () => 3);""",
-            "public class Register; public class Names(Register register) { public string[] All => [\"Anna\"]; }"));
+    public async Task A_key_tells_two_implementations_apart() =>
+        Assert.Equal(
+            """
+            POST /both: Ships, tides
+            POST /ships: Ships
+            POST /tides: tides
+            start-up:
+            """,
+            await Harbour.NeedsAsync(
+                """services.AddKeyedScoped<ILog, ShipLog>("ships"); services.AddKeyedScoped<ILog, TideLog>("tides");""",
+                """
+                app.MapPost("/ships", ([FromKeyedServices("ships")] ILog log) => log.WriteAsync(""));
+                app.MapPost("/tides", ([FromKeyedServices("tides")] ILog log) => log.WriteAsync(""));
+                app.MapPost("/both", async (IServiceProvider all) =>
+                {
+                    await all.GetRequiredKeyedService<ILog>("ships").WriteAsync("");
+                    await all.GetRequiredKeyedService<ILog>("tides").WriteAsync("");
+                });
+                """,
+                Logs
+            )
+        );
 
     [Fact]
-    public async Task A_type_that_closes_itself_over_itself_is_followed_to_an_end() => Assert.Equal(
-        """
-        GET /deep: Ships
-        start-up:
-        """,
-        await Harbour.NeedsAsync(
-            "services.AddScoped(typeof(Hold<>));",
-            """app.MapGet("/deep", (Hold<int> hold) => hold.CountAsync());""",
+    public async Task Of_two_that_a_branch_chooses_from_it_is_open_which_is_asked() =>
+        Assert.Equal(
             """
-            public class Hold<T>(NpgsqlDataSource ships)
-            {
-                public async Task<object?> CountAsync() => await ships.CountAsync() ?? await new Hold<Hold<T>>(ships).CountAsync();
-            }
-            """));
+            POST /log: Ships (Unknown), tides (Unknown)
+            start-up:
+            """,
+            await Harbour.NeedsAsync(
+                """if (DateTime.Now.Hour > 6) { services.AddScoped<ILog, TideLog>(); } else { services.AddScoped<ILog, ShipLog>(); }""",
+                """app.MapPost("/log", (ILog log) => log.WriteAsync(""));""",
+                Logs
+            )
+        );
+
+    [Fact]
+    public async Task A_registration_for_one_type_wins_over_one_for_all() =>
+        Assert.Equal(
+            """
+            POST /boats: Ships
+            POST /buoys: tides
+            start-up:
+            """,
+            await Harbour.NeedsAsync(
+                "services.AddScoped(typeof(IKeeper<>), typeof(ShipKeeper<>)); services.AddScoped<IKeeper<Buoy>, BuoyKeeper>(); services.AddScoped<Pier>();",
+                """app.MapPost("/boats", (Pier pier) => pier.KeepAsync(new Boat())); app.MapPost("/buoys", (Pier pier) => pier.KeepAsync(new Buoy()));""",
+                """
+                public record Boat; public record Buoy;
+                public interface IKeeper<T> { Task KeepAsync(T one); }
+                public class ShipKeeper<T>(NpgsqlDataSource ships) : IKeeper<T> { public Task KeepAsync(T one) => ships.CountAsync(); }
+                public class BuoyKeeper(IConnectionMultiplexer tides) : IKeeper<Buoy> { public Task KeepAsync(Buoy one) => tides.GetDatabase().SetAddAsync("buoys", "1"); }
+                public class Pier(IServiceProvider all) { public Task KeepAsync<T>(T one) => all.GetRequiredService<IKeeper<T>>().KeepAsync(one); }
+                """
+            )
+        );
+
+    [Fact]
+    public async Task What_is_handed_over_unopened_is_needed_where_it_is_opened() =>
+        Assert.Equal(
+            """
+            GET /level: tides
+            GET /name:
+            GET /now: Weather
+            start-up:
+            """,
+            await Harbour.NeedsAsync(
+                "services.AddSingleton<Func<Weather>>(all => all.GetRequiredService<Weather>); services.AddScoped<Gauge>();",
+                """
+                app.MapGet("/level", (Gauge gauge) => gauge.LevelAsync());
+                app.MapGet("/now", (Gauge gauge) => gauge.NowAsync());
+                app.MapGet("/name", (Gauge gauge) => gauge.Name);
+                """,
+                """
+                public class Gauge(Lazy<IConnectionMultiplexer> tides, Func<Weather> weather)
+                {
+                    public async Task<string?> LevelAsync() => await tides.Value.GetDatabase().StringGetAsync("level");
+                    public Task<string> NowAsync() => weather().NowAsync();
+                    public string Name => "west";
+                }
+                """
+            )
+        );
+
+    [Fact]
+    public async Task A_factory_that_asks_is_needed_by_all_that_are_handed_its_service() =>
+        Assert.Equal(
+            """
+            GET /free:
+            GET /names: Ships
+            start-up:
+            """,
+            await Harbour.NeedsAsync(
+                "services.AddScoped(all => { var ships = all.GetRequiredService<NpgsqlDataSource>(); ships.OpenConnection(); return new Register(); }); services.AddScoped<Names>();",
+                """app.MapGet("/names", (Names names) => names.All); app.MapGet("/free", () => 3);""",
+                "public class Register; public class Names(Register register) { public string[] All => [\"Anna\"]; }"
+            )
+        );
+
+    [Fact]
+    public async Task A_type_that_closes_itself_over_itself_is_followed_to_an_end() =>
+        Assert.Equal(
+            """
+            GET /deep: Ships
+            start-up:
+            """,
+            await Harbour.NeedsAsync(
+                "services.AddScoped(typeof(Hold<>));",
+                """app.MapGet("/deep", (Hold<int> hold) => hold.CountAsync());""",
+                """
+                public class Hold<T>(NpgsqlDataSource ships)
+                {
+                    public async Task<object?> CountAsync() => await ships.CountAsync() ?? await new Hold<Hold<T>>(ships).CountAsync();
+                }
+                """
+            )
+        );
 }

@@ -3,18 +3,23 @@ namespace Spof.Code.Tests.Entries;
 /// <summary>A handler is a substitute only where the work goes on with an answer.</summary>
 public sealed class FailureTests
 {
-    private static Task<string> WithHandler(string handler) => Harbour.NeedsAsync("", """app.MapGet("/ships", Ships.CountAsync);""", $$"""
-        public static class Ships
-        {
-            private static object? s_last = 0;
-
-            public static async Task<object?> CountAsync(NpgsqlDataSource ships)
+    private static Task<string> WithHandler(string handler) =>
+        Harbour.NeedsAsync(
+            "",
+            """app.MapGet("/ships", Ships.CountAsync);""",
+            $$"""
+            public static class Ships
             {
-                try { return s_last = await ships.CountAsync(); }
-                {{handler}}
+                private static object? s_last = 0;
+
+                public static async Task<object?> CountAsync(NpgsqlDataSource ships)
+                {
+                    try { return s_last = await ships.CountAsync(); }
+                    {{handler}}
+                }
             }
-        }
-        """);
+            """
+        );
 
     [Theory]
     [InlineData("catch (NpgsqlException) { return s_last; }", " (Soft)")]
@@ -47,22 +52,36 @@ public sealed class FailureTests
     [Theory]
     [InlineData("cache.GetOrCreateAsync(\"egg\", _ => ValueTask.FromResult(\"egg\")).AsTask()", "nest (Soft)")]
     [InlineData("cache.RemoveAsync(\"egg\").AsTask()", "nest")]
-    public async Task What_a_library_answers_without_its_server_is_soft(string call, string needs) => Assert.Equal(
-        $"GET /egg: {needs}\nstart-up:",
-        await Harbour.NeedsAsync("""services.AddStackExchangeRedisCache(o => o.Configuration = "nest:6379"); services.AddHybridCache();""",
-            $"""app.MapGet("/egg", (Microsoft.Extensions.Caching.Hybrid.HybridCache cache) => {call});"""));
+    public async Task What_a_library_answers_without_its_server_is_soft(string call, string needs) =>
+        Assert.Equal(
+            $"GET /egg: {needs}\nstart-up:",
+            await Harbour.NeedsAsync(
+                """services.AddStackExchangeRedisCache(o => o.Configuration = "nest:6379"); services.AddHybridCache();""",
+                $"""app.MapGet("/egg", (Microsoft.Extensions.Caching.Hybrid.HybridCache cache) => {call});"""
+            )
+        );
 
     [Fact]
-    public async Task What_is_kept_after_the_first_time_is_not_missed_later() => Assert.Equal(
-        "GET /names: Ships (Start)\nstart-up:",
-        await Harbour.NeedsAsync(
-            "services.AddSingleton(all => { all.GetRequiredService<NpgsqlDataSource>().OpenConnection(); return new Names(); });",
-            """app.MapGet("/names", (Names names) => names.All);""", "public class Names { public string[] All => []; }"));
+    public async Task What_is_kept_after_the_first_time_is_not_missed_later() =>
+        Assert.Equal(
+            "GET /names: Ships (Start)\nstart-up:",
+            await Harbour.NeedsAsync(
+                "services.AddSingleton(all => { all.GetRequiredService<NpgsqlDataSource>().OpenConnection(); return new Names(); });",
+                """app.MapGet("/names", (Names names) => names.All);""",
+                "public class Names { public string[] All => []; }"
+            )
+        );
 
     [Theory]
     [InlineData("try { return await Both(ships, weather); } catch (HttpRequestException) { return 0; }", "Ships, Weather (Soft)")]
-    [InlineData("try { return await ships.CountAsync(); } catch { return await weather.NowAsync(); }", "Weather (Unknown), Ships (Soft)")]
-    [InlineData("try { return await ships.CountAsync(); } catch (KeyNotFoundException) { return await weather.NowAsync(); }", "Ships, Weather")]
+    [InlineData(
+        "try { return await ships.CountAsync(); } catch { return await weather.NowAsync(); }",
+        "Weather (Unknown), Ships (Soft)"
+    )]
+    [InlineData(
+        "try { return await ships.CountAsync(); } catch (KeyNotFoundException) { return await weather.NowAsync(); }",
+        "Ships, Weather"
+    )]
     [InlineData("return await Unwaited(ships);", "Ships")]
     [InlineData("return await Safely(() => ships.CountAsync());", "Ships (Soft)")]
     [InlineData("return await Twice(() => ships.CountAsync());", "Ships")]
@@ -70,18 +89,27 @@ public sealed class FailureTests
     [InlineData("return await Again(() => ships.CountAsync(), 3);", "Ships")]
     [InlineData("_ = Console.Out.WriteLineAsync(await weather.NowAsync()); return 0;", "Weather")]
     [InlineData("_ = await ships.CountAsync(); return 0;", "Ships")]
-    [InlineData("return await Policy<object>.Handle<Exception>().FallbackAsync(0).ExecuteAsync(() => ships.CountAsync());", "Ships (Unknown)")]
-    public async Task A_handler_counts_for_the_failures_that_come_to_it(string body, string needs) => Assert.Equal(
-        $"GET /ships: {needs}\nstart-up:",
-        await Harbour.NeedsAsync("", """app.MapGet("/ships", Port.AskAsync);""", $$"""
-            public static class Port
-            {
-                public static async Task<object?> AskAsync(NpgsqlDataSource ships, Weather weather) { {{body}} }
-                static async Task<object?> Both(NpgsqlDataSource ships, Weather weather) => (await ships.CountAsync(), await weather.NowAsync());
-                static Task<object?> Unwaited(NpgsqlDataSource ships) { try { return ships.CountAsync(); } catch { return Task.FromResult<object?>(0); } }
-                static async Task<object?> Safely(Func<Task<object?>> ask) { try { return await ask(); } catch { return 0; } }
-                static async Task<object?> Again(Func<Task<object?>> ask, int left) { try { return await ask(); } catch when (left > 0) { return await Again(ask, left - 1); } }
-                static async Task<object?> Twice(Func<Task<object?>> ask) { try { return await ask(); } catch { Console.WriteLine(); } return await ask(); }
-            }
-            """));
+    [InlineData(
+        "return await Policy<object>.Handle<Exception>().FallbackAsync(0).ExecuteAsync(() => ships.CountAsync());",
+        "Ships (Unknown)"
+    )]
+    public async Task A_handler_counts_for_the_failures_that_come_to_it(string body, string needs) =>
+        Assert.Equal(
+            $"GET /ships: {needs}\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                """app.MapGet("/ships", Port.AskAsync);""",
+                $$"""
+                public static class Port
+                {
+                    public static async Task<object?> AskAsync(NpgsqlDataSource ships, Weather weather) { {{body}} }
+                    static async Task<object?> Both(NpgsqlDataSource ships, Weather weather) => (await ships.CountAsync(), await weather.NowAsync());
+                    static Task<object?> Unwaited(NpgsqlDataSource ships) { try { return ships.CountAsync(); } catch { return Task.FromResult<object?>(0); } }
+                    static async Task<object?> Safely(Func<Task<object?>> ask) { try { return await ask(); } catch { return 0; } }
+                    static async Task<object?> Again(Func<Task<object?>> ask, int left) { try { return await ask(); } catch when (left > 0) { return await Again(ask, left - 1); } }
+                    static async Task<object?> Twice(Func<Task<object?>> ask) { try { return await ask(); } catch { Console.WriteLine(); } return await ask(); }
+                }
+                """
+            )
+        );
 }

@@ -12,44 +12,66 @@ public class HandedFunctionTests
     [InlineData("_byName[\"now\"]()", " Weather (Unknown)")]
     [InlineData("Calm += async () => await weather.NowAsync()", " Weather (Unknown)")]
     [InlineData("Look(weather)", " Weather")]
-    public async Task A_function_counts_where_it_is_handed_on_or_called(string statement, string needs) => Assert.Equal(
-        $"GET /now:{needs}\nstart-up:",
-        await Harbour.NeedsAsync("services.AddScoped<Lookout>();", """app.MapGet("/now", (Lookout lookout) => lookout.Go());""", "", ("Lookout.cs", $$"""
-            using static Glass;
-            public static class Glass { public static Task Look(Weather weather) => weather.NowAsync(); }
-            public class Lookout(Weather weather)
-            {
-                private readonly Func<Task> _now = () => weather.NowAsync();
-                private readonly Dictionary<string, Func<Task>> _byName = new() { ["now"] = () => weather.NowAsync() };
-                public event Action? Calm;
-                public void Go() { {{statement}}; }
-                private Task Now() => weather.NowAsync();
-            }
-            """)));
+    public async Task A_function_counts_where_it_is_handed_on_or_called(string statement, string needs) =>
+        Assert.Equal(
+            $"GET /now:{needs}\nstart-up:",
+            await Harbour.NeedsAsync(
+                "services.AddScoped<Lookout>();",
+                """app.MapGet("/now", (Lookout lookout) => lookout.Go());""",
+                "",
+                (
+                    "Lookout.cs",
+                    $$"""
+                    using static Glass;
+                    public static class Glass { public static Task Look(Weather weather) => weather.NowAsync(); }
+                    public class Lookout(Weather weather)
+                    {
+                        private readonly Func<Task> _now = () => weather.NowAsync();
+                        private readonly Dictionary<string, Func<Task>> _byName = new() { ["now"] = () => weather.NowAsync() };
+                        public event Action? Calm;
+                        public void Go() { {{statement}}; }
+                        private Task Now() => weather.NowAsync();
+                    }
+                    """
+                )
+            )
+        );
 
     [Theory]
     [InlineData("_timer = new Timer(Tick, null, 0, 1000)")]
     [InlineData("AppDomain.CurrentDomain.ProcessExit += async (_, _) => await weather.NowAsync()")]
     [InlineData("_ = weather.NowAsync()")]
-    public async Task What_a_worker_starts_or_subscribes_is_its_work(string statement) => Assert.Equal(
-        "background Watch: Weather\nstart-up:",
-        await Harbour.NeedsAsync("services.AddHostedService<Watch>();", "", $$"""
-            public class Watch(Weather weather) : IHostedService
-            {
-                private Timer? _timer;
-                public Task StartAsync(CancellationToken cancellation) { {{statement}}; return Task.CompletedTask; }
-                private void Tick(object? state) => weather.NowAsync().Wait();
-            }
-            """));
+    public async Task What_a_worker_starts_or_subscribes_is_its_work(string statement) =>
+        Assert.Equal(
+            "background Watch: Weather\nstart-up:",
+            await Harbour.NeedsAsync(
+                "services.AddHostedService<Watch>();",
+                "",
+                $$"""
+                public class Watch(Weather weather) : IHostedService
+                {
+                    private Timer? _timer;
+                    public Task StartAsync(CancellationToken cancellation) { {{statement}}; return Task.CompletedTask; }
+                    private void Tick(object? state) => weather.NowAsync().Wait();
+                }
+                """
+            )
+        );
 
     [Theory]
     [InlineData("sender.Send(count with { Dock = 7 })", " Ships")]
     [InlineData("sender.Send(JsonSerializer.Deserialize(text, Type.GetType(text)))", " Ships (Unknown)")]
     [InlineData("sender.Publish(JsonSerializer.Deserialize(text, Type.GetType(text)))", "")]
-    public async Task A_request_of_an_unknown_type_may_go_to_any_handler(string call, string needs) => Assert.Equal(
-        $"PUT /count:{needs}\nstart-up:",
-        await Harbour.NeedsAsync("", $"""app.MapPut("/count", (IMediator sender, Count count, string text) => {call});""", """
-            public record Count(int Dock) : IRequest<object?>;
-            public class Counter(NpgsqlDataSource ships) : IRequestHandler<Count, object?> { public Task<object?> Handle(Count count, CancellationToken cancellation) => ships.CountAsync(); }
-            """));
+    public async Task A_request_of_an_unknown_type_may_go_to_any_handler(string call, string needs) =>
+        Assert.Equal(
+            $"PUT /count:{needs}\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                $"""app.MapPut("/count", (IMediator sender, Count count, string text) => {call});""",
+                """
+                public record Count(int Dock) : IRequest<object?>;
+                public class Counter(NpgsqlDataSource ships) : IRequestHandler<Count, object?> { public Task<object?> Handle(Count count, CancellationToken cancellation) => ships.CountAsync(); }
+                """
+            )
+        );
 }

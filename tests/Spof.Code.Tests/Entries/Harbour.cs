@@ -47,9 +47,17 @@ internal static class Harbour
     /// <param name="routes">Lines that map routes on <c>app</c>.</param>
     /// <param name="code">Types of the program.</param>
     /// <param name="files">Further files, by path and text.</param>
-    public static async Task<string> NeedsAsync(string services, string routes, string code = "", params (string Path, string Text)[] files)
+    public static async Task<string> NeedsAsync(
+        string services,
+        string routes,
+        string code = "",
+        params (string Path, string Text)[] files
+    )
     {
-        using var repository = new Repository().With("Harbour.csproj", Project).With("Program.cs", $"{Setup}{services}\nvar app = builder.Build();\n{routes}\napp.Run();\n").With("Code.cs", Clients + code);
+        using var repository = new Repository()
+            .With("Harbour.csproj", Project)
+            .With("Program.cs", $"{Setup}{services}\nvar app = builder.Build();\n{routes}\napp.Run();\n")
+            .With("Code.cs", Clients + code);
         foreach (var (path, text) in files)
         {
             repository.With(path, text);
@@ -58,10 +66,21 @@ internal static class Harbour
         var model = await repository.ReadAsync();
         Assert.DoesNotContain(model.Gaps, g => g.Reason.Contains("could not be read to the end", StringComparison.Ordinal));
         var project = Assert.Single(model.Projects);
-        var names = project.Dependencies.ToDictionary(d => d.Id, d => d.Address.Key?.Split(':')[^1] ?? d.Address.Endpoints[0].Host);
-        return string.Join('\n', project.Entries.Select(e => $"{e.Name}: {string.Join(", ", e.Needs.OrderByDescending(n => n.Level).ThenBy(n => names[n.Dependency], StringComparer.Ordinal)
-            .Select(n => names[n.Dependency] + (n.Level == NeedLevel.Hard ? "" : $" ({n.Level})") + Condition(n.When)))}".TrimEnd()));
+        var names = project.Dependencies.ToDictionary(
+            d => d.Id,
+            d => d.Address.Key?.Split(':')[^1] ?? d.Address.Endpoints[0].Host
+        );
+        return string.Join(
+            '\n',
+            project.Entries.Select(e =>
+                $"{e.Name}: {string.Join(", ", e.Needs.OrderByDescending(n => n.Level).ThenBy(n => names[n.Dependency], StringComparer.Ordinal)
+            .Select(n => names[n.Dependency] + (n.Level == NeedLevel.Hard ? "" : $" ({n.Level})") + Condition(n.When)))}".TrimEnd()
+            )
+        );
     }
 
-    private static string Condition(SettingCondition? when) => when is null ? "" : $" if {when.Key} is {(when.IsOneOf ? "" : "not ")}{string.Join(" or ", when.Values.Select(v => v.Length == 0 ? "unset" : v))}";
+    private static string Condition(SettingCondition? when) =>
+        when is null
+            ? ""
+            : $" if {when.Key} is {(when.IsOneOf ? "" : "not ")}{string.Join(" or ", when.Values.Select(v => v.Length == 0 ? "unset" : v))}";
 }

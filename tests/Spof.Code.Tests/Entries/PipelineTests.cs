@@ -28,78 +28,131 @@ public class PipelineTests
     [InlineData("""c.Request.Path.StartsWithSegments(settings["Tolled"])""", "some some some some")]
     public async Task A_branch_counts_for_the_routes_that_its_predicate_takes(string predicate, string passes)
     {
-        var needs = passes.Split(' ').Select(p => p switch { "yes" => " tides", "some" => " tides (Unknown)", _ => "" }).ToArray();
+        var needs = passes
+            .Split(' ')
+            .Select(p =>
+                p switch
+                {
+                    "yes" => " tides",
+                    "some" => " tides (Unknown)",
+                    _ => "",
+                }
+            )
+            .ToArray();
 
         Assert.Equal(
             $"GET /docks:{needs[0]}\nGET /docksides:{needs[1]}\nGET /{{page}}:{needs[2]}\nPOST /docks/{{id}}:{needs[3]}\nstart-up:",
-            await Harbour.NeedsAsync("", $"app.UseWhen(c => {predicate}, b => b.UseMiddleware<Toll>());\n{Routes}", Toll));
+            await Harbour.NeedsAsync("", $"app.UseWhen(c => {predicate}, b => b.UseMiddleware<Toll>());\n{Routes}", Toll)
+        );
     }
 
     [Theory]
     [InlineData("""app.UseWhen(c => c.Request.Path.StartsWithSegments("/docks"), b => b.UseTolls());""", " tides", "")]
     [InlineData("""app.UseWhen(c => c.Request.Path.StartsWithSegments("/docks"), Tolls.UseTolls);""", " tides", "")]
-    [InlineData("""app.UseWhen(c => c.Request.Path != "/name", Branch); void Branch(IApplicationBuilder b) => b.UseTolls();""", " tides", "")]
+    [InlineData(
+        """app.UseWhen(c => c.Request.Path != "/name", Branch); void Branch(IApplicationBuilder b) => b.UseTolls();""",
+        " tides",
+        ""
+    )]
     [InlineData("""app.UseWhen(c => c.Request.Path == "/docks", b => b.UseTolls()); app.UseTolls();""", " tides", " tides")]
-    [InlineData("""app.UseWhen(c => c.Request.Method == "GET", b => b.UseWhen(c => c.Request.Path == "/name", i => i.UseTolls()));""", "", " tides")]
+    [InlineData(
+        """app.UseWhen(c => c.Request.Method == "GET", b => b.UseWhen(c => c.Request.Path == "/name", i => i.UseTolls()));""",
+        "",
+        " tides"
+    )]
     [InlineData("""app.UseTolls();""", " tides", " tides")]
     [InlineData("""if (app.Environment.IsDevelopment()) { app.UseTolls(); }""", "", "")]
-    [InlineData("""if (settings.GetValue<bool>("Tolls")) { app.UseTolls(); }""", " tides if Tolls is true", " tides if Tolls is true")]
+    [InlineData(
+        """if (settings.GetValue<bool>("Tolls")) { app.UseTolls(); }""",
+        " tides if Tolls is true",
+        " tides if Tolls is true"
+    )]
     [InlineData("""app.UseElsewhere(b => b.UseTolls());""", " tides (Unknown)", " tides (Unknown)")]
     [InlineData("", "", "")]
-    public async Task A_step_in_a_method_stands_where_that_is_called(string pipeline, string docks, string name) => Assert.Equal(
-        $"GET /docks:{docks}\nGET /name:{name}\nstart-up:",
-        await Harbour.NeedsAsync("", pipeline + """app.MapGet("/docks", () => "all"); app.MapGet("/name", () => "west");""",
-            Toll + "public static class Tolls { public static void UseTolls(this IApplicationBuilder app) => app.UseMiddleware(typeof(Toll)); }"));
+    public async Task A_step_in_a_method_stands_where_that_is_called(string pipeline, string docks, string name) =>
+        Assert.Equal(
+            $"GET /docks:{docks}\nGET /name:{name}\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                pipeline + """app.MapGet("/docks", () => "all"); app.MapGet("/name", () => "west");""",
+                Toll
+                    + "public static class Tolls { public static void UseTolls(this IApplicationBuilder app) => app.UseMiddleware(typeof(Toll)); }"
+            )
+        );
 
     [Fact]
-    public async Task A_branch_that_does_not_rejoin_is_a_route_and_so_is_the_end_of_the_pipeline() => Assert.Equal(
-        """
-        ANY /gate: tides
-        ANY /log/{**path}: Ships
-        ANY /{**path}: Weather
-        GET /name:
-        start-up:
-        """,
-        await Harbour.NeedsAsync("",
+    public async Task A_branch_that_does_not_rejoin_is_a_route_and_so_is_the_end_of_the_pipeline() =>
+        Assert.Equal(
             """
-            app.Map("/gate", gate => gate.UseMiddleware<Toll>());
-            app.MapWhen(c => c.Request.Path.StartsWithSegments("/log"), log => log.Run(c => c.RequestServices.GetRequiredService<NpgsqlDataSource>().CountAsync()));
-            app.MapGet("/name", () => "west");
-            app.Run(async c => await c.Response.WriteAsync(await c.RequestServices.GetRequiredService<Weather>().NowAsync()));
-            """, Toll));
+            ANY /gate: tides
+            ANY /log/{**path}: Ships
+            ANY /{**path}: Weather
+            GET /name:
+            start-up:
+            """,
+            await Harbour.NeedsAsync(
+                "",
+                """
+                app.Map("/gate", gate => gate.UseMiddleware<Toll>());
+                app.MapWhen(c => c.Request.Path.StartsWithSegments("/log"), log => log.Run(c => c.RequestServices.GetRequiredService<NpgsqlDataSource>().CountAsync()));
+                app.MapGet("/name", () => "west");
+                app.Run(async c => await c.Response.WriteAsync(await c.RequestServices.GetRequiredService<Weather>().NowAsync()));
+                """,
+                Toll
+            )
+        );
 
     [Fact]
-    public async Task What_another_object_runs_is_no_route() => Assert.Equal(
-        "start-up: Weather",
-        await Harbour.NeedsAsync("", "await Task.Run(() => app.Services.GetRequiredService<Weather>().NowAsync());"));
+    public async Task What_another_object_runs_is_no_route() =>
+        Assert.Equal(
+            "start-up: Weather",
+            await Harbour.NeedsAsync("", "await Task.Run(() => app.Services.GetRequiredService<Weather>().NowAsync());")
+        );
 
     /// <summary>Run without Redis, with ASP.NET Core 10: a session is empty, unless it is loaded by hand.</summary>
     [Theory]
-    [InlineData("""services.AddStackExchangeRedisCache(o => o.ConnectionMultiplexerFactory = () => Task.FromResult(Shared.Tides));""", "tides", "tides (Soft)")]
+    [InlineData(
+        """services.AddStackExchangeRedisCache(o => o.ConnectionMultiplexerFactory = () => Task.FromResult(Shared.Tides));""",
+        "tides",
+        "tides (Soft)"
+    )]
     [InlineData("""services.AddDistributedMemoryCache();""", "", "")]
-    public async Task A_session_asks_the_cache_that_keeps_it(string cache, string loaded, string read) => Assert.Equal(
-        $"GET /Berths/Mine: {read}\nGET /loaded: {loaded}\nGET /name:\nGET /seen: {read}\nGET /seen/last: {read}\nstart-up:".Replace(": \n", ":\n", StringComparison.Ordinal),
-        await Harbour.NeedsAsync("services.AddSession();" + cache,
-            """
-            app.UseSession();
-            app.MapGet("/seen", (IHttpContextAccessor request) => request.HttpContext?.Session.GetString("seen"));
-            app.MapGet("/seen/last", (HttpContext http) => http.Session.Latest());
-            app.MapGet("/loaded", (HttpContext http) => http.Session.LoadAsync());
-            app.MapGet("/name", (Visit visit) => visit.Session.ToUpperInvariant());
-            """,
-            """
-            public class Visit { public string Session { get; set; } = ""; }
-            public static class Seen
-            {
-                public static string Latest(this ISession session) => session.All().Prepend("none").Max()!;
-                public static List<string> All(this ISession session) => [.. session.GetString("seen")!.Split(',')];
-            }
-            public static class Shared { public static IConnectionMultiplexer Tides { get; set; } = null!; }
-            public class BerthsController : Controller { [HttpGet] public int? Mine() => HttpContext.Session.GetInt32("berth"); }
-            """));
+    public async Task A_session_asks_the_cache_that_keeps_it(string cache, string loaded, string read) =>
+        Assert.Equal(
+            $"GET /Berths/Mine: {read}\nGET /loaded: {loaded}\nGET /name:\nGET /seen: {read}\nGET /seen/last: {read}\nstart-up:".Replace(
+                ": \n",
+                ":\n",
+                StringComparison.Ordinal
+            ),
+            await Harbour.NeedsAsync(
+                "services.AddSession();" + cache,
+                """
+                app.UseSession();
+                app.MapGet("/seen", (IHttpContextAccessor request) => request.HttpContext?.Session.GetString("seen"));
+                app.MapGet("/seen/last", (HttpContext http) => http.Session.Latest());
+                app.MapGet("/loaded", (HttpContext http) => http.Session.LoadAsync());
+                app.MapGet("/name", (Visit visit) => visit.Session.ToUpperInvariant());
+                """,
+                """
+                public class Visit { public string Session { get; set; } = ""; }
+                public static class Seen
+                {
+                    public static string Latest(this ISession session) => session.All().Prepend("none").Max()!;
+                    public static List<string> All(this ISession session) => [.. session.GetString("seen")!.Split(',')];
+                }
+                public static class Shared { public static IConnectionMultiplexer Tides { get; set; } = null!; }
+                public class BerthsController : Controller { [HttpGet] public int? Mine() => HttpContext.Session.GetInt32("berth"); }
+                """
+            )
+        );
 
     [Fact]
-    public async Task A_long_condition_is_read_once() => Assert.Equal(
-        "GET /ships: Ships\nstart-up:",
-        await Harbour.NeedsAsync("", $$"""app.MapGet("/ships", async (int n, NpgsqlDataSource ships) => { if ({{string.Join(" && ", Enumerable.Range(0, 60).Select(i => $"n != {i}"))}}) { await ships.CountAsync(); } });"""));
+    public async Task A_long_condition_is_read_once() =>
+        Assert.Equal(
+            "GET /ships: Ships\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                $$"""app.MapGet("/ships", async (int n, NpgsqlDataSource ships) => { if ({{string.Join(" && ", Enumerable.Range(0, 60).Select(i => $"n != {i}"))}}) { await ships.CountAsync(); } });"""
+            )
+        );
 }

@@ -4,247 +4,326 @@ namespace Spof.Code.Tests.Entries;
 public sealed class RouteTests
 {
     [Fact]
-    public async Task A_filter_of_a_group_counts_for_all_of_its_routes() => Assert.Equal(
-        """
-        GET /api/name: tides
-        GET /api/ships: Ships, tides
-        GET /ships: Ships
-        start-up:
-        """,
-        await Harbour.NeedsAsync("",
+    public async Task A_filter_of_a_group_counts_for_all_of_its_routes() =>
+        Assert.Equal(
             """
-            var api = app.MapGroup("/api").AddEndpointFilter<Quota>();
-            api.MapGet("/ships", (NpgsqlDataSource ships) => ships.CountAsync());
-            api.MapGet("/name", () => "west");
-            app.MapGet("/ships", (NpgsqlDataSource ships) => ships.CountAsync());
+            GET /api/name: tides
+            GET /api/ships: Ships, tides
+            GET /ships: Ships
+            start-up:
             """,
-            """
-            public class Quota(IConnectionMultiplexer tides) : IEndpointFilter
-            {
-                public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
+            await Harbour.NeedsAsync(
+                "",
+                """
+                var api = app.MapGroup("/api").AddEndpointFilter<Quota>();
+                api.MapGet("/ships", (NpgsqlDataSource ships) => ships.CountAsync());
+                api.MapGet("/name", () => "west");
+                app.MapGet("/ships", (NpgsqlDataSource ships) => ships.CountAsync());
+                """,
+                """
+                public class Quota(IConnectionMultiplexer tides) : IEndpointFilter
                 {
-                    await tides.GetDatabase().StringIncrementAsync("asked");
-                    return await next(context);
+                    public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
+                    {
+                        await tides.GetDatabase().StringIncrementAsync("asked");
+                        return await next(context);
+                    }
                 }
-            }
-            """));
+                """
+            )
+        );
 
     [Fact]
-    public async Task A_query_asks_its_store_whatever_it_takes_and_selects() => Assert.Equal(
-        """
-        GET /first: Ships
-        GET /reloaded: Ships (Unknown)
-        GET /shown: Ships
-        start-up:
-        """,
-        await Harbour.NeedsAsync("services.AddDbContext<Fleet>(o => o.UseNpgsql(settings.GetConnectionString(\"Ships\")));",
+    public async Task A_query_asks_its_store_whatever_it_takes_and_selects() =>
+        Assert.Equal(
             """
-            app.MapGet("/first", (Fleet fleet) => fleet.Ships.Where(s => s.Length > 9).OrderBy(s => s).Take(20).Select(s => new { s.Length }).ToListAsync());
-            app.MapGet("/shown", async (Fleet fleet) => (await fleet.Ships.ToListAsync()).Select(s => s.Length));
-            app.MapGet("/reloaded", (Fleet fleet, Ship ship) => fleet.Entry(ship).ReloadAsync());
+            GET /first: Ships
+            GET /reloaded: Ships (Unknown)
+            GET /shown: Ships
+            start-up:
             """,
-            """
-            public class Fleet(DbContextOptions<Fleet> options) : DbContext(options) { public DbSet<string> Ships => Set<string>(); }
-            public record Ship(string Name);
-            """));
+            await Harbour.NeedsAsync(
+                "services.AddDbContext<Fleet>(o => o.UseNpgsql(settings.GetConnectionString(\"Ships\")));",
+                """
+                app.MapGet("/first", (Fleet fleet) => fleet.Ships.Where(s => s.Length > 9).OrderBy(s => s).Take(20).Select(s => new { s.Length }).ToListAsync());
+                app.MapGet("/shown", async (Fleet fleet) => (await fleet.Ships.ToListAsync()).Select(s => s.Length));
+                app.MapGet("/reloaded", (Fleet fleet, Ship ship) => fleet.Entry(ship).ReloadAsync());
+                """,
+                """
+                public class Fleet(DbContextOptions<Fleet> options) : DbContext(options) { public DbSet<string> Ships => Set<string>(); }
+                public record Ship(string Name);
+                """
+            )
+        );
 
     /// <summary>A component of Blazor is on no route that code maps, and a part of the libraries is used by nobody.</summary>
     [Fact]
-    public async Task What_a_framework_finds_by_itself_stands_for_itself() => Assert.Equal(
-        """
-        GET /name:
-        GET /{settings["Path"]}: Ships
-        start-up:
-        class Board: Ships, Weather
-        """,
-        await Harbour.NeedsAsync("",
+    public async Task What_a_framework_finds_by_itself_stands_for_itself() =>
+        Assert.Equal(
             """
-            app.MapGet("/name", () => "west");
-            app.MapGet(settings["Path"], (NpgsqlDataSource ships) => ships.CountAsync());
+            GET /name:
+            GET /{settings["Path"]}: Ships
+            start-up:
+            class Board: Ships, Weather
             """,
-            "public class Forgotten(NpgsqlDataSource ships) : IDisposable { public void Dispose() => ships.CountAsync().Wait(); }",
-            ("Board.razor", """
-                @page "/"
-                @inject NpgsqlDataSource Ships
-                @inject Weather Weather
-                @code { protected override async Task OnInitializedAsync() { await Ships.CountAsync(); await Weather.NowAsync(); } }
-                """)));
+            await Harbour.NeedsAsync(
+                "",
+                """
+                app.MapGet("/name", () => "west");
+                app.MapGet(settings["Path"], (NpgsqlDataSource ships) => ships.CountAsync());
+                """,
+                "public class Forgotten(NpgsqlDataSource ships) : IDisposable { public void Dispose() => ships.CountAsync().Wait(); }",
+                (
+                    "Board.razor",
+                    """
+                    @page "/"
+                    @inject NpgsqlDataSource Ships
+                    @inject Weather Weather
+                    @code { protected override async Task OnInitializedAsync() { await Ships.CountAsync(); await Weather.NowAsync(); } }
+                    """
+                )
+            )
+        );
 
     [Fact]
-    public async Task Every_request_passes_the_middleware_and_its_error_page_is_no_answer() => Assert.Equal(
-        """
-        GET /name: tides
-        GET /ships: Ships, tides
-        start-up:
-        """,
-        await Harbour.NeedsAsync("",
+    public async Task Every_request_passes_the_middleware_and_its_error_page_is_no_answer() =>
+        Assert.Equal(
             """
-            app.UseMiddleware<Sorry>();
-            app.MapGet("/ships", (NpgsqlDataSource ships) => ships.CountAsync());
-            app.MapGet("/name", () => "west");
+            GET /name: tides
+            GET /ships: Ships, tides
+            start-up:
             """,
-            """
-            public class Sorry(RequestDelegate next, IConnectionMultiplexer tides)
-            {
-                public async Task InvokeAsync(HttpContext context)
+            await Harbour.NeedsAsync(
+                "",
+                """
+                app.UseMiddleware<Sorry>();
+                app.MapGet("/ships", (NpgsqlDataSource ships) => ships.CountAsync());
+                app.MapGet("/name", () => "west");
+                """,
+                """
+                public class Sorry(RequestDelegate next, IConnectionMultiplexer tides)
                 {
-                    await tides.GetDatabase().StringIncrementAsync("asked");
-                    try { await next(context); } catch (Exception) { await context.Response.WriteAsync("Sorry."); }
+                    public async Task InvokeAsync(HttpContext context)
+                    {
+                        await tides.GetDatabase().StringIncrementAsync("asked");
+                        try { await next(context); } catch (Exception) { await context.Response.WriteAsync("Sorry."); }
+                    }
                 }
-            }
-            """));
+                """
+            )
+        );
 
     [Fact]
-    public async Task A_policy_is_needed_by_the_routes_that_require_it() => Assert.Equal(
-        """
-        GET /gate:
-        POST /gate: Ships
-        start-up:
-        """,
-        await Harbour.NeedsAsync(
+    public async Task A_policy_is_needed_by_the_routes_that_require_it() =>
+        Assert.Equal(
             """
-            services.AddSingleton<IAuthorizationHandler, CrewCheck>();
-            services.AddAuthorizationBuilder().AddPolicy("crew", p => p.AddRequirements(new Crew())).AddPolicy("guests", p => p.RequireAuthenticatedUser());
+            GET /gate:
+            POST /gate: Ships
+            start-up:
             """,
-            """app.MapPost("/gate", () => "open").RequireAuthorization("crew"); app.MapGet("/gate", () => "shut").RequireAuthorization("guests");""",
-            """
-            public class Crew : IAuthorizationRequirement;
-            public class CrewCheck(NpgsqlDataSource ships) : AuthorizationHandler<Crew>
-            {
-                protected override async Task HandleRequirementAsync(AuthorizationHandlerContext context, Crew requirement) { await ships.CountAsync(); context.Succeed(requirement); }
-            }
-            """));
+            await Harbour.NeedsAsync(
+                """
+                services.AddSingleton<IAuthorizationHandler, CrewCheck>();
+                services.AddAuthorizationBuilder().AddPolicy("crew", p => p.AddRequirements(new Crew())).AddPolicy("guests", p => p.RequireAuthenticatedUser());
+                """,
+                """app.MapPost("/gate", () => "open").RequireAuthorization("crew"); app.MapGet("/gate", () => "shut").RequireAuthorization("guests");""",
+                """
+                public class Crew : IAuthorizationRequirement;
+                public class CrewCheck(NpgsqlDataSource ships) : AuthorizationHandler<Crew>
+                {
+                    protected override async Task HandleRequirementAsync(AuthorizationHandlerContext context, Crew requirement) { await ships.CountAsync(); context.Succeed(requirement); }
+                }
+                """
+            )
+        );
 
     /// <summary>By the usual convention the area stands before the controller; users are kept where the context of their store lies.</summary>
     [Fact]
-    public async Task Actions_ask_for_users_and_by_queries() => Assert.Equal(
-        """
-        GET /Deck/Crew/List: Crews
-        POST /Deck/Crew/Hire: Crews
-        start-up:
-        """,
-        await Harbour.NeedsAsync(
+    public async Task Actions_ask_for_users_and_by_queries() =>
+        Assert.Equal(
             """
-            services.AddDbContext<CrewContext>(o => o.UseNpgsql(settings.GetConnectionString("Crews")));
-            services.AddIdentity<Sailor, Rank>().AddUserStore<SailorStore>();
+            GET /Deck/Crew/List: Crews
+            POST /Deck/Crew/Hire: Crews
+            start-up:
             """,
-            """app.MapControllerRoute("areas", "{area:exists}/{controller=Home}/{action=Index}");""",
-            """
-            public class Sailor { public string Name { get; set; } = ""; }
-            public class CrewContext : DbContext { public DbSet<Sailor> Sailors => Set<Sailor>(); }
-            public class SailorStore(CrewContext crews) : UserStore<Sailor, Rank, CrewContext, long>(crews);
-            [Area("Deck")]
-            public class CrewController(UserManager<Sailor> sailors, CrewContext crews) : Controller
-            {
-                [HttpPost] public Task Hire(string name) => sailors.FindByNameAsync(name);
-                [HttpGet] public async Task<object> List() => await (from sailor in crews.Sailors orderby sailor.Name select sailor).ToListAsync();
-            }
-            """));
+            await Harbour.NeedsAsync(
+                """
+                services.AddDbContext<CrewContext>(o => o.UseNpgsql(settings.GetConnectionString("Crews")));
+                services.AddIdentity<Sailor, Rank>().AddUserStore<SailorStore>();
+                """,
+                """app.MapControllerRoute("areas", "{area:exists}/{controller=Home}/{action=Index}");""",
+                """
+                public class Sailor { public string Name { get; set; } = ""; }
+                public class CrewContext : DbContext { public DbSet<Sailor> Sailors => Set<Sailor>(); }
+                public class SailorStore(CrewContext crews) : UserStore<Sailor, Rank, CrewContext, long>(crews);
+                [Area("Deck")]
+                public class CrewController(UserManager<Sailor> sailors, CrewContext crews) : Controller
+                {
+                    [HttpPost] public Task Hire(string name) => sailors.FindByNameAsync(name);
+                    [HttpGet] public async Task<object> List() => await (from sailor in crews.Sailors orderby sailor.Name select sailor).ToListAsync();
+                }
+                """
+            )
+        );
 
     [Fact]
-    public async Task An_inherited_action_asks_what_the_derived_controller_says() => Assert.Equal(
-        """
-        GET /Boats: Ships
-        GET /Boats/kind:
-        GET /Buoys: tides
-        GET /Buoys/kind:
-        start-up:
-        """,
-        await Harbour.NeedsAsync("services.AddControllers();", "app.MapControllers();",
+    public async Task An_inherited_action_asks_what_the_derived_controller_says() =>
+        Assert.Equal(
             """
-            [ApiController, Route("[controller]")]
-            public abstract class ListController : ControllerBase
-            {
-                [HttpGet] public Task<object?> AllAsync() => LoadAsync();
-                [HttpGet("kind")] public string Kind() => "list";
-                protected abstract Task<object?> LoadAsync();
-            }
-            public class BoatsController(NpgsqlDataSource ships) : ListController { protected override Task<object?> LoadAsync() => ships.CountAsync(); }
-            public class BuoysController(IConnectionMultiplexer tides) : ListController { protected override async Task<object?> LoadAsync() => await tides.GetDatabase().SetMembersAsync("buoys"); }
-            """));
+            GET /Boats: Ships
+            GET /Boats/kind:
+            GET /Buoys: tides
+            GET /Buoys/kind:
+            start-up:
+            """,
+            await Harbour.NeedsAsync(
+                "services.AddControllers();",
+                "app.MapControllers();",
+                """
+                [ApiController, Route("[controller]")]
+                public abstract class ListController : ControllerBase
+                {
+                    [HttpGet] public Task<object?> AllAsync() => LoadAsync();
+                    [HttpGet("kind")] public string Kind() => "list";
+                    protected abstract Task<object?> LoadAsync();
+                }
+                public class BoatsController(NpgsqlDataSource ships) : ListController { protected override Task<object?> LoadAsync() => ships.CountAsync(); }
+                public class BuoysController(IConnectionMultiplexer tides) : ListController { protected override async Task<object?> LoadAsync() => await tides.GetDatabase().SetMembersAsync("buoys"); }
+                """
+            )
+        );
 
     [Fact]
-    public async Task A_page_needs_what_its_markup_asks() => Assert.Equal(
-        """
-        GET /:
-        GET /Ships: Ships
-        start-up:
-        """,
-        await Harbour.NeedsAsync("services.AddScoped<Fleet>(); services.AddRazorPages();", "app.MapRazorPages();",
-            "public class Fleet(NpgsqlDataSource ships) { public Task<object?> CountAsync() => ships.CountAsync(); }",
-            ("Pages/Index.cshtml", "@page\n<p>Welcome.</p>\n"), ("Pages/Ships.cshtml", "@page\n@inject Fleet Fleet\n<p>In port: @await Fleet.CountAsync()</p>\n")));
+    public async Task A_page_needs_what_its_markup_asks() =>
+        Assert.Equal(
+            """
+            GET /:
+            GET /Ships: Ships
+            start-up:
+            """,
+            await Harbour.NeedsAsync(
+                "services.AddScoped<Fleet>(); services.AddRazorPages();",
+                "app.MapRazorPages();",
+                "public class Fleet(NpgsqlDataSource ships) { public Task<object?> CountAsync() => ships.CountAsync(); }",
+                ("Pages/Index.cshtml", "@page\n<p>Welcome.</p>\n"),
+                ("Pages/Ships.cshtml", "@page\n@inject Fleet Fleet\n<p>In port: @await Fleet.CountAsync()</p>\n")
+            )
+        );
 
     [Theory]
     [InlineData("services.AddHealthChecks().AddNpgSql(settings.GetConnectionString(\"Ships\")!);")]
-    [InlineData("var checks = services.AddHealthChecks(); checks.AddCheck(\"self\", () => HealthCheckResult.Healthy()).AddNpgSql(settings.GetConnectionString(\"Ships\")!);")]
-    public async Task A_health_page_needs_what_its_filter_lets_through(string checks) => Assert.Equal(
-        """
-        start-up:
-        GET /live:
-        GET /ready: Ships
-        """,
-        await Harbour.NeedsAsync(checks,
-            """app.MapHealthChecks("/ready"); app.MapHealthChecks("/live", new() { Predicate = _ => false });"""));
-
-    [Fact]
-    public async Task Start_up_needs_what_it_asks_outside_of_development() => Assert.Equal(
-        "start-up: Ships",
-        await Harbour.NeedsAsync("", """
-            await app.Services.GetRequiredService<NpgsqlDataSource>().CountAsync();
-            if (app.Environment.IsDevelopment()) { await app.Services.GetRequiredService<Weather>().NowAsync(); }
-            """));
-
-    [Fact]
-    public async Task A_secret_in_a_path_is_not_shown() => Assert.Equal(
-        "GET /in/***:\nGET /ships/{id:regex}/log:\nstart-up:",
-        await Harbour.NeedsAsync("", """app.MapGet("/in/Autumn2031!x7", () => 1); app.MapGet("/ships/{id:regex(^Autumn2031$)}/log", () => 1);"""));
-
-    [Fact]
-    public async Task Constants_that_are_made_of_each_other_end() => Assert.Equal(
-        "GET /{Paths.A}:\nstart-up:", await Harbour.NeedsAsync("", "app.MapGet(Paths.A, () => 1);", "public static class Paths { public static string A => B; public static string B => A; }"));
-
-    [Fact]
-    public async Task An_override_takes_the_route_of_its_base_and_a_controller_needs_no_base() => Assert.Equal(
-        "GET /docks/called/{name}:\nGET /docks/{id}: Weather\nGET /locks/a:\nGET /locks/b:\nstart-up:",
-        await Harbour.NeedsAsync("", "", """
-            public abstract class Lists(NpgsqlDataSource ships) : ControllerBase
-            {
-                [HttpGet("{id}")] public virtual async Task<object?> One(int id) => await ships.CountAsync();
-                [HttpGet("called/{name}")] public string One(string name) => name;
-            }
-            [Route("docks")] public class Docks(Weather weather) : Lists(null!) { public override async Task<object?> One(int id) => await weather.NowAsync(); }
-            [ApiController, Route("locks")] public class Locks { [HttpGet, Route("a"), Route("b")] public string All() => "all"; }
-            """));
-
-    [Fact]
-    public async Task Routes_that_are_mapped_on_two_groups_are_on_both() => Assert.Equal(
-        "GET /v1/docks:\nGET /v2/docks:\nGET /v2/locks:\nstart-up:",
-        await Harbour.NeedsAsync("", """app.MapGroup("/v1").MapDocks(); var second = app.MapGroup("/v2"); second.MapDocks(); Locks.Add(second); Cranes.Add(app.MapGroup("/v3"));""", """
-            public static class Docks { public static void MapDocks(this RouteGroupBuilder on) => on.MapGet("/docks", () => "all"); }
-            public static class Locks { public static void Add(RouteGroupBuilder on) => on.MapGet("/locks", () => "all"); }
-            public static class Cranes { public static void Add(RouteGroupBuilder on) { } }
-            """));
-
-    [Fact]
-    public async Task An_action_needs_what_its_view_and_the_layout_ask() => Assert.Equal(
-        """
-        GET /Docks/Count:
-        GET /Docks/List: Ships, Weather
-        GET /Docks/Row: Ships
-        GET /Docks/Rules: Weather
-        start-up:
-        class _Tide: tides
-        """,
-        await Harbour.NeedsAsync("", "",
+    [InlineData(
+        "var checks = services.AddHealthChecks(); checks.AddCheck(\"self\", () => HealthCheckResult.Healthy()).AddNpgSql(settings.GetConnectionString(\"Ships\")!);"
+    )]
+    public async Task A_health_page_needs_what_its_filter_lets_through(string checks) =>
+        Assert.Equal(
             """
-            public class DocksController : Controller
-            {
-                [HttpGet] public object List() => View(); [HttpGet] public object Row() => PartialView("List"); [HttpGet] public object Rules() => View(); [HttpGet] public int Count() => 3;
-            }
+            start-up:
+            GET /live:
+            GET /ready: Ships
             """,
-            ("Views/Docks/List.cshtml", "@inject NpgsqlDataSource Ships\n@{ var count = await Ships.CountAsync(); }"),
-            ("Views/Shared/_Layout.cshtml", "@inject Weather Weather\n<p>@(await Weather.NowAsync())</p>"),
-            ("Views/Shared/_Tide.cshtml", "@inject IConnectionMultiplexer Tides\n<p>@Tides.GetDatabase().StringGet(\"now\")</p>")));
+            await Harbour.NeedsAsync(
+                checks,
+                """app.MapHealthChecks("/ready"); app.MapHealthChecks("/live", new() { Predicate = _ => false });"""
+            )
+        );
+
+    [Fact]
+    public async Task Start_up_needs_what_it_asks_outside_of_development() =>
+        Assert.Equal(
+            "start-up: Ships",
+            await Harbour.NeedsAsync(
+                "",
+                """
+                await app.Services.GetRequiredService<NpgsqlDataSource>().CountAsync();
+                if (app.Environment.IsDevelopment()) { await app.Services.GetRequiredService<Weather>().NowAsync(); }
+                """
+            )
+        );
+
+    [Fact]
+    public async Task A_secret_in_a_path_is_not_shown() =>
+        Assert.Equal(
+            "GET /in/***:\nGET /ships/{id:regex}/log:\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                """app.MapGet("/in/Autumn2031!x7", () => 1); app.MapGet("/ships/{id:regex(^Autumn2031$)}/log", () => 1);"""
+            )
+        );
+
+    [Fact]
+    public async Task Constants_that_are_made_of_each_other_end() =>
+        Assert.Equal(
+            "GET /{Paths.A}:\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                "app.MapGet(Paths.A, () => 1);",
+                "public static class Paths { public static string A => B; public static string B => A; }"
+            )
+        );
+
+    [Fact]
+    public async Task An_override_takes_the_route_of_its_base_and_a_controller_needs_no_base() =>
+        Assert.Equal(
+            "GET /docks/called/{name}:\nGET /docks/{id}: Weather\nGET /locks/a:\nGET /locks/b:\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                "",
+                """
+                public abstract class Lists(NpgsqlDataSource ships) : ControllerBase
+                {
+                    [HttpGet("{id}")] public virtual async Task<object?> One(int id) => await ships.CountAsync();
+                    [HttpGet("called/{name}")] public string One(string name) => name;
+                }
+                [Route("docks")] public class Docks(Weather weather) : Lists(null!) { public override async Task<object?> One(int id) => await weather.NowAsync(); }
+                [ApiController, Route("locks")] public class Locks { [HttpGet, Route("a"), Route("b")] public string All() => "all"; }
+                """
+            )
+        );
+
+    [Fact]
+    public async Task Routes_that_are_mapped_on_two_groups_are_on_both() =>
+        Assert.Equal(
+            "GET /v1/docks:\nGET /v2/docks:\nGET /v2/locks:\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                """app.MapGroup("/v1").MapDocks(); var second = app.MapGroup("/v2"); second.MapDocks(); Locks.Add(second); Cranes.Add(app.MapGroup("/v3"));""",
+                """
+                public static class Docks { public static void MapDocks(this RouteGroupBuilder on) => on.MapGet("/docks", () => "all"); }
+                public static class Locks { public static void Add(RouteGroupBuilder on) => on.MapGet("/locks", () => "all"); }
+                public static class Cranes { public static void Add(RouteGroupBuilder on) { } }
+                """
+            )
+        );
+
+    [Fact]
+    public async Task An_action_needs_what_its_view_and_the_layout_ask() =>
+        Assert.Equal(
+            """
+            GET /Docks/Count:
+            GET /Docks/List: Ships, Weather
+            GET /Docks/Row: Ships
+            GET /Docks/Rules: Weather
+            start-up:
+            class _Tide: tides
+            """,
+            await Harbour.NeedsAsync(
+                "",
+                "",
+                """
+                public class DocksController : Controller
+                {
+                    [HttpGet] public object List() => View(); [HttpGet] public object Row() => PartialView("List"); [HttpGet] public object Rules() => View(); [HttpGet] public int Count() => 3;
+                }
+                """,
+                ("Views/Docks/List.cshtml", "@inject NpgsqlDataSource Ships\n@{ var count = await Ships.CountAsync(); }"),
+                ("Views/Shared/_Layout.cshtml", "@inject Weather Weather\n<p>@(await Weather.NowAsync())</p>"),
+                (
+                    "Views/Shared/_Tide.cshtml",
+                    "@inject IConnectionMultiplexer Tides\n<p>@Tides.GetDatabase().StringGet(\"now\")</p>"
+                )
+            )
+        );
 
     [Theory]
     [InlineData("""$"/hook/{settings["Key"] ?? "Zk81xQ93LmPa77vTw2"}" """, "/hook/{…}")]
@@ -256,18 +335,29 @@ public sealed class RouteTests
     [InlineData(""" "/hook/{id}-Zk81xQ93LmPa77vTw2-{v=1}" """, "/hook/{id}***{v}")]
     [InlineData("""settings["Zk81xQ93LmPa77vTw2"]""", "/{…}")]
     [InlineData(""" "/files/{name}.{kind?}" """, "/files/{name}.{kind?}")]
-    public async Task A_secret_beside_a_parameter_is_not_shown(string path, string shown) => Assert.Equal(
-        $"POST {shown}:\nstart-up:", await Harbour.NeedsAsync("", $"app.MapPost({path}, () => 0);"));
+    public async Task A_secret_beside_a_parameter_is_not_shown(string path, string shown) =>
+        Assert.Equal($"POST {shown}:\nstart-up:", await Harbour.NeedsAsync("", $"app.MapPost({path}, () => 0);"));
 
     [Fact]
-    public async Task A_text_that_holds_itself_many_times_ends() => Assert.StartsWith(
-        "GET /{Path}",
-        await Harbour.NeedsAsync("", "app.MapGet(Texts.Path, () => 0);", $$"""public static class Texts { public static string Path = $"{{string.Concat(Enumerable.Repeat("{Path}", 9))}}"; }"""),
-        StringComparison.Ordinal);
+    public async Task A_text_that_holds_itself_many_times_ends() =>
+        Assert.StartsWith(
+            "GET /{Path}",
+            await Harbour.NeedsAsync(
+                "",
+                "app.MapGet(Texts.Path, () => 0);",
+                $$"""public static class Texts { public static string Path = $"{{string.Concat(Enumerable.Repeat("{Path}", 9))}}"; }"""
+            ),
+            StringComparison.Ordinal
+        );
 
     [Fact]
-    public async Task A_context_is_known_although_a_call_beside_its_connection_is_not() => Assert.Equal(
-        "POST /save: crews\nstart-up:",
-        await Harbour.NeedsAsync("""services.AddDbContext<Crews>(o => o.UseNpgsql("Host=crews").UseSnakeCaseNamingConvention());""",
-            """app.MapPost("/save", (Crews crews) => crews.SaveChangesAsync());""", "public class Crews(DbContextOptions<Crews> options) : DbContext(options);"));
+    public async Task A_context_is_known_although_a_call_beside_its_connection_is_not() =>
+        Assert.Equal(
+            "POST /save: crews\nstart-up:",
+            await Harbour.NeedsAsync(
+                """services.AddDbContext<Crews>(o => o.UseNpgsql("Host=crews").UseSnakeCaseNamingConvention());""",
+                """app.MapPost("/save", (Crews crews) => crews.SaveChangesAsync());""",
+                "public class Crews(DbContextOptions<Crews> options) : DbContext(options);"
+            )
+        );
 }

@@ -20,56 +20,105 @@ public sealed class SettingTests
     [InlineData("DateTime.Now.Hour > 6", "")]
     [InlineData("DateTime.Now.ToString(settings[\"Search:Format\"]) == \"7\"", "")]
     [InlineData("settings.GetValue<bool>(\"Search:Count\") || DateTime.Now.Hour > 6", "")]
-    public async Task A_condition_names_its_setting(string condition, string expected) => Assert.Equal(
-        $"GET /ships: Ships{(expected.Length == 0 ? "" : $" if {expected}")}\nstart-up:",
-        await Harbour.NeedsAsync("", $"app.MapGet(\"/ships\", async (NpgsqlDataSource ships, IConfiguration settings) => {{ if ({condition}) {{ await ships.CountAsync(); }} }});"));
+    public async Task A_condition_names_its_setting(string condition, string expected) =>
+        Assert.Equal(
+            $"GET /ships: Ships{(expected.Length == 0 ? "" : $" if {expected}")}\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                $"app.MapGet(\"/ships\", async (NpgsqlDataSource ships, IConfiguration settings) => {{ if ({condition}) {{ await ships.CountAsync(); }} }});"
+            )
+        );
 
     /// <summary>What must be there chooses nothing, nor does what changes later, nor what leads there either way.</summary>
     [Theory]
-    [InlineData("if (string.IsNullOrEmpty(settings[\"Search:Key\"])) { throw new InvalidOperationException(); } await ships.CountAsync();")]
-    [InlineData("if (settings[\"Search:Key\"] is null) { throw new InvalidOperationException(); } else { await ships.CountAsync(); }")]
-    [InlineData("var counts = settings.GetValue<bool>(\"Search:Count\"); counts |= DateTime.Now.Hour > 6; if (counts) { await ships.CountAsync(); }")]
-    [InlineData("if (settings.GetValue<bool>(\"Search:Count\")) { await ships.CountAsync(); } else { await ships.CountAsync(); }")]
-    public async Task A_setting_without_a_say_is_not_named(string body) => Assert.Equal(
-        "GET /ships: Ships\nstart-up:", await Harbour.NeedsAsync("", $"app.MapGet(\"/ships\", async (NpgsqlDataSource ships, IConfiguration settings) => {{ {body} }});"));
+    [InlineData(
+        "if (string.IsNullOrEmpty(settings[\"Search:Key\"])) { throw new InvalidOperationException(); } await ships.CountAsync();"
+    )]
+    [InlineData(
+        "if (settings[\"Search:Key\"] is null) { throw new InvalidOperationException(); } else { await ships.CountAsync(); }"
+    )]
+    [InlineData(
+        "var counts = settings.GetValue<bool>(\"Search:Count\"); counts |= DateTime.Now.Hour > 6; if (counts) { await ships.CountAsync(); }"
+    )]
+    [InlineData(
+        "if (settings.GetValue<bool>(\"Search:Count\")) { await ships.CountAsync(); } else { await ships.CountAsync(); }"
+    )]
+    public async Task A_setting_without_a_say_is_not_named(string body) =>
+        Assert.Equal(
+            "GET /ships: Ships\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                $"app.MapGet(\"/ships\", async (NpgsqlDataSource ships, IConfiguration settings) => {{ {body} }});"
+            )
+        );
 
     [Theory]
     [InlineData("if (search.Value.UsesTides) { return 0; } return await ships.CountAsync();", "Lookup:Engine is not tides")]
     [InlineData("return search.Value.Cache.IsOn ? 0 : await ships.CountAsync();", "Lookup:Cache:IsOn is not true")]
-    [InlineData("switch (search.Value.Engine) { case \"a\": case \"b\": return 0; default: return await ships.CountAsync(); }", "Lookup:Engine is not a or b")]
+    [InlineData(
+        "switch (search.Value.Engine) { case \"a\": case \"b\": return 0; default: return await ships.CountAsync(); }",
+        "Lookup:Engine is not a or b"
+    )]
     [InlineData("return search.Value.Engine switch { \"a\" => await ships.CountAsync(), _ => 0 };", "Lookup:Engine is a")]
-    public async Task A_settings_object_stands_for_its_section(string body, string expected) => Assert.Equal(
-        $"GET /ships: Ships if {expected}\nstart-up:",
-        await Harbour.NeedsAsync("services.Configure<Search>(settings.GetSection(\"Lookup\"));",
-            $"app.MapGet(\"/ships\", async (NpgsqlDataSource ships, Microsoft.Extensions.Options.IOptions<Search> search) => {{ {body} }});", Settings));
+    public async Task A_settings_object_stands_for_its_section(string body, string expected) =>
+        Assert.Equal(
+            $"GET /ships: Ships if {expected}\nstart-up:",
+            await Harbour.NeedsAsync(
+                "services.Configure<Search>(settings.GetSection(\"Lookup\"));",
+                $"app.MapGet(\"/ships\", async (NpgsqlDataSource ships, Microsoft.Extensions.Options.IOptions<Search> search) => {{ {body} }});",
+                Settings
+            )
+        );
 
     /// <summary>The last registration wins, where its branch is taken.</summary>
     [Theory]
-    [InlineData("if (settings[\"Store\"] == \"sea\") { services.AddScoped<IStore, Sea>(); } else { services.AddScoped<IStore, Land>(); }")]
+    [InlineData(
+        "if (settings[\"Store\"] == \"sea\") { services.AddScoped<IStore, Sea>(); } else { services.AddScoped<IStore, Land>(); }"
+    )]
     [InlineData("services.AddScoped<IStore, Land>(); if (settings[\"Store\"] == \"sea\") { services.AddScoped<IStore, Sea>(); }")]
-    [InlineData("services.AddScoped<IStore>(s => settings[\"Store\"] == \"sea\" ? new Sea(s.GetRequiredService<NpgsqlDataSource>()) : new Land());")]
-    [InlineData("switch (settings[\"Store\"]) { case \"sea\": services.AddScoped<IStore, Sea>(); break; default: services.AddScoped<IStore, Land>(); break; }")]
-    public async Task A_setting_chooses_the_class_of_a_service(string services) => Assert.Equal(
-        "GET /ships: Ships if Store is sea\nstart-up:", await Harbour.NeedsAsync(services, "app.MapGet(\"/ships\", (IStore store) => store.CountAsync());", Stores));
+    [InlineData(
+        "services.AddScoped<IStore>(s => settings[\"Store\"] == \"sea\" ? new Sea(s.GetRequiredService<NpgsqlDataSource>()) : new Land());"
+    )]
+    [InlineData(
+        "switch (settings[\"Store\"]) { case \"sea\": services.AddScoped<IStore, Sea>(); break; default: services.AddScoped<IStore, Land>(); break; }"
+    )]
+    public async Task A_setting_chooses_the_class_of_a_service(string services) =>
+        Assert.Equal(
+            "GET /ships: Ships if Store is sea\nstart-up:",
+            await Harbour.NeedsAsync(services, "app.MapGet(\"/ships\", (IStore store) => store.CountAsync());", Stores)
+        );
 
     [Theory]
     [InlineData("services.AddScoped<IStore, Land>(); services.TryAddScoped<IStore, Sea>();", "")]
     [InlineData("services.TryAddScoped<IStore, Sea>(); services.TryAddScoped<IStore, Land>();", " Ships")]
     [InlineData("services.TryAddScoped<IStore, Land>(); services.AddScoped<IStore, Sea>();", " Ships")]
-    public async Task Who_gives_way_stands_only_where_nobody_did_before(string services, string needs) => Assert.Equal(
-        $"GET /ships:{needs}\nstart-up:", await Harbour.NeedsAsync(services, "app.MapGet(\"/ships\", (IStore store) => store.CountAsync());", Stores));
+    public async Task Who_gives_way_stands_only_where_nobody_did_before(string services, string needs) =>
+        Assert.Equal(
+            $"GET /ships:{needs}\nstart-up:",
+            await Harbour.NeedsAsync(services, "app.MapGet(\"/ships\", (IStore store) => store.CountAsync());", Stores)
+        );
 
     [Fact]
-    public async Task What_several_settings_decide_is_not_known() => Assert.Equal(
-        "GET /ships: Ships (Unknown)\nstart-up:",
-        await Harbour.NeedsAsync("if (settings[\"Store\"] == \"sea\") { services.AddScoped<IStore, Sea>(); } else { services.AddScoped<IStore, Land>(); }",
-            "app.MapGet(\"/ships\", async (IStore store) => { if (settings.GetValue<bool>(\"Search:Count\")) { await store.CountAsync(); } });", Stores));
+    public async Task What_several_settings_decide_is_not_known() =>
+        Assert.Equal(
+            "GET /ships: Ships (Unknown)\nstart-up:",
+            await Harbour.NeedsAsync(
+                "if (settings[\"Store\"] == \"sea\") { services.AddScoped<IStore, Sea>(); } else { services.AddScoped<IStore, Land>(); }",
+                "app.MapGet(\"/ships\", async (IStore store) => { if (settings.GetValue<bool>(\"Search:Count\")) { await store.CountAsync(); } });",
+                Stores
+            )
+        );
 
     [Fact]
-    public async Task A_class_for_development_alone_stands_for_nothing() => Assert.Equal(
-        "GET /ships: Ships\nstart-up:",
-        await Harbour.NeedsAsync("if (builder.Environment.IsDevelopment()) { services.AddScoped<IStore, Land>(); } else { services.AddScoped<IStore, Sea>(); }",
-            "app.MapGet(\"/ships\", (IStore store) => store.CountAsync());", Stores));
+    public async Task A_class_for_development_alone_stands_for_nothing() =>
+        Assert.Equal(
+            "GET /ships: Ships\nstart-up:",
+            await Harbour.NeedsAsync(
+                "if (builder.Environment.IsDevelopment()) { services.AddScoped<IStore, Land>(); } else { services.AddScoped<IStore, Sea>(); }",
+                "app.MapGet(\"/ships\", (IStore store) => store.CountAsync());",
+                Stores
+            )
+        );
 
     private const string Stores = """
         public interface IStore { Task<object?> CountAsync(); }
@@ -78,20 +127,25 @@ public sealed class SettingTests
         """;
 
     [Fact]
-    public async Task The_many_settings_of_a_class_that_no_route_reaches_leave_that_of_a_route_known() => Assert.Contains(
-        "GET /ships: Ships if Zed is true\n",
-        await Harbour.NeedsAsync(
-            "",
-            """app.MapGet("/ships", async (IConfiguration all, NpgsqlDataSource ships) => { if (all.GetValue<bool>("Zed")) await ships.CountAsync(); });""",
-            $$"""
-            public class Gate(IConfiguration all, NpgsqlDataSource ships) : IEndpointFilter
-            {
-                public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    public async Task The_many_settings_of_a_class_that_no_route_reaches_leave_that_of_a_route_known() =>
+        Assert.Contains(
+            "GET /ships: Ships if Zed is true\n",
+            await Harbour.NeedsAsync(
+                "",
+                """app.MapGet("/ships", async (IConfiguration all, NpgsqlDataSource ships) => { if (all.GetValue<bool>("Zed")) await ships.CountAsync(); });""",
+                $$"""
+                public class Gate(IConfiguration all, NpgsqlDataSource ships) : IEndpointFilter
                 {
-                    {{string.Concat(Enumerable.Range(10, 30).Select(i => $"if (all.GetValue<bool>(\"A{i}\")) await ships.CountAsync();"))}}
-                    return await next(call);
+                    public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+                    {
+                        {{string.Concat(
+                    Enumerable.Range(10, 30).Select(i => $"if (all.GetValue<bool>(\"A{i}\")) await ships.CountAsync();")
+                )}}
+                        return await next(call);
+                    }
                 }
-            }
-            """),
-        StringComparison.Ordinal);
+                """
+            ),
+            StringComparison.Ordinal
+        );
 }

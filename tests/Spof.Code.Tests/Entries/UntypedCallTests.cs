@@ -13,29 +13,57 @@ public class UntypedCallTests
         """;
 
     [Theory]
-    [InlineData("dynamic handler = c.RequestServices.GetService(Type.GetType(name)); await handler.HandleAsync(new Arrival());", "Ships (Unknown)")]
+    [InlineData(
+        "dynamic handler = c.RequestServices.GetService(Type.GetType(name)); await handler.HandleAsync(new Arrival());",
+        "Ships (Unknown)"
+    )]
     [InlineData("await ((dynamic)all.Last()).HandleAsync(new Arrival());", "Ships (Unknown)")]
-    [InlineData("if (all.ByName.TryGetValue(name, out var handler)) { await handler.HandleAsync(new Arrival()); }", "Ships (Unknown)")]
-    [InlineData("foreach (var pair in all.ByName.Values.Zip(all.ByName.Keys)) { await pair.First?.HandleAsync(new Arrival()); }", "Ships (Unknown)")]
-    [InlineData("dynamic handler = all.Last(), message = all.Last(); await handler.HandleAsync(message);", "Ships (Unknown), Weather (Unknown)")]
-    [InlineData("await (Task)Type.GetType(name).GetMethod(nameof(IHandler.HandleAsync)).Invoke(all.Last(), [null]);", "Ships (Unknown), Weather (Unknown)")]
-    [InlineData("typeof(IHandler).GetMethods().Single(m => m.Name == \"HandleAsync\").Invoke(all.Last(), [null]);", "Ships (Unknown), Weather (Unknown)")]
+    [InlineData(
+        "if (all.ByName.TryGetValue(name, out var handler)) { await handler.HandleAsync(new Arrival()); }",
+        "Ships (Unknown)"
+    )]
+    [InlineData(
+        "foreach (var pair in all.ByName.Values.Zip(all.ByName.Keys)) { await pair.First?.HandleAsync(new Arrival()); }",
+        "Ships (Unknown)"
+    )]
+    [InlineData(
+        "dynamic handler = all.Last(), message = all.Last(); await handler.HandleAsync(message);",
+        "Ships (Unknown), Weather (Unknown)"
+    )]
+    [InlineData(
+        "await (Task)Type.GetType(name).GetMethod(nameof(IHandler.HandleAsync)).Invoke(all.Last(), [null]);",
+        "Ships (Unknown), Weather (Unknown)"
+    )]
+    [InlineData(
+        "typeof(IHandler).GetMethods().Single(m => m.Name == \"HandleAsync\").Invoke(all.Last(), [null]);",
+        "Ships (Unknown), Weather (Unknown)"
+    )]
     [InlineData("dynamic handler = all.Last(); await handler.GetAsync();", "Ships (Unknown)")]
     [InlineData("Kept.Run(all.Last());", "Ships (Unknown)")]
     [InlineData("dynamic handler = all.Last(); await handler.HandleAsync(new Arrival(), name);", "")]
     [InlineData("var ofLibrary = c.Features.First(); await ofLibrary.Value.HandleAsync(new Arrival());", "")]
-    public async Task A_call_on_an_object_of_an_unknown_class_may_run_each_method_that_fits(string body, string needs) => Assert.Equal(
-        $"POST /arrive: {needs}".TrimEnd() + "\nstart-up:",
-        await Harbour.NeedsAsync("", $$"""app.MapPost("/arrive", async (string name, HttpContext c, Handlers all) => { {{body}} });""", Handlers));
+    public async Task A_call_on_an_object_of_an_unknown_class_may_run_each_method_that_fits(string body, string needs) =>
+        Assert.Equal(
+            $"POST /arrive: {needs}".TrimEnd() + "\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                $$"""app.MapPost("/arrive", async (string name, HttpContext c, Handlers all) => { {{body}} });""",
+                Handlers
+            )
+        );
 
     [Fact]
-    public async Task An_extension_of_a_client_is_not_that_of_a_dictionary() => Assert.Equal(
-        "GET /header:\nGET /known:\nGET /tide: tides\nstart-up:",
-        await Harbour.NeedsAsync("",
-            """
-            app.MapGet("/header", (HttpContext c) => c.Request.Headers.TryGetValue("tide", out var tide));
-            app.MapGet("/known", (Dictionary<string, string> known) => known.TryGetValue("tide", out var tide));
-            app.MapGet("/tide", (IConnectionMultiplexer tides) => tides.GetDatabase().TryGetValue("tide", out var tide));
-            """,
-            "public static class Values { public static bool TryGetValue(this IDatabase store, string key, out string? value) => (value = store.StringGet(key)) is not null; }"));
+    public async Task An_extension_of_a_client_is_not_that_of_a_dictionary() =>
+        Assert.Equal(
+            "GET /header:\nGET /known:\nGET /tide: tides\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                """
+                app.MapGet("/header", (HttpContext c) => c.Request.Headers.TryGetValue("tide", out var tide));
+                app.MapGet("/known", (Dictionary<string, string> known) => known.TryGetValue("tide", out var tide));
+                app.MapGet("/tide", (IConnectionMultiplexer tides) => tides.GetDatabase().TryGetValue("tide", out var tide));
+                """,
+                "public static class Values { public static bool TryGetValue(this IDatabase store, string key, out string? value) => (value = store.StringGet(key)) is not null; }"
+            )
+        );
 }

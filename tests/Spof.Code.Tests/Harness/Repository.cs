@@ -18,7 +18,8 @@ internal sealed class Repository : IDisposable
 
     private static readonly ImmutableArray<MetadataReference> Framework =
     [
-        .. Bag.Where(p => p.Contains("Microsoft.NETCore.App.Ref", StringComparison.Ordinal)).Select(p => MetadataReference.CreateFromFile(p)),
+        .. Bag.Where(p => p.Contains("Microsoft.NETCore.App.Ref", StringComparison.Ordinal))
+            .Select(p => MetadataReference.CreateFromFile(p)),
     ];
 
     private readonly string _base = Directory.CreateTempSubdirectory("spof-code-").FullName;
@@ -54,15 +55,24 @@ internal sealed class Repository : IDisposable
     }
 
     /// <summary>A restored package with one assembly compiled from the source.</summary>
-    public Repository WithPackage(string id, string version, string source, string folder = "lib/netstandard2.0", string dependencies = "")
+    public Repository WithPackage(
+        string id,
+        string version,
+        string source,
+        string folder = "lib/netstandard2.0",
+        string dependencies = ""
+    )
     {
         var package = Path.Combine(Packages, id.ToLowerInvariant(), version);
-        Write(Path.Combine(package, id.ToLowerInvariant() + ".nuspec"),
-            $"<package><metadata><id>{id}</id><version>{version}</version><dependencies>{dependencies}</dependencies></metadata></package>");
+        Write(
+            Path.Combine(package, id.ToLowerInvariant() + ".nuspec"),
+            $"<package><metadata><id>{id}</id><version>{version}</version><dependencies>{dependencies}</dependencies></metadata></package>"
+        );
         var assembly = Path.Combine(package, folder.Replace('/', Path.DirectorySeparatorChar), id + ".dll");
         Directory.CreateDirectory(Path.GetDirectoryName(assembly)!);
-        var emitted = CSharpCompilation.Create(id, [CSharpSyntaxTree.ParseText(source)],
-            Framework, new(OutputKind.DynamicallyLinkedLibrary)).Emit(assembly);
+        var emitted = CSharpCompilation
+            .Create(id, [CSharpSyntaxTree.ParseText(source)], Framework, new(OutputKind.DynamicallyLinkedLibrary))
+            .Emit(assembly);
         Assert.True(emitted.Success, string.Join("\n", emitted.Diagnostics));
         return this;
     }
@@ -73,7 +83,11 @@ internal sealed class Repository : IDisposable
         var library = Bag.First(p => p.EndsWith("StackExchange.Redis.dll", StringComparison.Ordinal));
         var folder = library[..library.IndexOf("stackexchange.redis", StringComparison.Ordinal)];
         Directory.CreateDirectory(Packages);
-        foreach (var package in ids.Length > 0 ? ids.Select(id => Path.Combine(folder, id.ToLowerInvariant())) : Directory.GetDirectories(folder))
+        foreach (
+            var package in ids.Length > 0
+                ? ids.Select(id => Path.Combine(folder, id.ToLowerInvariant()))
+                : Directory.GetDirectories(folder)
+        )
         {
             Directory.CreateSymbolicLink(Path.Combine(Packages, Path.GetFileName(package)), package);
         }
@@ -81,7 +95,17 @@ internal sealed class Repository : IDisposable
         return this;
     }
 
-    public Task<CodeModel> ReadAsync(string? target = null, string[]? exclude = null, int parallelism = 0, string? folder = null, bool isExact = false, string? binaryLog = null, string? cache = null, bool restores = false, CancellationToken cancellationToken = default) =>
+    public Task<CodeModel> ReadAsync(
+        string? target = null,
+        string[]? exclude = null,
+        int parallelism = 0,
+        string? folder = null,
+        bool isExact = false,
+        string? binaryLog = null,
+        string? cache = null,
+        bool restores = false,
+        CancellationToken cancellationToken = default
+    ) =>
         new CodeReader().ReadAsync(
             new CodeReaderOptions
             {
@@ -97,9 +121,11 @@ internal sealed class Repository : IDisposable
                 PackageFolders = [Packages],
             },
             progress: null,
-            cancellationToken);
+            cancellationToken
+        );
 
-    public ProjectFile ReadProject(string path) => new ProjectFileReader(new ScanRoot(Root), _ => false).Read(this[path], solution: null);
+    public ProjectFile ReadProject(string path) =>
+        new ProjectFileReader(new ScanRoot(Root), _ => false).Read(this[path], solution: null);
 
     /// <summary>The compilation of one project that references no other.</summary>
     public CSharpCompilation Compile(string path) => Compile(path, []);
@@ -135,12 +161,17 @@ internal static class Compilations
     {
         foreach (var tree in compilation.SyntaxTrees)
         {
-            var call = tree.GetRoot().DescendantNodes().OfType<InvocationExpressionSyntax>().FirstOrDefault(i => i.Expression switch
-            {
-                MemberAccessExpressionSyntax m => m.Name.Identifier.ValueText == method,
-                IdentifierNameSyntax n => n.Identifier.ValueText == method,
-                _ => false,
-            });
+            var call = tree.GetRoot()
+                .DescendantNodes()
+                .OfType<InvocationExpressionSyntax>()
+                .FirstOrDefault(i =>
+                    i.Expression switch
+                    {
+                        MemberAccessExpressionSyntax m => m.Name.Identifier.ValueText == method,
+                        IdentifierNameSyntax n => n.Identifier.ValueText == method,
+                        _ => false,
+                    }
+                );
             if (call is not null)
             {
                 return compilation.GetSemanticModel(tree).GetSymbolInfo(call).Symbol is { } symbol

@@ -17,23 +17,59 @@ public sealed class AppHostTests
     [InlineData("", "1")]
     [InlineData("desk.WithReplicas(b.ExecutionContext.IsPublishMode ? 3 : 1);", "3")]
     [InlineData("if (b.ExecutionContext.IsRunMode || b.Environment.IsDevelopment()) desk.WithReplicas(3);", "1")]
-    [InlineData("""desk.WithReplicas(b.Environment.EnvironmentName switch { "Staging" => 2, "Production" or "Live" => 4, _ => 1 });""", "4")]
-    [InlineData("switch (b.ExecutionContext.Operation) { default: break; case DistributedApplicationOperation.Publish: desk.WithReplicas(2); break; }", "2")]
-    [InlineData("desk.WithReplicas(Sizes.Web.Large); static class Sizes { const int Unit = 2; public static class Web { public static int Large => Unit * 2; } }", "4")]
+    [InlineData(
+        """desk.WithReplicas(b.Environment.EnvironmentName switch { "Staging" => 2, "Production" or "Live" => 4, _ => 1 });""",
+        "4"
+    )]
+    [InlineData(
+        "switch (b.ExecutionContext.Operation) { default: break; case DistributedApplicationOperation.Publish: desk.WithReplicas(2); break; }",
+        "2"
+    )]
+    [InlineData(
+        "desk.WithReplicas(Sizes.Web.Large); static class Sizes { const int Unit = 2; public static class Web { public static int Large => Unit * 2; } }",
+        "4"
+    )]
     [InlineData("desk.Twice(); static class X { public static T Twice<T>(this T r, int n = 2) => r.WithReplicas(n); }", "2")]
-    [InlineData("desk.Big(); static class X { extension(IResourceBuilder<RedisResource> r) { public void Big() { } } extension(IResourceBuilder<ProjectResource> r) { public void Big() => r.WithReplicas(5); } }", "5")]
-    [InlineData("Size[] all = [new(1), new(3)]; desk.WithReplicas(all.Where(s => s is { N: > 1 }).First().N); record Size(int N);", "3")]
-    [InlineData("""foreach (var (name, n) in new Dictionary<string, int> { ["x"] = 7, ["desk"] = 2 }) if (name == desk.Resource.Name) desk.WithReplicas(n);""", "2")]
-    [InlineData("var n = 0; for (var i = 0; i < 9; i++) { if (i % 2 == 0) continue; if (i > 5) break; n++; } desk.WithReplicas(n);", "3")]
-    [InlineData("foreach (var p in b.Resources.OfType<ProjectResource>()) b.CreateResourceBuilder(p).WithAnnotation(new ReplicaAnnotation(2));", "2")]
+    [InlineData(
+        "desk.Big(); static class X { extension(IResourceBuilder<RedisResource> r) { public void Big() { } } extension(IResourceBuilder<ProjectResource> r) { public void Big() => r.WithReplicas(5); } }",
+        "5"
+    )]
+    [InlineData(
+        "Size[] all = [new(1), new(3)]; desk.WithReplicas(all.Where(s => s is { N: > 1 }).First().N); record Size(int N);",
+        "3"
+    )]
+    [InlineData(
+        """foreach (var (name, n) in new Dictionary<string, int> { ["x"] = 7, ["desk"] = 2 }) if (name == desk.Resource.Name) desk.WithReplicas(n);""",
+        "2"
+    )]
+    [InlineData(
+        "var n = 0; for (var i = 0; i < 9; i++) { if (i % 2 == 0) continue; if (i > 5) break; n++; } desk.WithReplicas(n);",
+        "3"
+    )]
+    [InlineData(
+        "foreach (var p in b.Resources.OfType<ProjectResource>()) b.CreateResourceBuilder(p).WithAnnotation(new ReplicaAnnotation(2));",
+        "2"
+    )]
     [InlineData("""desk.WithReplicas(b.Configuration.GetValue("Scale:Desk", 1));""", "6")]
-    [InlineData("""desk.WithReplicas(b.Configuration.GetSection("Scale").Get<Scale>()!.Desk); class Scale { public int Desk { get; set; } = 1; }""", "6")]
+    [InlineData(
+        """desk.WithReplicas(b.Configuration.GetSection("Scale").Get<Scale>()!.Desk); class Scale { public int Desk { get; set; } = 1; }""",
+        "6"
+    )]
     [InlineData("""desk.WithReplicas(int.TryParse(b.Configuration["Other"], out var n) ? n : 2);""", "2")]
     [InlineData("""desk.WithReplicas(b.Configuration.GetValue<int>("Other"));""", "unknown")]
-    [InlineData("""b.Configuration.AddJsonFile("appsettings.json"); desk.WithReplicas(b.Configuration.GetValue("Scale:Desk", 1));""", "5")]
-    [InlineData("""b.Configuration["Tier"] = "large"; desk.WithReplicas(b.Configuration.GetValue<Tier>("Tier") == Tier.Large ? 2 : 1); enum Tier { Small, Large }""", "2")]
+    [InlineData(
+        """b.Configuration.AddJsonFile("appsettings.json"); desk.WithReplicas(b.Configuration.GetValue("Scale:Desk", 1));""",
+        "5"
+    )]
+    [InlineData(
+        """b.Configuration["Tier"] = "large"; desk.WithReplicas(b.Configuration.GetValue<Tier>("Tier") == Tier.Large ? 2 : 1); enum Tier { Small, Large }""",
+        "2"
+    )]
     [InlineData("""b.Configuration.AddAzureKeyVault(); desk.WithReplicas(b.Configuration.GetValue("Other", 3));""", "unknown")]
-    [InlineData("var n = 1; Action grow = () => Twice(ref n); grow += () => n++; grow(); desk.WithReplicas(n); void Twice(ref int m) => m *= 2;", "3")]
+    [InlineData(
+        "var n = 1; Action grow = () => Twice(ref n); grow += () => n++; grow(); desk.WithReplicas(n); void Twice(ref int m) => m *= 2;",
+        "3"
+    )]
     [InlineData("List<int> all = [3, 1]; all.Sort(); desk.WithReplicas(all[0]);", "unknown")]
     [InlineData("desk.WithReplicas(Company.Sizes.Large);", "unknown")]
     [InlineData("desk.WithCompanyScaling();", "unknown")]
@@ -43,23 +79,78 @@ public sealed class AppHostTests
     [InlineData("Scale(); void Scale() { if (open) return; desk.WithReplicas(3); }", "up to 3")]
     [InlineData("desk.WithReplicas(N()); int N() { if (open) { return 4; } return 2; }", "2 to 4")]
     public void The_program_is_evaluated_for_publishing(string code, string instances) =>
-        Assert.Equal(instances, $"{Desk(Read(code, ("Host/appsettings.json", """{ "Scale": { "Desk": 5 } }"""), ("Host/appsettings.Production.json", """{ "scale": { "desk": 6 } }"""))).Instances}");
+        Assert.Equal(
+            instances,
+            $"{Desk(Read(code, ("Host/appsettings.json", """{ "Scale": { "Desk": 5 } }"""), ("Host/appsettings.Production.json", """{ "scale": { "desk": 6 } }"""))).Instances}"
+        );
 
     [Theory]
-    [InlineData("""desk.WithReference(b.AddPostgres("pg").WithPgAdmin().AddDatabase("loans"));""", "pg 1", "ConnectionStrings__loans=pg:5432")]
-    [InlineData("""desk.WithReference(b.AddAzureRedis("hot").RunAsContainer(), connectionName: "Cache");""", "hot 1", "ConnectionStrings__Cache=hot:6380")]
-    [InlineData("""desk.WithReference(b.AddRedis("hot").PublishAsConnectionString());""", "hot unknown", "ConnectionStrings__hot=hot:6379")]
-    [InlineData(Cluster + """desk.WithReference(b.AddRedis("hot").PublishAsConnectionString());""", "hot 1", "ConnectionStrings__hot=hot:6379")]
-    [InlineData("""desk.WithReference(open ? b.AddAzureManagedRedis("hot") : b.AddValkey("hot"));""", "hot unknown", "ConnectionStrings__hot=hot:10000")]
-    [InlineData("""desk.WithReference(b.AddAzureSqlServer("sql").AddDatabase("loans"));""", "loans at least 2", "ConnectionStrings__loans=loans:1433")]
-    [InlineData("""desk.WithReference(b.AddExternalService("pay", new Uri("https://pay.acme.io")));""", "", "services__pay__http__0=https://pay.acme.io")]
-    [InlineData("""desk.WithReference(b.AddOrleans("silo").WithClustering(b.AddRedis("hot")).AsClient());""", "hot 1", "ConnectionStrings__hot=hot:6379")]
-    [InlineData("""desk.WithReference(b.AddAWSCDKStack("stack").AddSQSQueue("jobs"));""", "jobs at least 2", "ConnectionStrings__jobs=http://jobs")]
-    [InlineData("""var pg = b.AddPostgres("pg"); desk.WithReference(b.AddConnectionString("db", text => text.Append($"{pg};Pooling=true")));""", "pg 1", "ConnectionStrings__db=pg:5432")]
-    [InlineData("""b.AddAzurePostgresFlexibleServer("burstable").ConfigureInfrastructure(i => i.GetProvisionableResources().First().HighAvailability.Mode = Modes.SameZone);""", "burstable unknown", "")]
+    [InlineData(
+        """desk.WithReference(b.AddPostgres("pg").WithPgAdmin().AddDatabase("loans"));""",
+        "pg 1",
+        "ConnectionStrings__loans=pg:5432"
+    )]
+    [InlineData(
+        """desk.WithReference(b.AddAzureRedis("hot").RunAsContainer(), connectionName: "Cache");""",
+        "hot 1",
+        "ConnectionStrings__Cache=hot:6380"
+    )]
+    [InlineData(
+        """desk.WithReference(b.AddRedis("hot").PublishAsConnectionString());""",
+        "hot unknown",
+        "ConnectionStrings__hot=hot:6379"
+    )]
+    [InlineData(
+        Cluster + """desk.WithReference(b.AddRedis("hot").PublishAsConnectionString());""",
+        "hot 1",
+        "ConnectionStrings__hot=hot:6379"
+    )]
+    [InlineData(
+        """desk.WithReference(open ? b.AddAzureManagedRedis("hot") : b.AddValkey("hot"));""",
+        "hot unknown",
+        "ConnectionStrings__hot=hot:10000"
+    )]
+    [InlineData(
+        """desk.WithReference(b.AddAzureSqlServer("sql").AddDatabase("loans"));""",
+        "loans at least 2",
+        "ConnectionStrings__loans=loans:1433"
+    )]
+    [InlineData(
+        """desk.WithReference(b.AddExternalService("pay", new Uri("https://pay.acme.io")));""",
+        "",
+        "services__pay__http__0=https://pay.acme.io"
+    )]
+    [InlineData(
+        """desk.WithReference(b.AddOrleans("silo").WithClustering(b.AddRedis("hot")).AsClient());""",
+        "hot 1",
+        "ConnectionStrings__hot=hot:6379"
+    )]
+    [InlineData(
+        """desk.WithReference(b.AddAWSCDKStack("stack").AddSQSQueue("jobs"));""",
+        "jobs at least 2",
+        "ConnectionStrings__jobs=http://jobs"
+    )]
+    [InlineData(
+        """var pg = b.AddPostgres("pg"); desk.WithReference(b.AddConnectionString("db", text => text.Append($"{pg};Pooling=true")));""",
+        "pg 1",
+        "ConnectionStrings__db=pg:5432"
+    )]
+    [InlineData(
+        """b.AddAzurePostgresFlexibleServer("burstable").ConfigureInfrastructure(i => i.GetProvisionableResources().First().HighAvailability.Mode = Modes.SameZone);""",
+        "burstable unknown",
+        ""
+    )]
     [InlineData("""desk.WithReference(b.AddNovelty("new"));""", "new unknown", "ConnectionStrings__new=http://new")]
-    [InlineData("""var pdf = b.AddContainer("pdf", "acme/pdf"); desk.WithEnvironment(c => c.EnvironmentVariables["Pdf"] = ReferenceExpression.Create($"{pdf.GetEndpoint("http")}/v2"));""", "pdf 1", "Pdf=http://pdf/v2")]
-    [InlineData("""b.AddContainer("mail", "mailpit").ExcludeFromManifest(); if (b.ExecutionContext.IsRunMode) b.AddSeq("logs"); b.AddConnectionString("unused");""", "", "")]
+    [InlineData(
+        """var pdf = b.AddContainer("pdf", "acme/pdf"); desk.WithEnvironment(c => c.EnvironmentVariables["Pdf"] = ReferenceExpression.Create($"{pdf.GetEndpoint("http")}/v2"));""",
+        "pdf 1",
+        "Pdf=http://pdf/v2"
+    )]
+    [InlineData(
+        """b.AddContainer("mail", "mailpit").ExcludeFromManifest(); if (b.ExecutionContext.IsRunMode) b.AddSeq("logs"); b.AddConnectionString("unused");""",
+        "",
+        ""
+    )]
     [InlineData("""b.AddAzureFrontDoor("door").WithOrigin(desk);""", "", "")]
     public void A_reference_leads_to_what_can_be_lost(string code, string others, string settings)
     {
@@ -72,33 +163,83 @@ public sealed class AppHostTests
     [Theory]
     [InlineData("", 3, "")]
     [InlineData(Compose, 1, "replicas start-order")]
-    [InlineData(Compose + "desk.PublishAsDockerComposeService((_, s) => { s.Deploy ??= new(); s.Deploy.Replicas = 3; });", 3, "start-order")]
+    [InlineData(
+        Compose + "desk.PublishAsDockerComposeService((_, s) => { s.Deploy ??= new(); s.Deploy.Replicas = 3; });",
+        3,
+        "start-order"
+    )]
     [InlineData(Cluster, 3, "start-order health-check volume")]
-    [InlineData(Cluster + """env.WithProperties(e => e.DefaultStorageType = "pvc"); desk.WithHttpProbe(ProbeType.Liveness, "/alive");""", 3, "start-order")]
-    [InlineData(Cluster + "desk.PublishAsKubernetesService(r => { if (r.Workload is Deployment d) d.Spec.Replicas = 5; });", 5, "start-order health-check volume")]
+    [InlineData(
+        Cluster + """env.WithProperties(e => e.DefaultStorageType = "pvc"); desk.WithHttpProbe(ProbeType.Liveness, "/alive");""",
+        3,
+        "start-order"
+    )]
+    [InlineData(
+        Cluster + "desk.PublishAsKubernetesService(r => { if (r.Workload is Deployment d) d.Spec.Replicas = 5; });",
+        5,
+        "start-order health-check volume"
+    )]
     [InlineData(Apps, 3, "start-order health-check")]
-    [InlineData(Apps + "desk.PublishAsAzureContainerApp((_, app) => app.Template.Scale.MinReplicas = 0);", 1, "replicas start-order health-check")]
-    [InlineData(Apps + "desk.PublishAsAzureContainerApp((_, app) => app.Template.Scale = new() { MaxReplicas = 9 });", 1, "replicas start-order health-check")]
-    [InlineData(Apps + "desk.PublishAsAzureContainerApp((_, app) => app.Template.Scale.MaxReplicas = 9);", 3, "start-order health-check")]
+    [InlineData(
+        Apps + "desk.PublishAsAzureContainerApp((_, app) => app.Template.Scale.MinReplicas = 0);",
+        1,
+        "replicas start-order health-check"
+    )]
+    [InlineData(
+        Apps + "desk.PublishAsAzureContainerApp((_, app) => app.Template.Scale = new() { MaxReplicas = 9 });",
+        1,
+        "replicas start-order health-check"
+    )]
+    [InlineData(
+        Apps + "desk.PublishAsAzureContainerApp((_, app) => app.Template.Scale.MaxReplicas = 9);",
+        3,
+        "start-order health-check"
+    )]
     [InlineData(Apps + "desk.PublishAsAzureContainerApp((_, app) => Company.Harden(app));", null, "start-order health-check")]
     [InlineData(Apps + "desk.WithDaprSidecar();", 3, "start-order health-check")]
     [InlineData(Cluster + "desk.WithDaprSidecar();", 3, "sidecar start-order health-check volume")]
-    [InlineData(Cluster + """desk.WithDaprSidecar().PublishAsKubernetesService(r => r.Workload.PodTemplate.Metadata.Annotations["dapr.io/enabled"] = "true");""", 3, "start-order health-check volume")]
+    [InlineData(
+        Cluster
+            + """desk.WithDaprSidecar().PublishAsKubernetesService(r => r.Workload.PodTemplate.Metadata.Annotations["dapr.io/enabled"] = "true");""",
+        3,
+        "start-order health-check volume"
+    )]
     [InlineData(Compose + "desk.WithDaprSidecar();", 1, "replicas sidecar start-order")]
     [InlineData(Compose + """desk.WithDaprSidecar(); b.AddContainer("side", "daprio/daprd");""", 1, "replicas start-order")]
     [InlineData(Plan, 1, "replicas start-order resource")]
-    [InlineData(Plan + "env.ConfigureInfrastructure(i => i.GetProvisionableResources().OfType<AppServicePlan>().Single().Sku.Capacity = 3);", 3, "start-order resource")]
+    [InlineData(
+        Plan
+            + "env.ConfigureInfrastructure(i => i.GetProvisionableResources().OfType<AppServicePlan>().Single().Sku.Capacity = 3);",
+        3,
+        "start-order resource"
+    )]
     [InlineData("""b.AddNovelEnvironment("new");""", null, "")]
     public void A_publisher_keeps_a_part_of_the_model(string code, int? instances, string lost)
     {
-        var model = Read("""desk.WithReplicas(3).WithHttpHealthCheck("/health").WaitFor(b.AddPostgres("pg").WithDataVolume());""" + code);
+        var model = Read(
+            """desk.WithReplicas(3).WithHttpHealthCheck("/health").WaitFor(b.AddPostgres("pg").WithDataVolume());""" + code
+        );
 
         Assert.Equal(instances, Desk(model).Instances.Min);
-        Assert.Equal(lost, string.Join(' ', Judged(model).Workloads.SelectMany(w => w.Checks).Select(c => c.Concept.Split("aspire.")).Where(c => c.Length == 2).Select(c => c[1])));
+        Assert.Equal(
+            lost,
+            string.Join(
+                ' ',
+                Judged(model)
+                    .Workloads.SelectMany(w => w.Checks)
+                    .Select(c => c.Concept.Split("aspire."))
+                    .Where(c => c.Length == 2)
+                    .Select(c => c[1])
+            )
+        );
     }
 
     [Theory]
-    [InlineData("AddAzurePostgresFlexibleServer", "PostgreSqlFlexibleServer", "Sku.Tier = Tiers.GeneralPurpose; r.HighAvailability = new() { Mode = Modes.ZoneRedundant }")]
+    [InlineData(
+        "AddAzurePostgresFlexibleServer",
+        "PostgreSqlFlexibleServer",
+        "Sku.Tier = Tiers.GeneralPurpose; r.HighAvailability = new() { Mode = Modes.ZoneRedundant }"
+    )]
     [InlineData("AddAzureRedis", "RedisResource", "Sku.Name = RedisSkuName.Standard")]
     [InlineData("AddAzureSqlServer", "SqlDatabase", "IsZoneRedundant = true")]
     [InlineData("AddAzureStorage", "StorageAccount", "Sku = new StorageSku { Name = StorageSkuName.StandardZrs }")]
@@ -106,15 +247,25 @@ public sealed class AppHostTests
     public void A_resource_of_Azure_survives_a_zone_only_where_it_is_told_to(string method, string type, string change)
     {
         Assert.False(Survives(""));
-        Assert.True(Survives($".ConfigureInfrastructure(i => {{ foreach (var r in i.GetProvisionableResources().OfType<{type}>()) {{ r.{change}; }} }})"));
+        Assert.True(
+            Survives(
+                $".ConfigureInfrastructure(i => {{ foreach (var r in i.GetProvisionableResources().OfType<{type}>()) {{ r.{change}; }} }})"
+            )
+        );
 
-        bool Survives(string more) => Judged(Read($"""b.{method}("store"){more}.AddDatabase("loans");""")).Workloads[1] is { Instances.Min: > 1 } store && store.Placement.Spread.Any(s => s.Kind == DomainKind.Zone);
+        bool Survives(string more) =>
+            Judged(Read($"""b.{method}("store"){more}.AddDatabase("loans");""")).Workloads[1] is { Instances.Min: > 1 } store
+            && store.Placement.Spread.Any(s => s.Kind == DomainKind.Zone);
     }
 
     [Theory]
     [InlineData(1, "azure.yaml", AzureYaml)]
     [InlineData(4, "azure.yaml", AzureYaml, "Host/infra/desk.tmpl.yaml", "properties:\n  scale:\n    minReplicas: 4")]
-    [InlineData(2, "out/desk/desk.module.bicep", "resource desk 'Microsoft.App/containerApps@2024-03-01' = { name: 'desk', properties: { template: { scale: { minReplicas: 2 } } } }")]
+    [InlineData(
+        2,
+        "out/desk/desk.module.bicep",
+        "resource desk 'Microsoft.App/containerApps@2024-03-01' = { name: 'desk', properties: { template: { scale: { minReplicas: 2 } } } }"
+    )]
     [InlineData(1, "aspire-output/docker-compose.yaml", "services: { desk: { image: '${DESK_IMAGE}' } }")]
     [InlineData(3, "aspire-manifest.json", """{ "resources": { "desk": { "type": "project.v0" } } }""")]
     public void Published_files_are_evidence_of_the_same_target(int instances, params string[] files)
@@ -129,26 +280,54 @@ public sealed class AppHostTests
 
     [Fact]
     public void A_Compose_file_that_a_person_wrote_is_another_target() =>
-        Assert.Contains(Read("", ("compose.yaml", "services: { desk: { image: acme/desk } }")).Targets, t => t.Kind == TargetKind.Compose);
+        Assert.Contains(Read("", ("compose.yaml", "services: { desk: { image: acme/desk } }")).Targets, t =>
+            t.Kind == TargetKind.Compose
+        );
 
     [Fact]
-    public void Two_published_deployments_of_one_resource_both_stay() => Assert.Equal(2, Read(
-        "", ("eu/aspire-output/compose.yaml", "services: { desk: { image: a, scale: 3 } }"), ("us/aspire-output/compose.yaml", "services: { desk: { image: a } }")).Targets.Count(t => t.Kind == TargetKind.Compose));
+    public void Two_published_deployments_of_one_resource_both_stay() =>
+        Assert.Equal(
+            2,
+            Read(
+                "",
+                ("eu/aspire-output/compose.yaml", "services: { desk: { image: a, scale: 3 } }"),
+                ("us/aspire-output/compose.yaml", "services: { desk: { image: a } }")
+            )
+                .Targets.Count(t => t.Kind == TargetKind.Compose)
+        );
 
     [Fact]
-    public void An_address_in_a_published_file_stands_before_that_of_the_model() => Assert.Equal(["desk", "pg"], Judged(Read(
-        """desk.WithReference(b.AddConnectionString("db"));""",
-        ("aspire-output/compose.yaml", "services: { desk: { image: a, environment: { ConnectionStrings__db: Host=pg } }, pg: { image: postgres } }"))).Workloads.Select(w => w.Name));
+    public void An_address_in_a_published_file_stands_before_that_of_the_model() =>
+        Assert.Equal(
+            ["desk", "pg"],
+            Judged(
+                Read(
+                    """desk.WithReference(b.AddConnectionString("db"));""",
+                    (
+                        "aspire-output/compose.yaml",
+                        "services: { desk: { image: a, environment: { ConnectionStrings__db: Host=pg } }, pg: { image: postgres } }"
+                    )
+                )
+            )
+                .Workloads.Select(w => w.Name)
+        );
 
     [Fact]
     public void A_manifest_alone_has_references_and_no_replicas()
     {
-        var model = Read("", ("Host/Host.csproj", ""), ("aspire-manifest.json", """
-            { "resources": {
-              "desk": { "type": "project.v0", "path": "Desk/Town.Desk.csproj", "env": { "ConnectionStrings__loans": "{loans.connectionString}" } },
-              "loans": { "type": "value.v0", "connectionString": "{pg.connectionString};Database=loans" },
-              "pg": { "type": "container.v0", "image": "postgres:17", "connectionString": "Host={pg.bindings.tcp.host};Port={pg.bindings.tcp.port};Password={key.value}" } } }
-            """));
+        var model = Read(
+            "",
+            ("Host/Host.csproj", ""),
+            (
+                "aspire-manifest.json",
+                """
+                { "resources": {
+                  "desk": { "type": "project.v0", "path": "Desk/Town.Desk.csproj", "env": { "ConnectionStrings__loans": "{loans.connectionString}" } },
+                  "loans": { "type": "value.v0", "connectionString": "{pg.connectionString};Database=loans" },
+                  "pg": { "type": "container.v0", "image": "postgres:17", "connectionString": "Host={pg.bindings.tcp.host};Port={pg.bindings.tcp.port};Password={key.value}" } } }
+                """
+            )
+        );
 
         Assert.Equal(["desk unknown", "pg 1"], Judged(model).Workloads.Select(w => $"{w.Name} {w.Instances}"));
         Assert.Equal("pg (database loans)", Desk(model).Containers[0].Environment[0].Display);
@@ -157,10 +336,17 @@ public sealed class AppHostTests
     [Fact]
     public void Routes_of_YARP_are_the_ways_in()
     {
-        var target = Judged(Read("""b.AddYarp("door").WithExternalHttpEndpoints().WithConfiguration(y => y.AddRoute("/loans/{**rest}", y.AddCluster(desk)).WithTransformPathRemovePrefix("/loans"));"""));
+        var target = Judged(
+            Read(
+                """b.AddYarp("door").WithExternalHttpEndpoints().WithConfiguration(y => y.AddRoute("/loans/{**rest}", y.AddCluster(desk)).WithTransformPathRemovePrefix("/loans"));"""
+            )
+        );
 
         var route = Assert.Single(target.Routes);
-        Assert.Equal(("desk", "/", route.Id), (route.Backends[0].Address.Host, route.SentPath, Assert.Single(target.Exposures).TargetId));
+        Assert.Equal(
+            ("desk", "/", route.Id),
+            (route.Backends[0].Address.Host, route.SentPath, Assert.Single(target.Exposures).TargetId)
+        );
     }
 
     [Theory]
@@ -183,7 +369,11 @@ public sealed class AppHostTests
     [Fact]
     public void No_secret_is_shown()
     {
-        var desk = Desk(Read("""desk.WithEnvironment("Hook", $"https://hooks.acme.io/{b.AddParameter("key", "walnut", secret: true)}").WithEnvironment("Db", "Host=db.corp;Password=walnut").WithArgs("--token", "walnut");"""));
+        var desk = Desk(
+            Read(
+                """desk.WithEnvironment("Hook", $"https://hooks.acme.io/{b.AddParameter("key", "walnut", secret: true)}").WithEnvironment("Db", "Host=db.corp;Password=walnut").WithArgs("--token", "walnut");"""
+            )
+        );
 
         Assert.DoesNotContain("walnut", System.Text.Json.JsonSerializer.Serialize(desk), StringComparison.Ordinal);
         Assert.Equal(["hooks.acme.io", "db.corp"], desk.Containers[0].Environment.SelectMany(s => s.Endpoints, (_, e) => e.Host));
@@ -198,9 +388,27 @@ public sealed class AppHostTests
         var table = Path.GetFullPath(Path.Join(AppContext.BaseDirectory, "../../../../../../shared/oracles/tables/aspire.json"));
         Assert.SkipUnless(File.Exists(table), "the measured tables are absent");
 
-        var model = Read("", ("Host/AppHost.cs", $"{JsonNode.Parse(File.ReadAllText(table))![0]!["files"]!["Program.cs"]}".Replace("b.Build", environment + "b.Build")));
+        var model = Read(
+            "",
+            (
+                "Host/AppHost.cs",
+                $"{JsonNode.Parse(File.ReadAllText(table))![0]!["files"]!["Program.cs"]}".Replace(
+                    "b.Build",
+                    environment + "b.Build"
+                )
+            )
+        );
 
-        Assert.Equal(workloads, string.Join(", ", Judged(model).Workloads.Select(w => $"{w.Name} {w.Instances}{string.Concat(w.DependsOn.Select(d => $" after {d.TargetId[7..]} {d.Condition}"))}")));
+        Assert.Equal(
+            workloads,
+            string.Join(
+                ", ",
+                Judged(model)
+                    .Workloads.Select(w =>
+                        $"{w.Name} {w.Instances}{string.Concat(w.DependsOn.Select(d => $" after {d.TargetId[7..]} {d.Condition}"))}"
+                    )
+            )
+        );
         Assert.Equal(volume, Judged(model).Workloads[0].Volumes[0].Kind);
         Assert.Contains(model.Targets.Single(t => t.IsVariant).Workloads, w => w.Name == "devonly");
     }
@@ -216,7 +424,12 @@ public sealed class AppHostTests
             var (desk, open) = (b.AddProject<Projects.Town_Desk>("desk"), File.Exists("flag"));
             {code}
             """;
-        using var tree = new TempTree([("Host/Host.csproj", """<Project Sdk="Aspire.AppHost.Sdk/13.6.5" />"""), ("Desk/Town.Desk.csproj", "<Project />"), ("Host/AppHost.cs", program), .. more]);
+        using var tree = new TempTree([
+            ("Host/Host.csproj", """<Project Sdk="Aspire.AppHost.Sdk/13.6.5" />"""),
+            ("Desk/Town.Desk.csproj", "<Project />"),
+            ("Host/AppHost.cs", program),
+            .. more,
+        ]);
         return tree.Read();
     }
 }

@@ -66,23 +66,31 @@ public sealed class BicepTests
     /// <summary>With types of its own a template compiles to the second shape of JSON, in which resources have symbolic names.</summary>
     [Theory]
     [InlineData("var more = 1")]
-    [InlineData("""
-        import { tier, double as twice } from 'shared.bicep'
-        import * as shared from 'shared.bicep'
-        type shape = {
-          @description('a } b')
-          size: int?
-          tier: tier
-        }
-        param given shape?
-        func named(a string, n int) string => '${a}${n}'
-        var more = [given.?tier ?? 'none', named('a', twice(2)), shared.double(shared.three)]
-        """)]
+    [InlineData(
+        """
+            import { tier, double as twice } from 'shared.bicep'
+            import * as shared from 'shared.bicep'
+            type shape = {
+              @description('a } b')
+              size: int?
+              tier: tier
+            }
+            param given shape?
+            func named(a string, n int) string => '${a}${n}'
+            var more = [given.?tier ?? 'none', named('a', twice(2)), shared.double(shared.three)]
+            """
+    )]
     public void The_language_gives_the_resources_of_the_snapshot(string more)
     {
         using var tree = new TempTree(
-            ("main.bicep", Main + more), ("part.bicep", Part), ("data.json", """{ "inner": [1] }"""),
-            ("shared.bicep", "@export()\ntype tier =\n  | 'a'\n  | 'b'\n@export()\nvar three = 3\n@export()\nfunc double(n int) int => n * 2"));
+            ("main.bicep", Main + more),
+            ("part.bicep", Part),
+            ("data.json", """{ "inner": [1] }"""),
+            (
+                "shared.bicep",
+                "@export()\ntype tier =\n  | 'a'\n  | 'b'\n@export()\nvar three = 3\n@export()\nfunc double(n int) int => n * 2"
+            )
+        );
 
         Assert.InRange(AssertAsSnapshot(tree), 0, 1);
     }
@@ -93,7 +101,11 @@ public sealed class BicepTests
     public void The_corpus_gives_the_resources_of_the_snapshot(string folder)
     {
         var root = Corpus.Folder(folder);
-        using var tree = new TempTree([.. Directory.GetFiles(root, "*.bicep", SearchOption.AllDirectories).Select(file => (Path.GetRelativePath(root, file), File.ReadAllText(file)))]);
+        using var tree = new TempTree([
+            .. Directory
+                .GetFiles(root, "*.bicep", SearchOption.AllDirectories)
+                .Select(file => (Path.GetRelativePath(root, file), File.ReadAllText(file))),
+        ]);
 
         AssertAsSnapshot(tree);
     }
@@ -101,47 +113,97 @@ public sealed class BicepTests
     [Fact]
     public void JSON_that_is_written_by_hand_has_comments_any_case_and_nested_templates_in_the_outer_scope()
     {
-        using var tree = new TempTree(("main.json", """
-            { "$schema": "https://schema.example/deploymentTemplate.json#", // by hand
-              "parameters": { "Size": { "type": "int", "defaultValue": 2 } },
-              "resources": [
-                { "type": "Microsoft.Sql/servers", "name": "a", "resources": [{ "type": "databases", "name": "[[b]" }] },
-                { "type": "Microsoft.Resources/deployments", "name": "[concat('d', copyIndex())]", "copy": { "name": "each", "count": "[Parameters('size')]" },
-                  "properties": { "template": { "resources": [{ "type": "Microsoft.Web/sites", "name": "[concat('it''s', copyIndex('each', 1), parameters('SIZE'))]" }] } } } ] }
-            """));
+        using var tree = new TempTree(
+            (
+                "main.json",
+                """
+                { "$schema": "https://schema.example/deploymentTemplate.json#", // by hand
+                  "parameters": { "Size": { "type": "int", "defaultValue": 2 } },
+                  "resources": [
+                    { "type": "Microsoft.Sql/servers", "name": "a", "resources": [{ "type": "databases", "name": "[[b]" }] },
+                    { "type": "Microsoft.Resources/deployments", "name": "[concat('d', copyIndex())]", "copy": { "name": "each", "count": "[Parameters('size')]" },
+                      "properties": { "template": { "resources": [{ "type": "Microsoft.Web/sites", "name": "[concat('it''s', copyIndex('each', 1), parameters('SIZE'))]" }] } } } ] }
+                """
+            )
+        );
 
         Assert.Equal(
-            ["arm:Microsoft.Sql/servers/a", "arm:Microsoft.Sql/servers/databases/a/[b]", "arm:Microsoft.Web/sites/it's12", "arm:Microsoft.Web/sites/it's22"],
-            Evaluated.In(tree, CloudFormat.Arm).Resources.Select(r => r.Id));
+            [
+                "arm:Microsoft.Sql/servers/a",
+                "arm:Microsoft.Sql/servers/databases/a/[b]",
+                "arm:Microsoft.Web/sites/it's12",
+                "arm:Microsoft.Web/sites/it's22",
+            ],
+            Evaluated.In(tree, CloudFormat.Arm).Resources.Select(r => r.Id)
+        );
     }
 
     /// <returns>How many values we call unknown.</returns>
     private static int AssertAsSnapshot(TempTree tree)
     {
-        var open = new BicepParser(File.ReadAllText(Path.Join(tree.Root, "main.bicep")), null).ReadFile().Parameters.Where(p => p.Default is null);
-        TempTree.Write(Path.Join(tree.Root, "main.bicepparam"), "using 'main.bicep'\n" + string.Concat(open.Select(p => $"param {p.Name} = 'given'\n")));
+        var open = new BicepParser(File.ReadAllText(Path.Join(tree.Root, "main.bicep")), null)
+            .ReadFile()
+            .Parameters.Where(p => p.Default is null);
+        TempTree.Write(
+            Path.Join(tree.Root, "main.bicepparam"),
+            "using 'main.bicep'\n" + string.Concat(open.Select(p => $"param {p.Name} = 'given'\n"))
+        );
         var built = YamlConversion.Parse(Rendered.Run(tree.Root, "bicep", "build-params", "main.bicepparam", "--stdout"))[0];
-        using var compiled = new TempTree(("main.json", built["templateJson"].String), ("main.parameters.json", built["parametersJson"].String));
+        using var compiled = new TempTree(
+            ("main.json", built["templateJson"].String),
+            ("main.parameters.json", built["parametersJson"].String)
+        );
         CloudDeployment[] ours = [Evaluated.In(tree, CloudFormat.Arm), Evaluated.In(compiled, CloudFormat.Arm)];
-        Rendered.Run(tree.Root, "bicep", "snapshot", "main.bicepparam", "--mode", "overwrite", "--subscription-id", $"{Guid.Empty}", "--resource-group", "rg", "--location", "westeurope");
-        var real = YamlConversion.Parse(File.ReadAllText(Path.Join(tree.Root, "main.snapshot.json")))[0]["predictedResources"].Items;
+        Rendered.Run(
+            tree.Root,
+            "bicep",
+            "snapshot",
+            "main.bicepparam",
+            "--mode",
+            "overwrite",
+            "--subscription-id",
+            $"{Guid.Empty}",
+            "--resource-group",
+            "rg",
+            "--location",
+            "westeurope"
+        );
+        var real = YamlConversion
+            .Parse(File.ReadAllText(Path.Join(tree.Root, "main.snapshot.json")))[0]["predictedResources"]
+            .Items;
         foreach (var made in ours)
         {
             Assert.Empty(made.Evaluation.Gaps);
             Assert.Equal(real.Select(r => r["type"].Text).Order(), made.Resources.Select(r => r.Type).Order());
-            Assert.Empty(made.Resources.SelectMany(own => real.Where(r => r["type"].Text == own.Type && Fits(own.Id[(own.Type.Length + 5)..], r["name"], made))
-                .Select(r => new[] { "properties", "sku", "tags", "kind", "location" }.SelectMany(key => Differences(own.Properties[key], r[key], key, made)).ToList()).MinBy(all => all.Count) ?? [own.Id]));
+            Assert.Empty(
+                made.Resources.SelectMany(own =>
+                    real.Where(r => r["type"].Text == own.Type && Fits(own.Id[(own.Type.Length + 5)..], r["name"], made))
+                        .Select(r =>
+                            new[] { "properties", "sku", "tags", "kind", "location" }
+                                .SelectMany(key => Differences(own.Properties[key], r[key], key, made))
+                                .ToList()
+                        )
+                        .MinBy(all => all.Count)
+                    ?? [own.Id]
+                )
+            );
         }
 
-        return ours.Max(made => made.Resources.Sum(r => made.Shown(r.Properties["properties"]).Split(',').Count(part => part.Contains('?'))));
+        return ours.Max(made =>
+            made.Resources.Sum(r => made.Shown(r.Properties["properties"]).Split(',').Count(part => part.Contains('?')))
+        );
     }
 
     /// <summary>What the snapshot leaves as an expression is not compared.</summary>
     private static bool Fits(string ours, Value real, CloudDeployment made) =>
-        real.Text is ['[', ..] || FileSystemName.MatchesSimpleExpression(made.Evaluation.Symbols.Replace(ours, _ => "*"), real.Text);
+        real.Text is ['[', ..]
+        || FileSystemName.MatchesSimpleExpression(made.Evaluation.Symbols.Replace(ours, _ => "*"), real.Text);
 
     private static IEnumerable<string> Differences(Value ours, Value real, string path, CloudDeployment made) =>
-        ours.Map is not null && real.Map is not null ? ours.Map.Keys.Union(real.Map.Keys).SelectMany(key => Differences(ours[key], real[key], $"{path}/{key}", made))
-        : ours.IsList && ours.Items.Count == real.Items.Count ? ours.Items.SelectMany((item, i) => Differences(item, real.Items[i], $"{path}/{i}", made))
-        : ours.IsSameAs(real) || real.Text is ['[', ..] || (ours.IsOpaque && Fits(ours.String, real, made)) ? [] : [$"{path}: {made.Shown(ours)} instead of {made.Shown(real)}"];
+        ours.Map is not null && real.Map is not null
+            ? ours.Map.Keys.Union(real.Map.Keys).SelectMany(key => Differences(ours[key], real[key], $"{path}/{key}", made))
+        : ours.IsList && ours.Items.Count == real.Items.Count
+            ? ours.Items.SelectMany((item, i) => Differences(item, real.Items[i], $"{path}/{i}", made))
+        : ours.IsSameAs(real) || real.Text is ['[', ..] || (ours.IsOpaque && Fits(ours.String, real, made)) ? []
+        : [$"{path}: {made.Shown(ours)} instead of {made.Shown(real)}"];
 }

@@ -7,7 +7,8 @@ namespace Spof.Manifests.Tests.Clouds;
 /// <summary>Resources that look more redundant than they are, each beside its twin.</summary>
 public sealed class CatalogueTests
 {
-    private const string Aurora = "module \"it\" {\nsource = \"terraform-aws-modules/rds-aurora/aws\"\ncluster_instance_class = \"db.r8g.large\"\nX\n}";
+    private const string Aurora =
+        "module \"it\" {\nsource = \"terraform-aws-modules/rds-aurora/aws\"\ncluster_instance_class = \"db.r8g.large\"\nX\n}";
 
     private const string Aks = """
         resource "azurerm_kubernetes_cluster" "it" { default_node_pool = { node_count = 1 } }
@@ -18,7 +19,8 @@ public sealed class CatalogueTests
         }
         """;
 
-    private const string Eks = "module \"it\" {\nsource = \"terraform-aws-modules/eks/aws\"\neks_managed_node_groups = { a = {}, b = { desired_size = 2, taints = { gpu = { effect = \"X\" } } } }\n}";
+    private const string Eks =
+        "module \"it\" {\nsource = \"terraform-aws-modules/eks/aws\"\neks_managed_node_groups = { a = {}, b = { desired_size = 2, taints = { gpu = { effect = \"X\" } } } }\n}";
 
     private const string Gke = """
         resource "google_container_cluster" "it" {
@@ -92,48 +94,67 @@ public sealed class CatalogueTests
     [InlineData(Schedule, "1", 1)]
     [InlineData(Schedule, "4", 2)]
     [InlineData(Schedule, "-1", 2)]
-    public void The_least_that_serve_count(string text, string part, int least) => Assert.Equal(least, Read("main.tf", text.Replace("X", part))["it"].Instances.Min);
+    public void The_least_that_serve_count(string text, string part, int least) =>
+        Assert.Equal(least, Read("main.tf", text.Replace("X", part))["it"].Instances.Min);
 
     [Theory]
     [InlineData("capacity_provider_strategy { capacity_provider = aws_ecs_capacity_provider.own.name }", 1)]
     [InlineData("", 1)]
     [InlineData("launch_type = \"FARGATE\"", 0)]
-    public void Tasks_need_the_machines_of_their_capacity_provider(string launch, int groups) => Assert.Equal(groups, Read("main.tf", $$"""
-        resource "aws_autoscaling_group" "nodes" { min_size = 1 }
-        resource "aws_ecs_cluster" "all" {}
-        resource "aws_ecs_capacity_provider" "own" {
-          auto_scaling_group_provider { auto_scaling_group_arn = aws_autoscaling_group.nodes.arn }
-        }
-        resource "aws_ecs_cluster_capacity_providers" "all" {
-          cluster_name       = aws_ecs_cluster.all.name
-          capacity_providers = ["FARGATE", aws_ecs_capacity_provider.own.name]
-        }
-        resource "aws_ecs_service" "desk" {
-          cluster = aws_ecs_cluster.all.id
-          {{launch}}
-        }
-        """)["desk"].RunsOn.Length);
+    public void Tasks_need_the_machines_of_their_capacity_provider(string launch, int groups) =>
+        Assert.Equal(
+            groups,
+            Read(
+                "main.tf",
+                $$"""
+                resource "aws_autoscaling_group" "nodes" { min_size = 1 }
+                resource "aws_ecs_cluster" "all" {}
+                resource "aws_ecs_capacity_provider" "own" {
+                  auto_scaling_group_provider { auto_scaling_group_arn = aws_autoscaling_group.nodes.arn }
+                }
+                resource "aws_ecs_cluster_capacity_providers" "all" {
+                  cluster_name       = aws_ecs_cluster.all.name
+                  capacity_providers = ["FARGATE", aws_ecs_capacity_provider.own.name]
+                }
+                resource "aws_ecs_service" "desk" {
+                  cluster = aws_ecs_cluster.all.id
+                  {{launch}}
+                }
+                """
+            )["desk"].RunsOn.Length
+        );
 
     [Theory]
     [InlineData("a", true)]
     [InlineData("b", false)]
-    public void A_cache_lies_in_the_zones_of_its_subnet_group(string second, bool isInOneZone) => Assert.Equal(isInOneZone, Read("template.yaml", $$"""
-        Resources:
-          One: { Type: 'AWS::EC2::Subnet', Properties: { AvailabilityZone: eu-west-1a } }
-          Two: { Type: 'AWS::EC2::Subnet', Properties: { AvailabilityZone: eu-west-1{{second}} } }
-          Group: { Type: 'AWS::MemoryDB::SubnetGroup', Properties: { SubnetIds: [!Ref One, !Ref Two] } }
-          Cache: { Type: 'AWS::MemoryDB::Cluster', Properties: { SubnetGroupName: !Ref Group } }
-        """)["Cache"].Placement.OneZone is not null);
+    public void A_cache_lies_in_the_zones_of_its_subnet_group(string second, bool isInOneZone) =>
+        Assert.Equal(
+            isInOneZone,
+            Read(
+                "template.yaml",
+                $$"""
+                Resources:
+                  One: { Type: 'AWS::EC2::Subnet', Properties: { AvailabilityZone: eu-west-1a } }
+                  Two: { Type: 'AWS::EC2::Subnet', Properties: { AvailabilityZone: eu-west-1{{second}} } }
+                  Group: { Type: 'AWS::MemoryDB::SubnetGroup', Properties: { SubnetIds: [!Ref One, !Ref Two] } }
+                  Cache: { Type: 'AWS::MemoryDB::Cluster', Properties: { SubnetGroupName: !Ref Group } }
+                """
+            )["Cache"].Placement.OneZone
+                is not null
+        );
 
     [Fact]
     public void A_service_connection_is_a_setting_of_its_program_alone()
     {
-        var all = Read("main.bicep", """
+        var all = Read(
+            "main.bicep",
+            """
             resource db 'Microsoft.DBforPostgreSQL/flexibleServers@2024-08-01' = { name: 'loans' }
             resource desk 'Microsoft.Web/sites@2023-12-01' = { name: 'desk' }
             resource other 'Microsoft.Web/sites@2023-12-01' = { name: 'other' }
             resource link 'Microsoft.ServiceLinker/linkers@2022-05-01' = { name: 'link', scope: desk, properties: { targetService: { id: '${db.id}/databases/app' } } }
-            """);
+            """
+        );
 
         Assert.Equal(["loans"], HostsOf(all["desk"]));
         Assert.Empty(HostsOf(all["other"]));
@@ -142,17 +163,23 @@ public sealed class CatalogueTests
     [Fact]
     public void The_command_of_a_task_and_an_encoded_script_name_stores()
     {
-        using var tree = new TempTree(("start.sh", "echo ECS_CLUSTER=all"), ("main.tf", """
-            resource "aws_db_instance" "loans" {}
-            resource "aws_ecs_cluster" "all" { name = "all" }
-            resource "aws_launch_template" "nodes" { user_data = filebase64("start.sh") }
-            resource "aws_autoscaling_group" "nodes" { launch_template = { id = aws_launch_template.nodes.id } }
-            resource "aws_ecs_task_definition" "desk" { container_definitions = jsonencode([{ command = ["--db", aws_db_instance.loans.address] }]) }
-            resource "aws_ecs_service" "desk" {
-              cluster         = aws_ecs_cluster.all.id
-              task_definition = aws_ecs_task_definition.desk.arn
-            }
-            """));
+        using var tree = new TempTree(
+            ("start.sh", "echo ECS_CLUSTER=all"),
+            (
+                "main.tf",
+                """
+                resource "aws_db_instance" "loans" {}
+                resource "aws_ecs_cluster" "all" { name = "all" }
+                resource "aws_launch_template" "nodes" { user_data = filebase64("start.sh") }
+                resource "aws_autoscaling_group" "nodes" { launch_template = { id = aws_launch_template.nodes.id } }
+                resource "aws_ecs_task_definition" "desk" { container_definitions = jsonencode([{ command = ["--db", aws_db_instance.loans.address] }]) }
+                resource "aws_ecs_service" "desk" {
+                  cluster         = aws_ecs_cluster.all.id
+                  task_definition = aws_ecs_task_definition.desk.arn
+                }
+                """
+            )
+        );
 
         var desk = tree.Read().Targets[0].Workloads.Single(w => w.Name == "desk");
 
@@ -161,12 +188,23 @@ public sealed class CatalogueTests
     }
 
     [Fact]
-    public void A_verified_container_app_keeps_its_sidecar() => Assert.NotNull(
-        Read("main.bicep", "module m 'br/public:avm/res/app/container-app:1' = { params: { name: 'desk', dapr: { enabled: true } } }")["desk"].Dapr);
+    public void A_verified_container_app_keeps_its_sidecar() =>
+        Assert.NotNull(
+            Read(
+                "main.bicep",
+                "module m 'br/public:avm/res/app/container-app:1' = { params: { name: 'desk', dapr: { enabled: true } } }"
+            )["desk"].Dapr
+        );
 
     [Fact]
-    public void Each_component_names_the_source_of_its_defaults() => Assert.Empty(
-        ResourceCatalogue.Rows.Values.Where(row => row.Layers[..2].Any(layer => layer.Attributes.ContainsKey("kind")) && row.Fact("source") is null).Select(row => row.Service));
+    public void Each_component_names_the_source_of_its_defaults() =>
+        Assert.Empty(
+            ResourceCatalogue
+                .Rows.Values.Where(row =>
+                    row.Layers[..2].Any(layer => layer.Attributes.ContainsKey("kind")) && row.Fact("source") is null
+                )
+                .Select(row => row.Service)
+        );
 
     [Theory]
     [InlineData("google_storage_bucket", "location = \"EUROPE-WEST1\"", "europe-west1")]
@@ -177,40 +215,68 @@ public sealed class CatalogueTests
     [InlineData("google_firestore_database", "location_id = \"eur3\"", "")]
     [InlineData("azurerm_express_route_circuit", "location = \"westeurope\"", "")]
     public void A_resource_lies_in_the_region_that_it_names_unless_that_is_none(string type, string place, string region) =>
-        Assert.Equal(region, string.Concat(Read("main.tf", $"provider \"google\" {{ region = \"us-east1\" }}\nresource \"{type}\" \"it\" {{ {place} }}")["it"].Placement.Regions));
+        Assert.Equal(
+            region,
+            string.Concat(
+                Read("main.tf", $"provider \"google\" {{ region = \"us-east1\" }}\nresource \"{type}\" \"it\" {{ {place} }}")[
+                    "it"
+                ].Placement.Regions
+            )
+        );
 
     [Theory]
     [InlineData("aws_vpc_endpoint", "vpc_endpoint_type = \"Interface\"", false)]
     [InlineData("aws_networkfirewall_firewall", "availability_zone_mapping = [{ availability_zone_id = \"euw1-az1\" }]", false)]
-    [InlineData("aws_networkfirewall_firewall", "availability_zone_mapping = [{ availability_zone_id = \"euw1-az1\" }, { availability_zone_id = \"euw1-az2\" }]", true)]
+    [InlineData(
+        "aws_networkfirewall_firewall",
+        "availability_zone_mapping = [{ availability_zone_id = \"euw1-az1\" }, { availability_zone_id = \"euw1-az2\" }]",
+        true
+    )]
     [InlineData("google_cloudfunctions_function", "max_instances = 1", false)]
     [InlineData("google_cloudfunctions_function", "max_instances = 2", true)]
     public void Not_all_that_a_provider_runs_spans_zones(string type, string part, bool isSpread) =>
-        Assert.Equal(isSpread, Read("main.tf", $"resource \"{type}\" \"it\" {{ {part} }}")["it"].Placement.Spread.Any(s => s.Kind == DomainKind.Zone));
+        Assert.Equal(
+            isSpread,
+            Read("main.tf", $"resource \"{type}\" \"it\" {{ {part} }}")["it"].Placement.Spread.Any(s => s.Kind == DomainKind.Zone)
+        );
 
     [Theory]
     [InlineData("default.replication.factor = 1", 1, 2)]
     [InlineData("min.insync.replicas=3", 3, 3)]
     [InlineData("auto.create.topics.enable=true\\n#default.replication.factor=1", 3, 2)]
-    public void The_topics_of_MSK_have_the_copies_of_its_configuration(string properties, int copies, int inSync) => Assert.Equal([(copies, null), (null, inSync)], Read("main.tf", $$"""
-        resource "aws_msk_configuration" "own" { server_properties = "{{properties}}" }
-        resource "aws_msk_cluster" "it" {
-          number_of_broker_nodes = 3
-          broker_node_group_info { client_subnets = ["a", "b", "c"] }
-          configuration_info { arn = aws_msk_configuration.own.arn }
-        }
-        """)["it"].Replication!.Destinations.Select(d => (d.Copies, d.InSync)));
+    public void The_topics_of_MSK_have_the_copies_of_its_configuration(string properties, int copies, int inSync) =>
+        Assert.Equal(
+            [(copies, null), (null, inSync)],
+            Read(
+                "main.tf",
+                $$"""
+                resource "aws_msk_configuration" "own" { server_properties = "{{properties}}" }
+                resource "aws_msk_cluster" "it" {
+                  number_of_broker_nodes = 3
+                  broker_node_group_info { client_subnets = ["a", "b", "c"] }
+                  configuration_info { arn = aws_msk_configuration.own.arn }
+                }
+                """
+            )["it"]
+                .Replication!.Destinations.Select(d => (d.Copies, d.InSync))
+        );
 
     [Fact]
     public void A_container_app_needs_the_add_on_that_it_is_bound_to()
     {
-        var all = Read("main.bicep", """
+        var all = Read(
+            "main.bicep",
+            """
             resource db 'Microsoft.App/containerApps@2024-03-01' = { name: 'loans', properties: { configuration: { service: { type: 'postgres' } } } }
             resource desk 'Microsoft.App/containerApps@2024-03-01' = { name: 'desk', properties: { template: { containers: [{}], serviceBinds: [{ serviceId: db.id }] } } }
             resource other 'Microsoft.App/containerApps@2024-03-01' = { name: 'other', properties: { template: { containers: [{}] } } }
-            """);
+            """
+        );
 
-        Assert.Equal((ComponentKind.Database, "PostgreSQL", 1), (all["loans"].Kind, all["loans"].Technology, all["loans"].Instances.Max));
+        Assert.Equal(
+            (ComponentKind.Database, "PostgreSQL", 1),
+            (all["loans"].Kind, all["loans"].Technology, all["loans"].Instances.Max)
+        );
         Assert.Equal(["loans"], HostsOf(all["desk"]));
         Assert.Empty(HostsOf(all["other"]));
     }
@@ -229,16 +295,26 @@ public sealed class CatalogueTests
     }
 
     [Fact]
-    public void A_private_ingress_leads_to_its_service() => Assert.Equal(["loans"], HostsOf(Read("main.tf", """
-        resource "aws_apprunner_service" "loans" {}
-        resource "aws_apprunner_service" "other" {}
-        resource "aws_apprunner_vpc_ingress_connection" "door" { service_arn = aws_apprunner_service.loans.arn }
-        resource "aws_lambda_function" "desk" {
-          environment { variables = { LOANS_URL = "https://${aws_apprunner_vpc_ingress_connection.door.domain_name}" } }
-        }
-        """)["desk"]));
+    public void A_private_ingress_leads_to_its_service() =>
+        Assert.Equal(
+            ["loans"],
+            HostsOf(
+                Read(
+                    "main.tf",
+                    """
+                    resource "aws_apprunner_service" "loans" {}
+                    resource "aws_apprunner_service" "other" {}
+                    resource "aws_apprunner_vpc_ingress_connection" "door" { service_arn = aws_apprunner_service.loans.arn }
+                    resource "aws_lambda_function" "desk" {
+                      environment { variables = { LOANS_URL = "https://${aws_apprunner_vpc_ingress_connection.door.domain_name}" } }
+                    }
+                    """
+                )["desk"]
+            )
+        );
 
-    private static IEnumerable<string> HostsOf(WorkloadDeclaration workload) => workload.Containers.SelectMany(c => c.Environment).SelectMany(s => s.Endpoints, (_, e) => e.Host);
+    private static IEnumerable<string> HostsOf(WorkloadDeclaration workload) =>
+        workload.Containers.SelectMany(c => c.Environment).SelectMany(s => s.Endpoints, (_, e) => e.Host);
 
     private static Dictionary<string, WorkloadDeclaration> Read(string path, string text)
     {

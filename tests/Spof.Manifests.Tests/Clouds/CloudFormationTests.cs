@@ -42,23 +42,41 @@ public sealed class CloudFormationTests
         Assert.Equal([$"X {{'V':{value}}}"], Resources($"  X:\n    Type: AWS::SNS::Topic\n    Properties:\n      V: {written}"));
 
     [Fact]
-    public void A_loop_makes_resources_and_a_condition_takes_one_away() => Assert.Equal(["Ta {'V':'a'}", "Tb {'V':'b'}"], Resources("""
-          Fn::ForEach::All: [N, !Ref Names, { 'T${N}': { Type: 'AWS::SNS::Topic', Properties: { V: !Ref N } } }]
-          Gone: { Type: 'AWS::SNS::Topic', Condition: Never }
-        """));
+    public void A_loop_makes_resources_and_a_condition_takes_one_away() =>
+        Assert.Equal(
+            ["Ta {'V':'a'}", "Tb {'V':'b'}"],
+            Resources(
+                """
+                  Fn::ForEach::All: [N, !Ref Names, { 'T${N}': { Type: 'AWS::SNS::Topic', Properties: { V: !Ref N } } }]
+                  Gone: { Type: 'AWS::SNS::Topic', Condition: Never }
+                """
+            )
+        );
 
     [Fact]
-    public void Globals_are_merged_and_their_lists_come_first() => Assert.Equal(
-        ["F {'Environment':{'Variables':{'A':'a','B':'b'}},'Layers':['first','own']}"],
-        Resources("  F: { Type: 'AWS::Serverless::Function', Properties: { Layers: [own], Environment: { Variables: { B: b } } } }"));
+    public void Globals_are_merged_and_their_lists_come_first() =>
+        Assert.Equal(
+            ["F {'Environment':{'Variables':{'A':'a','B':'b'}},'Layers':['first','own']}"],
+            Resources(
+                "  F: { Type: 'AWS::Serverless::Function', Properties: { Layers: [own], Environment: { Variables: { B: b } } } }"
+            )
+        );
 
     [Fact]
-    public void A_nested_stack_is_found_by_the_end_of_its_address_and_gives_its_outputs() => Assert.Equal(["Inner/T {'V':'prod'}", "X {'V':'prod!'}"], Resources(
-        """
-          Inner: { Type: 'AWS::CloudFormation::Stack', Properties: { TemplateURL: !Sub 'https://${Open}/v1/parts/inner.yaml', Parameters: { P: !Ref Stage } } }
-          X: { Type: 'AWS::SNS::Topic', Properties: { V: !GetAtt Inner.Outputs.O } }
-        """,
-        ("parts/inner.yaml", "Parameters: { P: { Type: String } }\nResources: { T: { Type: 'AWS::SNS::Topic', Properties: { V: !Ref P } } }\nOutputs: { O: { Value: !Sub '${P}!' } }")));
+    public void A_nested_stack_is_found_by_the_end_of_its_address_and_gives_its_outputs() =>
+        Assert.Equal(
+            ["Inner/T {'V':'prod'}", "X {'V':'prod!'}"],
+            Resources(
+                """
+                  Inner: { Type: 'AWS::CloudFormation::Stack', Properties: { TemplateURL: !Sub 'https://${Open}/v1/parts/inner.yaml', Parameters: { P: !Ref Stage } } }
+                  X: { Type: 'AWS::SNS::Topic', Properties: { V: !GetAtt Inner.Outputs.O } }
+                """,
+                (
+                    "parts/inner.yaml",
+                    "Parameters: { P: { Type: String } }\nResources: { T: { Type: 'AWS::SNS::Topic', Properties: { V: !Ref P } } }\nOutputs: { O: { Value: !Sub '${P}!' } }"
+                )
+            )
+        );
 
     private static string[] Resources(string text, params (string, string)[] more)
     {

@@ -13,13 +13,15 @@ public sealed class ConceptTests
     private static readonly (string Line, int Variant, string Format)[] All =
     [
         .. from line in File.ReadLines(Path.Join(AppContext.BaseDirectory, "Clouds", "concepts.txt"))
-           where !line.StartsWith('#')
-           from type in line.Split(" | ")[3].Split(" {")[0].Split(' ').Index()
-           select (line, type.Index, FormatOf(type.Item)),
+        where !line.StartsWith('#')
+        from type in line.Split(" | ")[3].Split(" {")[0].Split(' ').Index()
+        select (line, type.Index, FormatOf(type.Item)),
     ];
 
-    private static readonly ILookup<(string Concept, string Format), string> Services =
-        ResourceCatalogue.Rows.SelectMany(row => row.Value.Checks, (row, check) => (Cell: (check.Concept, FormatOf(row.Key)), row.Value.Service)).Distinct().ToLookup(c => c.Cell, c => c.Service);
+    private static readonly ILookup<(string Concept, string Format), string> Services = ResourceCatalogue
+        .Rows.SelectMany(row => row.Value.Checks, (row, check) => (Cell: (check.Concept, FormatOf(row.Key)), row.Value.Service))
+        .Distinct()
+        .ToLookup(c => c.Cell, c => c.Service);
 
     public static TheoryData<string, int> Cases => [.. All.Select(c => (c.Line, c.Variant))];
 
@@ -29,57 +31,118 @@ public sealed class ConceptTests
     {
         var cells = line.Split(" | ");
 
-        Assert.Equal(["passes", "fails", "unknown"], new[] { cells[1], cells[2], "'@open'" }.Select(value =>
-        {
-            using var tree = new TempTree(Write([.. cells[3..].Select(r => (r.Split(' ')[variant], YamlConversion.Parse(Regex.Replace(r[r.IndexOf('{')..], @"\bX\b", value))[0]))]));
-            var model = tree.Read();
-            Assert.Empty(model.Gaps);
-            var checks = model.Targets[0].Workloads.Single(w => w.Id.EndsWith("r0", StringComparison.Ordinal)).Checks;
-            return string.Join('/', cells[0].Split(' ').Select(concept => checks.SingleOrDefault(c => c.Concept == concept) is not { } check ? "passes" : check.UnknownReason is null ? "fails" : "unknown").Distinct());
-        }));
+        Assert.Equal(
+            ["passes", "fails", "unknown"],
+            new[] { cells[1], cells[2], "'@open'" }.Select(value =>
+            {
+                using var tree = new TempTree(
+                    Write([
+                        .. cells[3..]
+                            .Select(r =>
+                                (
+                                    r.Split(' ')[variant],
+                                    YamlConversion.Parse(Regex.Replace(r[r.IndexOf('{')..], @"\bX\b", value))[0]
+                                )
+                            ),
+                    ])
+                );
+                var model = tree.Read();
+                Assert.Empty(model.Gaps);
+                var checks = model.Targets[0].Workloads.Single(w => w.Id.EndsWith("r0", StringComparison.Ordinal)).Checks;
+                return string.Join(
+                    '/',
+                    cells[0]
+                        .Split(' ')
+                        .Select(concept =>
+                            checks.SingleOrDefault(c => c.Concept == concept) is not { } check ? "passes"
+                            : check.UnknownReason is null ? "fails"
+                            : "unknown"
+                        )
+                        .Distinct()
+                );
+            })
+        );
     }
 
     [Fact]
     public void Each_concept_has_a_case_in_each_of_its_formats()
     {
-        Assert.Empty(Services.Select(cell => cell.Key).Where(cell => Formats[..3].Contains(cell.Format)).Except(All.SelectMany(c => c.Line.Split(" | ")[0].Split(' '), (c, concept) => (concept, c.Format))));
-        Assert.Equal(ResourceCatalogue.Concepts.Keys.Where(concept => RuleOf(concept) is not null && !IsOfGraph(concept)).Order(), Services.Select(cell => cell.Key.Concept).Distinct().Order());
+        Assert.Empty(
+            Services
+                .Select(cell => cell.Key)
+                .Where(cell => Formats[..3].Contains(cell.Format))
+                .Except(All.SelectMany(c => c.Line.Split(" | ")[0].Split(' '), (c, concept) => (concept, c.Format)))
+        );
+        Assert.Equal(
+            ResourceCatalogue.Concepts.Keys.Where(concept => RuleOf(concept) is not null && !IsOfGraph(concept)).Order(),
+            Services.Select(cell => cell.Key.Concept).Distinct().Order()
+        );
     }
 
     [Fact]
     public void On_request_bare_workloads_fail_each_check_and_careful_ones_none()
     {
-        const string Bare = "{ hostname: a, restartPolicy: Never, volumes: [{ name: v, hostPath: { path: /v } }], containers: [{ name: a, image: a, ports: [{ containerPort: 1 }], PROBE }] }";
-        const string Careful = "{ priorityClassName: high, containers: [{ name: a, image: 'a:1', ports: [{ containerPort: 1 }], readinessProbe: {}, livenessProbe: {}, startupProbe: {}, "
+        const string Bare =
+            "{ hostname: a, restartPolicy: Never, volumes: [{ name: v, hostPath: { path: /v } }], containers: [{ name: a, image: a, ports: [{ containerPort: 1 }], PROBE }] }";
+        const string Careful =
+            "{ priorityClassName: high, containers: [{ name: a, image: 'a:1', ports: [{ containerPort: 1 }], readinessProbe: {}, livenessProbe: {}, startupProbe: {}, "
             + "lifecycle: { preStop: {} }, resources: { limits: { memory: 1Gi } } }] }";
         var bare = $"template: {{ spec: {Bare.Replace("PROBE", "livenessProbe: {}")} }}";
         var careful = $"template: {{ metadata: {{ labels: {{ is: careful }} }}, spec: {Careful} }}";
         string[] objects =
         [
-            $"v1 Pod bare {Bare[1..^1].Replace("PROBE", "")}", $"apps/v1 Deployment bare replicas: 2, {bare}", $"apps/v1 Deployment fixed {bare}", $"apps/v1 StatefulSet bare {bare}",
-            $"argoproj.io/v1alpha1 Rollout bare {bare}", $"batch/v1 CronJob bare jobTemplate: {{ spec: {{ {bare} }} }}",
-            $"apps/v1 Deployment careful {careful}", $"apps/v1 StatefulSet careful serviceName: all, {careful}", $"argoproj.io/v1alpha1 Rollout careful progressDeadlineAbort: true, {careful}",
+            $"v1 Pod bare {Bare[1..^1].Replace("PROBE", "")}",
+            $"apps/v1 Deployment bare replicas: 2, {bare}",
+            $"apps/v1 Deployment fixed {bare}",
+            $"apps/v1 StatefulSet bare {bare}",
+            $"argoproj.io/v1alpha1 Rollout bare {bare}",
+            $"batch/v1 CronJob bare jobTemplate: {{ spec: {{ {bare} }} }}",
+            $"apps/v1 Deployment careful {careful}",
+            $"apps/v1 StatefulSet careful serviceName: all, {careful}",
+            $"argoproj.io/v1alpha1 Rollout careful progressDeadlineAbort: true, {careful}",
             $"batch/v1 CronJob careful startingDeadlineSeconds: 60, jobTemplate: {{ spec: {{ activeDeadlineSeconds: 60, {careful} }} }}",
-            "v1 Service all clusterIP: None", "policy/v1 PodDisruptionBudget all maxUnavailable: 1, selector: { matchLabels: { is: careful } }",
-            .. new[] { "bare", "careful" }.Select(name => $"autoscaling/v2 HorizontalPodAutoscaler {name} minReplicas: 2, maxReplicas: 4, scaleTargetRef: {{ kind: Deployment, name: {name} }}"),
+            "v1 Service all clusterIP: None",
+            "policy/v1 PodDisruptionBudget all maxUnavailable: 1, selector: { matchLabels: { is: careful } }",
+            .. new[] { "bare", "careful" }.Select(name =>
+                $"autoscaling/v2 HorizontalPodAutoscaler {name} minReplicas: 2, maxReplicas: 4, scaleTargetRef: {{ kind: Deployment, name: {name} }}"
+            ),
         ];
         using var tree = new TempTree(
-            ("all.yaml", string.Join("\n---\n", objects.Select(o => o.Split(' ', 4)).Select(o => $"{{ apiVersion: {o[0]}, kind: {o[1]}, metadata: {{ name: {o[2]} }}, spec: {{ {o[3]} }} }}"))),
-            ("compose.yaml", "services:\n  bare: { image: a }\n  careful: { image: a, restart: always, mem_limit: 1g, healthcheck: { test: [CMD, check] } }"));
+            (
+                "all.yaml",
+                string.Join(
+                    "\n---\n",
+                    objects
+                        .Select(o => o.Split(' ', 4))
+                        .Select(o => $"{{ apiVersion: {o[0]}, kind: {o[1]}, metadata: {{ name: {o[2]} }}, spec: {{ {o[3]} }} }}")
+                )
+            ),
+            (
+                "compose.yaml",
+                "services:\n  bare: { image: a }\n  careful: { image: a, restart: always, mem_limit: 1g, healthcheck: { test: [CMD, check] } }"
+            )
+        );
 
-        var failed = tree.Read(o => o with { ChecksWorkloads = true }).Targets.SelectMany(t => t.Workloads.SelectMany(w => w.Checks, (w, check) => (w.Name, Cell: (check.Concept, $"{t.Kind}")))).ToList();
+        var failed = tree.Read(o => o with { ChecksWorkloads = true })
+            .Targets.SelectMany(t =>
+                t.Workloads.SelectMany(w => w.Checks, (w, check) => (w.Name, Cell: (check.Concept, $"{t.Kind}")))
+            )
+            .ToList();
 
-        Assert.Equal(Services.Select(cell => cell.Key).Where(cell => Formats[3..].Contains(cell.Format)).Order(), failed.Select(f => f.Cell).Distinct().Order());
+        Assert.Equal(
+            Services.Select(cell => cell.Key).Where(cell => Formats[3..].Contains(cell.Format)).Order(),
+            failed.Select(f => f.Cell).Distinct().Order()
+        );
         Assert.DoesNotContain(failed, f => f.Name == "careful");
         Assert.Empty(tree.Read().Targets.SelectMany(t => t.Workloads).SelectMany(w => w.Checks));
     }
 
     [Fact]
     public void Each_type_is_read_without_any_property() => Assert.All(ResourceCatalogue.Rows.Keys.Except(Formats), type =>
-    {
-        using var tree = new TempTree(Write([(type, new ValueMap())]));
-        Assert.Empty(tree.Read().Gaps);
-    });
+        {
+            using var tree = new TempTree(Write([(type, new ValueMap())]));
+            Assert.Empty(tree.Read().Gaps);
+        });
 
     /// <summary>SPOF_WRITE_README=1 writes the table.</summary>
     [Fact]
@@ -87,8 +150,10 @@ public sealed class ConceptTests
     {
         var path = Path.Join(Corpus.Checkout()!.FullName, "docs", "manifests.md");
         var rows = ResourceCatalogue.Concepts.Values.Select(c =>
-            $"| `{c.Name}` | {(RuleOf(c.Name) is { } rule ? $"[{rule}](rules/{rule}.md)" : "none")} | {c.Constant("problem")} | {string.Join(" | ", Formats.Select(f => Cell(c.Name, f)))} | {c.Constant("peers")} |\n");
-        var table = $"| concept | rule | the resource … | {string.Join(" | ", Formats)} | other scanners |\n|---|---|---|---|---|---|---|---|---|\n{string.Concat(rows)}";
+            $"| `{c.Name}` | {(RuleOf(c.Name) is { } rule ? $"[{rule}](rules/{rule}.md)" : "none")} | {c.Constant("problem")} | {string.Join(" | ", Formats.Select(f => Cell(c.Name, f)))} | {c.Constant("peers")} |\n"
+        );
+        var table =
+            $"| concept | rule | the resource … | {string.Join(" | ", Formats)} | other scanners |\n|---|---|---|---|---|---|---|---|---|\n{string.Concat(rows)}";
         if (Environment.GetEnvironmentVariable("SPOF_WRITE_README") == "1")
         {
             File.WriteAllText(path, Regex.Replace(File.ReadAllText(path), @"\| concept \| rule .*\n(\|.*\n)*", table));
@@ -102,8 +167,11 @@ public sealed class ConceptTests
     public void No_cell_is_empty_that_other_scanners_fill()
     {
         string[] names = ["terraform", "arm", "cloudformation", "kubernetes", "compose"];
-        var rows = File.ReadLines(Path.Join(Corpus.Folder("."), "..", "design", "manifest-concepts.csv")).Select(line => Regex.Match(line, "^[RHK],([^,]+),(?:\"[^\"]*\"|[^,]*),(\\w+),"));
-        var cells = rows.Where(row => names.Contains(row.Groups[2].Value)).Select(row => (Concept: row.Groups[1].Value, Format: Formats[Array.IndexOf(names, row.Groups[2].Value)])).ToList();
+        var rows = File.ReadLines(Path.Join(Corpus.Folder("."), "..", "design", "manifest-concepts.csv"))
+            .Select(line => Regex.Match(line, "^[RHK],([^,]+),(?:\"[^\"]*\"|[^,]*),(\\w+),"));
+        var cells = rows.Where(row => names.Contains(row.Groups[2].Value))
+            .Select(row => (Concept: row.Groups[1].Value, Format: Formats[Array.IndexOf(names, row.Groups[2].Value)]))
+            .ToList();
 
         Assert.NotEmpty(cells);
         Assert.DoesNotContain(cells, cell => Cell(cell.Concept, cell.Format) == "");
@@ -113,42 +181,84 @@ public sealed class ConceptTests
 
     private static bool IsOfGraph(string concept) => RuleOf(concept)?[4] == '7';
 
-    private static string Cell(string concept, string format) => IsOfGraph(concept) ? "the graph"
-        : ResourceCatalogue.Concepts[concept].All("live").FirstOrDefault(live => live.Labels.Contains(format)) is { } only ? $"*live only: {only.Constant("because")}*"
-        : string.Join(", ", Services[(concept, format)].Concat(Formats[..3].Contains(format) && Services.Contains((concept, "Kubernetes")) ? ["*pods*"] : []));
+    private static string Cell(string concept, string format) =>
+        IsOfGraph(concept) ? "the graph"
+        : ResourceCatalogue.Concepts[concept].All("live").FirstOrDefault(live => live.Labels.Contains(format)) is { } only
+            ? $"*live only: {only.Constant("because")}*"
+        : string.Join(
+            ", ",
+            Services[(concept, format)]
+                .Concat(Formats[..3].Contains(format) && Services.Contains((concept, "Kubernetes")) ? ["*pods*"] : [])
+        );
 
-    private static string FormatOf(string type) => Formats.Contains(type) ? type : Formats[type.Contains('_') ? 0 : type.Contains('/') ? 1 : 2];
+    private static string FormatOf(string type) =>
+        Formats.Contains(type)
+            ? type
+            : Formats[
+                type.Contains('_') ? 0
+                : type.Contains('/') ? 1
+                : 2
+            ];
 
     /// <summary>The resources r0, r1, … in the JSON of their format.</summary>
     private static (string Path, string Text) Write((string Type, Value Properties)[] all)
     {
         var format = Array.IndexOf(Formats, FormatOf(all[0].Type));
         var when = all.Select(r => r.Properties["when"]).FirstOrDefault(v => !v.IsNull) ?? true;
-        var resources = string.Join(",\n", all.Select((r, i) => (format, r.Properties.Entries.Remove("when")) switch
-        {
-            (0, var isConditional) => $$"""{ "{{r.Type}}": { "r{{i}}": {{Json(With(r.Properties, "count", isConditional ? $"${{{when.Text!.Replace("@", "var.", StringComparison.Ordinal)} ? 1 : 0}}" : null))}} } }""",
-            (1, var isConditional) => Json(With(With(With(r.Properties, "type", r.Type), "name", NameOf(i)), "condition", isConditional ? when : true)),
-            (_, var isConditional) => $$""" "r{{i}}": { "Type": "{{r.Type}}", {{(isConditional ? "\"Condition\": \"When\"," : "")}} "Properties": {{Json(r.Properties)}} }""",
-        }));
+        var resources = string.Join(
+            ",\n",
+            all.Select(
+                (r, i) =>
+                    (format, r.Properties.Entries.Remove("when")) switch
+                    {
+                        (0, var isConditional) =>
+                            $$"""{ "{{r.Type}}": { "r{{i}}": {{Json(With(r.Properties, "count", isConditional ? $"${{{when.Text!.Replace("@", "var.", StringComparison.Ordinal)} ? 1 : 0}}" : null))}} } }""",
+                        (1, var isConditional) => Json(
+                            With(
+                                With(With(r.Properties, "type", r.Type), "name", NameOf(i)),
+                                "condition",
+                                isConditional ? when : true
+                            )
+                        ),
+                        (_, var isConditional) =>
+                            $$""" "r{{i}}": { "Type": "{{r.Type}}", {{(isConditional ? "\"Condition\": \"When\"," : "")}} "Properties": {{Json(r.Properties)}} }""",
+                    }
+            )
+        );
         return format switch
         {
             0 => ("main.tf.json", $$"""{ "variable": { "open": {} }, "resource": [{{resources}}] }"""),
-            1 => ("main.json", $$"""{ "$schema": "deploymentTemplate.json#", "parameters": { "open": {} }, "resources": [{{resources}}] }"""),
-            _ => ("main.json", $$"""{ "Parameters": { "open": {} }, "Conditions": { "When": { "Fn::Equals": [{{Json(when)}}, true] } }, "Resources": { {{resources}} } }"""),
+            1 => (
+                "main.json",
+                $$"""{ "$schema": "deploymentTemplate.json#", "parameters": { "open": {} }, "resources": [{{resources}}] }"""
+            ),
+            _ => (
+                "main.json",
+                $$"""{ "Parameters": { "open": {} }, "Conditions": { "When": { "Fn::Equals": [{{Json(when)}}, true] } }, "Resources": { {{resources}} } }"""
+            ),
         };
 
-        string NameOf(int i) => string.Concat(Enumerable.Range(0, all[i].Type.Count('/') - 1).Select(parent => $"r{parent}/")) + $"r{i}";
+        string NameOf(int i) =>
+            string.Concat(Enumerable.Range(0, all[i].Type.Count('/') - 1).Select(parent => $"r{parent}/")) + $"r{i}";
 
-        static Value With(Value map, string key, Value? value) => value?.Data is null ? map : Expressions.Operands.Merge([map, Value.MapOf((key, value))]);
+        static Value With(Value map, string key, Value? value) =>
+            value?.Data is null ? map : Expressions.Operands.Merge([map, Value.MapOf((key, value))]);
 
-        string Json(Value value) => Regex.Replace(
-            Regex.Replace(Templates.GoText.ToJson(value, margin: " "), "\"\\w+\":", key => format == 0 ? System.Text.Json.JsonNamingPolicy.SnakeCaseLower.ConvertName(key.Value) : key.Value),
-            "\"@(\\w+)\"",
-            name => (format, int.TryParse(name.Groups[1].Value, out var i)) switch
-            {
-                (0, var isResource) => isResource ? $"\"${{{all[i].Type}.r{i}.id}}\"" : "\"${var.open}\"",
-                (1, var isResource) => isResource ? $"\"[resourceId('{all[i].Type}', 'r{i}')]\"" : "\"[parameters('open')]\"",
-                (_, var isResource) => $"{{ \"Ref\": \"{(isResource ? $"r{i}" : "open")}\" }}",
-            });
+        string Json(Value value) =>
+            Regex.Replace(
+                Regex.Replace(Templates.GoText.ToJson(value, margin: " "), "\"\\w+\":", key =>
+                    format == 0 ? System.Text.Json.JsonNamingPolicy.SnakeCaseLower.ConvertName(key.Value) : key.Value
+                ),
+                "\"@(\\w+)\"",
+                name =>
+                    (format, int.TryParse(name.Groups[1].Value, out var i)) switch
+                    {
+                        (0, var isResource) => isResource ? $"\"${{{all[i].Type}.r{i}.id}}\"" : "\"${var.open}\"",
+                        (1, var isResource) => isResource
+                            ? $"\"[resourceId('{all[i].Type}', 'r{i}')]\""
+                            : "\"[parameters('open')]\"",
+                        (_, var isResource) => $"{{ \"Ref\": \"{(isResource ? $"r{i}" : "open")}\" }}",
+                    }
+            );
     }
 }

@@ -13,32 +13,44 @@ public sealed class TerraformTests
     /// <summary>Forms of expressions by their type; a capital letter stands for one of that type: number, text, boolean, list of texts, map of numbers.</summary>
     private static readonly Dictionary<string, string[]> Forms = new()
     {
-        ["N"] = Split("""
+        ["N"] = Split(
+            """
             0 ¦ 1 ¦ 3 ¦ 12 ¦ N + N ¦ N - N * N ¦ (N) % 5 ¦ -(N) ¦ (B ? N : N) ¦ length(L) ¦ length(S) ¦ max(N, N) ¦ min([N, N]...) ¦ abs(N) ¦ ceil((N) / 4) ¦ floor((N) / 2)
             signum(N) ¦ sum([N, N]) ¦ lookup(M, "a", N) ¦ try(M.b, N) ¦ tonumber("7") ¦ coalesce(null, N) ¦ index(L, "a") ¦ parseint("ff", 16) ¦ 1e2 ¦ one([N])
-            """),
-        ["S"] = Split("""
+            """
+        ),
+        ["S"] = Split(
+            """
             "a" ¦ "eu-west 1b" ¦ "" ¦ " x\ty\u00e4" ¦ "${S}-${N}" ¦ "%{if B}yes%{else}${S}%{endif}" ¦ "%{for i, x in L}${i}${x},%{endfor}" ¦ "$${a} ${~S~} b" ¦ (B ? S : S)
             upper(S) ¦ title(S) ¦ join("/", L) ¦ format("%s:%03d %q %v", S, N, S, B) ¦ format("%[2]s%-4[1]s|", S, S) ¦ replace(S, "e", S) ¦ replace(S, "/([a-e])/", "<$1>") ¦ substr(S, 1, 3)
             trimspace(S) ¦ trimprefix(S, "eu") ¦ trim(S, "ab") ¦ element(L, abs(N)) ¦ L[0] ¦ jsonencode(M) ¦ base64encode(S) ¦ md5(S) ¦ coalesce(S, "z") ¦ strrev(S) ¦ tostring(B)
             cidrsubnet("10.1.0.0/16", 8, abs(N)) ¦ cidrhost("10.0.0.0/24", -2) ¦ regex("[a-z]+", S) ¦ urlencode(S) ¦ indent(2, "a\n${S}")
-            """),
-        ["B"] = Split("""
+            """
+        ),
+        ["B"] = Split(
+            """
             true ¦ false ¦ (1 == "1") ¦ (null == null) ¦ (N < N) ¦ (N >= N) ¦ (S == S) ¦ (N != N) ¦ !B ¦ (B || B && B) ¦ contains(L, S) ¦ can(M["a"]) ¦ startswith(S, "eu") ¦ alltrue([B, B])
             anytrue([for x in L : x == "a"]) ¦ strcontains(S, "a") ¦ (ceil(100 * 0.07) == 7) ¦ ((B ? 1 : "a") == "1") ¦ (tolist([]) == []) ¦ (csvdecode("a,b\n1,2")[0].b == "2")
-            """),
-        ["L"] = Split("""
+            """
+        ),
+        ["L"] = Split(
+            """
             ["b", "a", "b"] ¦ ["a"] ¦ ["", "c",] ¦ split(",", "x,y") ¦ [S, S] ¦ concat(L, L) ¦ distinct(L) ¦ compact(L) ¦ sort(L) ¦ reverse(L) ¦ flatten([L, [L, S]]) ¦ keys(M) ¦ tolist(toset(L))
             [for k, v in M : "${k}${v}" if v > N] ¦ ([{ n = S }, { n = S }][*].n) ¦ ([{ n = S }].*.n) ¦ slice(L, 0, 1) ¦ formatlist("%s.%s", L, S) ¦ tolist(setsubtract(L, L)) ¦ coalescelist([], L)
             regexall("[a-z]", S) ¦ [for p in setproduct(L, L) : join("", p)] ¦ [for n in range(1, 7, 2) : tostring(n)] ¦ cidrsubnets("10.1.0.0/16", 4, 8, 4) ¦ chunklist(L, 2)[0]
-            """),
-        ["M"] = Split("""
+            """
+        ),
+        ["M"] = Split(
+            """
             { a = 1, b = 2 } ¦ { "c" : 3 } ¦ {} ¦ { b = 0 } ¦ { (S) = N } ¦ merge(M, M) ¦ { for i, x in distinct(L) : x => i } ¦ { for k, v in { for x in L : x => 1... } : k => length(v) }
             zipmap(["a", "z"], [N, N]) ¦ jsondecode(jsonencode(M)) ¦ yamldecode("a: 4") ¦ tomap(M)
-            """),
+            """
+        ),
     };
 
-    private static readonly List<Value> Recorded = YamlConversion.Parse(File.ReadAllText(Path.Join(AppContext.BaseDirectory, "Clouds", "recorded.json")))[0].Items;
+    private static readonly List<Value> Recorded = YamlConversion
+        .Parse(File.ReadAllText(Path.Join(AppContext.BaseDirectory, "Clouds", "recorded.json")))[0]
+        .Items;
 
     public static TheoryData<string> RecordedIds => [.. Recorded.Select(row => row["id"].Text!)];
 
@@ -49,10 +61,22 @@ public sealed class TerraformTests
         var row = Recorded.Find(r => r["id"].Text == id)!;
         using var tree = new TempTree([.. row["files"].Entries.Select(f => (f.Key, f.Value.Text!))]);
 
-        var made = Evaluated.In(tree, id[0] == 't' ? CloudFormat.Terraform : CloudFormat.Arm, new() { Variables = [.. row["args"].Items.Skip(1).Select(a => a.String)] });
+        var made = Evaluated.In(
+            tree,
+            id[0] == 't' ? CloudFormat.Terraform : CloudFormat.Arm,
+            new() { Variables = [.. row["args"].Items.Skip(1).Select(a => a.String)] }
+        );
 
-        Assert.Equal(row["truth"].Items.Select(t => t.Text), made.Resources.Select(r => id[0] == 't' ? r.Id[3..] + Part(" ", r.Input())
-            : $"{r.Type} {r.Id[(r.Type.Length + 5)..]}" + Part(" capacity=", r.Properties["sku"]["capacity"]) + Part(" zones=", r.Properties["zones"]).Replace('"', '\'')));
+        Assert.Equal(
+            row["truth"].Items.Select(t => t.Text),
+            made.Resources.Select(r =>
+                id[0] == 't'
+                    ? r.Id[3..] + Part(" ", r.Input())
+                    : $"{r.Type} {r.Id[(r.Type.Length + 5)..]}"
+                        + Part(" capacity=", r.Properties["sku"]["capacity"])
+                        + Part(" zones=", r.Properties["zones"]).Replace('"', '\'')
+            )
+        );
 
         string Part(string name, Value? value) => value?.Data is null ? "" : name + made.Shown(value);
     }
@@ -61,22 +85,37 @@ public sealed class TerraformTests
     public void Generated_expressions_have_the_values_that_OpenTofu_gives_them()
     {
         var random = new Random(18);
-        string[] expressions = [.. Enumerable.Range(0, 4).SelectMany(_ => Forms.Values.SelectMany(forms => forms)).Select(form => Fill(form, 2))];
-        using var tree = new TempTree(("main.tf", $"resource \"terraform_data\" \"all\" {{\n input = [\n{string.Concat(expressions.Select(e => $"try({e}, \"fails\"),\n"))}]\n}}"));
+        string[] expressions =
+        [
+            .. Enumerable.Range(0, 4).SelectMany(_ => Forms.Values.SelectMany(forms => forms)).Select(form => Fill(form, 2)),
+        ];
+        using var tree = new TempTree(
+            (
+                "main.tf",
+                $"resource \"terraform_data\" \"all\" {{\n input = [\n{string.Concat(expressions.Select(e => $"try({e}, \"fails\"),\n"))}]\n}}"
+            )
+        );
 
         var (real, ours) = (Planned(tree)[0]["change"]["after"]["input"].Items, Evaluated.In(tree, CloudFormat.Terraform));
 
         Assert.InRange(expressions.Where((_, i) => real[i].Text != "fails").Distinct().Count(), 200, int.MaxValue);
-        Assert.All(ours.Resources[0].Input()!.List, (value, i) => Assert.True(value.IsSameAs(real[i]), $"{expressions[i]}: {ours.Shown(value)} instead of {ours.Shown(real[i])}"));
+        Assert.All(ours.Resources[0].Input()!.List, (value, i) =>
+            Assert.True(value.IsSameAs(real[i]), $"{expressions[i]}: {ours.Shown(value)} instead of {ours.Shown(real[i])}")
+        );
 
-        string Fill(string form, int depth) => Regex.Replace(form, @"\b[NSBLM]\b", type => Fill(Forms[type.Value][random.Next(depth == 0 ? 4 : Forms[type.Value].Length)], depth - 1));
+        string Fill(string form, int depth) =>
+            Regex.Replace(form, @"\b[NSBLM]\b", type =>
+                Fill(Forms[type.Value][random.Next(depth == 0 ? 4 : Forms[type.Value].Length)], depth - 1)
+            );
     }
 
     [Fact]
     public void Modules_types_templates_and_the_JSON_syntax_give_the_resources_that_OpenTofu_plans()
     {
         using var tree = new TempTree(
-            ("main.tf", """
+            (
+                "main.tf",
+                """
                 module "a" {
                   source   = "./m"
                   for_each = { eu = { size = "2" }, us = { zones = ["b", "a", "b"] } }
@@ -106,10 +145,16 @@ public sealed class TerraformTests
                     error_message = "None."
                   }
                 }
-                """),
-            ("more.tf.json", """{ "locals": { "names": ["x", "${upper(\"y\")}"] }, "resource": { "terraform_data": { "json": { "count": "${length(local.names)}", "input": { "n": "${count.index}" } } } } }"""),
+                """
+            ),
+            (
+                "more.tf.json",
+                """{ "locals": { "names": ["x", "${upper(\"y\")}"] }, "resource": { "terraform_data": { "json": { "count": "${length(local.names)}", "input": { "n": "${count.index}" } } } } }"""
+            ),
             ("t.tftpl", "hosts:\n%{ for n in all ~}\n  - ${n}\n%{ endfor ~}\n  %{~ if true }end%{ endif }\n"),
-            ("m/main.tf", """
+            (
+                "m/main.tf",
+                """
                 variable "shape" { type = object({ size = optional(number, 1), zones = optional(set(string)), inner = optional(object({ on = optional(bool, true) }), {}) }) }
                 variable "other" { type = string }
                 output "early" { value = var.shape.size }
@@ -117,24 +162,36 @@ public sealed class TerraformTests
                   count = var.shape.size
                   input = merge(var.shape, { other = var.other })
                 }
-                """));
+                """
+            )
+        );
 
         var (real, ours) = (Planned(tree), Evaluated.In(tree, CloudFormat.Terraform));
 
-        Assert.Equal(real.Select(r => $"tf:{r["address"].Text} {ours.Shown(r.Find("change.after.input"))}").Order(), ours.Resources.Select(r => $"{r.Id} {ours.Shown(r.Input())}").Order());
+        Assert.Equal(
+            real.Select(r => $"tf:{r["address"].Text} {ours.Shown(r.Find("change.after.input"))}").Order(),
+            ours.Resources.Select(r => $"{r.Id} {ours.Shown(r.Input())}").Order()
+        );
     }
 
     [Fact]
     public void A_plan_without_its_source_gives_the_resources_and_what_they_refer_to()
     {
         using var source = new TempTree(
-            ("main.tf", "resource \"terraform_data\" \"db\" { input = 2 }\nmodule \"m\" {\n source = \"./m\"\n host = terraform_data.db.id\n}"),
-            ("m/main.tf", "variable \"host\" {}\nresource \"terraform_data\" \"api\" { input = \"Host=${var.host}\" }"));
+            (
+                "main.tf",
+                "resource \"terraform_data\" \"db\" { input = 2 }\nmodule \"m\" {\n source = \"./m\"\n host = terraform_data.db.id\n}"
+            ),
+            ("m/main.tf", "variable \"host\" {}\nresource \"terraform_data\" \"api\" { input = \"Host=${var.host}\" }")
+        );
         using var tree = new TempTree(("plan.json", Plan(source)));
 
         var made = Evaluated.In(tree, CloudFormat.Terraform);
 
-        Assert.Equal(["tf:terraform_data.db 2", "tf:module.m.terraform_data.api \"?\""], made.Resources.Select(r => $"{r.Id} {made.Shown(r.Input())}"));
+        Assert.Equal(
+            ["tf:terraform_data.db 2", "tf:module.m.terraform_data.api \"?\""],
+            made.Resources.Select(r => $"{r.Id} {made.Shown(r.Input())}")
+        );
         Assert.Equal(made.Resources[0].Key, made.Evaluation.Symbols.Only(made.Resources[1].Input()!)?.Resource);
     }
 
@@ -159,7 +216,9 @@ public sealed class TerraformTests
     [InlineData("timestamp()", "\"?\"")]
     public void An_unknown_spreads_unless_the_other_side_decides(string expression, string value)
     {
-        using var tree = new TempTree(("main.tf", $"variable \"open\" {{}}\nresource \"terraform_data\" \"x\" {{ input = {expression} }}"));
+        using var tree = new TempTree(
+            ("main.tf", $"variable \"open\" {{}}\nresource \"terraform_data\" \"x\" {{ input = {expression} }}")
+        );
 
         var made = Evaluated.In(tree, CloudFormat.Terraform);
 

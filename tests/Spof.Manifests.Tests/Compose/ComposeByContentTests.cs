@@ -5,10 +5,12 @@ namespace Spof.Manifests.Tests.Compose;
 /// <summary>A Compose file is one by what it says; files of one folder that need each other are one system.</summary>
 public sealed class ComposeByContentTests
 {
-    private const string Apps = "services:\n  api: { image: api, environment: { ConnectionStrings__Shop: \"Host=db;Database=shop\" } }\n";
+    private const string Apps =
+        "services:\n  api: { image: api, environment: { ConnectionStrings__Shop: \"Host=db;Database=shop\" } }\n";
     private const string Stores = "services:\n  db: { image: postgres }\n";
 
-    private static string[] Names(TargetDeclaration target) => [.. target.Workloads.Select(w => w.Name).Order(StringComparer.Ordinal)];
+    private static string[] Names(TargetDeclaration target) =>
+        [.. target.Workloads.Select(w => w.Name).Order(StringComparer.Ordinal)];
 
     [Theory]
     [InlineData("stack.yml")]
@@ -35,7 +37,11 @@ public sealed class ComposeByContentTests
     [Fact]
     public void Files_of_which_one_calls_the_other_are_one_system()
     {
-        var scan = ComposeScan.Of(("run/apps.yml", Apps), ("run/stores.yml", Stores), ("other/mail.yml", "services:\n  mail: { image: mail }\n"));
+        var scan = ComposeScan.Of(
+            ("run/apps.yml", Apps),
+            ("run/stores.yml", Stores),
+            ("other/mail.yml", "services:\n  mail: { image: mail }\n")
+        );
 
         Assert.Equal(["compose:other", "compose:run"], scan.Targets.Select(t => t.Id));
         Assert.Equal(["api", "db"], Names(scan["compose:run"]));
@@ -44,7 +50,10 @@ public sealed class ComposeByContentTests
     [Fact]
     public void So_are_those_with_the_name_of_a_Compose_file()
     {
-        var scan = ComposeScan.Of(("docker-compose.apps.yml", "services:\n  api: { image: api, depends_on: [db] }\n"), ("docker-compose.infra.yml", Stores));
+        var scan = ComposeScan.Of(
+            ("docker-compose.apps.yml", "services:\n  api: { image: api, depends_on: [db] }\n"),
+            ("docker-compose.infra.yml", Stores)
+        );
 
         Assert.Equal("compose:shop", scan.Target.Id);
         Assert.Equal(["api", "db"], Names(scan.Target));
@@ -54,7 +63,11 @@ public sealed class ComposeByContentTests
     [Fact]
     public void The_base_file_takes_in_what_it_calls_and_defines_not()
     {
-        var scan = ComposeScan.Of(("docker-compose.yml", Apps), ("docker-compose.infra.yml", Stores), ("docker-compose.load.yml", "services:\n  load: { image: load, environment: { TARGET_URL: 'http://api' } }\n"));
+        var scan = ComposeScan.Of(
+            ("docker-compose.yml", Apps),
+            ("docker-compose.infra.yml", Stores),
+            ("docker-compose.load.yml", "services:\n  load: { image: load, environment: { TARGET_URL: 'http://api' } }\n")
+        );
 
         Assert.Equal(["compose:shop", "compose:shop@load"], scan.Targets.Select(t => t.Id));
         Assert.Equal(["api", "db"], Names(scan["compose:shop"]));
@@ -63,7 +76,11 @@ public sealed class ComposeByContentTests
     [Fact]
     public void Alternatives_are_not_added_up()
     {
-        var scan = ComposeScan.Of(("apps.yml", Apps), ("db.yml", Stores), ("db-test.yml", "services:\n  db: { image: postgres:test }\n"));
+        var scan = ComposeScan.Of(
+            ("apps.yml", Apps),
+            ("db.yml", Stores),
+            ("db-test.yml", "services:\n  db: { image: postgres:test }\n")
+        );
 
         Assert.Equal(["compose:shop", "compose:shop@db-test"], scan.Targets.Select(t => t.Id));
         Assert.Equal(["api", "db"], Names(scan["compose:shop"]));
@@ -73,7 +90,10 @@ public sealed class ComposeByContentTests
     [Fact]
     public void Files_that_have_nothing_to_do_with_each_other_stay_apart()
     {
-        var scan = ComposeScan.Of(("a.yml", "services:\n  a: { image: a, environment: { NAME: b } }\n"), ("b.yml", "services:\n  b: { image: b }\n"));
+        var scan = ComposeScan.Of(
+            ("a.yml", "services:\n  a: { image: a, environment: { NAME: b } }\n"),
+            ("b.yml", "services:\n  b: { image: b }\n")
+        );
 
         Assert.Equal(["compose:shop@a", "compose:shop@b"], scan.Targets.Select(t => t.Id));
     }
@@ -82,7 +102,9 @@ public sealed class ComposeByContentTests
     public void Files_that_share_a_network_are_one_system()
     {
         var scan = ComposeScan.Of(
-            ("a.yml", "services:\n  a: { image: a }\nnetworks: { back: { name: shop } }\n"), ("b.yml", "services:\n  b: { image: b }\nnetworks: { other: { external: true, name: shop } }\n"));
+            ("a.yml", "services:\n  a: { image: a }\nnetworks: { back: { name: shop } }\n"),
+            ("b.yml", "services:\n  b: { image: b }\nnetworks: { other: { external: true, name: shop } }\n")
+        );
 
         Assert.Equal(["a", "b"], Names(scan.Target));
     }
@@ -91,9 +113,14 @@ public sealed class ComposeByContentTests
     public void Scripts_say_what_is_started_together()
     {
         var scan = ComposeScan.Of(
-            ("run/a.yml", "services:\n  a: { image: a }\n"), ("run/b.yml", "services:\n  b: { image: b }\n"), ("run/c.yml", "services:\n  c: { image: c }\n"),
-            ("run/d.yml", "services:\n  d: { image: d }\n"), ("run/d.sh", "docker compose -p other -f d.yml up -d\n"), ("run/b.sh", "docker compose -f \"$HERE/b.yml\" up -d\n"),
-            ("run/a.sh", "#!/bin/sh\n# docker compose -f c.yml up\ndocker compose -f a.yml up -d\ndocker compose -f c.yml down\n"));
+            ("run/a.yml", "services:\n  a: { image: a }\n"),
+            ("run/b.yml", "services:\n  b: { image: b }\n"),
+            ("run/c.yml", "services:\n  c: { image: c }\n"),
+            ("run/d.yml", "services:\n  d: { image: d }\n"),
+            ("run/d.sh", "docker compose -p other -f d.yml up -d\n"),
+            ("run/b.sh", "docker compose -f \"$HERE/b.yml\" up -d\n"),
+            ("run/a.sh", "#!/bin/sh\n# docker compose -f c.yml up\ndocker compose -f a.yml up -d\ndocker compose -f c.yml down\n")
+        );
 
         Assert.Equal(["a", "b"], Names(scan["compose:run"]));
         Assert.Equal(["c"], Names(scan["compose:run@c"]));
@@ -104,8 +131,10 @@ public sealed class ComposeByContentTests
     public void A_command_with_several_files_lays_them_over_each_other()
     {
         var scan = ComposeScan.Of(
-            ("stack.yml", "services:\n  a: { image: a }\n"), ("more.yml", "services:\n  a: { deploy: { replicas: 3 } }\n"),
-            ("Makefile", "up:\n\tdocker compose -f stack.yml \\\n\t  -f more.yml up\n"));
+            ("stack.yml", "services:\n  a: { image: a }\n"),
+            ("more.yml", "services:\n  a: { deploy: { replicas: 3 } }\n"),
+            ("Makefile", "up:\n\tdocker compose -f stack.yml \\\n\t  -f more.yml up\n")
+        );
 
         Assert.Equal(3, scan["compose:shop@more"].Workloads[0].Instances.Max);
     }
@@ -114,8 +143,11 @@ public sealed class ComposeByContentTests
     public void A_command_may_take_files_of_several_folders()
     {
         var scan = ComposeScan.Of(
-            ("infra/db.yml", Stores), ("apps/docker-compose.yml", Apps), ("mail/docker-compose.yml", "services:\n  mail: { image: mail }\n"),
-            ("up.sh", "docker compose -f infra/db.yml -f apps/docker-compose.yml up -d\n"));
+            ("infra/db.yml", Stores),
+            ("apps/docker-compose.yml", Apps),
+            ("mail/docker-compose.yml", "services:\n  mail: { image: mail }\n"),
+            ("up.sh", "docker compose -f infra/db.yml -f apps/docker-compose.yml up -d\n")
+        );
 
         Assert.Equal(["compose:infra", "compose:mail"], scan.Targets.Select(t => t.Id));
         Assert.Equal(["api", "db"], Names(scan["compose:infra"]));
@@ -124,7 +156,12 @@ public sealed class ComposeByContentTests
     [Fact]
     public void COMPOSE_FILE_names_what_is_started()
     {
-        var scan = ComposeScan.Of((".env", "COMPOSE_FILE=a.yml:b.yml\n"), ("a.yml", "services:\n  a: { image: a }\n"), ("b.yml", "services:\n  b: { image: b }\n"), ("docker-compose.yml", "services:\n  old: { image: old }\n"));
+        var scan = ComposeScan.Of(
+            (".env", "COMPOSE_FILE=a.yml:b.yml\n"),
+            ("a.yml", "services:\n  a: { image: a }\n"),
+            ("b.yml", "services:\n  b: { image: b }\n"),
+            ("docker-compose.yml", "services:\n  old: { image: old }\n")
+        );
 
         Assert.Equal(["a", "b"], Names(scan.Target));
         Assert.Equal("docker-compose.yml", scan.Gap("Compose takes 'a.yml'").At.Path);

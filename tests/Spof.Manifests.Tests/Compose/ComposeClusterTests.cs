@@ -7,13 +7,15 @@ public class ComposeClusterTests
     [Fact]
     public void Members_that_name_each_other_are_one_quorum()
     {
-        var scan = ComposeScan.Of("""
+        var scan = ComposeScan.Of(
+            """
             services:
               zoo1: { image: zookeeper:3.9, environment: &zoo { ZOO_SERVERS: "server.1=zoo1:2888:3888;2181 server.2=zoo2:2888:3888;2181 server.3=zoo3:2888:3888;2181" } }
               zoo2: { image: zookeeper:3.9, environment: *zoo }
               zoo3: { image: zookeeper:3.9, environment: *zoo }
               app: { image: app, environment: *zoo }
-            """);
+            """
+        );
 
         var replication = scan.Service("zoo2").Replication!;
         Assert.Equal((ReplicationStyle.Quorum, FailoverKind.Automatic), (replication.Style, replication.Failover.Kind));
@@ -25,13 +27,17 @@ public class ComposeClusterTests
     [Fact]
     public void A_flag_lists_members_as_well_as_a_variable()
     {
-        var scan = ComposeScan.Of("""
+        var scan = ComposeScan.Of(
+            """
             services:
               etcd-a: { image: etcd, command: etcd --name a --initial-cluster a=http://etcd-a:2380,b=http://etcd-b:2380 }
               etcd-b: { image: etcd, command: ["sh", "-c", "etcd --name b --initial-cluster=a=http://etcd-a:2380,b=http://etcd-b:2380"] }
-            """);
+            """
+        );
 
-        Assert.All(scan.Target.Workloads, w => Assert.Equal(["compose:shop/etcd-a", "compose:shop/etcd-b"], w.Replication!.Members));
+        Assert.All(scan.Target.Workloads, w =>
+            Assert.Equal(["compose:shop/etcd-a", "compose:shop/etcd-b"], w.Replication!.Members)
+        );
     }
 
     [Theory]
@@ -42,18 +48,29 @@ public class ComposeClusterTests
     [InlineData("RABBITMQ_CLUSTER_NODE_NAME", "rabbit@k1", ReplicationStyle.Quorum, FailoverKind.Automatic)]
     [InlineData("REPMGR_PARTNER_NODES", "k1:5432,k2", ReplicationStyle.PrimaryReplica, FailoverKind.Automatic)]
     [InlineData("MONGODB_REPLICA_SET_NAME", "rs0", ReplicationStyle.Quorum, FailoverKind.Automatic, "acme/mongo")]
-    public void Every_known_way_of_clustering_is_read(string variable, string value, ReplicationStyle style, FailoverKind failover, string image = "store")
+    public void Every_known_way_of_clustering_is_read(
+        string variable,
+        string value,
+        ReplicationStyle style,
+        FailoverKind failover,
+        string image = "store"
+    )
     {
-        var scan = ComposeScan.Of($"services:\n  k1: {{ image: {image}, environment: {{ {variable}: '{value}' }} }}\n  k2: {{ image: {image}, environment: {{ {variable}: '{value}' }} }}\n");
+        var scan = ComposeScan.Of(
+            $"services:\n  k1: {{ image: {image}, environment: {{ {variable}: '{value}' }} }}\n  k2: {{ image: {image}, environment: {{ {variable}: '{value}' }} }}\n"
+        );
 
-        Assert.All(scan.Target.Workloads, w => Assert.Equal(
-            (style, failover, 2), (w.Replication!.Style, w.Replication.Failover.Kind, w.Replication.Members.Length)));
+        Assert.All(scan.Target.Workloads, w =>
+            Assert.Equal((style, failover, 2), (w.Replication!.Style, w.Replication.Failover.Kind, w.Replication.Members.Length))
+        );
     }
 
     [Fact]
     public void A_single_member_is_no_cluster()
     {
-        var scan = ComposeScan.Of("services:\n  etcd: { image: etcd, environment: { ETCD_INITIAL_CLUSTER: 'etcd=http://etcd:2380' } }\n  mongo: { image: mongo, command: mongod --replSet rs0 }\n");
+        var scan = ComposeScan.Of(
+            "services:\n  etcd: { image: etcd, environment: { ETCD_INITIAL_CLUSTER: 'etcd=http://etcd:2380' } }\n  mongo: { image: mongo, command: mongod --replSet rs0 }\n"
+        );
 
         Assert.All(scan.Target.Workloads, w => Assert.Null(w.Replication));
     }
@@ -77,7 +94,10 @@ public class ComposeClusterTests
             """;
 
         var manual = ComposeScan.Of(Redis);
-        Assert.Equal((ReplicationStyle.PrimaryReplica, FailoverKind.Manual), (manual.Service("redis").Replication!.Style, manual.Service("redis").Replication!.Failover.Kind));
+        Assert.Equal(
+            (ReplicationStyle.PrimaryReplica, FailoverKind.Manual),
+            (manual.Service("redis").Replication!.Style, manual.Service("redis").Replication!.Failover.Kind)
+        );
         Assert.Equal(["compose:shop/redis", "compose:shop/replica"], manual.Service("replica").Replication!.Members);
         Assert.Null(manual.Service("app").Replication);
 
@@ -86,15 +106,21 @@ public class ComposeClusterTests
         Assert.Equal(["compose:shop/sentinel"], watched.Service("redis").Replication!.CoordinatorHosts);
         Assert.Null(watched.Service("sentinel").Replication);
 
-        var other = ComposeScan.Of(Redis + "\n  sentinel: { image: redis-sentinel, environment: { REDIS_MASTER_HOST: redis.elsewhere } }\n");
+        var other = ComposeScan.Of(
+            Redis + "\n  sentinel: { image: redis-sentinel, environment: { REDIS_MASTER_HOST: redis.elsewhere } }\n"
+        );
         Assert.Equal(FailoverKind.Manual, other.Service("redis").Replication!.Failover.Kind);
     }
 
     [Fact]
     public void A_scaled_service_with_a_scope_is_a_cluster_of_its_own_instances()
     {
-        var replication = ComposeScan.Of("services:\n  pg: { image: patroni, scale: 3, environment: { PATRONI_SCOPE: main, PATRONI_ETCD_HOSTS: 'etcd.local:2379' } }\n")
-            .Service("pg").Replication!;
+        var replication = ComposeScan
+            .Of(
+                "services:\n  pg: { image: patroni, scale: 3, environment: { PATRONI_SCOPE: main, PATRONI_ETCD_HOSTS: 'etcd.local:2379' } }\n"
+            )
+            .Service("pg")
+            .Replication!;
 
         Assert.Equal(["compose:shop/pg"], replication.Members);
         Assert.Equal(["etcd.local"], replication.CoordinatorHosts);

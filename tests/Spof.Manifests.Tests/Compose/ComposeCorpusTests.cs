@@ -12,8 +12,12 @@ public class ComposeCorpusTests
         var target = scan["compose:patroni"];
 
         Assert.Equal(
-            ["etcd1", "etcd2", "etcd3", "haproxy", "patroni1", "patroni2", "patroni3"], target.Workloads.Select(w => w.Name));
-        Assert.All(target.Workloads, w => Assert.Equal((Count.Exactly(1), "patroni", "patroni"), (w.Instances, w.Containers[0].Image, w.Placement.Host)));
+            ["etcd1", "etcd2", "etcd3", "haproxy", "patroni1", "patroni2", "patroni3"],
+            target.Workloads.Select(w => w.Name)
+        );
+        Assert.All(target.Workloads, w =>
+            Assert.Equal((Count.Exactly(1), "patroni", "patroni"), (w.Instances, w.Containers[0].Image, w.Placement.Host))
+        );
 
         string[] etcd = ["compose:patroni/etcd1", "compose:patroni/etcd2", "compose:patroni/etcd3"];
         foreach (var name in new[] { "etcd1", "etcd2", "etcd3" })
@@ -29,8 +33,12 @@ public class ComposeCorpusTests
             var replication = ComposeScan.Service(target, name).Replication!;
             Assert.Equal(
                 (ReplicationStyle.PrimaryReplica, FailoverKind.Automatic, "demo"),
-                (replication.Style, replication.Failover.Kind, replication.ClusterName));
-            Assert.Equal(["compose:patroni/patroni1", "compose:patroni/patroni2", "compose:patroni/patroni3"], replication.Members);
+                (replication.Style, replication.Failover.Kind, replication.ClusterName)
+            );
+            Assert.Equal(
+                ["compose:patroni/patroni1", "compose:patroni/patroni2", "compose:patroni/patroni3"],
+                replication.Members
+            );
             Assert.Equal(["etcd1", "etcd2", "etcd3"], replication.CoordinatorHosts);
         }
 
@@ -44,7 +52,9 @@ public class ComposeCorpusTests
         var target = ComposeScan.OfCorpus("patroni")["compose:patroni"];
 
         Assert.Equal(["compose:patroni/haproxy#:5000", "compose:patroni/haproxy#:5001"], target.Routes.Select(r => r.Id));
-        Assert.All(target.Routes, r => Assert.Equal(["patroni1", "patroni2", "patroni3"], r.Backends.Select(b => b.Address.Host)));
+        Assert.All(target.Routes, r =>
+            Assert.Equal(["patroni1", "patroni2", "patroni3"], r.Backends.Select(b => b.Address.Host))
+        );
         Assert.All(target.Routes, r => Assert.Equal(Certainty.Inferred, r.Backends[0].At.How));
         Assert.All(target.Routes, r => Assert.Equal(Certainty.Declared, r.At.How));
         Assert.Equal([5000, 5001], target.Exposures.Select(e => e.Port!.Value));
@@ -60,8 +70,11 @@ public class ComposeCorpusTests
         Assert.Equal(11, target.Workloads.Length);
         Assert.Equal(
             [("demo/0", 3), ("demo/1", 2), ("demo/2", 2)],
-            target.Workloads.Where(w => w.Replication?.Style == ReplicationStyle.PrimaryReplica)
-                .Select(w => (w.Replication!.ClusterName!, w.Replication.Members.Length)).Distinct());
+            target
+                .Workloads.Where(w => w.Replication?.Style == ReplicationStyle.PrimaryReplica)
+                .Select(w => (w.Replication!.ClusterName!, w.Replication.Members.Length))
+                .Distinct()
+        );
         Assert.Empty(target.Routes);
     }
 
@@ -72,13 +85,19 @@ public class ComposeCorpusTests
         var target = scan["compose:robot-shop"];
 
         Assert.Equal(
-            ["compose:dispatch", "compose:payment", "compose:robot-shop", "compose:robot-shop@load"], scan.Targets.Select(t => t.Id));
+            ["compose:dispatch", "compose:payment", "compose:robot-shop", "compose:robot-shop@load"],
+            scan.Targets.Select(t => t.Id)
+        );
         Assert.Equal(12, target.Workloads.Length);
-        Assert.Equal(("compose:robot-shop/web", 8080), Assert.Single(target.Exposures) is var e ? (e.TargetId, e.Port!.Value) : default);
+        Assert.Equal(
+            ("compose:robot-shop/web", 8080),
+            Assert.Single(target.Exposures) is var e ? (e.TargetId, e.Port!.Value) : default
+        );
         Assert.Equal(12, target.Workloads.Sum(w => w.DependsOn.Length));
         Assert.Equal(
             ["catalogue", "user", "shipping", "payment"],
-            ComposeScan.Service(target, "web").DependsOn.Select(d => d.TargetId["compose:robot-shop/".Length..]));
+            ComposeScan.Service(target, "web").DependsOn.Select(d => d.TargetId["compose:robot-shop/".Length..])
+        );
         Assert.Equal("redis:6.2-alpine", ComposeScan.Service(target, "redis").Containers[0].Image);
         Assert.Equal(13, scan["compose:robot-shop@load"].Workloads.Length);
     }
@@ -91,7 +110,10 @@ public class ComposeCorpusTests
         Assert.Equal("compose:src", scan.Target.Id);
         Assert.Equal(11, scan.Target.Workloads.Length);
         var basket = scan.Setting("basket.api", "ConnectionStrings__Database");
-        Assert.Equal(("basketdb", 5432, "BasketDb"), (basket.Endpoints[0].Host, basket.Endpoints[0].Port!.Value, basket.Endpoints[0].Database));
+        Assert.Equal(
+            ("basketdb", 5432, "BasketDb"),
+            (basket.Endpoints[0].Host, basket.Endpoints[0].Port!.Value, basket.Endpoints[0].Database)
+        );
         Assert.Equal("src/docker-compose.override.yml:74", basket.Evidence[0].At.ToString());
         Assert.Equal("distributedcache", scan.Setting("basket.api", "ConnectionStrings__Redis").Endpoints[0].Host);
         Assert.Equal(["ecommerce-mq"], Assert.Single(scan.Target.Names, n => n.Name == "messagebroker").OtherNames);
@@ -101,8 +123,13 @@ public class ComposeCorpusTests
         Assert.Equal(SelfRepair.OnExit, scan.Service("orderdb").Repair);
         Assert.Equal(SelfRepair.None, scan.Service("shopping.web").Repair);
         Assert.Equal(
-            [("/catalog-service/{**catch-all}", "catalog.api"), ("/basket-service/{**catch-all}", "basket.api"), ("/ordering-service/{**catch-all}", "ordering.api")],
-            scan.Target.Routes.Select(r => (r.Path!, r.Backends[0].Address.Host)));
+            [
+                ("/catalog-service/{**catch-all}", "catalog.api"),
+                ("/basket-service/{**catch-all}", "basket.api"),
+                ("/ordering-service/{**catch-all}", "ordering.api"),
+            ],
+            scan.Target.Routes.Select(r => (r.Path!, r.Backends[0].Address.Host))
+        );
         Assert.Equal(19, scan.Target.Exposures.Length);
     }
 
@@ -112,22 +139,39 @@ public class ComposeCorpusTests
         var scan = ComposeScan.OfCorpus("eshoponcontainers");
         var target = scan["compose:src"];
 
-        Assert.Equal(["compose:src", "compose:src@elk", "compose:src@tests", "compose:src@windows"], scan.Targets.Select(t => t.Id));
+        Assert.Equal(
+            ["compose:src", "compose:src@elk", "compose:src@tests", "compose:src@windows"],
+            scan.Targets.Select(t => t.Id)
+        );
         Assert.Equal(21, target.Workloads.Length);
         Assert.All(target.Workloads, w => Assert.Single(w.Variants));
         Assert.Equal(16, target.Routes.Length);
         Assert.Equal(
-            ["catalog-api", "catalog-api", "ordering-api", "ordering-api", "ordering-signalrhub", "basket-api", "basket-api", "webshoppingagg"],
-            target.Routes.Where(r => r.ViaWorkloadId == "compose:src/webshoppingapigw").Select(r => r.Backends[0].Address.Host));
+            [
+                "catalog-api",
+                "catalog-api",
+                "ordering-api",
+                "ordering-api",
+                "ordering-signalrhub",
+                "basket-api",
+                "basket-api",
+                "webshoppingagg",
+            ],
+            target.Routes.Where(r => r.ViaWorkloadId == "compose:src/webshoppingapigw").Select(r => r.Backends[0].Address.Host)
+        );
         Assert.Equal(41, target.Exposures.Length);
         Assert.Equal("eshop/basket.api:linux-latest", ComposeScan.Service(target, "basket-api").Containers[0].Image);
         Assert.Equal(
             ("sqldata", "Microsoft.eShopOnContainers.Services.OrderingDb"),
-            Setting(target, "ordering-api", "ConnectionString").Endpoints[0] is var sql ? (sql.Host, sql.Database) : default);
+            Setting(target, "ordering-api", "ConnectionString").Endpoints[0] is var sql ? (sql.Host, sql.Database) : default
+        );
         Assert.Equal("basketdata", Setting(target, "basket-api", "ConnectionString").Endpoints[0].Host);
         Assert.Equal("rabbitmq", Setting(target, "payment-api", "EventBusConnection").Endpoints[0].Host);
         Assert.Contains("ESHOP_EXTERNAL_DNS_NAME_OR_IP", Setting(target, "webmvc", "IdentityUrl").UnknownReason);
-        Assert.Equal("src/docker-compose.prod.yml", scan.Model.Gaps.Single(g => g.At.Path.EndsWith("compose.prod.yml", StringComparison.Ordinal)).At.Path);
+        Assert.Equal(
+            "src/docker-compose.prod.yml",
+            scan.Model.Gaps.Single(g => g.At.Path.EndsWith("compose.prod.yml", StringComparison.Ordinal)).At.Path
+        );
         Assert.DoesNotContain(scan.Model.Gaps, g => g.At.Path.StartsWith("src/ApiGateways", StringComparison.Ordinal));
     }
 
@@ -145,7 +189,10 @@ public class ComposeCorpusTests
 
         var logging = scan["compose:deploy/docker-compose@logging"];
         Assert.Equal(18, logging.Workloads.Length);
-        Assert.Equal(15, logging.Workloads.Count(w => w.DependsOn.Any(d => d.TargetId.EndsWith("/log-server", StringComparison.Ordinal))));
+        Assert.Equal(
+            15,
+            logging.Workloads.Count(w => w.DependsOn.Any(d => d.TargetId.EndsWith("/log-server", StringComparison.Ordinal)))
+        );
         Assert.Equal(5, scan["compose:deploy/docker-compose@monitoring"].Workloads.Length);
     }
 
@@ -155,8 +202,7 @@ public class ComposeCorpusTests
         var scan = ComposeScan.OfCorpus("practical-clean-architecture");
 
         string[] systems = ["src/Microservices", "src/ModularMonolith", "src/Monolith"];
-        Assert.Equal(
-            systems.SelectMany(s => new[] { $"compose:{s}", $"compose:{s}@volumes" }), scan.Targets.Select(t => t.Id));
+        Assert.Equal(systems.SelectMany(s => new[] { $"compose:{s}", $"compose:{s}@volumes" }), scan.Targets.Select(t => t.Id));
         Assert.Equal(15, scan["compose:src/Microservices"].Workloads.Length);
         var product = Setting(scan["compose:src/Microservices"], "product-api", "ConnectionStrings__ClassifiedAds");
         Assert.Equal(("db", "ClassifiedAds.Microservices.Product"), (product.Endpoints[0].Host, product.Endpoints[0].Database));

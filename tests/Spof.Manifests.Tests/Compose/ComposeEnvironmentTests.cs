@@ -6,31 +6,41 @@ public class ComposeEnvironmentTests
     public void The_service_wins_over_env_files_and_a_later_file_over_an_earlier_one()
     {
         var scan = ComposeScan.Of(
-            ("compose.yaml", """
+            (
+                "compose.yaml",
+                """
                 services:
                   api:
                     image: api
                     env_file: [one.env, { path: two.env, format: raw }]
                     environment: { A: service }
-                """),
+                """
+            ),
             ("one.env", "A=one\nB=one\nC=one\n"),
-            ("two.env", "B=two\n"));
+            ("two.env", "B=two\n")
+        );
 
         Assert.Equal(
             [("A", "service"), ("B", "two"), ("C", "one")],
-            scan.Service("api").Containers[0].Environment.Select(e => (e.Key, e.Plain!)));
+            scan.Service("api").Containers[0].Environment.Select(e => (e.Key, e.Plain!))
+        );
         Assert.Equal([false, true, true], scan.Service("api").Containers[0].Environment.Select(e => e.IsFromList));
         Assert.Equal(
             ["compose.yaml:4 env_file: two.env", "two.env:1 B"],
-            scan.Setting("api", "B").Evidence.Select(e => $"{e.At} {e.Text}"));
+            scan.Setting("api", "B").Evidence.Select(e => $"{e.At} {e.Text}")
+        );
     }
 
     [Fact]
     public void Variables_of_the_project_replace_and_their_place_is_a_hop()
     {
         var scan = ComposeScan.Of(
-            ("compose.yaml", "services:\n  api:\n    image: api\n    environment:\n      - Orders__Url=http://${ORDERS_HOST}:80\n      - MODE\n      - SHELL_ONLY\n"),
-            (".env", "ORDERS_HOST=orders\nMODE=fast\n"));
+            (
+                "compose.yaml",
+                "services:\n  api:\n    image: api\n    environment:\n      - Orders__Url=http://${ORDERS_HOST}:80\n      - MODE\n      - SHELL_ONLY\n"
+            ),
+            (".env", "ORDERS_HOST=orders\nMODE=fast\n")
+        );
 
         var url = scan.Setting("api", "Orders__Url");
         Assert.Equal("orders", Assert.Single(url.Endpoints).Host);
@@ -42,7 +52,9 @@ public class ComposeEnvironmentTests
     [Fact]
     public void A_variable_that_nobody_sets_makes_the_value_unknown()
     {
-        var setting = ComposeScan.Of("services:\n  api:\n    image: api\n    environment: { URL: 'http://${HOST_NAME}:80' }\n").Setting("api", "URL");
+        var setting = ComposeScan
+            .Of("services:\n  api:\n    image: api\n    environment: { URL: 'http://${HOST_NAME}:80' }\n")
+            .Setting("api", "URL");
 
         Assert.Empty(setting.Endpoints);
         Assert.Null(setting.Plain);
@@ -52,14 +64,16 @@ public class ComposeEnvironmentTests
     [Fact]
     public void A_connection_string_tells_its_host_although_the_password_is_not_known()
     {
-        var scan = ComposeScan.Of("""
+        var scan = ComposeScan.Of(
+            """
             services:
               api:
                 image: api
                 environment:
                   ConnectionStrings__Db: "Server=db;Database=Orders;User Id=sa;Password=${DB_PASSWORD}"
                   ConnectionStrings__Other: "Server=${DB_HOST};Database=Orders"
-            """);
+            """
+        );
 
         var known = scan.Setting("api", "ConnectionStrings__Db");
         Assert.Equal(("db", "Orders"), (known.Endpoints[0].Host, known.Endpoints[0].Database));
@@ -71,7 +85,9 @@ public class ComposeEnvironmentTests
     public void No_secret_reaches_the_model()
     {
         var scan = ComposeScan.Of(
-            ("compose.yaml", """
+            (
+                "compose.yaml",
+                """
                 services:
                   db:
                     image: mysql
@@ -92,10 +108,12 @@ public class ComposeEnvironmentTests
                   broken:
                     image: x
                     environment: ["hunter2-line no equals sign"]
-                """),
+                """
+            ),
             (".env", "SA_PASSWORD=hunter2-env\n"),
             ("cache.env", "REDIS_PASSWORD=hunter2-file\nAPI_TOKEN='hunter2-open\n"),
-            ("Dockerfile", "FROM mysql\nARG TOKEN=hunter2-default\nENV DB_PASSWORD=hunter2-image\nRUN echo hunter2-run\n"));
+            ("Dockerfile", "FROM mysql\nARG TOKEN=hunter2-default\nENV DB_PASSWORD=hunter2-image\nRUN echo hunter2-run\n")
+        );
 
         Assert.DoesNotContain("hunter2-", scan.Json, StringComparison.Ordinal);
         Assert.Equal("compose.yaml:20", scan.Gap("neither a name").At.ToString());

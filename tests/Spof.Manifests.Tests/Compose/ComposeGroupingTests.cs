@@ -46,7 +46,8 @@ public class ComposeGroupingTests
         var scan = ComposeScan.Of(
             ("docker-compose.yml", Base),
             ("docker-compose.override.yml", "services:\n  api: { ports: ['80:80'] }\n"),
-            ("docker-compose.prod.yml", "services:\n  api: { restart: always }\n"));
+            ("docker-compose.prod.yml", "services:\n  api: { restart: always }\n")
+        );
 
         var production = scan["compose:shop@prod"];
         Assert.Equal(["api", "db"], production.Workloads.Select(w => w.Name));
@@ -58,7 +59,10 @@ public class ComposeGroupingTests
     [Fact]
     public void A_variant_that_needs_a_service_of_the_base_is_laid_over_it()
     {
-        var scan = ComposeScan.Of(("compose.yaml", Base), ("compose-load.yaml", "services:\n  load: { image: load, depends_on: [api] }\n"));
+        var scan = ComposeScan.Of(
+            ("compose.yaml", Base),
+            ("compose-load.yaml", "services:\n  load: { image: load, depends_on: [api] }\n")
+        );
 
         Assert.Equal(["api", "db", "load"], scan["compose:shop@load"].Workloads.Select(w => w.Name));
     }
@@ -78,8 +82,10 @@ public class ComposeGroupingTests
     public void A_build_with_arguments_alone_needs_the_base()
     {
         var scan = ComposeScan.Of(
-            ("compose.yaml", "services:\n  api:\n    build: .\n"), ("Dockerfile", "FROM x\n"),
-            ("compose.windows.yaml", "services:\n  api:\n    build:\n      args: { NODE: windows }\n"));
+            ("compose.yaml", "services:\n  api:\n    build: .\n"),
+            ("Dockerfile", "FROM x\n"),
+            ("compose.windows.yaml", "services:\n  api:\n    build:\n      args: { NODE: windows }\n")
+        );
 
         Assert.Equal("Dockerfile", scan["compose:shop@windows"].Workloads[0].Containers[0].Build!.Dockerfile);
         Assert.Empty(scan.Model.Gaps);
@@ -111,11 +117,13 @@ public class ComposeGroupingTests
             ("deploy/local/compose.yaml", Base),
             ("named/compose.yaml", "name: ${PROJECT:-billing}\n" + Base),
             ("named2/compose.yaml", "name: billing\n" + Base),
-            ("unknown/compose.yaml", "name: ${PROJECT}\n" + Base));
+            ("unknown/compose.yaml", "name: ${PROJECT}\n" + Base)
+        );
 
         Assert.Equal(
             ["compose:billing", "compose:billing@named2", "compose:deploy/local", "compose:shop", "compose:unknown"],
-            scan.Targets.Select(t => t.Id));
+            scan.Targets.Select(t => t.Id)
+        );
         Assert.Equal("deploy/local", scan["compose:deploy/local"].Workloads[0].Scope);
     }
 
@@ -135,11 +143,19 @@ public class ComposeGroupingTests
     [Fact]
     public void Includes_that_multiply_come_to_an_end()
     {
-        var files = Enumerable.Range(0, 25)
-            .Select(i => ($"f{i}/compose.yaml", $"include: [../f{i + 1}/compose.yaml, ../f{i + 1}/compose.yaml]\nservices: {{ s{i}: {{ image: x }} }}\n"))
+        var files = Enumerable
+            .Range(0, 25)
+            .Select(i =>
+                (
+                    $"f{i}/compose.yaml",
+                    $"include: [../f{i + 1}/compose.yaml, ../f{i + 1}/compose.yaml]\nservices: {{ s{i}: {{ image: x }} }}\n"
+                )
+            )
             .Append(("f25/compose.yaml", "services: { last: { image: x } }\n"));
 
-        Assert.Contains(ComposeScan.Of([.. files]).Model.Gaps, g => g.Reason.Contains("includes in one project", StringComparison.Ordinal));
+        Assert.Contains(ComposeScan.Of([.. files]).Model.Gaps, g =>
+            g.Reason.Contains("includes in one project", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -151,6 +167,9 @@ public class ComposeGroupingTests
     }
 
     [Fact]
-    public void The_same_tree_gives_the_same_model() => Assert.Equal(
-        ComposeScan.Of(("compose.yaml", Base), ("a/compose.yaml", Base)).Json, ComposeScan.Of(("a/compose.yaml", Base), ("compose.yaml", Base)).Json);
+    public void The_same_tree_gives_the_same_model() =>
+        Assert.Equal(
+            ComposeScan.Of(("compose.yaml", Base), ("a/compose.yaml", Base)).Json,
+            ComposeScan.Of(("a/compose.yaml", Base), ("compose.yaml", Base)).Json
+        );
 }

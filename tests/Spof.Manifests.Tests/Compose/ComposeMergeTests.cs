@@ -8,7 +8,9 @@ public class ComposeMergeTests
     public void An_override_adds_replaces_and_joins_by_the_rules_of_Compose()
     {
         var scan = ComposeScan.Of(
-            ("compose.yaml", """
+            (
+                "compose.yaml",
+                """
                 services:
                   api:
                     image: shop/api:1
@@ -23,8 +25,11 @@ public class ComposeMergeTests
                     image: postgres:16
                 volumes:
                   data:
-                """),
-            ("compose.override.yaml", """
+                """
+            ),
+            (
+                "compose.override.yaml",
+                """
                 services:
                   api:
                     image: shop/api:2
@@ -38,19 +43,28 @@ public class ComposeMergeTests
                     volumes: ["./new.conf:/etc/app.conf"]
                   cache:
                     image: redis:7
-                """));
+                """
+            )
+        );
 
         var api = scan.Service("api");
         var container = api.Containers[0];
         Assert.Equal("shop/api:2", container.Image);
         Assert.Equal(["run"], container.Arguments);
         Assert.Equal([("A", "base"), ("B", "override"), ("C", "override")], container.Environment.Select(e => (e.Key, e.Plain!)));
-        Assert.Equal(["compose.yaml", "compose.override.yaml", "compose.override.yaml"], container.Environment.Select(e => e.Evidence[0].At.Path));
+        Assert.Equal(
+            ["compose.yaml", "compose.override.yaml", "compose.override.yaml"],
+            container.Environment.Select(e => e.Evidence[0].At.Path)
+        );
         Assert.Equal([80, 90], container.Ports);
         Assert.Equal(
             [("compose:shop/db", StartCondition.Started), ("compose:shop/cache", StartCondition.Healthy)],
-            api.DependsOn.Select(d => (d.TargetId, d.Condition)));
-        Assert.Equal([("data", VolumeKind.Host), ("./new.conf", VolumeKind.Configuration)], api.Volumes.Select(v => (v.Name, v.Kind)));
+            api.DependsOn.Select(d => (d.TargetId, d.Condition))
+        );
+        Assert.Equal(
+            [("data", VolumeKind.Host), ("./new.conf", VolumeKind.Configuration)],
+            api.Volumes.Select(v => (v.Name, v.Kind))
+        );
         Assert.Equal(["compose:shop/api#:8080", "compose:shop/api#:9090"], scan.Target.Exposures.Select(e => e.Id));
         Assert.Equal("compose.yaml:2", api.At.At.ToString());
         Assert.Equal("compose.override.yaml:2", Assert.Single(api.Variants).At.ToString());
@@ -63,7 +77,9 @@ public class ComposeMergeTests
     public void Reset_removes_and_override_replaces()
     {
         var scan = ComposeScan.Of(
-            ("compose.yaml", """
+            (
+                "compose.yaml",
+                """
                 services:
                   api:
                     image: api
@@ -71,8 +87,11 @@ public class ComposeMergeTests
                     environment: { A: a, B: b }
                     depends_on: [db]
                   db: { image: postgres, ports: ["5432:5432"] }
-                """),
-            ("compose.override.yaml", """
+                """
+            ),
+            (
+                "compose.override.yaml",
+                """
                 services:
                   api:
                     depends_on: !reset []
@@ -80,7 +99,9 @@ public class ComposeMergeTests
                     ports: !override ["9090:80"]
                   db:
                     ports: !reset []
-                """));
+                """
+            )
+        );
 
         Assert.Empty(scan.Service("api").DependsOn);
         Assert.Equal(["B"], scan.Service("api").Containers[0].Environment.Select(e => e.Key));
@@ -89,14 +110,23 @@ public class ComposeMergeTests
 
     [Fact]
     public void An_empty_value_in_the_override_leaves_the_base_as_it_is() =>
-        Assert.Equal("api", ComposeScan.Of(
-            ("compose.yaml", "services:\n  api:\n    image: api\n"),
-            ("compose.override.yaml", "services:\n  api:\n    image:\n")).Service("api").Containers[0].Image);
+        Assert.Equal(
+            "api",
+            ComposeScan
+                .Of(
+                    ("compose.yaml", "services:\n  api:\n    image: api\n"),
+                    ("compose.override.yaml", "services:\n  api:\n    image:\n")
+                )
+                .Service("api")
+                .Containers[0]
+                .Image
+        );
 
     [Fact]
     public void Anchors_and_merge_keys_are_applied()
     {
-        var scan = ComposeScan.Of("""
+        var scan = ComposeScan.Of(
+            """
             x-common: &common
               restart: always
               environment: &env { A: common }
@@ -110,7 +140,8 @@ public class ComposeMergeTests
                 environment:
                   <<: *env
                   B: own
-            """);
+            """
+        );
 
         Assert.All(scan.Target.Workloads, w => Assert.Equal(SelfRepair.OnExit, w.Repair));
         Assert.Equal(["A"], scan.Service("one").Containers[0].Environment.Select(e => e.Key));
@@ -121,7 +152,9 @@ public class ComposeMergeTests
     public void A_service_extends_another_one_of_the_file_or_of_another_file()
     {
         var scan = ComposeScan.Of(
-            ("compose.yaml", """
+            (
+                "compose.yaml",
+                """
                 services:
                   base:
                     image: app:1
@@ -132,19 +165,30 @@ public class ComposeMergeTests
                   web:
                     extends: { file: common/services.yaml, service: site }
                     ports: ["80:80"]
-                """),
-            ("common/services.yaml", """
+                """
+            ),
+            (
+                "common/services.yaml",
+                """
                 services:
                   site:
                     build: ./site
                     env_file: site.env
-                """),
+                """
+            ),
             ("common/site.env", "SITE=yes\n"),
-            ("common/site/Dockerfile", "FROM mcr.microsoft.com/dotnet/aspnet:8.0\nENTRYPOINT [\"dotnet\", \"Site.dll\"]\n"));
+            ("common/site/Dockerfile", "FROM mcr.microsoft.com/dotnet/aspnet:8.0\nENTRYPOINT [\"dotnet\", \"Site.dll\"]\n")
+        );
 
-        Assert.Equal([("A", "base"), ("B", "worker")], scan.Service("worker").Containers[0].Environment.Select(e => (e.Key, e.Plain!)));
+        Assert.Equal(
+            [("A", "base"), ("B", "worker")],
+            scan.Service("worker").Containers[0].Environment.Select(e => (e.Key, e.Plain!))
+        );
         var web = scan.Service("web").Containers[0];
-        Assert.Equal(("common/site", "common/site/Dockerfile", "Site"), (web.Build!.Context, web.Build.Dockerfile, web.Build.EntryAssembly));
+        Assert.Equal(
+            ("common/site", "common/site/Dockerfile", "Site"),
+            (web.Build!.Context, web.Build.Dockerfile, web.Build.EntryAssembly)
+        );
         Assert.Equal("yes", Assert.Single(web.Environment).Plain);
         Assert.Empty(scan.Model.Gaps);
     }
@@ -156,7 +200,8 @@ public class ComposeMergeTests
             ("compose.yaml", "include:\n  - infra/compose.yaml\nservices:\n  api: { image: api, depends_on: [db] }\n"),
             ("infra/compose.yaml", "services:\n  db:\n    image: postgres:${PG_VERSION}\n    volumes: ['./conf:/etc/pg']\n"),
             ("infra/.env", "PG_VERSION=16\n"),
-            ("infra/conf/pg.conf", "x"));
+            ("infra/conf/pg.conf", "x")
+        );
 
         Assert.Equal("compose:shop", scan.Target.Id);
         Assert.Equal("postgres:16", scan.Service("db").Containers[0].Image);
@@ -168,8 +213,12 @@ public class ComposeMergeTests
     public void Cyclic_includes_and_extends_are_gaps()
     {
         var scan = ComposeScan.Of(
-            ("compose.yaml", "include: [other/compose.yaml]\nservices:\n  a: { image: a, extends: b }\n  b: { image: b, extends: a }\n"),
-            ("other/compose.yaml", "include: [../compose.yaml]\nservices:\n  c: { image: c }\n"));
+            (
+                "compose.yaml",
+                "include: [other/compose.yaml]\nservices:\n  a: { image: a, extends: b }\n  b: { image: b, extends: a }\n"
+            ),
+            ("other/compose.yaml", "include: [../compose.yaml]\nservices:\n  c: { image: c }\n")
+        );
 
         Assert.Contains(scan.Model.Gaps, g => g.IsError && g.Reason.Contains("include leads back", StringComparison.Ordinal));
         Assert.Contains(scan.Model.Gaps, g => g.IsError && g.Reason.Contains("extends leads back", StringComparison.Ordinal));
@@ -187,19 +236,28 @@ public class ComposeMergeTests
     [InlineData("services: { a: { restart: always } }", "neither image nor build")]
     [InlineData("services: { a: text, b: { image: b } }", "'a' is no map")]
     [InlineData("services: { a: { build: ./app } }", "'app/Dockerfile' is not in the scanned folder")]
-    public void What_cannot_be_followed_is_a_gap(string compose, string reason) => Assert.NotNull(ComposeScan.Of(compose).Gap(reason));
+    public void What_cannot_be_followed_is_a_gap(string compose, string reason) =>
+        Assert.NotNull(ComposeScan.Of(compose).Gap(reason));
 
     [Fact]
     public void Dockerfiles_that_are_not_there_are_told_once_for_each_file()
     {
-        var gap = Assert.Single(ComposeScan.Of("services: { a: { build: ./a }, b: { build: ./b }, c: { build: ./a } }").Model.Gaps);
+        var gap = Assert.Single(
+            ComposeScan.Of("services: { a: { build: ./a }, b: { build: ./b }, c: { build: ./a } }").Model.Gaps
+        );
 
-        Assert.EndsWith("2 Dockerfiles are not in the scanned folder; what the images run is not known: 'a/Dockerfile', 'b/Dockerfile'", gap.Reason, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "2 Dockerfiles are not in the scanned folder; what the images run is not known: 'a/Dockerfile', 'b/Dockerfile'",
+            gap.Reason,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public void An_env_file_that_is_not_required_may_be_missing() =>
-        Assert.Empty(ComposeScan.Of("services: { a: { image: a, env_file: [ { path: missing.env, required: false } ] } }").Model.Gaps);
+        Assert.Empty(
+            ComposeScan.Of("services: { a: { image: a, env_file: [ { path: missing.env, required: false } ] } }").Model.Gaps
+        );
 
     [Fact]
     public void A_service_whose_profile_is_not_active_is_left_out_and_listed()
@@ -216,7 +274,9 @@ public class ComposeMergeTests
 
     [Theory]
     [InlineData("services:\n  a:\n   image: a\n  a: [\n")]
-    [InlineData("services: { a: { image: [x], ports: {}, environment: 5, depends_on: 7, volumes: text, networks: [[]], build: [] } }")]
+    [InlineData(
+        "services: { a: { image: [x], ports: {}, environment: 5, depends_on: 7, volumes: text, networks: [[]], build: [] } }"
+    )]
     [InlineData("services: { a: { image: a, deploy: x, healthcheck: y, command: {}, entrypoint: [ {} ] } }")]
     [InlineData("services: { a: { image: a, ports: [ '::', ':', '1:2:3:4:5', {}, '${', '99999999999:1' ] } }")]
     [InlineData("services: { a: { image: a, volumes: [ ':', '::', {}, { type: bind }, 'C:\\x:C:\\y' ] } }")]

@@ -26,11 +26,13 @@ internal sealed class ComposeScan
     /// <summary>Everything that would be stored, as text.</summary>
     public string Json => JsonSerializer.Serialize(Model, Readable);
 
-    public static WorkloadDeclaration Service(TargetDeclaration target, string name) => Assert.Single(target.Workloads, w => w.Name == name);
+    public static WorkloadDeclaration Service(TargetDeclaration target, string name) =>
+        Assert.Single(target.Workloads, w => w.Name == name);
 
     public WorkloadDeclaration Service(string name) => Service(Target, name);
 
-    public Setting Setting(string service, string key) => Assert.Single(Service(service).Containers[0].Environment, s => s.Key == key);
+    public Setting Setting(string service, string key) =>
+        Assert.Single(Service(service).Containers[0].Environment, s => s.Key == key);
 
     public Gap Gap(string part) => Assert.Single(Model.Gaps, g => g.Reason.Contains(part, StringComparison.Ordinal));
 

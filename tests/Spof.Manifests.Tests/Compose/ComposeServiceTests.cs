@@ -29,9 +29,21 @@ public class ComposeServiceTests
     }
 
     [Theory]
-    [InlineData("deploy: { resources: { limits: { cpus: '0.50', memory: 50M }, reservations: { cpus: '0.25', memory: 20M } } }", 0.25, 0.5, 20, 50)]
+    [InlineData(
+        "deploy: { resources: { limits: { cpus: '0.50', memory: 50M }, reservations: { cpus: '0.25', memory: 20M } } }",
+        0.25,
+        0.5,
+        20,
+        50
+    )]
     [InlineData("cpus: 1.5\n    mem_limit: 1g\n    mem_reservation: 512mb", null, 1.5, 512, 1024)]
-    public void What_a_service_reserves_and_is_held_to_is_read(string line, double? request, double limit, int memoryRequest, int memoryLimit)
+    public void What_a_service_reserves_and_is_held_to_is_read(
+        string line,
+        double? request,
+        double limit,
+        int memoryRequest,
+        int memoryLimit
+    )
     {
         const decimal Megabyte = 1024 * 1024;
         var resources = Api(line).Containers[0].Resources!;
@@ -81,7 +93,8 @@ public class ComposeServiceTests
     [Fact]
     public void A_service_that_others_wait_to_complete_is_a_job()
     {
-        var scan = ComposeScan.Of("""
+        var scan = ComposeScan.Of(
+            """
             services:
               api:
                 image: api
@@ -91,13 +104,15 @@ public class ComposeServiceTests
                   metrics: { condition: service_started, required: false }
               migrate: { image: migrate, depends_on: [db] }
               db: { image: postgres }
-            """);
+            """
+        );
 
         Assert.Equal(WorkloadRole.Job, scan.Service("migrate").Role);
         Assert.Equal(WorkloadRole.Service, scan.Service("db").Role);
         Assert.Equal(
             [("compose:shop/migrate", StartCondition.Completed), ("compose:shop/db", StartCondition.Healthy)],
-            scan.Service("api").DependsOn.Select(d => (d.TargetId, d.Condition)));
+            scan.Service("api").DependsOn.Select(d => (d.TargetId, d.Condition))
+        );
         Assert.Empty(scan.Model.Gaps);
     }
 
@@ -112,7 +127,10 @@ public class ComposeServiceTests
     {
         var scan = ComposeScan.Of($"services:\n  api:\n    image: api\n    ports: ['{port}']\n");
 
-        Assert.Equal((hostPort, "compose:shop/api", $"compose:shop/api#:{hostPort}"), Assert.Single(scan.Target.Exposures) is var e ? (e.Port!.Value, e.TargetId, e.Id) : default);
+        Assert.Equal(
+            (hostPort, "compose:shop/api", $"compose:shop/api#:{hostPort}"),
+            Assert.Single(scan.Target.Exposures) is var e ? (e.Port!.Value, e.TargetId, e.Id) : default
+        );
         Assert.Contains(containerPort, scan.Service("api").Containers[0].Ports);
     }
 
@@ -132,7 +150,8 @@ public class ComposeServiceTests
     [Fact]
     public void The_long_form_and_a_random_port_are_exposed_too()
     {
-        var scan = ComposeScan.Of("""
+        var scan = ComposeScan.Of(
+            """
             services:
               api:
                 image: api
@@ -141,11 +160,13 @@ public class ComposeServiceTests
                   - { target: 81, published: "8081", host_ip: 127.0.0.1 }
                   - "82"
                   - 22:22
-            """);
+            """
+        );
 
         Assert.Equal(
             [("compose:shop/api#:8080", 8080), ("compose:shop/api#random:82", null), ("compose:shop/api#:22", (int?)22)],
-            scan.Target.Exposures.Select(e => (e.Id, e.Port)));
+            scan.Target.Exposures.Select(e => (e.Id, e.Port))
+        );
     }
 
     [Fact]
@@ -160,7 +181,8 @@ public class ComposeServiceTests
     [Fact]
     public void A_service_answers_to_all_its_names()
     {
-        var scan = ComposeScan.Of("""
+        var scan = ComposeScan.Of(
+            """
             services:
               db:
                 image: postgres
@@ -172,12 +194,16 @@ public class ComposeServiceTests
               api: { image: api, links: ["db:legacy-db", "db"], networks: [other], extra_hosts: ["erp.local:10.1.2.3", "me:host-gateway"] }
               one: { image: x, networks: { default: { aliases: [pool] } } }
               two: { image: x, networks: { default: { aliases: [pool] } } }
-            """);
+            """
+        );
 
         var db = Assert.Single(scan.Target.Names, n => n.Id == "compose:shop/db");
         Assert.Equal(("db", "shop"), (db.Name, db.Scope));
         Assert.Equal(["database", "ecommerce-db", "legacy-db", "shop-db", "store.local"], db.OtherNames);
-        Assert.Equal(["compose:shop/one", "compose:shop/two"], Assert.Single(scan.Target.Names, n => n.Name == "pool").WorkloadIds);
+        Assert.Equal(
+            ["compose:shop/one", "compose:shop/two"],
+            Assert.Single(scan.Target.Names, n => n.Name == "pool").WorkloadIds
+        );
         Assert.Equal("10.1.2.3", Assert.Single(scan.Target.Names, n => n.Name == "erp.local").External!.Host);
         Assert.DoesNotContain(scan.Target.Names, n => n.Name == "me");
         Assert.Equal("compose:shop/db", Assert.Single(scan.Service("api").DependsOn).TargetId);
@@ -186,12 +212,14 @@ public class ComposeServiceTests
     [Fact]
     public void A_container_in_the_network_of_another_one_has_no_name_and_needs_it()
     {
-        var scan = ComposeScan.Of("""
+        var scan = ComposeScan.Of(
+            """
             services:
               api: { image: api }
               api-dapr: { image: daprio/daprd, network_mode: "service:api" }
               agent: { image: agent, network_mode: host }
-            """);
+            """
+        );
 
         Assert.Equal(["api"], scan.Target.Names.Select(n => n.Name));
         Assert.Equal("compose:shop/api", Assert.Single(scan.Service("api-dapr").DependsOn).TargetId);
@@ -202,7 +230,9 @@ public class ComposeServiceTests
     public void Volumes_are_told_apart_by_where_they_live()
     {
         var scan = ComposeScan.Of(
-            ("compose.yaml", """
+            (
+                "compose.yaml",
+                """
                 services:
                   db:
                     image: postgres
@@ -226,25 +256,39 @@ public class ComposeServiceTests
                   shared: { driver: local, driver_opts: { type: nfs, device: ":/export" } }
                 configs: { settings: { content: "a=b" } }
                 secrets: { password: { file: ./password.txt } }
-                """),
-            ("init/schema.sql", "create table t();"));
+                """
+            ),
+            ("init/schema.sql", "create table t();")
+        );
 
         Assert.Equal(
             [
-                ("data", VolumeKind.Host), ("/srv/backup", VolumeKind.Host), ("./init", VolumeKind.Configuration), ("./pgdata", VolumeKind.Host),
-                ("/cache", VolumeKind.Ephemeral), ("shared", VolumeKind.Claim), ("./app.json", VolumeKind.Configuration),
-                ("/run/lock", VolumeKind.Ephemeral), ("./appdata/keys", VolumeKind.Configuration), (@"D:\logs", VolumeKind.Host),
-                ("/var/run/docker.sock", VolumeKind.Configuration), ("/tmp", VolumeKind.Ephemeral), ("settings", VolumeKind.Configuration),
+                ("data", VolumeKind.Host),
+                ("/srv/backup", VolumeKind.Host),
+                ("./init", VolumeKind.Configuration),
+                ("./pgdata", VolumeKind.Host),
+                ("/cache", VolumeKind.Ephemeral),
+                ("shared", VolumeKind.Claim),
+                ("./app.json", VolumeKind.Configuration),
+                ("/run/lock", VolumeKind.Ephemeral),
+                ("./appdata/keys", VolumeKind.Configuration),
+                (@"D:\logs", VolumeKind.Host),
+                ("/var/run/docker.sock", VolumeKind.Configuration),
+                ("/tmp", VolumeKind.Ephemeral),
+                ("settings", VolumeKind.Configuration),
                 ("password", VolumeKind.Configuration),
             ],
-            scan.Service("db").Volumes.Select(v => (v.Name, v.Kind)));
+            scan.Service("db").Volumes.Select(v => (v.Name, v.Kind))
+        );
     }
 
     [Fact]
     public void A_build_is_joined_with_its_Dockerfile()
     {
         var scan = ComposeScan.Of(
-            ("deploy/compose.yaml", """
+            (
+                "deploy/compose.yaml",
+                """
                 services:
                   api:
                     build: { context: .., dockerfile: src/Api/Dockerfile, args: { CONFIG: Release } }
@@ -259,8 +303,11 @@ public class ComposeServiceTests
                       dockerfile_inline: |
                         FROM mcr.microsoft.com/dotnet/aspnet:8.0
                         ENTRYPOINT ["dotnet", "Inline.dll"]
-                """),
-            ("src/Api/Dockerfile", """
+                """
+            ),
+            (
+                "src/Api/Dockerfile",
+                """
                 FROM mcr.microsoft.com/dotnet/aspnet:8.0 AS worker
                 ENTRYPOINT ["dotnet", "Worker.dll"]
                 FROM mcr.microsoft.com/dotnet/aspnet:8.0
@@ -270,7 +317,9 @@ public class ComposeServiceTests
                 COPY src/Api/Api.csproj /src/
                 RUN dotnet publish /src/Api.csproj
                 ENTRYPOINT ["dotnet", "Api.dll"]
-                """));
+                """
+            )
+        );
 
         var api = scan.Service("api").Containers[0];
         Assert.Equal(("", "src/Api/Dockerfile", "Api"), (api.Build!.Context, api.Build.Dockerfile, api.Build.EntryAssembly));
@@ -304,7 +353,9 @@ public class ComposeServiceTests
     [Fact]
     public void Only_an_image_whose_name_is_hidden_is_unknown()
     {
-        var scan = ComposeScan.Of("services:\n  a: { image: '${REPO}/web:${TAG}' }\n  b: { image: '${IMAGE}' }\n  c: { image: '${IMAGE}', build: . }\n");
+        var scan = ComposeScan.Of(
+            "services:\n  a: { image: '${REPO}/web:${TAG}' }\n  b: { image: '${IMAGE}' }\n  c: { image: '${IMAGE}', build: . }\n"
+        );
 
         Assert.Equal("${REPO}/web:${TAG}", scan.Service("a").Containers[0].Image);
         Assert.Empty(scan.Service("a").Unknowns);
@@ -312,12 +363,15 @@ public class ComposeServiceTests
         Assert.Empty(scan.Service("c").Unknowns);
     }
 
-    private static WorkloadDeclaration Api(string line) => ComposeScan.Of($"services:\n  api:\n    image: api\n    {line}\n").Service("api");
+    private static WorkloadDeclaration Api(string line) =>
+        ComposeScan.Of($"services:\n  api:\n    image: api\n    {line}\n").Service("api");
 
     [Fact]
     public void Configuration_in_the_command_is_a_setting()
     {
-        var scan = ComposeScan.Of("services:\n  orders:\n    image: orders\n    command: --Services:Inventory=http://inventory --Other:Host=${NOT_SET}x\n");
+        var scan = ComposeScan.Of(
+            "services:\n  orders:\n    image: orders\n    command: --Services:Inventory=http://inventory --Other:Host=${NOT_SET}x\n"
+        );
 
         Assert.Equal("inventory", Assert.Single(scan.Setting("orders", "Services:Inventory").Endpoints).Host);
     }

@@ -72,19 +72,24 @@ public class DockerfileReaderTests
     [Fact]
     public void A_new_entry_point_drops_the_command_of_the_base_stage()
     {
-        var (_, entry) = Read("""
+        var (_, entry) = Read(
+            """
             FROM mcr.microsoft.com/dotnet/aspnet:8.0 AS base
             CMD ["dotnet", "Old.dll"]
             FROM base
             ENTRYPOINT ["dotnet", "New.dll"]
-            """);
+            """
+        );
 
         Assert.Equal(["dotnet", "New.dll"], entry.Command);
     }
 
     [Fact]
     public void The_entry_point_of_an_earlier_stage_is_inherited() =>
-        Assert.Equal("Shop", Read("FROM aspnet AS base\nENTRYPOINT [\"dotnet\", \"Shop.dll\"]\nFROM base AS final\nCOPY . .").Entry.EntryAssembly);
+        Assert.Equal(
+            "Shop",
+            Read("FROM aspnet AS base\nENTRYPOINT [\"dotnet\", \"Shop.dll\"]\nFROM base AS final\nCOPY . .").Entry.EntryAssembly
+        );
 
     [Fact]
     public void The_stage_that_the_build_asks_for_decides()
@@ -104,7 +109,8 @@ public class DockerfileReaderTests
     [Fact]
     public void Only_projects_of_contributing_stages_count()
     {
-        var (_, entry) = Read("""
+        var (_, entry) = Read(
+            """
             FROM sdk AS tests
             COPY . /src
             RUN dotnet publish /src/Tests/Tests.csproj
@@ -114,20 +120,27 @@ public class DockerfileReaderTests
             RUN dotnet publish Api/Api.csproj -o /out
             FROM aspnet
             COPY --from=publish /out .
-            """);
+            """
+        );
 
         Assert.Equal(["Api/Api.csproj"], entry.ProjectFiles);
     }
 
     [Fact]
     public void A_project_is_found_by_the_folder_that_publish_runs_in() =>
-        Assert.Equal(["svc/Api/Api.csproj"], Read("""
-            FROM sdk
-            WORKDIR /src
-            COPY Api/*.csproj Api/
-            COPY Api/Api.csproj Api/
-            RUN cd Api && dotnet publish -c Release
-            """, "svc").Entry.ProjectFiles);
+        Assert.Equal(
+            ["svc/Api/Api.csproj"],
+            Read(
+                """
+                FROM sdk
+                WORKDIR /src
+                COPY Api/*.csproj Api/
+                COPY Api/Api.csproj Api/
+                RUN cd Api && dotnet publish -c Release
+                """,
+                "svc"
+            ).Entry.ProjectFiles
+        );
 
     [Fact]
     public void Build_arguments_win_over_their_defaults_and_an_unknown_one_hides_the_project()
@@ -143,7 +156,12 @@ public class DockerfileReaderTests
             """;
         var given = new Dictionary<string, Variable>
         {
-            ["PROJECT"] = new("PROJECT", "Worker", null, new Evidence(EvidenceLayer.Manifest, new SourcePosition("compose.yaml", 1), "PROJECT")),
+            ["PROJECT"] = new(
+                "PROJECT",
+                "Worker",
+                null,
+                new Evidence(EvidenceLayer.Manifest, new SourcePosition("compose.yaml", 1), "PROJECT")
+            ),
         };
 
         Assert.Equal(["src/Api/Api.csproj"], Read(Text).Entry.ProjectFiles);
@@ -154,7 +172,8 @@ public class DockerfileReaderTests
     [Fact]
     public void Continuations_comments_and_here_documents_keep_the_line_numbers()
     {
-        var (dockerfile, entry) = Read("""
+        var (dockerfile, entry) = Read(
+            """
             # escape=\
             FROM sdk
             COPY . /src
@@ -168,7 +187,8 @@ public class DockerfileReaderTests
             dotnet publish Api/Api.csproj
             EOF
             ENTRYPOINT [ "dotnet", "Api.dll" ]
-            """);
+            """
+        );
 
         Assert.Single(dockerfile.Stages);
         Assert.Equal(["Api/Api.csproj"], entry.ProjectFiles);
@@ -178,7 +198,8 @@ public class DockerfileReaderTests
     [Fact]
     public void A_Windows_Dockerfile_uses_backtick_and_drive_letters()
     {
-        var (_, entry) = Read("""
+        var (_, entry) = Read(
+            """
             # escape=`
             FROM mcr.microsoft.com/dotnet/sdk:8.0-nanoserver AS build
             WORKDIR C:\src
@@ -188,7 +209,8 @@ public class DockerfileReaderTests
             FROM mcr.microsoft.com/dotnet/aspnet:8.0-nanoserver
             COPY --from=build C:\out .
             ENTRYPOINT ["dotnet", "C:\\app\\Api.dll"]
-            """);
+            """
+        );
 
         Assert.Equal("Api", entry.EntryAssembly);
     }
@@ -196,11 +218,14 @@ public class DockerfileReaderTests
     [Fact]
     public void Environment_variables_of_the_image_are_kept_with_their_place()
     {
-        var stage = Read("FROM nginx\nENV CATALOGUE_HOST=catalogue USER_HOST=\"user\"\nENV OLD form with blanks").Dockerfile.Stages[0];
+        var stage = Read(
+            "FROM nginx\nENV CATALOGUE_HOST=catalogue USER_HOST=\"user\"\nENV OLD form with blanks"
+        ).Dockerfile.Stages[0];
 
         Assert.Equal(
             [("CATALOGUE_HOST", "catalogue"), ("USER_HOST", "user"), ("OLD", "form with blanks")],
-            stage.Environment.Select(v => (v.Name, v.Text)));
+            stage.Environment.Select(v => (v.Name, v.Text))
+        );
         Assert.Equal("ENV USER_HOST", stage.Environment[1].At.Text);
     }
 
@@ -213,7 +238,9 @@ public class DockerfileReaderTests
     [InlineData("FROM", "names no image")]
     [InlineData("FROM x\0", "not a text file")]
     public void Broken_input_is_a_gap(string text, string reason) =>
-        Assert.Contains(DockerfileReader.Read("Dockerfile", text).Gaps, g => g.IsError && g.Reason.Contains(reason, StringComparison.Ordinal));
+        Assert.Contains(DockerfileReader.Read("Dockerfile", text).Gaps, g =>
+            g.IsError && g.Reason.Contains(reason, StringComparison.Ordinal)
+        );
 
     [Fact]
     public void A_shift_in_a_shell_command_is_no_here_document() =>
@@ -232,7 +259,11 @@ public class DockerfileReaderTests
         Assert.Equal(expected, RootedPath.Resolve(folder, path));
 
     private static (Dockerfile Dockerfile, ImageEntry Entry) Read(
-        string text, string context = "", string? target = null, Dictionary<string, Variable>? arguments = null)
+        string text,
+        string context = "",
+        string? target = null,
+        Dictionary<string, Variable>? arguments = null
+    )
     {
         var dockerfile = DockerfileReader.Read("Dockerfile", text, arguments);
         return (dockerfile, ImageEntry.EntryOfStage(dockerfile, dockerfile.Target(target)!, context));

@@ -7,7 +7,9 @@ public class EnvFileReaderTests
     [Fact]
     public void Names_values_quotes_and_comments_are_read_as_Compose_does()
     {
-        var file = EnvFileReader.Read(".env", """
+        var file = EnvFileReader.Read(
+            ".env",
+            """
             # comment
             PLAIN=value # comment
             export EXPORTED=yes
@@ -16,14 +18,21 @@ public class EnvFileReaderTests
             SINGLE='literal $PLAIN # kept'
             DOUBLE="with ${PLAIN}\nand more"
             EMPTY=
-            """);
+            """
+        );
 
         Assert.Equal(
             [
-                ("PLAIN", "value"), ("EXPORTED", "yes"), ("COLON", "value"), ("HASH", "a#b"), ("SINGLE", "literal $PLAIN # kept"),
-                ("DOUBLE", "with value\nand more"), ("EMPTY", ""),
+                ("PLAIN", "value"),
+                ("EXPORTED", "yes"),
+                ("COLON", "value"),
+                ("HASH", "a#b"),
+                ("SINGLE", "literal $PLAIN # kept"),
+                ("DOUBLE", "with value\nand more"),
+                ("EMPTY", ""),
             ],
-            file.Variables.Select(v => (v.Name, v.Text)));
+            file.Variables.Select(v => (v.Name, v.Text))
+        );
         Assert.Empty(file.Gaps);
     }
 

@@ -5,7 +5,12 @@ namespace Spof.Manifests.Tests.EnvFiles;
 
 public class InterpolationTests
 {
-    private static readonly Dictionary<string, string> Set = new() { ["HOST"] = "db", ["PORT"] = "5432", ["EMPTY"] = "" };
+    private static readonly Dictionary<string, string> Set = new()
+    {
+        ["HOST"] = "db",
+        ["PORT"] = "5432",
+        ["EMPTY"] = "",
+    };
 
     [Theory]
     [InlineData("$HOST:$PORT", "db:5432")]
@@ -83,7 +88,8 @@ public class InterpolationTests
 
     private static InterpolatedText Expand(string text) => Interpolation.Expand(text, Lookup);
 
-    private static Variable? Lookup(string name) => Set.TryGetValue(name, out var value)
-        ? new Variable(name, value, null, new Evidence(EvidenceLayer.Manifest, new SourcePosition(".env", 1), name))
-        : null;
+    private static Variable? Lookup(string name) =>
+        Set.TryGetValue(name, out var value)
+            ? new Variable(name, value, null, new Evidence(EvidenceLayer.Manifest, new SourcePosition(".env", 1), name))
+            : null;
 }

@@ -13,8 +13,24 @@ public sealed class CorpusTests
 
         var shop = target.Workloads.Where(w => w.Scope == "sock-shop").ToList();
         Assert.Equal(
-            ["carts", "carts-db", "catalogue", "catalogue-db", "front-end", "orders", "orders-db", "payment", "queue-master", "rabbitmq", "session-db", "shipping", "user", "user-db"],
-            shop.Select(w => w.Name));
+            [
+                "carts",
+                "carts-db",
+                "catalogue",
+                "catalogue-db",
+                "front-end",
+                "orders",
+                "orders-db",
+                "payment",
+                "queue-master",
+                "rabbitmq",
+                "session-db",
+                "shipping",
+                "user",
+                "user-db",
+            ],
+            shop.Select(w => w.Name)
+        );
         Assert.All(shop, w => Assert.Equal("deploy/kubernetes/complete-demo.yaml", w.At.At.Path));
         Assert.All(shop, w => Assert.InRange(w.Variants.Length, 1, 2));
         Assert.Equal(26, target.Workloads.Length);
@@ -28,9 +44,14 @@ public sealed class CorpusTests
     {
         var model = Corpus.Read("sock-shop");
 
-        var scaled = model.Targets.Single(t => t.Id == "k8s").Workloads.Where(w => w.Instances is { Min: 1, Max: 10 }).Select(w => w.Name);
+        var scaled = model
+            .Targets.Single(t => t.Id == "k8s")
+            .Workloads.Where(w => w.Instances is { Min: 1, Max: 10 })
+            .Select(w => w.Name);
         Assert.Equal(["catalogue", "front-end", "orders", "payment", "queue-master", "shipping", "user"], scaled);
-        Assert.Contains(model.Gaps, g => g.Reason == "HorizontalPodAutoscaler 'cart' scales Deployment 'cart', which no manifest declares.");
+        Assert.Contains(model.Gaps, g =>
+            g.Reason == "HorizontalPodAutoscaler 'cart' scales Deployment 'cart', which no manifest declares."
+        );
     }
 
     [Fact]
@@ -39,8 +60,15 @@ public sealed class CorpusTests
         var workloads = Corpus.ReadKubernetes("sock-shop").Workloads;
 
         var carts = workloads.Single(w => w.Name == "carts").Containers[0].Resources!;
-        Assert.Equal((0.1m, 0.3m, 200 * 1024 * 1024m, 500 * 1024 * 1024m), (carts.CpuRequest, carts.CpuLimit, carts.MemoryRequest, carts.MemoryLimit));
-        Assert.Contains("is defined", workloads.Single(w => w.Name == "front-end").Scaling!.UnknownReason, StringComparison.Ordinal);
+        Assert.Equal(
+            (0.1m, 0.3m, 200 * 1024 * 1024m, 500 * 1024 * 1024m),
+            (carts.CpuRequest, carts.CpuLimit, carts.MemoryRequest, carts.MemoryLimit)
+        );
+        Assert.Contains(
+            "is defined",
+            workloads.Single(w => w.Name == "front-end").Scaling!.UnknownReason,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -50,10 +78,13 @@ public sealed class CorpusTests
 
         Assert.Equal(
             [
-                ("k8s:jaeger/Service/jaeger-query", ExposureKind.LoadBalancer, 80), ("k8s:kube-system/Service/kibana", ExposureKind.NodePort, 31601),
-                ("k8s:monitoring/Service/prometheus", ExposureKind.NodePort, 31090), ("k8s:sock-shop/Service/front-end", ExposureKind.NodePort, 30001),
+                ("k8s:jaeger/Service/jaeger-query", ExposureKind.LoadBalancer, 80),
+                ("k8s:kube-system/Service/kibana", ExposureKind.NodePort, 31601),
+                ("k8s:monitoring/Service/prometheus", ExposureKind.NodePort, 31090),
+                ("k8s:sock-shop/Service/front-end", ExposureKind.NodePort, 30001),
             ],
-            exposures.Select(e => (e.Id, e.Kind, e.Port!.Value)));
+            exposures.Select(e => (e.Id, e.Kind, e.Port!.Value))
+        );
     }
 
     [Fact]
@@ -63,8 +94,11 @@ public sealed class CorpusTests
 
         Assert.Equal(
             ["k8s:default/Deployment/load", "k8s:default/Deployment/payment-fix", "k8s:logging/DaemonSet/fluentd"],
-            model.Targets.Single(t => t.Id == "k8s").Workloads.Select(w => w.Id));
-        Assert.Contains(model.Targets.Single(t => t.Id == "k8s").Routes, r => r is { IsPublic: true, Id: "k8s:default/VirtualService/robotshop#/" });
+            model.Targets.Single(t => t.Id == "k8s").Workloads.Select(w => w.Id)
+        );
+        Assert.Contains(model.Targets.Single(t => t.Id == "k8s").Routes, r =>
+            r is { IsPublic: true, Id: "k8s:default/VirtualService/robotshop#/" }
+        );
     }
 
     [Fact]
@@ -87,7 +121,8 @@ public sealed class CorpusTests
 
         Assert.Equal(
             [("cassandra", ReplicationStyle.MultiPrimary), ("cockroachdb", ReplicationStyle.Quorum)],
-            target.Workloads.Where(w => w.Replication is not null).Select(w => (w.Name, w.Replication!.Style)));
+            target.Workloads.Where(w => w.Replication is not null).Select(w => (w.Name, w.Replication!.Style))
+        );
     }
 
     [Fact]
@@ -97,7 +132,9 @@ public sealed class CorpusTests
 
         Assert.Equal("k8s:ingress-nginx/Deployment/nginx-ingress-controller", Assert.Single(target.Workloads).Id);
         Assert.Equal(
-            ["k8s:default/Ingress/eshop-identity-api-loopback#/identity", "k8s:default/Ingress/eshop-webmvc-loopback#/webmvc"], target.Routes.Select(r => r.Id));
+            ["k8s:default/Ingress/eshop-identity-api-loopback#/identity", "k8s:default/Ingress/eshop-webmvc-loopback#/webmvc"],
+            target.Routes.Select(r => r.Id)
+        );
         Assert.All(target.Routes, r => Assert.Equal(target.Workloads[0].Id, r.ViaWorkloadId));
         Assert.Equal(3, target.Names.Length);
     }

@@ -25,23 +25,30 @@ internal static class KubernetesText
 
     /// <summary>A Deployment with one container; text at the given indentation is put where it belongs.</summary>
     public static string Deployment(
-        string name = "orders", string ns = "shop", string spec = "  replicas: 2", string pod = "", string container = "", string image = "shop/orders:1",
-        string kind = "Deployment") => $"""
-        apiVersion: apps/v1
-        kind: {kind}
-        metadata:
-          name: {name}
-          namespace: {ns}
-        spec:
-        {spec}
-          template:
+        string name = "orders",
+        string ns = "shop",
+        string spec = "  replicas: 2",
+        string pod = "",
+        string container = "",
+        string image = "shop/orders:1",
+        string kind = "Deployment"
+    ) =>
+        $"""
+            apiVersion: apps/v1
+            kind: {kind}
             metadata:
-              labels: {"{"} app: {name} {"}"}
+              name: {name}
+              namespace: {ns}
             spec:
-        {pod}
-              containers:
-              - name: main
-                image: {image}
-        {container}
-        """;
+            {spec}
+              template:
+                metadata:
+                  labels: {"{"} app: {name} {"}"}
+                spec:
+            {pod}
+                  containers:
+                  - name: main
+                    image: {image}
+            {container}
+            """;
 }

@@ -11,7 +11,10 @@ public class MissingConfigurationTests
 
         var unknown = Assert.Single(Assert.Single(model.Targets).Unknowns);
         Assert.Equal("routes of k8s:shop/Deployment/edge", unknown.What);
-        Assert.Equal("the configuration of the proxy is not in the scanned files (ConfigMap 'edge-nginx' is missing)", unknown.Reason);
+        Assert.Equal(
+            "the configuration of the proxy is not in the scanned files (ConfigMap 'edge-nginx' is missing)",
+            unknown.Reason
+        );
         Assert.Equal("0.yaml:17", $"{unknown.At!.Path}:{unknown.At.Line}");
         Assert.Equal(GapKind.Unread, Assert.Single(model.Gaps).Kind);
     }
@@ -19,12 +22,15 @@ public class MissingConfigurationTests
     [Fact]
     public void A_ConfigMap_without_the_mounted_key_is_missing_too()
     {
-        var target = KubernetesText.Read(Mounting("haproxy:3", "/usr/local/etc/haproxy/haproxy.cfg"), """
+        var target = KubernetesText.Read(
+            Mounting("haproxy:3", "/usr/local/etc/haproxy/haproxy.cfg"),
+            """
             apiVersion: v1
             kind: ConfigMap
             metadata: { name: edge-nginx, namespace: shop }
             data: { other: "" }
-            """);
+            """
+        );
 
         Assert.Contains("has no key 'nginx.conf'", Assert.Single(target.Unknowns).Reason);
     }
@@ -46,18 +52,24 @@ public class MissingConfigurationTests
         var model = KubernetesText.ReadAll(
             KubernetesText.Deployment("site", image: "nginx"),
             KubernetesText.Deployment(
-                "edge", image: "nginx",
+                "edge",
+                image: "nginx",
                 pod: "      volumes: [ { name: tls, secret: { secretName: tls } } ]",
-                container: "        volumeMounts: [ { name: tls, mountPath: /etc/nginx/certs } ]"));
+                container: "        volumeMounts: [ { name: tls, mountPath: /etc/nginx/certs } ]"
+            )
+        );
 
         Assert.Empty(Assert.Single(model.Targets).Unknowns);
         Assert.Empty(model.Gaps);
     }
 
-    private static string Mounting(string image, string path) => KubernetesText.Deployment(
-        "edge", image: image,
-        pod: "      volumes: [ { name: conf, configMap: { name: edge-nginx } } ]",
-        container: $"        volumeMounts:\n        - {{ name: conf, mountPath: {path}, subPath: nginx.conf }}");
+    private static string Mounting(string image, string path) =>
+        KubernetesText.Deployment(
+            "edge",
+            image: image,
+            pod: "      volumes: [ { name: conf, configMap: { name: edge-nginx } } ]",
+            container: $"        volumeMounts:\n        - {{ name: conf, mountPath: {path}, subPath: nginx.conf }}"
+        );
 
     [Theory]
     [InlineData("acme/haproxy:3", "", 1)]
@@ -65,6 +77,15 @@ public class MissingConfigurationTests
     [InlineData("acme/haproxy-ingress:1", "", 0)]
     [InlineData("traefik:3", "        args: [ --providers.kubernetesingress ]", 0)]
     [InlineData("nginx:1.27", "", 0)]
-    public void A_proxy_without_any_configuration_leads_nobody_knows_where_unless_the_cluster_tells_its_routes(string image, string container, int unknowns) =>
-        Assert.Equal(unknowns, KubernetesText.Read(KubernetesText.Deployment("edge", image: image, container: container)).Unknowns.Count(u => u.LeadsFrom == "k8s:shop/Deployment/edge"));
+    public void A_proxy_without_any_configuration_leads_nobody_knows_where_unless_the_cluster_tells_its_routes(
+        string image,
+        string container,
+        int unknowns
+    ) =>
+        Assert.Equal(
+            unknowns,
+            KubernetesText
+                .Read(KubernetesText.Deployment("edge", image: image, container: container))
+                .Unknowns.Count(u => u.LeadsFrom == "k8s:shop/Deployment/edge")
+        );
 }

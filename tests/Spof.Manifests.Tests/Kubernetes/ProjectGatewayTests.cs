@@ -15,7 +15,10 @@ public sealed class ProjectGatewayTests
     {
         using var tree = new TempTree([
             ("k8s/edge.yaml", KubernetesText.Deployment("edge", image: image)),
-            ("src/Shop.Gateway/appsettings.json", Settings), ("src/Shop.Gateway/Shop.Gateway.csproj", "<Project/>"), .. files]);
+            ("src/Shop.Gateway/appsettings.json", Settings),
+            ("src/Shop.Gateway/Shop.Gateway.csproj", "<Project/>"),
+            .. files,
+        ]);
         return tree.Read();
     }
 
@@ -25,7 +28,10 @@ public sealed class ProjectGatewayTests
         var model = Read("registry.test/acme/shop-gateway:1.4");
 
         var route = Assert.Single(Assert.Single(model.Targets).Routes);
-        Assert.Equal(("k8s:shop/Deployment/edge", "orders", "shop"), (route.ViaWorkloadId, route.Backends[0].Address.Host, route.Backends[0].Scope));
+        Assert.Equal(
+            ("k8s:shop/Deployment/edge", "orders", "shop"),
+            (route.ViaWorkloadId, route.Backends[0].Address.Host, route.Backends[0].Scope)
+        );
         Assert.Equal(Certainty.Resolved, route.At.How);
         Assert.Contains(model.Inputs, i => i is { Path: "src/Shop.Gateway/appsettings.json", Format: "yarp" });
         Assert.Empty(model.Gaps);
@@ -39,11 +45,23 @@ public sealed class ProjectGatewayTests
         var model = Read(image);
 
         Assert.Empty(Assert.Single(model.Targets).Routes);
-        Assert.Equal(("src/Shop.Gateway/appsettings.json", GapKind.Unread), Assert.Single(model.Gaps) is var gap ? (gap.At.Path, gap.Kind) : default);
+        Assert.Equal(
+            ("src/Shop.Gateway/appsettings.json", GapKind.Unread),
+            Assert.Single(model.Gaps) is var gap ? (gap.At.Path, gap.Kind) : default
+        );
     }
 
     [Fact]
     public void An_image_that_names_two_projects_means_neither() =>
-        Assert.Empty(Assert.Single(Read(
-            "acme/shop-gateway:1", ("old/Shop.Gateway/appsettings.json", Settings), ("old/Shop.Gateway/Shop.Gateway.csproj", "<Project/>")).Targets).Routes);
+        Assert.Empty(
+            Assert
+                .Single(
+                    Read(
+                        "acme/shop-gateway:1",
+                        ("old/Shop.Gateway/appsettings.json", Settings),
+                        ("old/Shop.Gateway/Shop.Gateway.csproj", "<Project/>")
+                    ).Targets
+                )
+                .Routes
+        );
 }

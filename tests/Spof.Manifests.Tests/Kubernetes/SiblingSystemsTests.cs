@@ -4,12 +4,13 @@ namespace Spof.Manifests.Tests.Kubernetes;
 
 public sealed class SiblingSystemsTests
 {
-    private static string Deployment(string name, int replicas = 1) => $$"""
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata: { name: {{name}} }
-        spec: { replicas: {{replicas}}, template: { spec: { containers: [ { name: c, image: acme/{{name}}:1 } ] } } }
-        """;
+    private static string Deployment(string name, int replicas = 1) =>
+        $$"""
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: {{name}} }
+            spec: { replicas: {{replicas}}, template: { spec: { containers: [ { name: c, image: acme/{{name}}:1 } ] } } }
+            """;
 
     private static (string Target, string Workloads)[] Read(params (string Path, string Text)[] files)
     {
@@ -22,8 +23,12 @@ public sealed class SiblingSystemsTests
         Assert.Equal(
             [("k8s", "agent"), ("k8s:src/blog", "db"), ("k8s:src/shop", "db orders")],
             Read(
-                ("src/shop/k8s/db.yaml", Deployment("db")), ("src/shop/k8s/orders.yaml", Deployment("orders")),
-                ("src/blog/k8s/db.yaml", Deployment("db", 3)), ("ops/agent.yaml", Deployment("agent"))));
+                ("src/shop/k8s/db.yaml", Deployment("db")),
+                ("src/shop/k8s/orders.yaml", Deployment("orders")),
+                ("src/blog/k8s/db.yaml", Deployment("db", 3)),
+                ("ops/agent.yaml", Deployment("agent"))
+            )
+        );
 
     [Theory]
     [InlineData("shop/k8s/orders.yaml", "blog/k8s/posts.yaml", "orders", "posts")]

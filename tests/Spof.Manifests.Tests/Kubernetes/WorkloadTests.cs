@@ -7,14 +7,21 @@ public sealed class WorkloadTests
     [Fact]
     public void A_Deployment_is_read_with_its_id_image_ports_and_the_line_of_its_replicas()
     {
-        var workload = KubernetesText.ReadWorkload(KubernetesText.Deployment(container: """
-                    ports: [ { containerPort: 8080 }, { containerPort: 9090 } ]
-            """));
+        var workload = KubernetesText.ReadWorkload(
+            KubernetesText.Deployment(
+                container: """
+                        ports: [ { containerPort: 8080 }, { containerPort: 9090 } ]
+                """
+            )
+        );
 
         Assert.Equal("k8s:shop/Deployment/orders", workload.Id);
         Assert.Equal(("orders", "shop", "Deployment"), (workload.Name, workload.Scope, workload.SourceKind));
         Assert.Equal(Count.Exactly(2), workload.Instances);
-        Assert.Equal(("0.yaml", 7, "replicas: 2"), (workload.InstancesAt.At.Path, workload.InstancesAt.At.Line, workload.InstancesAt.Text));
+        Assert.Equal(
+            ("0.yaml", 7, "replicas: 2"),
+            (workload.InstancesAt.At.Path, workload.InstancesAt.At.Line, workload.InstancesAt.Text)
+        );
         Assert.Equal(("0.yaml", 2, "Deployment orders"), (workload.At.At.Path, workload.At.At.Line, workload.At.Text));
         var container = Assert.Single(workload.Containers);
         Assert.Equal("shop/orders:1", container.Image);
@@ -40,7 +47,10 @@ public sealed class WorkloadTests
 
     [Fact]
     public void Quoted_replicas_are_a_number() =>
-        Assert.Equal(Count.Exactly(3), KubernetesText.ReadWorkload(KubernetesText.Deployment(spec: "  replicas: \"3\"")).Instances);
+        Assert.Equal(
+            Count.Exactly(3),
+            KubernetesText.ReadWorkload(KubernetesText.Deployment(spec: "  replicas: \"3\"")).Instances
+        );
 
     [Fact]
     public void A_workload_with_0_replicas_is_left_out_with_a_gap()
@@ -64,12 +74,14 @@ public sealed class WorkloadTests
     [Fact]
     public void A_bare_Pod_is_one_instance_that_only_a_person_replaces()
     {
-        var workload = KubernetesText.ReadWorkload("""
+        var workload = KubernetesText.ReadWorkload(
+            """
             apiVersion: v1
             kind: Pod
             metadata: { name: tool }
             spec: { containers: [ { name: main, image: tool } ] }
-            """);
+            """
+        );
 
         Assert.Equal("k8s:default/Pod/tool", workload.Id);
         Assert.Equal((Count.Exactly(1), UpdateStyle.Manual), (workload.Instances, workload.Update));
@@ -78,7 +90,8 @@ public sealed class WorkloadTests
     [Fact]
     public void Jobs_and_CronJobs_have_their_roles()
     {
-        var target = KubernetesText.Read("""
+        var target = KubernetesText.Read(
+            """
             apiVersion: batch/v1
             kind: Job
             metadata: { name: migrate }
@@ -88,7 +101,8 @@ public sealed class WorkloadTests
             kind: CronJob
             metadata: { name: report }
             spec: { jobTemplate: { spec: { template: { spec: { containers: [ { name: main, image: r } ] } } } } }
-            """);
+            """
+        );
 
         Assert.Equal([WorkloadRole.ScheduledJob, WorkloadRole.Job], target.Workloads.Select(w => w.Role));
         Assert.Equal([1, 2], target.Workloads.Select(w => w.Instances.Min));
@@ -97,12 +111,14 @@ public sealed class WorkloadTests
     [Fact]
     public void A_suspended_CronJob_does_not_run()
     {
-        var model = KubernetesText.ReadAll("""
+        var model = KubernetesText.ReadAll(
+            """
             apiVersion: batch/v1
             kind: CronJob
             metadata: { name: report }
             spec: { suspend: true, jobTemplate: { spec: { template: { spec: { containers: [ { name: main, image: r } ] } } } } }
-            """);
+            """
+        );
 
         Assert.Empty(model.Targets);
         Assert.Contains("suspended", Assert.Single(model.Gaps).Reason, StringComparison.Ordinal);
@@ -138,11 +154,15 @@ public sealed class WorkloadTests
     [Fact]
     public void Init_containers_are_marked_and_restarting_ones_are_sidecars()
     {
-        var workload = KubernetesText.ReadWorkload(KubernetesText.Deployment(pod: """
-                  initContainers:
-                  - { name: migrate, image: m }
-                  - { name: proxy, image: p, restartPolicy: Always }
-            """));
+        var workload = KubernetesText.ReadWorkload(
+            KubernetesText.Deployment(
+                pod: """
+                      initContainers:
+                      - { name: migrate, image: m }
+                      - { name: proxy, image: p, restartPolicy: Always }
+                """
+            )
+        );
 
         Assert.Equal(["main:False", "migrate:True", "proxy:False"], workload.Containers.Select(c => $"{c.Name}:{c.IsInit}"));
     }
@@ -162,35 +182,55 @@ public sealed class WorkloadTests
     public void The_same_object_under_an_older_API_group_is_the_same() =>
         Assert.Equal(
             Count.Exactly(2),
-            KubernetesText.ReadWorkload(
-                KubernetesText.Deployment(), KubernetesText.Deployment().Replace("apps/v1", "extensions/v1beta1", StringComparison.Ordinal)).Instances);
+            KubernetesText
+                .ReadWorkload(
+                    KubernetesText.Deployment(),
+                    KubernetesText.Deployment().Replace("apps/v1", "extensions/v1beta1", StringComparison.Ordinal)
+                )
+                .Instances
+        );
 
     [Fact]
     public void The_same_name_in_two_namespaces_is_two_objects() =>
-        Assert.Equal(2, KubernetesText.Read(KubernetesText.Deployment(), KubernetesText.Deployment(ns: "other")).Workloads.Length);
+        Assert.Equal(
+            2,
+            KubernetesText.Read(KubernetesText.Deployment(), KubernetesText.Deployment(ns: "other")).Workloads.Length
+        );
 
     [Fact]
     public void Two_controllers_of_one_name_with_the_same_pod_labels_are_one()
     {
-        var older = KubernetesText.Deployment().Replace("kind: Deployment", "kind: ReplicationController", StringComparison.Ordinal).Replace("apps/v1", "v1", StringComparison.Ordinal);
+        var older = KubernetesText
+            .Deployment()
+            .Replace("kind: Deployment", "kind: ReplicationController", StringComparison.Ordinal)
+            .Replace("apps/v1", "v1", StringComparison.Ordinal);
 
         Assert.Single(KubernetesText.ReadWorkload(KubernetesText.Deployment(), older).Variants);
     }
 
     [Fact]
     public void Two_controllers_of_one_name_with_other_pod_labels_are_two() =>
-        Assert.Equal(2, KubernetesText.Read(
-            KubernetesText.Deployment(), KubernetesText.Deployment(kind: "StatefulSet").Replace("app: orders", "app: other", StringComparison.Ordinal)).Workloads.Length);
+        Assert.Equal(
+            2,
+            KubernetesText
+                .Read(
+                    KubernetesText.Deployment(),
+                    KubernetesText.Deployment(kind: "StatefulSet").Replace("app: orders", "app: other", StringComparison.Ordinal)
+                )
+                .Workloads.Length
+        );
 
     [Fact]
     public void Lists_of_objects_are_opened()
     {
-        var target = KubernetesText.Read("""
+        var target = KubernetesText.Read(
+            """
             { "apiVersion": "v1", "kind": "List", "items": [
               { "apiVersion": "apps/v1", "kind": "DeploymentList", "items": [
                 { "metadata": { "name": "a" }, "spec": { "replicas": 4, "template": { "spec": { "containers": [ { "name": "m", "image": "i" } ] } } } } ] },
               { "apiVersion": "v1", "kind": "Service", "metadata": { "name": "a" }, "spec": { "type": "ExternalName", "externalName": "db.example.com" } } ] }
-            """);
+            """
+        );
 
         Assert.Equal(Count.Exactly(4), Assert.Single(target.Workloads).Instances);
         Assert.Single(target.Names);
@@ -201,7 +241,10 @@ public sealed class WorkloadTests
     {
         var target = KubernetesText.Read(
             KubernetesText.Deployment("a", kind: "Rollout").Replace("apps/v1", "argoproj.io/v1alpha1", StringComparison.Ordinal),
-            KubernetesText.Deployment("b", kind: "DeploymentConfig").Replace("apps/v1", "apps.openshift.io/v1", StringComparison.Ordinal));
+            KubernetesText
+                .Deployment("b", kind: "DeploymentConfig")
+                .Replace("apps/v1", "apps.openshift.io/v1", StringComparison.Ordinal)
+        );
 
         Assert.Equal(["k8s:shop/DeploymentConfig/b", "k8s:shop/Rollout/a"], target.Workloads.Select(w => w.Id));
     }
@@ -209,20 +252,27 @@ public sealed class WorkloadTests
     [Fact]
     public void A_Rollout_that_refers_to_a_Deployment_takes_its_place()
     {
-        var workload = KubernetesText.ReadWorkload(KubernetesText.Deployment(), """
+        var workload = KubernetesText.ReadWorkload(
+            KubernetesText.Deployment(),
+            """
             apiVersion: argoproj.io/v1alpha1
             kind: Rollout
             metadata: { name: orders-rollout, namespace: shop }
             spec: { replicas: 3, workloadRef: { apiVersion: apps/v1, kind: Deployment, name: orders } }
-            """);
+            """
+        );
 
-        Assert.Equal(("k8s:shop/Rollout/orders-rollout", 3, "shop/orders:1"), (workload.Id, workload.Instances.Min, workload.Containers[0].Image));
+        Assert.Equal(
+            ("k8s:shop/Rollout/orders-rollout", 3, "shop/orders:1"),
+            (workload.Id, workload.Instances.Min, workload.Containers[0].Image)
+        );
     }
 
     [Fact]
     public void Kinds_of_the_same_name_in_other_groups_are_listed_as_not_read()
     {
-        var model = KubernetesText.ReadAll("""
+        var model = KubernetesText.ReadAll(
+            """
             apiVersion: serving.knative.dev/v1
             kind: Service
             metadata: { name: hello }
@@ -230,25 +280,33 @@ public sealed class WorkloadTests
             apiVersion: serving.knative.dev/v1
             kind: Service
             metadata: { name: hello2 }
-            """);
+            """
+        );
 
         Assert.Empty(model.Targets);
         Assert.Equal("not read by this version: serving.knative.dev/v1 Service (2 objects)", Assert.Single(model.Gaps).Reason);
     }
 
     [Fact]
-    public void Kinds_without_bearing_are_passed_over() => Assert.Empty(KubernetesText.ReadAll("apiVersion: v1\nkind: Namespace\nmetadata: { name: a }\n").Gaps);
+    public void Kinds_without_bearing_are_passed_over() =>
+        Assert.Empty(KubernetesText.ReadAll("apiVersion: v1\nkind: Namespace\nmetadata: { name: a }\n").Gaps);
 
     [Fact]
     public void A_workload_without_a_name_is_a_gap() =>
-        Assert.True(Assert.Single(KubernetesText.ReadAll("apiVersion: v1\nkind: Pod\nspec: { containers: [ { image: a } ] }\n").Gaps).IsError);
+        Assert.True(
+            Assert
+                .Single(KubernetesText.ReadAll("apiVersion: v1\nkind: Pod\nspec: { containers: [ { image: a } ] }\n").Gaps)
+                .IsError
+        );
 
     [Theory]
     [InlineData("spec: text")]
     [InlineData("spec: [1, 2]")]
     [InlineData("spec: { template: 5 }")]
     [InlineData("spec: { replicas: { a: b }, template: { spec: { containers: text } } }")]
-    [InlineData("spec: { template: { metadata: [], spec: { containers: [ 1, text, [ ], { env: 3, image: [ ], ports: { a: b } } ], volumes: [ 1 ], affinity: [ ] } } }")]
+    [InlineData(
+        "spec: { template: { metadata: [], spec: { containers: [ 1, text, [ ], { env: 3, image: [ ], ports: { a: b } } ], volumes: [ 1 ], affinity: [ ] } } }"
+    )]
     [InlineData("metadata: text")]
     public void Fields_of_the_wrong_shape_never_throw(string body)
     {
@@ -278,7 +336,11 @@ public sealed class WorkloadTests
     [Fact]
     public void Harmless_arguments_are_kept_as_they_are()
     {
-        var workload = KubernetesText.ReadWorkload(KubernetesText.Deployment(container: "        command: [dotnet, Orders.dll]\n        args: ['--urls', 'http://*:8080']"));
+        var workload = KubernetesText.ReadWorkload(
+            KubernetesText.Deployment(
+                container: "        command: [dotnet, Orders.dll]\n        args: ['--urls', 'http://*:8080']"
+            )
+        );
 
         Assert.Equal(["dotnet", "Orders.dll", "--urls", "http://*:8080"], workload.Containers[0].Arguments);
     }

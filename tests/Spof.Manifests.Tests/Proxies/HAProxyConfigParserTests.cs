@@ -8,7 +8,8 @@ public class HAProxyConfigParserTests
     [Fact]
     public void A_listener_with_servers_is_a_route_and_one_without_is_none()
     {
-        var routes = Parse("""
+        var routes = Parse(
+            """
             global
                 maxconn 100
             defaults
@@ -23,10 +24,14 @@ public class HAProxyConfigParserTests
                 server pg1 pg1:5432 maxconn 100 check port 8008
                 server pg2 pg2:5432 check backup   # spare
                 server old old:5432 disabled
-            """);
+            """
+        );
 
         Assert.Equal(["#:5000 -> pg1:5432, pg2:5432*"], routes.Lines());
-        Assert.Equal((5000, "listen batman", 8), (routes.Routes[0].ListenPort, routes.Routes[0].At.Text, routes.Routes[0].At.At.Line));
+        Assert.Equal(
+            (5000, "listen batman", 8),
+            (routes.Routes[0].ListenPort, routes.Routes[0].At.Text, routes.Routes[0].At.At.Line)
+        );
         Assert.Equal([7000], routes.OwnPorts);
         Assert.Empty(routes.Gaps);
         Assert.Empty(routes.Unknowns);
@@ -35,7 +40,8 @@ public class HAProxyConfigParserTests
     [Fact]
     public void Frontends_lead_to_their_backends_by_path_and_host()
     {
-        var routes = Parse("""
+        var routes = Parse(
+            """
             frontend web
                 bind :80
                 acl is_api path_beg /api
@@ -50,11 +56,13 @@ public class HAProxyConfigParserTests
                 server adm admin:80
             backend site
                 server-template web 3 _http._tcp.web.local:80 check
-            """);
+            """
+        );
 
         Assert.Equal(
             ["#/api -> 10.0.0.1:8080, 10.0.0.2:8080", "#admin.local:80 -> admin:80", "#:80 -> _http._tcp.web.local:80"],
-            routes.Lines());
+            routes.Lines()
+        );
         Assert.Equal(["/api", null, null], routes.Routes.Select(r => r.Path));
         Assert.Equal([null, "admin.local", null], routes.Routes.Select(r => r.Host));
     }
@@ -65,16 +73,28 @@ public class HAProxyConfigParserTests
     [InlineData("acl x path_beg /a\n acl x path_beg /b\n use_backend a if x", "#/a -> a:1", "#/b -> a:1", "#:80 -> s:1")]
     [InlineData("use_backend a unless { path_beg /s }", "#/s -> s:1", "#:80 -> a:1")]
     [InlineData("use_backend a if !{ path_beg /s }", "#/s -> s:1", "#:80 -> a:1")]
-    [InlineData("use_backend a if { path_beg /a } or { hdr(host) -i a.local }", "#/a -> a:1", "#a.local:80 -> a:1", "#:80 -> s:1")]
+    [InlineData(
+        "use_backend a if { path_beg /a } or { hdr(host) -i a.local }",
+        "#/a -> a:1",
+        "#a.local:80 -> a:1",
+        "#:80 -> s:1"
+    )]
     [InlineData("use_backend a if { path_beg /a } { hdr(host) -i a.local }", "#/a -> a:1", "#:80 -> s:1")]
-    [InlineData("use_backend a if { path_beg /a/x }\n use_backend b if { path_beg /a }", "#/a/x -> a:1", "#/a -> b:1", "#:80 -> s:1")]
+    [InlineData(
+        "use_backend a if { path_beg /a/x }\n use_backend b if { path_beg /a }",
+        "#/a/x -> a:1",
+        "#/a -> b:1",
+        "#:80 -> s:1"
+    )]
     [InlineData("use_backend a", "#:80 -> a:1")]
     [InlineData("use_backend a if { method POST }", "#:80 -> a:1, s:1")]
     [InlineData("use_backend a if { nbsrv(s) lt 1 }", "#:80 -> a:1*, s:1")]
     [InlineData("use_backend a if { nbsrv(a) gt 0 }", "#:80 -> a:1, s:1*")]
     public void Conditions_are_asked_in_order(string rules, params string[] expected)
     {
-        var routes = Parse($"frontend web\n bind :80\n {rules}\n default_backend s\nbackend a\n server a a:1\nbackend b\n server b b:1\nbackend s\n server s s:1\n");
+        var routes = Parse(
+            $"frontend web\n bind :80\n {rules}\n default_backend s\nbackend a\n server a a:1\nbackend b\n server b b:1\nbackend s\n server s s:1\n"
+        );
 
         Assert.Equal(expected, routes.Lines());
         // Only requests of one kind go to each: none takes over for the other.
@@ -100,7 +120,8 @@ public class HAProxyConfigParserTests
     [Fact]
     public void Servers_of_a_template_are_unknown_and_the_structure_is_kept()
     {
-        var routes = Parse("""
+        var routes = Parse(
+            """
             listen master
                 bind *:5000
                 option httpchk OPTIONS /master
@@ -111,7 +132,9 @@ public class HAProxyConfigParserTests
                 server fixed pg:5432
             {{range gets "/members/*"}}    server x {{.Key}}
             {{end}}
-            """, "haproxy.tmpl");
+            """,
+            "haproxy.tmpl"
+        );
 
         Assert.Equal(["#:5000 -> ", "#:5001 -> pg:5432"], routes.Lines());
         Assert.Equal(2, routes.Unknowns.Length);
@@ -131,8 +154,11 @@ public class HAProxyConfigParserTests
     public void Addresses_come_from_the_environment_of_the_container()
     {
         var routes = ProxyText.Parse(
-            new HAProxyConfigParser(), "listen l\n bind \"*:${PORT}\"\n server a \"${DB_HOST}:5432\"\n server b \"${OTHER}:5432\"\n",
-            "haproxy.cfg", new() { ["PORT"] = "5000", ["DB_HOST"] = "db" });
+            new HAProxyConfigParser(),
+            "listen l\n bind \"*:${PORT}\"\n server a \"${DB_HOST}:5432\"\n server b \"${OTHER}:5432\"\n",
+            "haproxy.cfg",
+            new() { ["PORT"] = "5000", ["DB_HOST"] = "db" }
+        );
 
         Assert.Equal(["#:5000 -> db:5432"], routes.Lines());
         Assert.Contains("'OTHER' has no default", Assert.Single(routes.Unknowns).Reason);
@@ -163,5 +189,6 @@ public class HAProxyConfigParserTests
     [InlineData("listen a\n bind \"unclosed\n server \\")]
     public void Broken_input_never_throws(string text) => Assert.NotNull(Parse(text));
 
-    private static ProxyRoutes Parse(string text, string fileName = "haproxy.cfg") => ProxyText.Parse(new HAProxyConfigParser(), text, fileName);
+    private static ProxyRoutes Parse(string text, string fileName = "haproxy.cfg") =>
+        ProxyText.Parse(new HAProxyConfigParser(), text, fileName);
 }

@@ -8,7 +8,8 @@ public class NginxConfigParserTests
     [Fact]
     public void Upstreams_servers_and_locations_become_routes()
     {
-        var routes = Parse("""
+        var routes = Parse(
+            """
             user nginx;
             events { worker_connections 1024; }
             http {
@@ -28,7 +29,8 @@ public class NginxConfigParserTests
                     location ~ \.php$ { fastcgi_pass php:9000; }
                 }
             }
-            """);
+            """
+        );
 
         Assert.Equal(
             [
@@ -36,8 +38,11 @@ public class NginxConfigParserTests
                 "#/grpc -> grpc://pricing:5000",
                 @"#~ \.php$ -> php:9000",
             ],
-            routes.Lines());
-        Assert.All(routes.Routes, r => Assert.Equal((80, "shop.local", "compose:shop/web"), (r.ListenPort, r.Host, r.ViaWorkloadId)));
+            routes.Lines()
+        );
+        Assert.All(routes.Routes, r =>
+            Assert.Equal((80, "shop.local", "compose:shop/web"), (r.ListenPort, r.Host, r.ViaWorkloadId))
+        );
         Assert.Equal([80], routes.OwnPorts);
         Assert.Equal((15, 9), (routes.Routes[0].At.At.Line, routes.Routes[0].At.At.Column));
         Assert.Equal(6, routes.Routes[0].Backends[0].At.At.Line);
@@ -48,13 +53,15 @@ public class NginxConfigParserTests
     [Fact]
     public void Comments_and_quoted_braces_are_no_syntax()
     {
-        var routes = Parse("""
+        var routes = Parse(
+            """
             server {
                 # location /old { proxy_pass http://old; }
                 add_header X "a { b; } # c";
                 location '/a b' { proxy_pass "http://api"; }
             }
-            """);
+            """
+        );
 
         Assert.Equal(["#/a b -> http://api"], routes.Lines());
         Assert.Empty(routes.Gaps);
@@ -65,7 +72,8 @@ public class NginxConfigParserTests
     {
         var routes = Parse(
             "server { listen ${PORT}; location /api/ { proxy_pass http://${CATALOGUE_HOST}:8080/; } location /u { proxy_pass http://${USER_HOST}/; } }",
-            environment: new() { ["CATALOGUE_HOST"] = "catalogue", ["PORT"] = "8080" });
+            environment: new() { ["CATALOGUE_HOST"] = "catalogue", ["PORT"] = "8080" }
+        );
 
         Assert.Equal(["#/api/ -> http://catalogue:8080", "#/u -> "], routes.Lines());
         Assert.Equal(8080, routes.Routes[0].ListenPort);
@@ -75,7 +83,8 @@ public class NginxConfigParserTests
     [Fact]
     public void A_variable_that_is_set_to_a_constant_is_followed_and_any_other_one_is_unknown()
     {
-        var routes = Parse("""
+        var routes = Parse(
+            """
             server {
                 resolver 127.0.0.11;
                 set $upstream http://api:8080;
@@ -83,7 +92,8 @@ public class NginxConfigParserTests
                 location /b { set $host_b b; proxy_pass http://$host_b:81$request_uri; }
                 location /c { proxy_pass http://$arg_backend; }
             }
-            """);
+            """
+        );
 
         Assert.Equal(["#/a -> http://api:8080", "#/b -> http://b:81", "#/c -> "], routes.Lines());
         var unknown = Assert.Single(routes.Unknowns);
@@ -94,7 +104,8 @@ public class NginxConfigParserTests
     [Fact]
     public void A_fallback_for_gateway_errors_is_a_backup()
     {
-        var routes = Parse("""
+        var routes = Parse(
+            """
             server {
                 location / { proxy_pass http://main; error_page 502 503 = @spare; }
                 location @spare { proxy_pass http://spare; }
@@ -102,7 +113,8 @@ public class NginxConfigParserTests
                 location @app { proxy_pass http://app; }
                 location /own { proxy_pass http://own; error_page 404 = @spare; }
             }
-            """);
+            """
+        );
 
         Assert.Equal(["#/ -> http://main, http://spare*", "#/static -> http://app", "#/own -> http://own"], routes.Lines());
     }
@@ -110,7 +122,9 @@ public class NginxConfigParserTests
     [Fact]
     public void A_stream_server_is_one_route()
     {
-        var routes = Parse("stream { upstream db { server db1:5432; server db2:5432 backup; } server { listen 5432; proxy_pass db; } }");
+        var routes = Parse(
+            "stream { upstream db { server db1:5432; server db2:5432 backup; } server { listen 5432; proxy_pass db; } }"
+        );
 
         Assert.Equal(["#:5432 -> db1:5432, db2:5432*"], routes.Lines());
     }
@@ -118,10 +132,12 @@ public class NginxConfigParserTests
     [Fact]
     public void The_same_path_of_two_servers_gives_two_ids()
     {
-        var routes = Parse("""
+        var routes = Parse(
+            """
             server { listen 80; server_name a.local; location / { proxy_pass http://a; } }
             server { listen 80; server_name b.local; location / { proxy_pass http://b; } }
-            """);
+            """
+        );
 
         Assert.Equal(["#a.local:80/ -> http://a", "#b.local:80/ -> http://b"], routes.Lines());
     }
@@ -129,7 +145,9 @@ public class NginxConfigParserTests
     [Fact]
     public void A_server_on_two_ports_has_no_single_port()
     {
-        var route = Assert.Single(Parse("server { listen 80; listen [::]:80; listen 443 ssl; location / { proxy_pass http://a; } }").Routes);
+        var route = Assert.Single(
+            Parse("server { listen 80; listen [::]:80; listen 443 ssl; location / { proxy_pass http://a; } }").Routes
+        );
 
         Assert.Null(route.ListenPort);
     }
@@ -137,7 +155,9 @@ public class NginxConfigParserTests
     [Fact]
     public void Passing_to_a_socket_file_stays_inside_the_container()
     {
-        var routes = Parse("upstream app { server unix:/tmp/app.sock; } server { listen 8000; location / { proxy_pass http://app; } }");
+        var routes = Parse(
+            "upstream app { server unix:/tmp/app.sock; } server { listen 8000; location / { proxy_pass http://app; } }"
+        );
 
         Assert.Empty(routes.Routes);
         Assert.Equal([8000], routes.OwnPorts);
@@ -149,7 +169,8 @@ public class NginxConfigParserTests
     {
         var routes = Parse(
             "http { include /etc/nginx/mime.types; include conf.d/*.conf; include missing.conf; }",
-            includes: new() { ["conf.d/*.conf"] = "server {\n location / { proxy_pass http://api; }\n}" });
+            includes: new() { ["conf.d/*.conf"] = "server {\n location / { proxy_pass http://api; }\n}" }
+        );
 
         var route = Assert.Single(routes.Routes);
         Assert.Equal("conf.d/*.conf:2", route.At.At.ToString());
@@ -174,7 +195,9 @@ public class NginxConfigParserTests
 
     [Fact]
     public void A_hundred_thousand_open_blocks_do_not_crash() =>
-        Assert.Contains(Parse(string.Concat(Enumerable.Repeat("a {", 100_000))).Gaps, g => g.Reason.Contains("nest deeper", StringComparison.Ordinal));
+        Assert.Contains(Parse(string.Concat(Enumerable.Repeat("a {", 100_000))).Gaps, g =>
+            g.Reason.Contains("nest deeper", StringComparison.Ordinal)
+        );
 
     [Fact]
     public void A_variable_that_doubles_itself_stays_short()
@@ -186,12 +209,18 @@ public class NginxConfigParserTests
 
     [Fact]
     public void Lua_blocks_are_passed_over() =>
-        Assert.Equal(["#/b -> http://b"], Parse("""
-            server {
-                location /a { content_by_lua_block { if x then ngx.say("{}") end } }
-                location /b { proxy_pass http://b; }
-            }
-            """).Lines());
+        Assert.Equal(
+            ["#/b -> http://b"],
+            Parse(
+                    """
+                    server {
+                        location /a { content_by_lua_block { if x then ngx.say("{}") end } }
+                        location /b { proxy_pass http://b; }
+                    }
+                    """
+                )
+                .Lines()
+        );
 
     [Theory]
     [InlineData("nginx.conf", "http {\n}", true)]
@@ -204,6 +233,8 @@ public class NginxConfigParserTests
         Assert.Equal(expected, new NginxConfigParser().Claims(fileName, text));
 
     private static ProxyRoutes Parse(
-        string text, Dictionary<string, string>? environment = null, Dictionary<string, string>? includes = null) =>
-        ProxyText.Parse(new NginxConfigParser(), text, "nginx.conf", environment, includes);
+        string text,
+        Dictionary<string, string>? environment = null,
+        Dictionary<string, string>? includes = null
+    ) => ProxyText.Parse(new NginxConfigParser(), text, "nginx.conf", environment, includes);
 }

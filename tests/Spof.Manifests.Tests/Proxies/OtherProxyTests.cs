@@ -9,7 +9,9 @@ public class OtherProxyTests
     [Fact]
     public void Envoy_version_3_with_priorities_and_weights()
     {
-        var routes = ProxyText.Parse(new EnvoyConfigParser(), """
+        var routes = ProxyText.Parse(
+            new EnvoyConfigParser(),
+            """
             static_resources:
               listeners:
               - address: { socket_address: { address: 0.0.0.0, port_value: 10000 } }
@@ -47,15 +49,18 @@ public class OtherProxyTests
                   endpoints:
                   - lb_endpoints:
                     - endpoint: { address: { socket_address: { address: canary, port_value: 80 } } }
-            """, "envoy.yaml");
+            """,
+            "envoy.yaml"
+        );
 
         Assert.Equal(
-            [
-                "#/orders -> orders-1:80", "#/v[0-9]+ -> orders-1:80, orders-2:80*, canary:80", "#/ -> ", "#:5432 -> ",
-            ],
-            routes.Lines());
+            ["#/orders -> orders-1:80", "#/v[0-9]+ -> orders-1:80, orders-2:80*, canary:80", "#/ -> ", "#:5432 -> "],
+            routes.Lines()
+        );
         Assert.Equal(
-            ["the route takes its cluster from the request", "there is no cluster 'nobody' in the file"], routes.Unknowns.Select(u => u.Reason));
+            ["the route takes its cluster from the request", "there is no cluster 'nobody' in the file"],
+            routes.Unknowns.Select(u => u.Reason)
+        );
         Assert.Equal([10000], routes.OwnPorts);
         Assert.Equal("api.local", routes.Routes[0].Host);
         Assert.Equal(12, routes.Routes[0].At.At.Line);
@@ -64,7 +69,11 @@ public class OtherProxyTests
     [Fact]
     public void Envoy_that_a_control_plane_feeds_is_told()
     {
-        var routes = ProxyText.Parse(new EnvoyConfigParser(), "static_resources: {}\ndynamic_resources: { cds_config: {} }\n", "envoy.yaml");
+        var routes = ProxyText.Parse(
+            new EnvoyConfigParser(),
+            "static_resources: {}\ndynamic_resources: { cds_config: {} }\n",
+            "envoy.yaml"
+        );
 
         Assert.Contains("control plane", Assert.Single(routes.Gaps).Reason);
     }
@@ -72,7 +81,9 @@ public class OtherProxyTests
     [Fact]
     public void Caddy_sites_matchers_and_upstreams()
     {
-        var routes = ProxyText.Parse(new CaddyConfigParser(), """
+        var routes = ProxyText.Parse(
+            new CaddyConfigParser(),
+            """
             {
                 email admin@shop.local
             }
@@ -96,17 +107,29 @@ public class OtherProxyTests
             :8080 {
                 reverse_proxy http://web
             }
-            """, "Caddyfile", new() { ["FILES_HOST"] = "files" });
+            """,
+            "Caddyfile",
+            new() { ["FILES_HOST"] = "files" }
+        );
 
         Assert.Equal(
-            ["#/admin/* -> admin:8080", "#/api/* -> api-1:80, api-2:80", "#/files/* -> files:80, spare:80", "#:8080 -> http://web"],
-            routes.Lines());
+            [
+                "#/admin/* -> admin:8080",
+                "#/api/* -> api-1:80, api-2:80",
+                "#/files/* -> files:80, spare:80",
+                "#:8080 -> http://web",
+            ],
+            routes.Lines()
+        );
         Assert.Equal([443], routes.OwnPorts);
     }
 
     [Fact]
     public void Caddy_with_one_site_needs_no_braces() =>
-        Assert.Equal(["#:80 -> api:5000"], ProxyText.Parse(new CaddyConfigParser(), ":80\n\nreverse_proxy api:5000\n", "Caddyfile").Lines());
+        Assert.Equal(
+            ["#:80 -> api:5000"],
+            ProxyText.Parse(new CaddyConfigParser(), ":80\n\nreverse_proxy api:5000\n", "Caddyfile").Lines()
+        );
 
     [Theory]
     [InlineData("}")]
@@ -114,12 +137,15 @@ public class OtherProxyTests
     [InlineData("a {\n reverse_proxy {")]
     [InlineData("a {\n @m {")]
     [InlineData("handle {\n")]
-    public void Broken_Caddyfiles_never_throw(string text) => Assert.NotNull(ProxyText.Parse(new CaddyConfigParser(), text, "Caddyfile"));
+    public void Broken_Caddyfiles_never_throw(string text) =>
+        Assert.NotNull(ProxyText.Parse(new CaddyConfigParser(), text, "Caddyfile"));
 
     [Fact]
     public void Yarp_routes_lead_to_destinations_and_variables_replace_addresses()
     {
-        var routes = ProxyText.Parse(new YarpConfigParser(), """
+        var routes = ProxyText.Parse(
+            new YarpConfigParser(),
+            """
             {
               // comments are allowed
               "ReverseProxy": {
@@ -134,9 +160,15 @@ public class OtherProxyTests
                 }
               }
             }
-            """, "appsettings.json", new() { ["ReverseProxy__Clusters__orders__Destinations__d1__Address"] = "http://orders-1:80" });
+            """,
+            "appsettings.json",
+            new() { ["ReverseProxy__Clusters__orders__Destinations__d1__Address"] = "http://orders-1:80" }
+        );
 
-        Assert.Equal(["#/orders/{**rest} -> http://orders-1:80, http://orders-2:80", "#/lost -> ", "#/empty -> "], routes.Lines());
+        Assert.Equal(
+            ["#/orders/{**rest} -> http://orders-1:80, http://orders-2:80", "#/lost -> ", "#/empty -> "],
+            routes.Lines()
+        );
         Assert.Equal("compose.yaml", routes.Routes[0].Backends[0].At.At.Path);
         Assert.Equal(2, routes.Unknowns.Length);
         Assert.Equal(("shop.local", 5), (routes.Routes[0].Host, routes.Routes[0].At.At.Line));

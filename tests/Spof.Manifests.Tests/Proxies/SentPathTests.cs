@@ -15,7 +15,14 @@ public sealed class SentPathTests
     [InlineData("rewrite ^/api/(.*)$ /$1 break; proxy_pass http://orders;", "/")]
     [InlineData("rewrite_log on; proxy_pass http://orders;", null)]
     public void Nginx_changes_it_by_an_address_with_a_path_or_a_rewrite(string location, string? sent) =>
-        Assert.Equal(sent, Assert.Single(ProxyText.Parse(new NginxConfigParser(), $"server {{ listen 80; location /api/ {{ {location} }} }}").Routes).SentPath);
+        Assert.Equal(
+            sent,
+            Assert
+                .Single(
+                    ProxyText.Parse(new NginxConfigParser(), $"server {{ listen 80; location /api/ {{ {location} }} }}").Routes
+                )
+                .SentPath
+        );
 
     [Theory]
     [InlineData("", null)]
@@ -26,11 +33,14 @@ public sealed class SentPathTests
     [InlineData("{ \"PathPrefix\": \"/v2\" }", "/v2/api/track/")]
     public void Yarp_changes_it_by_transforms(string transform, string? sent)
     {
-        var routes = ProxyText.Parse(new YarpConfigParser(), $$"""
+        var routes = ProxyText.Parse(
+            new YarpConfigParser(),
+            $$"""
             { "ReverseProxy": {
               "Routes": { "r": { "ClusterId": "c", "Match": { "Path": "/api/track/{**rest}" }, "Transforms": [ {{transform}} ] } },
               "Clusters": { "c": { "Destinations": { "d": { "Address": "http://tracking:8080/" } } } } } }
-            """);
+            """
+        );
 
         Assert.Equal(sent, Assert.Single(routes.Routes).SentPath);
     }
@@ -40,7 +50,9 @@ public sealed class SentPathTests
     [InlineData("prefix_rewrite: /v2, ", "/v2")]
     public void Envoy_changes_it_by_a_prefix(string rewrite, string? sent)
     {
-        var routes = ProxyText.Parse(new EnvoyConfigParser(), $$"""
+        var routes = ProxyText.Parse(
+            new EnvoyConfigParser(),
+            $$"""
             static_resources:
               listeners:
                 - address: { socket_address: { address: 0.0.0.0, port_value: 80 } }
@@ -53,7 +65,8 @@ public sealed class SentPathTests
               clusters:
                 - name: orders
                   load_assignment: { endpoints: [ { lb_endpoints: [ { endpoint: { address: { socket_address: { address: orders, port_value: 80 } } } } ] } ] }
-            """);
+            """
+        );
 
         Assert.Equal(sent, Assert.Single(routes.Routes).SentPath);
     }
@@ -63,21 +76,46 @@ public sealed class SentPathTests
     [InlineData("{ nginx.ingress.kubernetes.io/rewrite-target: /$2 }", "/")]
     [InlineData("{ nginx.ingress.kubernetes.io/rewrite-target: /v2/$2 }", "/v2/")]
     public void An_Ingress_changes_it_by_an_annotation(string annotations, string? sent) =>
-        Assert.Equal(sent, Assert.Single(KubernetesText.Read($$"""
-            apiVersion: networking.k8s.io/v1
-            kind: Ingress
-            metadata: { name: shop, annotations: {{annotations}} }
-            spec: { rules: [ { http: { paths: [ { path: "/api(/|$)(.*)", backend: { service: { name: orders, port: { number: 80 } } } } ] } } ] }
-            """).Routes).SentPath);
+        Assert.Equal(
+            sent,
+            Assert
+                .Single(
+                    KubernetesText
+                        .Read(
+                            $$"""
+                            apiVersion: networking.k8s.io/v1
+                            kind: Ingress
+                            metadata: { name: shop, annotations: {{annotations}} }
+                            spec: { rules: [ { http: { paths: [ { path: "/api(/|$)(.*)", backend: { service: { name: orders, port: { number: 80 } } } } ] } } ] }
+                            """
+                        )
+                        .Routes
+                )
+                .SentPath
+        );
 
     [Theory]
     [InlineData("", null)]
-    [InlineData("filters: [ { type: URLRewrite, urlRewrite: { path: { type: ReplacePrefixMatch, replacePrefixMatch: / } } } ], ", "/")]
+    [InlineData(
+        "filters: [ { type: URLRewrite, urlRewrite: { path: { type: ReplacePrefixMatch, replacePrefixMatch: / } } } ], ",
+        "/"
+    )]
     public void A_route_of_the_Gateway_API_changes_it_by_a_filter(string filters, string? sent) =>
-        Assert.Equal(sent, Assert.Single(KubernetesText.Read($$"""
-            apiVersion: gateway.networking.k8s.io/v1
-            kind: HTTPRoute
-            metadata: { name: shop }
-            spec: { parentRefs: [ { name: public } ], rules: [ { {{filters}}matches: [ { path: { value: /api } } ], backendRefs: [ { name: orders, port: 80 } ] } ] }
-            """).Routes).SentPath);
+        Assert.Equal(
+            sent,
+            Assert
+                .Single(
+                    KubernetesText
+                        .Read(
+                            $$"""
+                            apiVersion: gateway.networking.k8s.io/v1
+                            kind: HTTPRoute
+                            metadata: { name: shop }
+                            spec: { parentRefs: [ { name: public } ], rules: [ { {{filters}}matches: [ { path: { value: /api } } ], backendRefs: [ { name: orders, port: 80 } ] } ] }
+                            """
+                        )
+                        .Routes
+                )
+                .SentPath
+        );
 }

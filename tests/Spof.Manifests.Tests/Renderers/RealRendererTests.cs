@@ -34,9 +34,12 @@ public sealed class RealRendererTests
         { apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: { name: more }, spec: { scaleTargetRef: { kind: Deployment, name: desk } } }
         """;
 
-    private const string Pod = "patches:\n- target: { labelSelector: 'tier in (front, back)' }\n  patch: |\n    kind: Any\n    metadata: { name: any }\n    spec:\n      template:\n        spec: ";
+    private const string Pod =
+        "patches:\n- target: { labelSelector: 'tier in (front, back)' }\n  patch: |\n    kind: Any\n    metadata: { name: any }\n    spec:\n      template:\n        spec: ";
 
-    private static readonly List<Value> Recorded = YamlConversion.Parse(File.ReadAllText(Path.Join(AppContext.BaseDirectory, "Renderers", "recorded.json")))[0].Items;
+    private static readonly List<Value> Recorded = YamlConversion
+        .Parse(File.ReadAllText(Path.Join(AppContext.BaseDirectory, "Renderers", "recorded.json")))[0]
+        .Items;
 
     /// <summary>One template a line.</summary>
     private static readonly string[] Expressions = """
@@ -84,52 +87,94 @@ public sealed class RealRendererTests
         using var tree = new TempTree([.. row["files"].Entries.Select(f => (f.Key, f.Value.Text!))]);
         var arguments = row["args"].Items.ConvertAll(a => a.Text!);
 
-        var made = Rendered.ByUs(Rendered.FilesIn(tree.Root), arguments is [var overlay] ? overlay : "", new()
-        {
-            Values = arguments is ["-f", var file] ? [file] : [], Set = arguments is ["--set", var assignment] ? [assignment] : [],
-        });
+        var made = Rendered.ByUs(
+            Rendered.FilesIn(tree.Root),
+            arguments is [var overlay] ? overlay : "",
+            new()
+            {
+                Values = arguments is ["-f", var file] ? [file] : [],
+                Set = arguments is ["--set", var assignment] ? [assignment] : [],
+            }
+        );
 
-        Assert.Equal(row["truth"]["v4.2.0"].Or(row["truth"]).Items.Select(t => t.Text == "kind=false" ? "kind=true" : t.Text).Order(), made.Objects.SelectMany(Summary).Order());
-        Assert.All(made.Objects.Where(o => o.ObjectKind == "Deployment"), o => Assert.Equal(row["truth"].Map is not null, o["spec"]["replicas"].Unknown is not null));
+        Assert.Equal(
+            row["truth"]["v4.2.0"].Or(row["truth"]).Items.Select(t => t.Text == "kind=false" ? "kind=true" : t.Text).Order(),
+            made.Objects.SelectMany(Summary).Order()
+        );
+        Assert.All(made.Objects.Where(o => o.ObjectKind == "Deployment"), o =>
+            Assert.Equal(row["truth"].Map is not null, o["spec"]["replicas"].Unknown is not null)
+        );
     }
 
     [Fact]
     public void The_language_and_its_functions_give_the_same_texts()
     {
         using var tree = new TempTree(
-            ("Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.2.3 }"), ("conf/a.txt", "one\ntwo\n"),
-            ("values.yaml", """{ map: { b: { c: [] }, a: 1, gone: null }, list: ['{{ "x" }}', "1", "", "a: b", [2, { k: v, l: w }], "yes"], template: '{{ .Release.Name }}', text: "a\nb\n" }"""),
-            ("templates/_all.tpl", string.Concat(Expressions.Select((text, i) => $"{{{{ define \"{i}\" }}}}{text}{{{{ end }}}}\n"))),
-            ("templates/all.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: all }\ndata:\n" + string.Concat(Expressions.Select((_, i) => $"  line{i}: {{{{ include \"{i}\" . | quote }}}}\n"))));
+            ("Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.2.3 }"),
+            ("conf/a.txt", "one\ntwo\n"),
+            (
+                "values.yaml",
+                """{ map: { b: { c: [] }, a: 1, gone: null }, list: ['{{ "x" }}', "1", "", "a: b", [2, { k: v, l: w }], "yes"], template: '{{ .Release.Name }}', text: "a\nb\n" }"""
+            ),
+            (
+                "templates/_all.tpl",
+                string.Concat(Expressions.Select((text, i) => $"{{{{ define \"{i}\" }}}}{text}{{{{ end }}}}\n"))
+            ),
+            (
+                "templates/all.yaml",
+                "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: all }\ndata:\n"
+                    + string.Concat(Expressions.Select((_, i) => $"  line{i}: {{{{ include \"{i}\" . | quote }}}}\n"))
+            )
+        );
 
         AssertSame(tree, "");
     }
 
     [Theory]
     [InlineData("namePrefix: a-\nnameSuffix: -z\nnamespace: library")]
-    [InlineData("patchesJSON6902: [{ target: { kind: Service, name: shelf }, patch: '- { op: add, path: /spec/type, value: NodePort }' }]")]
-    [InlineData("patches: [{ patch: '{ apiVersion: v1, kind: List, items: [{ apiVersion: v1, kind: Service, metadata: { name: shelf }, spec: { type: NodePort } }] }' }]")]
+    [InlineData(
+        "patchesJSON6902: [{ target: { kind: Service, name: shelf }, patch: '- { op: add, path: /spec/type, value: NodePort }' }]"
+    )]
+    [InlineData(
+        "patches: [{ patch: '{ apiVersion: v1, kind: List, items: [{ apiVersion: v1, kind: Service, metadata: { name: shelf }, spec: { type: NodePort } }] }' }]"
+    )]
     [InlineData("commonLabels: { team: x }\ncommonAnnotations: { note: z }")]
     [InlineData("labels: [{ pairs: { a: b } }, { pairs: { c: d }, includeTemplates: true }]")]
-    [InlineData("images: [{ name: 'hub:5000/desk', newName: other }, { name: side, newTag: '2' }, { name: desk, newTag: never }]")]
+    [InlineData(
+        "images: [{ name: 'hub:5000/desk', newName: other }, { name: side, newTag: '2' }, { name: desk, newTag: never }]"
+    )]
     [InlineData("configMapGenerator: [{ name: settings, behavior: merge, literals: ['B=\"<2>\"'], files: [other=vars.env] }]")]
     [InlineData("secretGenerator: [{ name: keys, envs: [vars.env] }]")]
-    [InlineData("generatorOptions: { disableNameSuffixHash: true }\nconfigMapGenerator: [{ name: settings, behavior: replace, envs: [vars.env] }]")]
+    [InlineData(
+        "generatorOptions: { disableNameSuffixHash: true }\nconfigMapGenerator: [{ name: settings, behavior: replace, envs: [vars.env] }]"
+    )]
     [InlineData("namePrefix: a-\nvars: [{ name: SHELF, objref: { apiVersion: v1, kind: Service, name: shelf } }]")]
-    [InlineData(Pod + "{ containers: [{ name: side, image: new }, { name: main, env: [{ name: C, value: c }, { name: B, value: null }] }] }")]
+    [InlineData(
+        Pod
+            + "{ containers: [{ name: side, image: new }, { name: main, env: [{ name: C, value: c }, { name: B, value: null }] }] }"
+    )]
     [InlineData(Pod + "{ containers: [{ name: side, $patch: delete }], topologySpreadConstraints: [] }")]
     [InlineData(Pod + "{ containers: [{ name: only }, { $patch: replace }] }")]
     [InlineData("patches: [{ patch: '{ apiVersion: v1, kind: Service, metadata: { name: shelf }, $patch: delete }' }]")]
-    [InlineData("patches: [{ target: { kind: Service }, patch: \"- { op: add, path: /spec/ports/-, value: { port: 1 } }\\n- { op: move, from: /spec/selector, path: /spec/a~1b }\" }]")]
+    [InlineData(
+        "patches: [{ target: { kind: Service }, patch: \"- { op: add, path: /spec/ports/-, value: { port: 1 } }\\n- { op: move, from: /spec/selector, path: /spec/a~1b }\" }]"
+    )]
     [InlineData("patches: [{ target: { kind: Service }, patch: '- { op: add, path: /metadata/annotations/a, value: b }' }]")]
-    [InlineData("replacements: [{ source: { kind: Service }, targets: [{ select: { kind: Deployment }, options: { delimiter: ':', index: 1 }, "
-        + "fieldPaths: ['spec.template.spec.containers.[name=main].env.*.value'] }] }]")]
-    [InlineData("replacements: [{ source: { kind: ConfigMap, fieldPath: data.A }, targets: [{ select: { kind: Deployment }, options: { create: true }, fieldPaths: [spec.replicas] }] }]")]
+    [InlineData(
+        "replacements: [{ source: { kind: Service }, targets: [{ select: { kind: Deployment }, options: { delimiter: ':', index: 1 }, "
+            + "fieldPaths: ['spec.template.spec.containers.[name=main].env.*.value'] }] }]"
+    )]
+    [InlineData(
+        "replacements: [{ source: { kind: ConfigMap, fieldPath: data.A }, targets: [{ select: { kind: Deployment }, options: { create: true }, fieldPaths: [spec.replicas] }] }]"
+    )]
     public void An_overlay_gives_the_same_objects(string change)
     {
         using var tree = new TempTree(
-            ("base/all.yaml", Base), ("base/kustomization.yaml", "resources: [all.yaml]\nconfigMapGenerator: [{ name: settings, literals: [A=1] }]"),
-            ("over/kustomization.yaml", $"resources: [../base]\n{change}\n"), ("over/vars.env", "# none\nC=\"3\"\n"));
+            ("base/all.yaml", Base),
+            ("base/kustomization.yaml", "resources: [all.yaml]\nconfigMapGenerator: [{ name: settings, literals: [A=1] }]"),
+            ("over/kustomization.yaml", $"resources: [../base]\n{change}\n"),
+            ("over/vars.env", "# none\nC=\"3\"\n")
+        );
 
         AssertSame(tree, "over");
     }
@@ -149,13 +194,17 @@ public sealed class RealRendererTests
             ("all.yaml", Objects.Replace("CONTAINER", "{ name: c, image: desk, env: [{ name: A }] }", StringComparison.Ordinal)),
             ("patch.yaml", Objects.Replace("CONTAINER", "{ name: c, env: [{ name: B }] }", StringComparison.Ordinal)),
             ("kustomization.yaml", "resources: [all.yaml]\npatches: [{ path: patch.yaml }]\n" + field),
-            ("schema.yaml", """
+            (
+                "schema.yaml",
+                """
                 definitions:
                   Pod: { properties: { containers: { type: array, items: { type: object }, x-kubernetes-patch-strategy: merge, x-kubernetes-patch-merge-key: name } } }
                   Rollout:
                     x-kubernetes-group-version-kind: [{ group: argoproj.io, version: v1alpha1, kind: Rollout }]
                     properties: { spec: { properties: { template: { properties: { spec: { $ref: '#/definitions/Pod' } } } } } }
-                """));
+                """
+            )
+        );
 
         AssertSame(tree, "");
     }
@@ -168,14 +217,21 @@ public sealed class RealRendererTests
         Assert.SkipWhen(root is null, "SPOF_RENDER_TREE names no folder.");
         var files = Rendered.FilesIn(root);
 
-        var units = (from path in files.Paths
-                     where (KustomizeBuild.IsKustomization(path) || RootedPath.FileName(path) == Chart.FileName) && !Chart.IsPart(path, files)
-                     let folder = RootedPath.Folder(path)
-                     let real = Rendered.ByTheRealTool(Path.Join(root, folder))
-                     where real is not null
-                     select Rendered.ByUs(files, folder).DifferencesFrom(real).Select(d => $"\n{folder} {d}").ToList()).ToList();
+        var units = (
+            from path in files.Paths
+            where
+                (KustomizeBuild.IsKustomization(path) || RootedPath.FileName(path) == Chart.FileName)
+                && !Chart.IsPart(path, files)
+            let folder = RootedPath.Folder(path)
+            let real = Rendered.ByTheRealTool(Path.Join(root, folder))
+            where real is not null
+            select Rendered.ByUs(files, folder).DifferencesFrom(real).Select(d => $"\n{folder} {d}").ToList()
+        ).ToList();
 
-        Assert.True(units.TrueForAll(u => u.Count == 0), $"{units.Count(u => u.Count == 0)} of {units.Count} are the same{string.Concat(units.SelectMany(u => u))}");
+        Assert.True(
+            units.TrueForAll(u => u.Count == 0),
+            $"{units.Count(u => u.Count == 0)} of {units.Count} are the same{string.Concat(units.SelectMany(u => u))}"
+        );
     }
 
     private static void AssertSame(TempTree tree, string folder)
@@ -186,11 +242,19 @@ public sealed class RealRendererTests
         Assert.True(differences.Length == 0, differences);
     }
 
-    private static IEnumerable<string> Summary(Value item) => item.ObjectKind switch
-    {
-        "Service" => [$"service {item.Name}"],
-        "ConfigMap" => item["data"].Entries.Select(e => $"{e.Key}={e.Value.Text}"),
-        _ => [$"{item.Name} replicas={item["spec"]["replicas"].Text ?? "absent"}" + string.Concat(
-            item.Find("spec.template.spec.containers").Items.SelectMany(c => c["env"].Items).Select(e => $" env={{\"{e["name"].Text}\": {JsonSerializer.Serialize(e["value"].Text)}}}"))],
-    };
+    private static IEnumerable<string> Summary(Value item) =>
+        item.ObjectKind switch
+        {
+            "Service" => [$"service {item.Name}"],
+            "ConfigMap" => item["data"].Entries.Select(e => $"{e.Key}={e.Value.Text}"),
+            _ =>
+            [
+                $"{item.Name} replicas={item["spec"]["replicas"].Text ?? "absent"}"
+                    + string.Concat(
+                        item.Find("spec.template.spec.containers")
+                            .Items.SelectMany(c => c["env"].Items)
+                            .Select(e => $" env={{\"{e["name"].Text}\": {JsonSerializer.Serialize(e["value"].Text)}}}")
+                    ),
+            ],
+        };
 }

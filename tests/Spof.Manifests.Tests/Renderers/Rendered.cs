@@ -14,20 +14,25 @@ internal sealed record Rendered(List<Value> Objects, List<Gap> Gaps)
     /// <summary>The folder that holds the real tools; null where nobody names one.</summary>
     public static string? Tools { get; } = Environment.GetEnvironmentVariable("SPOF_RENDERERS");
 
-    public static FileSet FilesIn(string root) => new(root, ManifestFiles.List(new() { Root = root }, default).Paths, int.MaxValue);
+    public static FileSet FilesIn(string root) =>
+        new(root, ManifestFiles.List(new() { Root = root }, default).Paths, int.MaxValue);
 
     public static Rendered ByUs(FileSet files, string folder, StatedDeployments? stated = null)
     {
         var rendering = new Rendering(new(files, "Production") { Stated = stated ?? new() }, "test");
         return new(
-            Chart.IsAt(folder, files) ? new HelmRenderer(new("demo", null, Value.Null), rendering).Render(folder) : [.. Deployment.OfOverlay(folder, new("test", 1)).Render(rendering)],
-            rendering.Gaps);
+            Chart.IsAt(folder, files)
+                ? new HelmRenderer(new("demo", null, Value.Null), rendering).Render(folder)
+                : [.. Deployment.OfOverlay(folder, new("test", 1)).Render(rendering)],
+            rendering.Gaps
+        );
     }
 
     /// <summary>Null where the tool refuses.</summary>
     public static List<Value>? ByTheRealTool(string folder)
     {
-        string[] command = File.Exists(Path.Join(folder, Chart.FileName)) ? ["helm", "template", "demo", folder]
+        string[] command = File.Exists(Path.Join(folder, Chart.FileName))
+            ? ["helm", "template", "demo", folder]
             : ["kustomize", "build", "--load-restrictor", "LoadRestrictionsNone", folder];
         return Run(folder, command) is { } text ? [.. YamlConversion.Parse(text).SelectMany(ObjectValues.ObjectsIn)] : null;
     }
@@ -36,7 +41,14 @@ internal sealed record Rendered(List<Value> Objects, List<Gap> Gaps)
     public static string? Run(string folder, params string[] command)
     {
         Assert.SkipUnless(File.Exists(Path.Join(Tools, command[0])), $"SPOF_RENDERERS names no folder with {command[0]}.");
-        using var tool = Process.Start(new ProcessStartInfo(Path.Join(Tools, command[0]), command[1..]) { WorkingDirectory = folder, RedirectStandardOutput = true, RedirectStandardError = true })!;
+        using var tool = Process.Start(
+            new ProcessStartInfo(Path.Join(Tools, command[0]), command[1..])
+            {
+                WorkingDirectory = folder,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
+        )!;
         tool.BeginErrorReadLine();
         var text = tool.StandardOutput.ReadToEnd();
         tool.WaitForExit();
@@ -44,13 +56,21 @@ internal sealed record Rendered(List<Value> Objects, List<Gap> Gaps)
     }
 
     /// <summary>The paths of all that differs in the objects that are read, apart from what we call unknown, and sums of texts.</summary>
-    public IEnumerable<string> DifferencesFrom(List<Value> real) => Differences(ById(Objects), ById(real), "").Concat(Gaps.Where(g => g.IsError).Select(g => $"{g.At} {g.Reason}"));
+    public IEnumerable<string> DifferencesFrom(List<Value> real) =>
+        Differences(ById(Objects), ById(real), "").Concat(Gaps.Where(g => g.IsError).Select(g => $"{g.At} {g.Reason}"));
 
-    private static Value ById(List<Value> objects) => Value.MapOf(objects.Where(o => KindCatalog.IsRead(o.Group, o.ObjectKind)).Select(o => ($"{o.ObjectKind}:{o.Namespace}:{o.Name}", o)));
+    private static Value ById(List<Value> objects) =>
+        Value.MapOf(
+            objects
+                .Where(o => KindCatalog.IsRead(o.Group, o.ObjectKind))
+                .Select(o => ($"{o.ObjectKind}:{o.Namespace}:{o.Name}", o))
+        );
 
     private static IEnumerable<string> Differences(Value ours, Value real, string path) =>
-        ours.Map is not null && real.Map is not null ? ours.Map.Keys.Union(real.Map.Keys).SelectMany(key => Differences(ours[key], real[key], $"{path}/{key}"))
-        : ours.Items.Count > 0 && ours.Items.Count == real.Items.Count ? ours.Items.SelectMany((item, i) => Differences(item, real.Items[i], $"{path}/{i}"))
+        ours.Map is not null && real.Map is not null
+            ? ours.Map.Keys.Union(real.Map.Keys).SelectMany(key => Differences(ours[key], real[key], $"{path}/{key}"))
+        : ours.Items.Count > 0 && ours.Items.Count == real.Items.Count
+            ? ours.Items.SelectMany((item, i) => Differences(item, real.Items[i], $"{path}/{i}"))
         : ours.Unknown is not null || ours.IsSameAs(real) || path.Contains("checksum", StringComparison.Ordinal) ? []
         : [$"{path}: {Templates.GoText.ToJson(ours)} instead of {Templates.GoText.ToJson(real)}"];
 }

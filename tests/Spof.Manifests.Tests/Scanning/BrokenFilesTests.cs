@@ -5,7 +5,8 @@ namespace Spof.Manifests.Tests.Scanning;
 /// <summary>What is certainly a manifest and cannot be read is an error; broken text that is none is not.</summary>
 public sealed class BrokenFilesTests
 {
-    private const string Pod = "apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec: { containers: [ { name: m, image: i } ] }\n";
+    private const string Pod =
+        "apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec: { containers: [ { name: m, image: i } ] }\n";
 
     private static Gap OnlyGap(params (string Path, string Text)[] files)
     {
@@ -86,7 +87,9 @@ public sealed class BrokenFilesTests
     public void A_broken_Compose_file_does_not_hide_the_others_of_its_folder()
     {
         using var tree = new TempTree(
-            ("docker-compose.yml", "services: {\n"), ("docker-compose.prod.yml", "services:\n  web: { image: nginx }\n"));
+            ("docker-compose.yml", "services: {\n"),
+            ("docker-compose.prod.yml", "services:\n  web: { image: nginx }\n")
+        );
 
         var model = tree.Read();
 
@@ -111,7 +114,9 @@ public sealed class BrokenFilesTests
 
     [Theory]
     [InlineData("kind: Deployment\nmetadata: { name: a }\nspec: { replicas: 1 }\n")]
-    [InlineData("apiVersion: apps/v1\nkind: 7\nmetadata: { name: a }\nspec: { template: { spec: { containers: [ { image: i } ] } } }\n")]
+    [InlineData(
+        "apiVersion: apps/v1\nkind: 7\nmetadata: { name: a }\nspec: { template: { spec: { containers: [ { image: i } ] } } }\n"
+    )]
     public void An_object_without_a_readable_header_is_an_error(string text)
     {
         var gap = OnlyGap(("a.yaml", text));
@@ -155,14 +160,24 @@ public sealed class BrokenFilesTests
     }
 
     [Theory]
-    [InlineData("nginx", "/etc/nginx/conf.d/default.conf", "site.conf", "server {\n  listen 80;\n  location / { proxy_pass http://api }\n")]
+    [InlineData(
+        "nginx",
+        "/etc/nginx/conf.d/default.conf",
+        "site.conf",
+        "server {\n  listen 80;\n  location / { proxy_pass http://api }\n"
+    )]
     [InlineData("haproxy", "/usr/local/etc/haproxy/haproxy.cfg", "haproxy.cfg", "listen web\n  bind *:80\n  server one\n")]
     [InlineData("envoyproxy/envoy", "/etc/envoy/envoy.yaml", "envoy.yaml", "static_resources:\n  listeners: [\n")]
     [InlineData("caddy", "/etc/caddy/Caddyfile", "Caddyfile", "example.org {\n  reverse_proxy api:80\n")]
     public void A_broken_configuration_of_a_proxy_is_an_error(string image, string target, string path, string text)
     {
         using var tree = new TempTree(
-            (path, text), ("compose.yaml", $"services:\n  web: {{ image: {image}, volumes: [ './{path}:{target}' ] }}\n  api: {{ image: api }}\n"));
+            (path, text),
+            (
+                "compose.yaml",
+                $"services:\n  web: {{ image: {image}, volumes: [ './{path}:{target}' ] }}\n  api: {{ image: api }}\n"
+            )
+        );
 
         Assert.Contains(tree.Read().Gaps, g => g.IsError && g.At.Path == path);
     }

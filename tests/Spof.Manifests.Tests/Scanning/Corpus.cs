@@ -6,7 +6,8 @@ namespace Spof.Manifests.Tests.Scanning;
 internal static class Corpus
 {
     /// <summary>Reads a tree without its charts, which deploy the same system once more.</summary>
-    public static ManifestModel Read(string tree) => ManifestReader.Read(new ManifestReaderOptions { Root = Folder(tree), Exclude = ["**/helm/**", "**/helm-chart/**"] });
+    public static ManifestModel Read(string tree) =>
+        ManifestReader.Read(new ManifestReaderOptions { Root = Folder(tree), Exclude = ["**/helm/**", "**/helm-chart/**"] });
 
     public static string Folder(string tree)
     {
@@ -15,7 +16,8 @@ internal static class Corpus
         return folder;
     }
 
-    public static TargetDeclaration ReadKubernetes(string tree) => Read(tree).Targets.Single(t => t.Kind == TargetKind.Kubernetes);
+    public static TargetDeclaration ReadKubernetes(string tree) =>
+        Read(tree).Targets.Single(t => t.Kind == TargetKind.Kubernetes);
 
     public static DirectoryInfo? Checkout()
     {
@@ -30,7 +32,11 @@ internal static class Corpus
 
     private static string? Find(string tree)
     {
-        string?[] places = [Path.Combine(Checkout()?.Parent?.FullName ?? "", "shared", "corpus"), Environment.GetEnvironmentVariable("SPOF_CORPUS")];
+        string?[] places =
+        [
+            Path.Combine(Checkout()?.Parent?.FullName ?? "", "shared", "corpus"),
+            Environment.GetEnvironmentVariable("SPOF_CORPUS"),
+        ];
         return places.Where(p => !string.IsNullOrEmpty(p)).Select(p => Path.Combine(p!, tree)).FirstOrDefault(Directory.Exists);
     }
 }

@@ -53,12 +53,19 @@ public sealed class GrowthTests
     [Fact]
     public void No_pattern_begins_a_line_with_blanks_that_may_be_other_lines()
     {
-        var patterns = typeof(ManifestReader).Assembly.GetTypes()
-            .SelectMany(t => t.GetMethods(BindingFlags.Static | BindingFlags.NonPublic | BindingFlags.Public | BindingFlags.DeclaredOnly))
-            .Select(m => m.GetCustomAttribute<GeneratedRegexAttribute>()).OfType<GeneratedRegexAttribute>().ToArray();
+        var patterns = typeof(ManifestReader)
+            .Assembly.GetTypes()
+            .SelectMany(t =>
+                t.GetMethods(BindingFlags.Static | BindingFlags.NonPublic | BindingFlags.Public | BindingFlags.DeclaredOnly)
+            )
+            .Select(m => m.GetCustomAttribute<GeneratedRegexAttribute>())
+            .OfType<GeneratedRegexAttribute>()
+            .ToArray();
 
         Assert.True(patterns.Length >= 3);
-        Assert.All(patterns.Where(p => p.Options.HasFlag(RegexOptions.Multiline)), p => Assert.DoesNotContain("^\\s", p.Pattern, StringComparison.Ordinal));
+        Assert.All(patterns.Where(p => p.Options.HasFlag(RegexOptions.Multiline)), p =>
+            Assert.DoesNotContain("^\\s", p.Pattern, StringComparison.Ordinal)
+        );
     }
 
     [Theory]

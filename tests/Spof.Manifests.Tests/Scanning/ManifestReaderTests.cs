@@ -6,14 +6,24 @@ namespace Spof.Manifests.Tests.Scanning;
 
 public sealed class ManifestReaderTests
 {
-    private static string Pod(string name) => $"apiVersion: v1\nkind: Pod\nmetadata: {{ name: {name} }}\nspec: {{ containers: [ {{ name: m, image: i }} ] }}\n";
+    private static string Pod(string name) =>
+        $"apiVersion: v1\nkind: Pod\nmetadata: {{ name: {name} }}\nspec: {{ containers: [ {{ name: m, image: i }} ] }}\n";
 
-    private static string[] Pods(Model.ManifestModel model) => [.. model.Targets.SelectMany(t => t.Workloads).Select(w => w.Name)];
+    private static string[] Pods(Model.ManifestModel model) =>
+        [.. model.Targets.SelectMany(t => t.Workloads).Select(w => w.Name)];
 
     [Fact]
     public void Manifests_are_found_in_every_folder_and_listed_as_inputs()
     {
-        using var tree = new TempTree(("deploy/a.yaml", Pod("a")), ("b.yml", Pod("b")), ("c.json", """{ "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "c" }, "spec": { "containers": [ { "image": "i" } ] } }"""), ("readme.md", Pod("d")));
+        using var tree = new TempTree(
+            ("deploy/a.yaml", Pod("a")),
+            ("b.yml", Pod("b")),
+            (
+                "c.json",
+                """{ "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "c" }, "spec": { "containers": [ { "image": "i" } ] } }"""
+            ),
+            ("readme.md", Pod("d"))
+        );
 
         var model = tree.Read();
 
@@ -59,7 +69,11 @@ public sealed class ManifestReaderTests
     [Fact]
     public void A_manifest_that_lies_among_build_output_is_noted()
     {
-        using var tree = new TempTree(("src/bin/Release/Shop.dll", ""), ("src/bin/Release/docker-compose.yml", "services: { web: { image: nginx } }\n"), ("x/bin/x.dll", ""));
+        using var tree = new TempTree(
+            ("src/bin/Release/Shop.dll", ""),
+            ("src/bin/Release/docker-compose.yml", "services: { web: { image: nginx } }\n"),
+            ("x/bin/x.dll", "")
+        );
 
         var gap = Assert.Single(tree.Read().Gaps);
 
@@ -113,8 +127,12 @@ public sealed class ManifestReaderTests
 
         Assert.Equal(["a"], Pods(model));
         Assert.Equal(
-            [("link.yaml", "File cannot be read: it cannot be opened."), ("pipe.yaml", "File cannot be read: it cannot be opened.")],
-            model.Gaps.Select(g => (g.At.Path, g.Reason)));
+            [
+                ("link.yaml", "File cannot be read: it cannot be opened."),
+                ("pipe.yaml", "File cannot be read: it cannot be opened."),
+            ],
+            model.Gaps.Select(g => (g.At.Path, g.Reason))
+        );
     }
 
     [Fact]
@@ -129,7 +147,11 @@ public sealed class ManifestReaderTests
     [Fact]
     public void Binary_and_large_files_are_gaps()
     {
-        using var tree = new TempTree(("a.yaml", "apiVersion: v1\0"), ("b.yaml", Pod("b") + new string('#', 2000)), ("c.png", "\0\0"));
+        using var tree = new TempTree(
+            ("a.yaml", "apiVersion: v1\0"),
+            ("b.yaml", Pod("b") + new string('#', 2000)),
+            ("c.png", "\0\0")
+        );
 
         var model = tree.Read(o => o with { MaxFileSize = 1000 });
 
@@ -165,7 +187,12 @@ public sealed class ManifestReaderTests
     {
         var text = attack switch
         {
-            "alias" => "a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n" + string.Concat(Enumerable.Range(1, 11).Select(i => $"a{i}: &a{i} [{string.Join(", ", Enumerable.Repeat($"*a{i - 1}", 10))}]\n")),
+            "alias" => "a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n"
+                + string.Concat(
+                    Enumerable
+                        .Range(1, 11)
+                        .Select(i => $"a{i}: &a{i} [{string.Join(", ", Enumerable.Repeat($"*a{i - 1}", 10))}]\n")
+                ),
             "deep" => "x: " + new string('[', 100_000) + "\n",
             "duplicate" => "metadata: { name: a, name: b }\n",
             _ => "metadata:\n\tname: a\n",
@@ -190,7 +217,10 @@ public sealed class ManifestReaderTests
     [Fact]
     public void A_project_of_the_Azure_Developer_CLI_is_listed()
     {
-        using var tree = new TempTree(("azure.yaml", "name: todo\nservices: { api: { project: src/api } }\n"), ("other/azure.yaml", "color: azure\n"));
+        using var tree = new TempTree(
+            ("azure.yaml", "name: todo\nservices: { api: { project: src/api } }\n"),
+            ("other/azure.yaml", "color: azure\n")
+        );
 
         Assert.Equal("azure.yaml", Assert.Single(tree.Read().Gaps).At.Path);
     }
@@ -200,24 +230,36 @@ public sealed class ManifestReaderTests
     {
         const string Site = "server { listen 80; location / { proxy_pass http://api; } }\n";
         using var tree = new TempTree(
-            ("compose.yaml", "services:\n  web: { image: nginx, volumes: [ './used.conf:/etc/nginx/conf.d/default.conf' ] }\n  api: { image: api }\n"),
-            ("used.conf", Site), ("web/default.conf.template", Site), ("lb/haproxy.cfg", "listen a\n  bind *:80\n  server b b:80\n"),
-            ("app.conf", "colour = blue\n"), ("letter.template", "Dear customer"));
+            (
+                "compose.yaml",
+                "services:\n  web: { image: nginx, volumes: [ './used.conf:/etc/nginx/conf.d/default.conf' ] }\n  api: { image: api }\n"
+            ),
+            ("used.conf", Site),
+            ("web/default.conf.template", Site),
+            ("lb/haproxy.cfg", "listen a\n  bind *:80\n  server b b:80\n"),
+            ("app.conf", "colour = blue\n"),
+            ("letter.template", "Dear customer")
+        );
 
         Assert.Equal(
             [
                 ("lb/haproxy.cfg", "no container in the scanned manifests is seen to use this haproxy configuration"),
                 ("web/default.conf.template", "no container in the scanned manifests is seen to use this nginx configuration"),
             ],
-            tree.Read().Gaps.Select(g => (g.At.Path, g.Reason)));
+            tree.Read().Gaps.Select(g => (g.At.Path, g.Reason))
+        );
     }
 
     [Fact]
     public void Templates_of_a_chart_are_read_once_and_rendered()
     {
         using var tree = new TempTree(
-            ("chart/Chart.yaml", "apiVersion: v2\nname: x\n"), ("chart/templates/plain.yaml", Pod("a")), ("chart/templates/sub/x.yaml", Pod("b")),
-            ("chart/templates/t.yaml", "{{- if .Values.x }}\napiVersion: v1\nkind: Pod\n{{- end }}\n"), ("chartered/templates/c.yaml", Pod("c")));
+            ("chart/Chart.yaml", "apiVersion: v2\nname: x\n"),
+            ("chart/templates/plain.yaml", Pod("a")),
+            ("chart/templates/sub/x.yaml", Pod("b")),
+            ("chart/templates/t.yaml", "{{- if .Values.x }}\napiVersion: v1\nkind: Pod\n{{- end }}\n"),
+            ("chartered/templates/c.yaml", Pod("c"))
+        );
 
         var model = tree.Read();
 
@@ -231,7 +273,11 @@ public sealed class ManifestReaderTests
         const string Chart = "apiVersion: v2\nname: x\n";
         const string Envoy = "static_resources:\n  clusters: []\n";
         using var tree = new TempTree(
-            ("shop/Chart.yaml", Chart), ("shop/envoy.yaml", Envoy), ("shop/charts/orders/Chart.yaml", Chart), ("shopping/envoy.yaml", Envoy));
+            ("shop/Chart.yaml", Chart),
+            ("shop/envoy.yaml", Envoy),
+            ("shop/charts/orders/Chart.yaml", Chart),
+            ("shopping/envoy.yaml", Envoy)
+        );
 
         Assert.Equal(["shopping/envoy.yaml"], tree.Read().Gaps.Select(g => g.At.Path).Order(StringComparer.Ordinal));
     }
@@ -240,7 +286,13 @@ public sealed class ManifestReaderTests
     public void Patches_of_a_kustomization_are_not_read_as_second_definitions()
     {
         using var tree = new TempTree(
-            ("base/a.yaml", Pod("a")), ("overlay/patch.yaml", Pod("a")), ("overlay/kustomization.yaml", "resources: [ ../base ]\npatches: [ { path: ./patch.yaml } ]\npatchesStrategicMerge: [ ../outside/none.yaml ]\n"));
+            ("base/a.yaml", Pod("a")),
+            ("overlay/patch.yaml", Pod("a")),
+            (
+                "overlay/kustomization.yaml",
+                "resources: [ ../base ]\npatches: [ { path: ./patch.yaml } ]\npatchesStrategicMerge: [ ../outside/none.yaml ]\n"
+            )
+        );
 
         Assert.Empty(Assert.Single(tree.Read().Targets[0].Workloads).Variants);
     }
@@ -250,7 +302,12 @@ public sealed class ManifestReaderTests
     [InlineData("x: \"{{ inputs.parameters.name }}\"")]
     public void Markup_that_is_data_does_not_make_a_template(string field)
     {
-        using var tree = new TempTree(("a.yaml", $"apiVersion: v1\nkind: Pod\nmetadata: {{ name: a, {field} }}\nspec: {{ containers: [ {{ name: m, image: i, args: [ '--format={{{{.Name}}}}' ] }} ] }}\n"));
+        using var tree = new TempTree(
+            (
+                "a.yaml",
+                $"apiVersion: v1\nkind: Pod\nmetadata: {{ name: a, {field} }}\nspec: {{ containers: [ {{ name: m, image: i, args: [ '--format={{{{.Name}}}}' ] }} ] }}\n"
+            )
+        );
 
         var model = tree.Read();
 
@@ -261,7 +318,9 @@ public sealed class ManifestReaderTests
     [Theory]
     [InlineData("apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  replicas: {{ .Values.replicas }}\n")]
     [InlineData("apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n  {{- include \"labels\" . | nindent 2 }}\n")]
-    [InlineData("apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: a }\nspec: { template: { spec: { containers: [ { image: \"{{ .Values.image }}\" } ] } } }\n")]
+    [InlineData(
+        "apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: a }\nspec: { template: { spec: { containers: [ { image: \"{{ .Values.image }}\" } ] } } }\n"
+    )]
     public void Unrendered_values_make_a_template(string text)
     {
         using var tree = new TempTree(("a.yaml", text));
@@ -289,13 +348,17 @@ public sealed class ManifestReaderTests
 
     [Fact]
     public void A_folder_that_does_not_exist_is_an_error_of_the_caller() =>
-        Assert.Throws<DirectoryNotFoundException>(() => ManifestReader.Read(new ManifestReaderOptions { Root = "no-such-folder" }));
+        Assert.Throws<DirectoryNotFoundException>(() =>
+            ManifestReader.Read(new ManifestReaderOptions { Root = "no-such-folder" })
+        );
 
     [Fact]
     public void A_scan_can_be_cancelled()
     {
         using var tree = new TempTree(("a.yaml", Pod("a")));
 
-        Assert.ThrowsAny<OperationCanceledException>(() => ManifestReader.Read(new ManifestReaderOptions { Root = tree.Root }, new CancellationToken(canceled: true)));
+        Assert.ThrowsAny<OperationCanceledException>(() =>
+            ManifestReader.Read(new ManifestReaderOptions { Root = tree.Root }, new CancellationToken(canceled: true))
+        );
     }
 }

@@ -42,7 +42,8 @@ public sealed class YamlReaderTests
     [InlineData("yes", null)]
     [InlineData("on", null)]
     [InlineData("\"true\"", null)]
-    public void Booleans_are_those_of_the_core_schema(string text, bool? expected) => Assert.Equal(expected, One("a: " + text)["a"]!.Boolean);
+    public void Booleans_are_those_of_the_core_schema(string text, bool? expected) =>
+        Assert.Equal(expected, One("a: " + text)["a"]!.Boolean);
 
     [Theory]
     [InlineData("12", 12)]
@@ -55,7 +56,8 @@ public sealed class YamlReaderTests
     [InlineData("99999999999", null)]
     [InlineData("0o777777777777", null)]
     [InlineData("http", null)]
-    public void Integers_are_those_of_the_core_schema(string text, int? expected) => Assert.Equal(expected, One("a: " + text)["a"]!.Integer);
+    public void Integers_are_those_of_the_core_schema(string text, int? expected) =>
+        Assert.Equal(expected, One("a: " + text)["a"]!.Integer);
 
     [Theory]
     [InlineData("~")]
@@ -91,20 +93,25 @@ public sealed class YamlReaderTests
 
         var root = One($"a: &a {{ {Keys("a")}, own: x }}\nb: {{ {Keys("b")} }}\nc: {{ <<: *a, k7: c }}\n");
 
-        Assert.Equal(("a39", "b39", null), (root.Find("a", "k39")?.Text, root.Find("b", "k39")?.Text, root.Find("b", "own")?.Text));
+        Assert.Equal(
+            ("a39", "b39", null),
+            (root.Find("a", "k39")?.Text, root.Find("b", "k39")?.Text, root.Find("b", "own")?.Text)
+        );
         Assert.Equal(("c", "a8", 41), (root.Find("c", "k7")?.Text, root.Find("c", "k8")?.Text, root["c"]!.Entries.Count));
     }
 
     [Fact]
     public void Merge_keys_are_applied_and_own_keys_win()
     {
-        var root = One("""
+        var root = One(
+            """
             base: &base { image: a, replicas: 1 }
             other: &other { replicas: 2, tag: t }
             app:
               <<: [*base, *other]
               image: b
-            """);
+            """
+        );
 
         var app = root["app"]!;
 

@@ -14,7 +14,10 @@ public sealed class ResultSchemaTests
         var settings = new SystemTextJsonSchemaGeneratorSettings
         {
             // The generator knows names of enumerations by this converter alone.
-            SerializerOptions = new(SpofJson.Options) { Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) } },
+            SerializerOptions = new(SpofJson.Options)
+            {
+                Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
+            },
             DefaultReferenceTypeNullHandling = ReferenceTypeNullHandling.NotNull,
             FlattenInheritanceHierarchy = true,
         };
@@ -57,7 +60,10 @@ public sealed class ResultSchemaTests
             await File.WriteAllTextAsync(SchemaFile(), Generate(), TestContext.Current.CancellationToken);
         }
 
-        Assert.Equal(Generate(), (await File.ReadAllTextAsync(SchemaFile(), TestContext.Current.CancellationToken)).ReplaceLineEndings("\n"));
+        Assert.Equal(
+            Generate(),
+            (await File.ReadAllTextAsync(SchemaFile(), TestContext.Current.CancellationToken)).ReplaceLineEndings("\n")
+        );
     }
 
     [Fact]
@@ -71,7 +77,11 @@ public sealed class ResultSchemaTests
         var flags = json.Replace("\"phase\": \"request\"", "\"phase\": \"startup, request\"", StringComparison.Ordinal);
         Assert.NotEqual(json, flags);
         Assert.Empty(schema.Validate(flags));
-        Assert.NotEmpty(schema.Validate(json.Replace("\"phase\": \"request\"", "\"phase\": \"sometimes\"", StringComparison.Ordinal)));
-        Assert.NotEmpty(schema.Validate(json.Replace("\"schemaVersion\": \"1.0\"", "\"schemaVersion\": 1", StringComparison.Ordinal)));
+        Assert.NotEmpty(
+            schema.Validate(json.Replace("\"phase\": \"request\"", "\"phase\": \"sometimes\"", StringComparison.Ordinal))
+        );
+        Assert.NotEmpty(
+            schema.Validate(json.Replace("\"schemaVersion\": \"1.0\"", "\"schemaVersion\": 1", StringComparison.Ordinal))
+        );
     }
 }

@@ -9,7 +9,11 @@ namespace Spof.Reporting.Tests.Json;
 public sealed class SpofJsonTypesTests
 {
     private static IEnumerable<Type> Types { get; } =
-        typeof(SpofJsonTypes).GetProperties().Select(p => p.PropertyType).Where(t => t.IsGenericType && t.GetGenericTypeDefinition() == typeof(JsonTypeInfo<>)).Select(t => t.GetGenericArguments()[0]);
+        typeof(SpofJsonTypes)
+            .GetProperties()
+            .Select(p => p.PropertyType)
+            .Where(t => t.IsGenericType && t.GetGenericTypeDefinition() == typeof(JsonTypeInfo<>))
+            .Select(t => t.GetGenericArguments()[0]);
 
     [Fact]
     public void Every_type_of_a_result_can_be_written() =>
@@ -17,12 +21,21 @@ public sealed class SpofJsonTypesTests
 
     [Fact]
     public void Every_enumeration_is_written_by_name() =>
-        Assert.All(Types.Where(t => t.IsEnum), type => Assert.StartsWith("\"", JsonSerializer.Serialize(Enum.GetValues(type).GetValue(0), type, SpofJson.Options), StringComparison.Ordinal));
+        Assert.All(Types.Where(t => t.IsEnum), type =>
+            Assert.StartsWith(
+                "\"",
+                JsonSerializer.Serialize(Enum.GetValues(type).GetValue(0), type, SpofJson.Options),
+                StringComparison.Ordinal
+            )
+        );
 
     [Fact]
     public void What_an_older_document_lacks_keeps_the_value_of_the_model()
     {
-        var gap = JsonSerializer.Deserialize<Gap>("""{ "at": { "path": "a.yml", "line": 1 }, "reason": "r" }""", SpofJson.Options);
+        var gap = JsonSerializer.Deserialize<Gap>(
+            """{ "at": { "path": "a.yml", "line": 1 }, "reason": "r" }""",
+            SpofJson.Options
+        );
 
         Assert.Equal((GapKind.Unread, 1), (gap!.Kind, gap.Files));
     }

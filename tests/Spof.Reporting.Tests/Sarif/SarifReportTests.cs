@@ -6,7 +6,9 @@ namespace Spof.Reporting.Tests.Sarif;
 
 public sealed class SarifReportTests
 {
-    private static readonly Lazy<Task<JsonSchema>> Schema = new(() => JsonSchema.FromFileAsync(Path.Combine(AppContext.BaseDirectory, "Sarif", "sarif-2.1.0.json")));
+    private static readonly Lazy<Task<JsonSchema>> Schema = new(() =>
+        JsonSchema.FromFileAsync(Path.Combine(AppContext.BaseDirectory, "Sarif", "sarif-2.1.0.json"))
+    );
 
     private static string Write(Assessment assessment, SarifOptions? options = null)
     {
@@ -19,13 +21,19 @@ public sealed class SarifReportTests
 
     public static TheoryData<string> Cases => ["one", "none", "many", "hostile"];
 
-    private static Assessment Case(string name) => name switch
-    {
-        "one" => Sample.Assessment(),
-        "none" => Sample.Assessment() with { Findings = [] },
-        "many" => Sample.Assessment([.. Enumerable.Range(0, 1001).Select(i => Sample.Finding(name: "node" + i))]),
-        _ => Sample.Assessment(Sample.Finding(name: "<script>alert(1)</script>\u001b[31m", message: "Losing '[x](javascript:alert(1))' stops \u202E1 entry point.")),
-    };
+    private static Assessment Case(string name) =>
+        name switch
+        {
+            "one" => Sample.Assessment(),
+            "none" => Sample.Assessment() with { Findings = [] },
+            "many" => Sample.Assessment([.. Enumerable.Range(0, 1001).Select(i => Sample.Finding(name: "node" + i))]),
+            _ => Sample.Assessment(
+                Sample.Finding(
+                    name: "<script>alert(1)</script>\u001b[31m",
+                    message: "Losing '[x](javascript:alert(1))' stops \u202E1 entry point."
+                )
+            ),
+        };
 
     [Theory]
     [MemberData(nameof(Cases))]
@@ -43,7 +51,11 @@ public sealed class SarifReportTests
         {
             NodeId = Hidden,
             Advice = Hidden,
-            Chain = [Sample.At(EvidenceLayer.Manifest, "deploy/a.yaml", 3, Hidden), Sample.At(EvidenceLayer.Code, "src/a.cs", 3, Hidden)],
+            Chain =
+            [
+                Sample.At(EvidenceLayer.Manifest, "deploy/a.yaml", 3, Hidden),
+                Sample.At(EvidenceLayer.Code, "src/a.cs", 3, Hidden),
+            ],
             Properties = Sample.Finding().Properties.SetItem("host", Hidden),
         };
 
@@ -52,13 +64,14 @@ public sealed class SarifReportTests
         Assert.Contains("a·b·c·d·e", texts);
         Assert.All(texts, text => Assert.True(InvisibleText.IndexIn(text) < 0, text));
 
-        static IEnumerable<string> Texts(JsonElement json) => json.ValueKind switch
-        {
-            JsonValueKind.Object => json.EnumerateObject().SelectMany(p => Texts(p.Value)),
-            JsonValueKind.Array => json.EnumerateArray().SelectMany(Texts),
-            JsonValueKind.String => [json.GetString()!],
-            _ => [],
-        };
+        static IEnumerable<string> Texts(JsonElement json) =>
+            json.ValueKind switch
+            {
+                JsonValueKind.Object => json.EnumerateObject().SelectMany(p => Texts(p.Value)),
+                JsonValueKind.Array => json.EnumerateArray().SelectMany(Texts),
+                JsonValueKind.String => [json.GetString()!],
+                _ => [],
+            };
     }
 
     [Theory]
@@ -69,24 +82,42 @@ public sealed class SarifReportTests
     public void A_scan_that_finished_was_executed_successfully_also_when_the_gate_was_tripped(int exitCode, bool expected)
     {
         using var sarif = JsonDocument.Parse(Write(Sample.Assessment(), new SarifOptions("0.1.0", exitCode)));
-        Assert.Equal(expected, sarif.RootElement.GetProperty("runs")[0].GetProperty("invocations")[0].GetProperty("executionSuccessful").GetBoolean());
+        Assert.Equal(
+            expected,
+            sarif.RootElement.GetProperty("runs")[0].GetProperty("invocations")[0].GetProperty("executionSuccessful").GetBoolean()
+        );
     }
 
     [Fact]
     public void A_third_party_is_located_at_the_call_and_a_domain_at_the_first_line_that_decides()
     {
         Assert.Equal("src/Orders/Program.cs", Place(Sample.Finding() with { Class = FailureClass.ThirdParty }));
-        Assert.Equal("deploy/a.yaml", Place(Sample.Finding("SPOF7004") with
-        {
-            Class = FailureClass.Zone,
-            Chain = [Sample.At(EvidenceLayer.Manifest, "deploy/a.yaml", 3, "zone: a"), Sample.At(EvidenceLayer.Manifest, "deploy/b.yaml", 3, "zone: a")],
-        }));
+        Assert.Equal(
+            "deploy/a.yaml",
+            Place(
+                Sample.Finding("SPOF7004") with
+                {
+                    Class = FailureClass.Zone,
+                    Chain =
+                    [
+                        Sample.At(EvidenceLayer.Manifest, "deploy/a.yaml", 3, "zone: a"),
+                        Sample.At(EvidenceLayer.Manifest, "deploy/b.yaml", 3, "zone: a"),
+                    ],
+                }
+            )
+        );
 
         static string? Place(Finding finding)
         {
             using var sarif = JsonDocument.Parse(Write(Sample.Assessment(finding)));
-            return sarif.RootElement.GetProperty("runs")[0].GetProperty("results")[0].GetProperty("locations")[0]
-                .GetProperty("physicalLocation").GetProperty("artifactLocation").GetProperty("uri").GetString();
+            return sarif
+                .RootElement.GetProperty("runs")[0]
+                .GetProperty("results")[0]
+                .GetProperty("locations")[0]
+                .GetProperty("physicalLocation")
+                .GetProperty("artifactLocation")
+                .GetProperty("uri")
+                .GetString();
         }
     }
 
@@ -104,16 +135,25 @@ public sealed class SarifReportTests
         var place = result.GetProperty("locations")[0].GetProperty("physicalLocation");
         Assert.Equal("deploy/orders-db.yaml", place.GetProperty("artifactLocation").GetProperty("uri").GetString());
         Assert.Equal(12, place.GetProperty("region").GetProperty("startLine").GetInt32());
-        Assert.Equal("Losing 'orders-db' stops 1 of 2 entry points: checkout. Shown by [code](1) → [config](2).", result.GetProperty("message").GetProperty("text").GetString());
+        Assert.Equal(
+            "Losing 'orders-db' stops 1 of 2 entry points: checkout. Shown by [code](1) → [config](2).",
+            result.GetProperty("message").GetProperty("text").GetString()
+        );
         Assert.Equal(2, result.GetProperty("relatedLocations").GetArrayLength());
-        Assert.Equal(3, result.GetProperty("codeFlows")[0].GetProperty("threadFlows")[0].GetProperty("locations").GetArrayLength());
+        Assert.Equal(
+            3,
+            result.GetProperty("codeFlows")[0].GetProperty("threadFlows")[0].GetProperty("locations").GetArrayLength()
+        );
         Assert.Equal("error", result.GetProperty("level").GetString());
     }
 
     [Fact]
     public void Paths_are_relative_to_the_repository_and_encoded()
     {
-        var finding = Sample.Finding() with { Chain = [Sample.At(EvidenceLayer.Manifest, "my deploy/a#b.yaml", 1, "replicas: 1")] };
+        var finding = Sample.Finding() with
+        {
+            Chain = [Sample.At(EvidenceLayer.Manifest, "my deploy/a#b.yaml", 1, "replicas: 1")],
+        };
         var sarif = Write(Sample.Assessment(finding), new SarifOptions("0.1.0", 1, PathPrefix: "samples/shop/"));
         Assert.Contains("\"uri\": \"samples/shop/my%20deploy/a%23b.yaml\"", sarif, StringComparison.Ordinal);
         Assert.DoesNotContain("file:", sarif, StringComparison.Ordinal);
@@ -132,10 +172,18 @@ public sealed class SarifReportTests
     [Fact]
     public void Fingerprints_carry_the_logical_identity_and_the_line_of_code_scanning()
     {
-        var sarif = Write(Sample.Assessment(), new SarifOptions("0.1.0", 1, ReadFile: path => path == "deploy/orders-db.yaml" ? string.Concat(Enumerable.Repeat("alpha\n", 12)) : null));
+        var sarif = Write(
+            Sample.Assessment(),
+            new SarifOptions("0.1.0", 1, ReadFile: path =>
+                path == "deploy/orders-db.yaml" ? string.Concat(Enumerable.Repeat("alpha\n", 12)) : null
+            )
+        );
         var prints = Run(sarif).GetProperty("results")[0].GetProperty("partialFingerprints");
         Assert.Equal("0123456789abcdef", prints.GetProperty("spofFinding/v1").GetString());
-        Assert.Equal(LineHashes.HashLines(string.Concat(Enumerable.Repeat("alpha\n", 12)))[11], prints.GetProperty("primaryLocationLineHash").GetString());
+        Assert.Equal(
+            LineHashes.HashLines(string.Concat(Enumerable.Repeat("alpha\n", 12)))[11],
+            prints.GetProperty("primaryLocationLineHash").GetString()
+        );
     }
 
     [Fact]
@@ -143,7 +191,15 @@ public sealed class SarifReportTests
     {
         var run = Run(Write(Case("many")));
         Assert.Equal(1000, run.GetProperty("results").GetArrayLength());
-        Assert.Contains("1 result of the lowest rank left out", run.GetProperty("invocations")[0].GetProperty("toolExecutionNotifications")[0].GetProperty("message").GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "1 result of the lowest rank left out",
+            run.GetProperty("invocations")[0]
+                .GetProperty("toolExecutionNotifications")[0]
+                .GetProperty("message")
+                .GetProperty("text")
+                .GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -158,16 +214,34 @@ public sealed class SarifReportTests
     [Fact]
     public void Findings_of_a_development_target_and_those_switched_off_are_left_out()
     {
-        var sarif = Write(Sample.Assessment(Sample.Finding() with { TargetRole = TargetRole.Development }, Sample.Finding(level: FindingLevel.None)));
+        var sarif = Write(
+            Sample.Assessment(
+                Sample.Finding() with
+                {
+                    TargetRole = TargetRole.Development,
+                },
+                Sample.Finding(level: FindingLevel.None)
+            )
+        );
         Assert.Equal(0, Run(sarif).GetProperty("results").GetArrayLength());
     }
 
     [Fact]
     public void An_unread_input_is_a_notification_with_its_place()
     {
-        var notification = Run(Write(Sample.Assessment())).GetProperty("invocations")[0].GetProperty("toolExecutionNotifications")[0];
+        var notification = Run(Write(Sample.Assessment()))
+            .GetProperty("invocations")[0]
+            .GetProperty("toolExecutionNotifications")[0];
         Assert.Equal("The document is broken.", notification.GetProperty("message").GetProperty("text").GetString());
-        Assert.Equal("deploy/broken.yaml", notification.GetProperty("locations")[0].GetProperty("physicalLocation").GetProperty("artifactLocation").GetProperty("uri").GetString());
+        Assert.Equal(
+            "deploy/broken.yaml",
+            notification
+                .GetProperty("locations")[0]
+                .GetProperty("physicalLocation")
+                .GetProperty("artifactLocation")
+                .GetProperty("uri")
+                .GetString()
+        );
     }
 
     [Fact]
@@ -177,7 +251,10 @@ public sealed class SarifReportTests
         var gap = new Gap(new SourcePosition("a.yaml", 1), "unknown kind '[x](javascript:alert(1))'");
         var sarif = Write(assessment with { System = assessment.System with { Gaps = [gap] } });
         var notification = Run(sarif).GetProperty("invocations")[0].GetProperty("toolExecutionNotifications")[0];
-        Assert.Equal("unknown kind '\\[x\\](javascript:alert(1))'.", notification.GetProperty("message").GetProperty("text").GetString());
+        Assert.Equal(
+            "unknown kind '\\[x\\](javascript:alert(1))'.",
+            notification.GetProperty("message").GetProperty("text").GetString()
+        );
     }
 
     [Fact]
@@ -195,9 +272,25 @@ public sealed class SarifReportTests
     {
         var load = Run(Write(Sample.WithProjects())).GetProperty("invocations")[0].GetProperty("properties");
 
-        Assert.Equal((1, 1), (load.GetProperty("projectsByLoader").GetProperty("source").GetInt32(), load.GetProperty("projectsByLoader").GetProperty("exact").GetInt32()));
-        Assert.Equal(1, load.GetProperty("readFromSourceBecause").GetProperty("the SDK does not evaluate the project").GetInt32());
-        Assert.Equal((9, 7, 1), (load.GetProperty("calls").GetInt32(), load.GetProperty("callsBound").GetInt32(), load.GetProperty("callsMatchedByName").GetInt32()));
+        Assert.Equal(
+            (1, 1),
+            (
+                load.GetProperty("projectsByLoader").GetProperty("source").GetInt32(),
+                load.GetProperty("projectsByLoader").GetProperty("exact").GetInt32()
+            )
+        );
+        Assert.Equal(
+            1,
+            load.GetProperty("readFromSourceBecause").GetProperty("the SDK does not evaluate the project").GetInt32()
+        );
+        Assert.Equal(
+            (9, 7, 1),
+            (
+                load.GetProperty("calls").GetInt32(),
+                load.GetProperty("callsBound").GetInt32(),
+                load.GetProperty("callsMatchedByName").GetInt32()
+            )
+        );
         Assert.Equal((20, 1), (load.GetProperty("files").GetInt32(), load.GetProperty("packagesMissing").GetInt32()));
     }
 }

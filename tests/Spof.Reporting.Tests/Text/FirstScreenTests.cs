@@ -11,33 +11,53 @@ public sealed class FirstScreenTests
         return output.ToString();
     }
 
-    private static Assessment Known(Assessment assessment) => With(assessment with { System = assessment.System with { Gaps = [] } }, t => t with { Unlinked = [], Coverage = new Coverage(4, 4, 4, 4) });
+    private static Assessment Known(Assessment assessment) =>
+        With(assessment with { System = assessment.System with { Gaps = [] } }, t =>
+            t with
+            {
+                Unlinked = [],
+                Coverage = new Coverage(4, 4, 4, 4),
+            }
+        );
 
     private static Assessment With(Assessment assessment, Func<DeploymentTarget, DeploymentTarget> change) =>
-        assessment with { System = assessment.System with { Targets = [.. assessment.System.Targets.Select(change)] } };
+        assessment with
+        {
+            System = assessment.System with { Targets = [.. assessment.System.Targets.Select(change)] },
+        };
 
     [Fact]
-    public void It_says_what_stops_first_then_where_and_what_to_do_then_what_to_ask_next() => Assert.Equal(
-        """
-        shop, as Kubernetes deploys it   0 projects, 1 manifest, all read and linked
+    public void It_says_what_stops_first_then_where_and_what_to_do_then_what_to_ask_next() =>
+        Assert.Equal(
+            """
+            shop, as Kubernetes deploys it   0 projects, 1 manifest, all read and linked
 
-          checkout   stops without its one instance
-          catalogue  survives the loss of any one part
+              checkout   stops without its one instance
+              catalogue  survives the loss of any one part
 
-        ✖ orders-db  PostgreSQL, 1 instance  deploy/orders-db.yaml:12  run a standby with automatic failover
+            ✖ orders-db  PostgreSQL, 1 instance  deploy/orders-db.yaml:12  run a standby with automatic failover
 
-        spof explain orders-db · spof fail orders-db · spof scan -v normal
+            spof explain orders-db · spof fail orders-db · spof scan -v normal
 
-        """,
-        Write(Known(Sample.Assessment())));
+            """,
+            Write(Known(Sample.Assessment()))
+        );
 
     [Fact]
     public void Nothing_is_called_surviving_where_an_unread_format_deploys_the_system()
     {
         var assessment = With(Known(Sample.Assessment()), t => t with { Kind = TargetKind.Code });
-        var unread = new Gap(new SourcePosition("infra", 1), "not read by this version: Terraform") { Deploys = "Terraform", Files = 14 };
+        var unread = new Gap(new SourcePosition("infra", 1), "not read by this version: Terraform")
+        {
+            Deploys = "Terraform",
+            Files = 14,
+        };
         var text = Write(assessment with { System = assessment.System with { Gaps = [unread] } });
-        Assert.Contains(", 36 % known: no verdict\n\n  Terraform deploys this system (infra, 14 files), and this version does not read it.\n  What mends it: spof doctor\n", text, StringComparison.Ordinal);
+        Assert.Contains(
+            ", 36 % known: no verdict\n\n  Terraform deploys this system (infra, 14 files), and this version does not read it.\n  What mends it: spof doctor\n",
+            text,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("survives", text, StringComparison.Ordinal);
         Assert.Contains("checkout  stops without", text, StringComparison.Ordinal);
     }
@@ -54,7 +74,17 @@ public sealed class FirstScreenTests
     [InlineData(60)]
     public void It_keeps_to_the_width_of_the_terminal(int width)
     {
-        Finding[] findings = [.. Enumerable.Range(1, 7).Select(i => Sample.Finding(name: $"orders-db-{i}") with { Fix = "Add a standby with automatic failover, and a connection string that follows it." })];
+        Finding[] findings =
+        [
+            .. Enumerable
+                .Range(1, 7)
+                .Select(i =>
+                    Sample.Finding(name: $"orders-db-{i}") with
+                    {
+                        Fix = "Add a standby with automatic failover, and a connection string that follows it.",
+                    }
+                ),
+        ];
         var text = Write(Known(Sample.Assessment(findings)), new Screen(width, HasColour: false));
         Assert.All(text.Split('\n'), line => Assert.True(line.Length <= width, line));
         Assert.Contains("/orders-db.yaml:12  add a standby", text, StringComparison.Ordinal);
@@ -73,15 +103,45 @@ public sealed class FirstScreenTests
     public void Entry_points_that_stop_with_the_same_share_a_line_where_there_are_many()
     {
         var assessment = Known(Sample.Assessment());
-        var entries = Enumerable.Range(1, 40).Select(i => new EntryPoint { Id = $"route-{i}", Name = $"route-{i}", Kind = EntryPointKind.Ingress, ComponentId = "web" });
-        var answers = Enumerable.Range(1, 40).Select(i => new EntryPointAssessment
-        {
-            EntryPointId = $"route-{i}",
-            Mode = Mode.Read,
-            CutSets = i % 2 == 0 ? [] : [new CutSet([new FailureEvent(FailureClass.Instance, "k8s:shop/StatefulSet/orders-db")], Verdict.Certain, [], [])],
-        });
-        var text = Write(With(assessment, t => t with { EntryPoints = [.. entries] }) with { Targets = [new TargetAssessment { TargetId = "k8s", EntryPoints = [.. answers] }] });
-        Assert.Contains("  route-1 and 19 more  stops reading, without orders-db\n  route-2 and 19 more  survives the loss of any one part\n", text, StringComparison.Ordinal);
+        var entries = Enumerable
+            .Range(1, 40)
+            .Select(i => new EntryPoint
+            {
+                Id = $"route-{i}",
+                Name = $"route-{i}",
+                Kind = EntryPointKind.Ingress,
+                ComponentId = "web",
+            });
+        var answers = Enumerable
+            .Range(1, 40)
+            .Select(i => new EntryPointAssessment
+            {
+                EntryPointId = $"route-{i}",
+                Mode = Mode.Read,
+                CutSets =
+                    i % 2 == 0
+                        ? []
+                        :
+                        [
+                            new CutSet(
+                                [new FailureEvent(FailureClass.Instance, "k8s:shop/StatefulSet/orders-db")],
+                                Verdict.Certain,
+                                [],
+                                []
+                            ),
+                        ],
+            });
+        var text = Write(
+            With(assessment, t => t with { EntryPoints = [.. entries] }) with
+            {
+                Targets = [new TargetAssessment { TargetId = "k8s", EntryPoints = [.. answers] }],
+            }
+        );
+        Assert.Contains(
+            "  route-1 and 19 more  stops reading, without orders-db\n  route-2 and 19 more  survives the loss of any one part\n",
+            text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

@@ -10,10 +10,12 @@ public sealed class SafeTextTests
     [InlineData("a\u001B[31m\nb\u0085c\u2028d", "a·[31m·b·c·d")]
     [InlineData("a\u3164b\u115Fc\uFE0Fd", "a·b·c·d")]
     [InlineData("a\U000E0041b\U000E0101c", "a·b·c")]
-    public void A_sign_that_nobody_sees_is_shown_as_a_dot(string text, string shown) => Assert.Equal(shown, SafeText.MakeSafe(text));
+    public void A_sign_that_nobody_sees_is_shown_as_a_dot(string text, string shown) =>
+        Assert.Equal(shown, SafeText.MakeSafe(text));
 
     [Fact]
-    public void Half_a_sign_is_shown_as_a_broken_one() => Assert.Equal("a\uFFFDb", SafeText.MakeSafe(string.Concat("a", (char)0xD800, "b")));
+    public void Half_a_sign_is_shown_as_a_broken_one() =>
+        Assert.Equal("a\uFFFDb", SafeText.MakeSafe(string.Concat("a", (char)0xD800, "b")));
 
     [Theory]
     [InlineData("Überweisung → 支払い (50 %)")]

@@ -20,14 +20,30 @@ public sealed class ReferenceDirectionTests
         ["Spof.Linking"] = ["Spof.Model"],
         ["Spof.Analysis"] = ["Spof.Model"],
         ["Spof.Reporting"] = ["Spof.Model", "Spof.Analysis"],
-        ["Spof.Tool"] = ["Spof.Model", "Spof.Files", "Spof.Code", "Spof.Manifests", "Spof.Linking", "Spof.Analysis", "Spof.Reporting"],
+        ["Spof.Tool"] =
+        [
+            "Spof.Model",
+            "Spof.Files",
+            "Spof.Code",
+            "Spof.Manifests",
+            "Spof.Linking",
+            "Spof.Analysis",
+            "Spof.Reporting",
+        ],
     };
 
-    private static readonly string[] ProjectFiles = Directory.GetFiles(Path.Combine(Repository.Root, "src"), "*.csproj", SearchOption.AllDirectories);
+    private static readonly string[] ProjectFiles = Directory.GetFiles(
+        Path.Combine(Repository.Root, "src"),
+        "*.csproj",
+        SearchOption.AllDirectories
+    );
 
     [Fact]
     public void Every_room_is_drawn() =>
-        Assert.Equal(Allowed.Keys.Order(StringComparer.Ordinal), ProjectFiles.Select(f => Path.GetFileNameWithoutExtension(f)!).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            Allowed.Keys.Order(StringComparer.Ordinal),
+            ProjectFiles.Select(f => Path.GetFileNameWithoutExtension(f)!).Order(StringComparer.Ordinal)
+        );
 
     [Fact]
     public void References_run_only_in_the_drawn_direction()
@@ -35,7 +51,9 @@ public sealed class ReferenceDirectionTests
         foreach (var file in ProjectFiles)
         {
             var room = Path.GetFileNameWithoutExtension(file);
-            var used = XDocument.Load(file).Descendants("ProjectReference")
+            var used = XDocument
+                .Load(file)
+                .Descendants("ProjectReference")
                 .Where(r => r.Attribute("OutputItemType")?.Value != "Analyzer")
                 .Select(r => Path.GetFileNameWithoutExtension(r.Attribute("Include")!.Value.Replace('\\', '/')));
             Assert.All(used, other => Assert.True(Allowed[room].Contains(other), $"{room} may not use {other}"));
@@ -47,8 +65,11 @@ public sealed class ReferenceDirectionTests
     {
         foreach (var room in new[] { "Spof.Model", "Spof.Linking", "Spof.Analysis", "Spof.Reporting" })
         {
-            var sources = Directory.GetFiles(Path.Combine(Repository.Root, "src", room), "*.cs", SearchOption.AllDirectories)
-                .Where(f => !f.Contains($"{Path.DirectorySeparatorChar}obj{Path.DirectorySeparatorChar}", StringComparison.Ordinal));
+            var sources = Directory
+                .GetFiles(Path.Combine(Repository.Root, "src", room), "*.cs", SearchOption.AllDirectories)
+                .Where(f =>
+                    !f.Contains($"{Path.DirectorySeparatorChar}obj{Path.DirectorySeparatorChar}", StringComparison.Ordinal)
+                );
             Assert.All(sources, f => Assert.DoesNotMatch(@"\bFile\.", File.ReadAllText(f)));
         }
     }

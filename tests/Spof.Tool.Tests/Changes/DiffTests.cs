@@ -25,7 +25,11 @@ public sealed class DiffTests : IDisposable
         spec: { type: LoadBalancer, selector: { app: blog }, ports: [{ port: 80 }] }
         """;
 
-    private static readonly string BlogWithDatabase = Blog.Replace("env: []", "env: [{ name: DB, value: \"postgres://orders-db/blog\" }]", StringComparison.Ordinal);
+    private static readonly string BlogWithDatabase = Blog.Replace(
+        "env: []",
+        "env: [{ name: DB, value: \"postgres://orders-db/blog\" }]",
+        StringComparison.Ordinal
+    );
 
     private readonly Shop _shop = new();
 
@@ -35,7 +39,15 @@ public sealed class DiffTests : IDisposable
     {
         var (code, json, error) = await _shop.AskAsync(["diff", .. sides, "--format", "json"]);
         Assert.True(code == 0, error);
-        return [.. JsonElement.Parse(json).GetProperty("findings").EnumerateArray().Where(f => f.GetProperty("level").GetString() != "note").Select(f => $"{f.GetProperty("change")} {f.GetProperty("nodeName")}")];
+        return
+        [
+            .. JsonElement
+                .Parse(json)
+                .GetProperty("findings")
+                .EnumerateArray()
+                .Where(f => f.GetProperty("level").GetString() != "note")
+                .Select(f => $"{f.GetProperty("change")} {f.GetProperty("nodeName")}"),
+        ];
     }
 
     [Fact]
@@ -56,8 +68,12 @@ public sealed class DiffTests : IDisposable
     [Fact]
     public async Task Moved_lines_and_files_and_renamed_variables_make_nothing_new_and_no_comment()
     {
-        static string Program(string name) => $"var {name} = new HttpClient(); var app = WebApplication.Create(); app.MapGet(\"/\", () => {name}.GetStringAsync(\"https://api.stripe.com/v1\")); app.Run();";
-        _shop.Write("web/web.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""");
+        static string Program(string name) =>
+            $"var {name} = new HttpClient(); var app = WebApplication.Create(); app.MapGet(\"/\", () => {name}.GetStringAsync(\"https://api.stripe.com/v1\")); app.Run();";
+        _shop.Write(
+            "web/web.csproj",
+            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+        );
         _shop.Write("web/Program.cs", Program("http"));
         await Programs.CommitAsync(_shop.Folder);
         File.Delete(_shop.Path(App));
@@ -111,12 +127,17 @@ public sealed class DiffTests : IDisposable
     [Fact]
     public async Task Neither_is_what_is_no_longer_known()
     {
-        const string Stack = "services:\n  web: { image: registry.example.com/web, ports: ['80'], deploy: { replicas: COUNT } }\n";
+        const string Stack =
+            "services:\n  web: { image: registry.example.com/web, ports: ['80'], deploy: { replicas: COUNT } }\n";
         File.Delete(_shop.Path(App));
         _shop.Write("compose.yaml", Stack.Replace("COUNT", "1", StringComparison.Ordinal));
         await Programs.CommitAsync(_shop.Folder);
         _shop.Write("compose.yaml", Stack.Replace("COUNT", "'${COUNT}'", StringComparison.Ordinal));
-        Assert.Contains("| uncertain note | **web** |", (await _shop.AskAsync("diff", "HEAD", "--format", "md")).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            "| uncertain note | **web** |",
+            (await _shop.AskAsync("diff", "HEAD", "--format", "md")).Out,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -135,7 +156,10 @@ public sealed class DiffTests : IDisposable
         _shop.Write("deploy/blog.yaml", Blog);
         await Programs.CommitAsync(_shop.Folder);
         _shop.Write(App, Shop.Manifest.Replace("namespace: shop", "namespace: store", StringComparison.Ordinal));
-        _shop.Write("deploy/blog.yaml", BlogWithDatabase.Replace("namespace: shop", "namespace: store", StringComparison.Ordinal));
+        _shop.Write(
+            "deploy/blog.yaml",
+            BlogWithDatabase.Replace("namespace: shop", "namespace: store", StringComparison.Ordinal)
+        );
         Assert.Equal(["worse orders-db"], await ChangesAsync("HEAD"));
     }
 
@@ -179,7 +203,10 @@ public sealed class DiffTests : IDisposable
         _shop.Write(".gitattributes", "deploy export-ignore\n*.yaml filter=trap\n");
         _shop.Write(".gitignore", "rendered/\n.env\n");
         _shop.Write("deploy/rendered/blog.yaml", Blog.Replace("replicas: 2", "replicas: 1", StringComparison.Ordinal));
-        _shop.Write("wiki/compose.yaml", "services:\n  wiki: { image: registry.example.com/wiki, ports: ['80'], deploy: { replicas: '${COUNT:-2}' } }\n");
+        _shop.Write(
+            "wiki/compose.yaml",
+            "services:\n  wiki: { image: registry.example.com/wiki, ports: ['80'], deploy: { replicas: '${COUNT:-2}' } }\n"
+        );
         _shop.Write("wiki/.env", "COUNT=1\n");
         await Programs.CommitAsync(_shop.Folder);
         foreach (var setting in new[] { "filter.trap.smudge", "core.fsmonitor" })
@@ -203,19 +230,28 @@ public sealed class DiffTests : IDisposable
         Assert.Contains(said, error, StringComparison.Ordinal);
     }
 
-    private static string WithoutDatabase(string manifest) => manifest[..manifest.IndexOf("---\napiVersion: apps/v1\nkind: StatefulSet", StringComparison.Ordinal)];
+    private static string WithoutDatabase(string manifest) =>
+        manifest[..manifest.IndexOf("---\napiVersion: apps/v1\nkind: StatefulSet", StringComparison.Ordinal)];
 
     [Theory]
     [InlineData(true, "--since", "HEAD")]
     [InlineData(false, "--since", "HEAD")]
     [InlineData(true, "--new-only")]
     [InlineData(false, "--new-only")]
-    public async Task A_store_that_is_deleted_or_stopped_while_it_is_needed_does_not_pass(bool isDeleted, params string[] compared)
+    public async Task A_store_that_is_deleted_or_stopped_while_it_is_needed_does_not_pass(
+        bool isDeleted,
+        params string[] compared
+    )
     {
         _shop.Write("spof.yml", "gate: { coverage: 0 }");
         await _shop.AskAsync("baseline", "create");
         await Programs.CommitAsync(_shop.Folder);
-        _shop.Write(App, isDeleted ? WithoutDatabase(Shop.Manifest) : Shop.Manifest.Replace("replicas: 1\n  serviceName", "replicas: 0\n  serviceName", StringComparison.Ordinal));
+        _shop.Write(
+            App,
+            isDeleted
+                ? WithoutDatabase(Shop.Manifest)
+                : Shop.Manifest.Replace("replicas: 1\n  serviceName", "replicas: 0\n  serviceName", StringComparison.Ordinal)
+        );
 
         var (code, text, error) = await _shop.ScanAsync(compared);
 
@@ -233,9 +269,16 @@ public sealed class DiffTests : IDisposable
         _shop.Write(App, manifest);
         await Programs.CommitAsync(_shop.Folder);
         _shop.Write(App, WithoutDatabase(manifest));
-        var said = string.Join(' ', (await _shop.ScanAsync("--since", "HEAD")).Out.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
+        var said = string.Join(
+            ' ',
+            (await _shop.ScanAsync("--since", "HEAD")).Out.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)
+        );
 
-        _shop.Write("spof.yml", "gate: { coverage: 0 }\n" + said[said.IndexOf("links: [", StringComparison.Ordinal)..(said.IndexOf("}].", StringComparison.Ordinal) + 2)]);
+        _shop.Write(
+            "spof.yml",
+            "gate: { coverage: 0 }\n"
+                + said[said.IndexOf("links: [", StringComparison.Ordinal)..(said.IndexOf("}].", StringComparison.Ordinal) + 2)]
+        );
 
         Assert.Equal(1, (await _shop.ScanAsync("--since", "HEAD")).Code);
     }
@@ -243,7 +286,11 @@ public sealed class DiffTests : IDisposable
     [Fact]
     public async Task A_store_is_told_by_the_name_of_its_service()
     {
-        var manifest = Shop.Manifest.Replace("StatefulSet\nmetadata: { name: orders-db", "StatefulSet\nmetadata: { name: postgres", StringComparison.Ordinal);
+        var manifest = Shop.Manifest.Replace(
+            "StatefulSet\nmetadata: { name: orders-db",
+            "StatefulSet\nmetadata: { name: postgres",
+            StringComparison.Ordinal
+        );
         _shop.Write("spof.yml", "gate: { coverage: 0 }");
         _shop.Write(App, manifest);
         await Programs.CommitAsync(_shop.Folder);
@@ -255,9 +302,21 @@ public sealed class DiffTests : IDisposable
     [Theory]
     [InlineData("orders.example.com", "", 0)]
     [InlineData("other-db", "", 0)]
-    [InlineData("orders-db", "links: [{ from: web, to: 'host:orders-db', strength: hard }]\nnodes: [{ match: 'host:orders-db', sla: 99.99 }]", 1)]
-    [InlineData("orders-db", "links: [{ from: web, to: 'host:orders-db', strength: hard }]\nnodes: [{ match: 'host:*', ignore: true }]", 1)]
-    public async Task A_store_that_goes_with_its_address_or_to_a_place_that_is_stated_is_judged(string host, string settings, int code)
+    [InlineData(
+        "orders-db",
+        "links: [{ from: web, to: 'host:orders-db', strength: hard }]\nnodes: [{ match: 'host:orders-db', sla: 99.99 }]",
+        1
+    )]
+    [InlineData(
+        "orders-db",
+        "links: [{ from: web, to: 'host:orders-db', strength: hard }]\nnodes: [{ match: 'host:*', ignore: true }]",
+        1
+    )]
+    public async Task A_store_that_goes_with_its_address_or_to_a_place_that_is_stated_is_judged(
+        string host,
+        string settings,
+        int code
+    )
     {
         await Programs.CommitAsync(_shop.Folder);
         _shop.Write("spof.yml", "gate: { coverage: 0 }\n" + settings);
@@ -287,7 +346,10 @@ public sealed class DiffTests : IDisposable
     [Fact]
     public async Task A_baseline_holds_where_the_checkout_has_another_name()
     {
-        using var folder = new TemporaryFolder().With("mine/compose.yaml", "services:\n  web: { image: registry.example.com/web, ports: ['80:80'] }\n");
+        using var folder = new TemporaryFolder().With(
+            "mine/compose.yaml",
+            "services:\n  web: { image: registry.example.com/web, ports: ['80:80'] }\n"
+        );
         Assert.Equal(1, (await Shop.RunAsync("scan", folder["mine"], "--fail-on", "warning")).Code);
         await Shop.RunAsync("baseline", "create", "--path", folder["mine"]);
         Directory.Move(folder["mine"], folder["agent"]);

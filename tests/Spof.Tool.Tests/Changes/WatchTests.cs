@@ -42,7 +42,9 @@ public sealed class WatchTests
         var read = "";
         while (!read.Contains(text, StringComparison.Ordinal))
         {
-            read += (await stream.ReadLineAsync(TestContext.Current.CancellationToken) ?? throw new EndOfStreamException(read)) + "\n";
+            read +=
+                (await stream.ReadLineAsync(TestContext.Current.CancellationToken) ?? throw new EndOfStreamException(read))
+                + "\n";
         }
 
         return read;

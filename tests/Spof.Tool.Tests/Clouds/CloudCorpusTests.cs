@@ -17,8 +17,13 @@ public sealed class CloudCorpusTests
     {
         var target = (await Scanned.CorpusAsync(tree)).System.Targets.First(t => t.Components.Any(c => c.Name == name));
         var component = target.Components.Single(c => c.Name == name);
-        var zones = component.Placements.Where(p => p.Kind == Model.DomainKind.Zone).SelectMany(p => p.Shares, (_, share) => share.DomainId.Split('/')[1]);
-        var needs = target.Dependencies.Where(d => d.From == component.Id).SelectMany(d => d.Targets, (_, id) => target.Components.Single(c => c.Id == id).Name).Distinct();
+        var zones = component
+            .Placements.Where(p => p.Kind == Model.DomainKind.Zone)
+            .SelectMany(p => p.Shares, (_, share) => share.DomainId.Split('/')[1]);
+        var needs = target
+            .Dependencies.Where(d => d.From == component.Id)
+            .SelectMany(d => d.Targets, (_, id) => target.Components.Single(c => c.Id == id).Name)
+            .Distinct();
 
         Assert.Equal(expected, string.Join(' ', [$"{component.Instances}", .. zones, ">", .. needs]));
     }

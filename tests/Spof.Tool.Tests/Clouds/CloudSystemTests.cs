@@ -65,17 +65,31 @@ public sealed class CloudSystemTests
     private static readonly Dictionary<string, (string Path, string Text)[]> Forms = new()
     {
         ["ECS with a secret in JSON"] = [("main.tf", Database + Service)],
-        ["a reference to a vault"] = [("infra/main.bicep", Azure.Replace("SETTINGS", "{ ConnectionStrings__Loans: '@Microsoft.KeyVault(SecretUri=${vault::text.properties.secretUri})' }"))],
+        ["a reference to a vault"] =
+        [
+            (
+                "infra/main.bicep",
+                Azure.Replace(
+                    "SETTINGS",
+                    "{ ConnectionStrings__Loans: '@Microsoft.KeyVault(SecretUri=${vault::text.properties.secretUri})' }"
+                )
+            ),
+        ],
         ["a vault as configuration"] = [("infra/main.bicep", Azure.Replace("SETTINGS", "{ Vault: vault.properties.vaultUri }"))],
         ["SAM with an import"] =
         [
-            ("data.yaml", """
+            (
+                "data.yaml",
+                """
                 Resources:
                   loans: { Type: 'AWS::RDS::DBInstance', Properties: { Engine: postgres, MultiAZ: STANDBY } }
                 Outputs:
                   Host: { Value: !GetAtt loans.Endpoint.Address, Export: { Name: !Sub '${AWS::StackName}-host' } }
-                """),
-            ("template.yaml", """
+                """
+            ),
+            (
+                "template.yaml",
+                """
                 Resources:
                   Front:
                     Type: AWS::Serverless::Function
@@ -83,44 +97,59 @@ public sealed class CloudSystemTests
                       Handler: desk
                       Events: { All: { Type: HttpApi } }
                       Environment: { Variables: { ConnectionStrings__Loans: !Join ['', ['Host=', !ImportValue data-host, ';Password=kN7pw2Lq']] } }
-                """),
+                """
+            ),
         ],
         ["the state of another root"] =
         [
-            ("data/main.tf", Database + "terraform {\n backend \"s3\" { key = \"data\" }\n}\noutput \"db\" { value = aws_db_instance.loans }"),
-            ("app/main.tf", "data \"terraform_remote_state\" \"data\" { config = { key = \"data\" } }\n" + Service.Replace("aws_db_instance.loans", "data.terraform_remote_state.data.outputs.db")),
+            (
+                "data/main.tf",
+                Database + "terraform {\n backend \"s3\" { key = \"data\" }\n}\noutput \"db\" { value = aws_db_instance.loans }"
+            ),
+            (
+                "app/main.tf",
+                "data \"terraform_remote_state\" \"data\" { config = { key = \"data\" } }\n"
+                    + Service.Replace("aws_db_instance.loans", "data.terraform_remote_state.data.outputs.db")
+            ),
         ],
         ["the provider for Kubernetes"] =
         [
-            ("main.tf", Database + """
-                resource "kubernetes_secret_v1" "loans" {
-                  metadata { name = "loans" }
-                  data = { ConnectionStrings__Loans = "Host=${aws_db_instance.loans.address};Password=kN7pw2Lq" }
-                }
-                resource "kubernetes_deployment_v1" "desk" {
-                  metadata { name = "desk" }
-                  spec {
-                    replicas = 2
-                    template {
-                      metadata { labels = { app_name = "desk" } }
+            (
+                "main.tf",
+                Database
+                    + """
+                    resource "kubernetes_secret_v1" "loans" {
+                      metadata { name = "loans" }
+                      data = { ConnectionStrings__Loans = "Host=${aws_db_instance.loans.address};Password=kN7pw2Lq" }
+                    }
+                    resource "kubernetes_deployment_v1" "desk" {
+                      metadata { name = "desk" }
                       spec {
-                        container {
-                          image = "acme/desk"
-                          env_from {
-                            secret_ref { name = kubernetes_secret_v1.loans.metadata[0].name }
+                        replicas = 2
+                        template {
+                          metadata { labels = { app_name = "desk" } }
+                          spec {
+                            container {
+                              image = "acme/desk"
+                              env_from {
+                                secret_ref { name = kubernetes_secret_v1.loans.metadata[0].name }
+                              }
+                            }
                           }
                         }
                       }
                     }
-                  }
-                }
-                resource "helm_release" "door" {
-                  chart = "${path.module}/door"
-                  set   = [{ name = "type", value = "LoadBalancer" }]
-                }
-                """),
+                    resource "helm_release" "door" {
+                      chart = "${path.module}/door"
+                      set   = [{ name = "type", value = "LoadBalancer" }]
+                    }
+                    """
+            ),
             ("door/Chart.yaml", "name: door"),
-            ("door/templates/all.yaml", "apiVersion: v1\nkind: Service\nmetadata: { name: door }\nspec: { type: {{ .Values.type }}, selector: { app_name: desk }, ports: [{ port: 80 }] }"),
+            (
+                "door/templates/all.yaml",
+                "apiVersion: v1\nkind: Service\nmetadata: { name: door }\nspec: { type: {{ .Values.type }}, selector: { app_name: desk }, ports: [{ port: 80 }] }"
+            ),
         ],
     };
 
@@ -139,7 +168,11 @@ public sealed class CloudSystemTests
 
     [Theory]
     [InlineData("desired_count   = 2", "desired_count = 1", "Error SPOF7001 desk")]
-    [InlineData("module.network.private_subnets", "[module.network.private_subnets[0], module.network.private_subnets[2]]", "Warning SPOF7004 eu-west-1a")]
+    [InlineData(
+        "module.network.private_subnets",
+        "[module.network.private_subnets[0], module.network.private_subnets[2]]",
+        "Warning SPOF7004 eu-west-1a"
+    )]
     [InlineData("single_nat_gateway = false", "single_nat_gateway = true", "")]
     public async Task Tasks_and_their_zones_count(string written, string changed, string verdict) =>
         Assert.Equal(verdict, Verdict(await Desk(true, ("main.tf", Database + Service.Replace(written, changed))).ScanAsync()));
@@ -147,62 +180,135 @@ public sealed class CloudSystemTests
     [Theory]
     [InlineData("true", "Error SPOF7001 api.stripe.com, Warning SPOF7004 eu-west-1a")]
     [InlineData("false", "Error SPOF7001 api.stripe.com")]
-    public async Task One_NAT_gateway_matters_where_a_third_party_is_called(string isSingle, string verdict) => Assert.Equal(verdict, Verdict(
-        await Desk(true, ("main.tf", Database + Service.Replace("single_nat_gateway = false", "single_nat_gateway = " + isSingle)))
-            .Program("desk", "", """app.MapGet("/", () => new HttpClient().GetStringAsync("https://api.stripe.com/v1"));""").ScanAsync()));
+    public async Task One_NAT_gateway_matters_where_a_third_party_is_called(string isSingle, string verdict) =>
+        Assert.Equal(
+            verdict,
+            Verdict(
+                await Desk(
+                        true,
+                        ("main.tf", Database + Service.Replace("single_nat_gateway = false", "single_nat_gateway = " + isSingle))
+                    )
+                    .Program(
+                        "desk",
+                        "",
+                        """app.MapGet("/", () => new HttpClient().GetStringAsync("https://api.stripe.com/v1"));"""
+                    )
+                    .ScanAsync()
+            )
+        );
 
     [Theory]
     [InlineData("zoneRedundant: true", "zoneRedundant: false", "Warning SPOF6002 front")]
     [InlineData("'ZoneRedundant'", "'SameZone'", "Warning SPOF7004 loans")]
     [InlineData("name: 'loans-${token}'", "name: 'loans-${token}', location: 'ukwest'", "Warning SPOF7004 ukwest")]
     public async Task A_zone_is_told_once(string written, string changed, string verdict) =>
-        Assert.Equal(verdict, Verdict(await Desk(true, ("infra/main.bicep", Forms["a reference to a vault"][0].Text.Replace(written, changed))).ScanAsync()));
+        Assert.Equal(
+            verdict,
+            Verdict(
+                await Desk(true, ("infra/main.bicep", Forms["a reference to a vault"][0].Text.Replace(written, changed)))
+                    .ScanAsync()
+            )
+        );
 
     [Theory]
     [InlineData("postgres", "Warning SPOF7001 loans")]
     [InlineData("mysql", "")]
-    public async Task Without_an_address_a_client_in_a_cluster_is_taken_to_use_the_only_store_of_its_product(string engine, string verdict) =>
-        Assert.Equal(verdict, Verdict(await Desk(false, ("main.tf", Database.Replace("postgres", engine))).Deploy("desk", 2).ScanAsync()));
+    public async Task Without_an_address_a_client_in_a_cluster_is_taken_to_use_the_only_store_of_its_product(
+        string engine,
+        string verdict
+    ) =>
+        Assert.Equal(
+            verdict,
+            Verdict(await Desk(false, ("main.tf", Database.Replace("postgres", engine))).Deploy("desk", 2).ScanAsync())
+        );
 
     [Theory]
     [InlineData(1, "Warning SPOF7001 nodes")]
     [InlineData(3, "")]
-    public async Task Pods_need_the_nodes_of_their_cluster(int count, string verdict) => Assert.Equal(verdict, Verdict(
-        await Desk(true, ("main.tf", $"resource \"azurerm_kubernetes_cluster\" \"nodes\" {{\n default_node_pool {{\n node_count = {count}\n zones = [1, 2, 3]\n }}\n}}")).Deploy("desk", 2).ScanAsync()));
+    public async Task Pods_need_the_nodes_of_their_cluster(int count, string verdict) =>
+        Assert.Equal(
+            verdict,
+            Verdict(
+                await Desk(
+                        true,
+                        (
+                            "main.tf",
+                            $"resource \"azurerm_kubernetes_cluster\" \"nodes\" {{\n default_node_pool {{\n node_count = {count}\n zones = [1, 2, 3]\n }}\n}}"
+                        )
+                    )
+                    .Deploy("desk", 2)
+                    .ScanAsync()
+            )
+        );
 
     [Theory]
     [InlineData(1, "tolerations: [{ key: use, operator: Exists }]", "")]
     [InlineData(1, "tolerations: [{ key: use, value: other }]", "Warning SPOF7001 nodes")]
-    [InlineData(3, "tolerations: [{ key: use, value: batch, effect: NoSchedule }], nodeSelector: { agentpool: batch, kubernetes.io/os: linux }", "Warning SPOF7001 nodes-batch")]
-    public async Task Pods_run_on_the_pools_that_they_tolerate_and_choose(int count, string pod, string verdict) => Assert.Equal(verdict, Verdict(await Desk(true, ("main.tf", $$"""
-        resource "azurerm_kubernetes_cluster" "nodes" { default_node_pool = { node_count = {{count}}, zones = [1, 2, 3] } }
-        resource "azurerm_kubernetes_cluster_node_pool" "more" {
-          kubernetes_cluster_id = azurerm_kubernetes_cluster.nodes.id
-          name                  = "batch"
-          node_count            = 1
-          node_taints           = ["use=batch:NoSchedule"]
-        }
-        """)).Deploy("desk", 2, pod: pod).ScanAsync()));
+    [InlineData(
+        3,
+        "tolerations: [{ key: use, value: batch, effect: NoSchedule }], nodeSelector: { agentpool: batch, kubernetes.io/os: linux }",
+        "Warning SPOF7001 nodes-batch"
+    )]
+    public async Task Pods_run_on_the_pools_that_they_tolerate_and_choose(int count, string pod, string verdict) =>
+        Assert.Equal(
+            verdict,
+            Verdict(
+                await Desk(
+                        true,
+                        (
+                            "main.tf",
+                            $$"""
+                            resource "azurerm_kubernetes_cluster" "nodes" { default_node_pool = { node_count = {{count}}, zones = [1, 2, 3] } }
+                            resource "azurerm_kubernetes_cluster_node_pool" "more" {
+                              kubernetes_cluster_id = azurerm_kubernetes_cluster.nodes.id
+                              name                  = "batch"
+                              node_count            = 1
+                              node_taints           = ["use=batch:NoSchedule"]
+                            }
+                            """
+                        )
+                    )
+                    .Deploy("desk", 2, pod: pod)
+                    .ScanAsync()
+            )
+        );
 
     [Theory]
-    [InlineData("""HttpTrigger(AuthorizationLevel.Anonymous, "get", Route = "loans")""", "GET /api/loans", "Error SPOF7001 loans")]
+    [InlineData(
+        """HttpTrigger(AuthorizationLevel.Anonymous, "get", Route = "loans")""",
+        "GET /api/loans",
+        "Error SPOF7001 loans"
+    )]
     [InlineData("""TimerTrigger("0 0 * * * *")""", "job Loans", "Warning SPOF7001 loans")]
     public async Task The_trigger_of_a_function_says_whether_somebody_waits_for_it(string trigger, string entry, string verdict)
     {
-        var scan = await Desk(false, ("infra/main.bicep", Forms["a reference to a vault"][0].Text.Replace("name: 'front'", "name: 'front', kind: 'functionapp'")))
-            .File("desk/desk.csproj", """
+        var scan = await Desk(
+                false,
+                (
+                    "infra/main.bicep",
+                    Forms["a reference to a vault"][0].Text.Replace("name: 'front'", "name: 'front', kind: 'functionapp'")
+                )
+            )
+            .File(
+                "desk/desk.csproj",
+                """
                 <Project Sdk="Microsoft.NET.Sdk">
                   <PropertyGroup><TargetFramework>net10.0</TargetFramework><AzureFunctionsVersion>v4</AzureFunctionsVersion></PropertyGroup>
                   <ItemGroup><PackageReference Include="Npgsql" Version="10.0.3" /></ItemGroup>
                 </Project>
-                """)
-            .File("desk/Program.cs", $$"""
+                """
+            )
+            .File(
+                "desk/Program.cs",
+                $$"""
                 public static class Functions
                 {
                     [Function("Loans")]
                     public static object Run([{{trigger}}] object call) => Npgsql.NpgsqlDataSource.Create(System.Environment.GetEnvironmentVariable("ConnectionStrings__Loans")).OpenConnection();
                 }
-                """).ScanAsync();
+                """
+            )
+            .ScanAsync();
 
         Assert.Contains(scan.System.Projects[0].Entries, e => e.Name == entry);
         Assert.Equal(verdict, Verdict(scan));
@@ -214,27 +320,55 @@ public sealed class CloudSystemTests
     [InlineData("host.containerapp", "infra/main.bicep", "")]
     public async Task The_resources_of_azure_yaml_are_deployed_unless_there_are_templates(string host, string file, string points)
     {
-        var system = new SmallSystem().File(file, "").File("azure.yaml", $$"""
-            services: { desk: { project: ./desk } }
-            resources:
-              desk: { type: {{host}}, port: 80, uses: [loans] }
-              loans: { type: db.postgres }
-              hot: { type: db.redis }
-            """).Program("desk", "", """app.MapGet("/", () => Npgsql.NpgsqlDataSource.Create(builder.Configuration["POSTGRES_URL"]!).OpenConnection());""", "", "Npgsql@10.0.3");
+        var system = new SmallSystem()
+            .File(file, "")
+            .File(
+                "azure.yaml",
+                $$"""
+                services: { desk: { project: ./desk } }
+                resources:
+                  desk: { type: {{host}}, port: 80, uses: [loans] }
+                  loans: { type: db.postgres }
+                  hot: { type: db.redis }
+                """
+            )
+            .Program(
+                "desk",
+                "",
+                """app.MapGet("/", () => Npgsql.NpgsqlDataSource.Create(builder.Configuration["POSTGRES_URL"]!).OpenConnection());""",
+                "",
+                "Npgsql@10.0.3"
+            );
 
         Assert.Equal(points, string.Join(' ', (await system.SinglePointsAsync()).Select(f => f.NodeName)));
     }
 
-    private static SmallSystem Desk(bool hasStandby, params (string Path, string Text)[] files) => files.Aggregate(
-        new SmallSystem().File("azure.yaml", files[0].Path.EndsWith(".bicep", StringComparison.Ordinal) ? "services: { web: { project: ./desk } }" : "")
-            .Program("desk", "", """app.MapGet("/", () => Npgsql.NpgsqlDataSource.Create(builder.Configuration.GetConnectionString("Loans")!).OpenConnection());""", "", "Npgsql@10.0.3"),
-        (system, file) => system.File(file.Path, file.Text.Replace("STANDBY", hasStandby ? "true" : "false")));
+    private static SmallSystem Desk(bool hasStandby, params (string Path, string Text)[] files) =>
+        files.Aggregate(
+            new SmallSystem()
+                .File(
+                    "azure.yaml",
+                    files[0].Path.EndsWith(".bicep", StringComparison.Ordinal) ? "services: { web: { project: ./desk } }" : ""
+                )
+                .Program(
+                    "desk",
+                    "",
+                    """app.MapGet("/", () => Npgsql.NpgsqlDataSource.Create(builder.Configuration.GetConnectionString("Loans")!).OpenConnection());""",
+                    "",
+                    "Npgsql@10.0.3"
+                ),
+            (system, file) => system.File(file.Path, file.Text.Replace("STANDBY", hasStandby ? "true" : "false"))
+        );
 
     private static string Verdict(Assessment scan)
     {
         Assert.Empty(scan.System.Gaps);
         Assert.DoesNotContain(scan.Findings.SelectMany(f => f.Chain), e => e.Text.Contains("kN7pw2Lq", StringComparison.Ordinal));
-        return string.Join(", ", scan.Findings.Where(f => f is { Level: > FindingLevel.Note, RuleId: [_, _, _, _, '6' or '7', ..] }).Select(f => $"{f.Level} {f.RuleId} {f.NodeName}"));
+        return string.Join(
+            ", ",
+            scan.Findings.Where(f => f is { Level: > FindingLevel.Note, RuleId: [_, _, _, _, '6' or '7', ..] })
+                .Select(f => $"{f.Level} {f.RuleId} {f.NodeName}")
+        );
     }
 
     [Theory]
@@ -244,21 +378,26 @@ public sealed class CloudSystemTests
     [InlineData("${aws_rds_cluster.loans.endpoint}", "")]
     public async Task The_address_of_one_instance_of_a_cluster_follows_no_failover(string host, string needed)
     {
-        var found = await new SmallSystem().File("main.tf", $$"""
-            resource "aws_rds_cluster" "loans" { engine = "aurora-postgresql" }
-            resource "aws_rds_cluster_instance" "loans" {
-              count              = 2
-              identifier         = "loans-${count.index}"
-              cluster_identifier = aws_rds_cluster.loans.id
-            }
-            resource "aws_ecs_task_definition" "desk" {
-              container_definitions = jsonencode([{ image = "acme/desk", environment = [{ name = "ConnectionStrings__Loans", value = "Host={{host}};Database=loans" }] }])
-            }
-            resource "aws_ecs_service" "desk" {
-              desired_count   = 2
-              task_definition = aws_ecs_task_definition.desk.arn
-            }
-            """).SinglePointsAsync();
+        var found = await new SmallSystem()
+            .File(
+                "main.tf",
+                $$"""
+                resource "aws_rds_cluster" "loans" { engine = "aurora-postgresql" }
+                resource "aws_rds_cluster_instance" "loans" {
+                  count              = 2
+                  identifier         = "loans-${count.index}"
+                  cluster_identifier = aws_rds_cluster.loans.id
+                }
+                resource "aws_ecs_task_definition" "desk" {
+                  container_definitions = jsonencode([{ image = "acme/desk", environment = [{ name = "ConnectionStrings__Loans", value = "Host={{host}};Database=loans" }] }])
+                }
+                resource "aws_ecs_service" "desk" {
+                  desired_count   = 2
+                  task_definition = aws_ecs_task_definition.desk.arn
+                }
+                """
+            )
+            .SinglePointsAsync();
         Assert.Equal(needed, string.Join(' ', found.Select(f => f.NodeName)));
     }
 }

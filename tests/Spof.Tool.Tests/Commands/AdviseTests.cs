@@ -6,23 +6,36 @@ public sealed class AdviseTests : IDisposable
 
     public void Dispose() => _shop.Dispose();
 
-    private Task<(int Code, string Out, string Error)> RunAsync(params string[] args) => Shop.RunAsync([.. args, "--path", _shop.Folder]);
+    private Task<(int Code, string Out, string Error)> RunAsync(params string[] args) =>
+        Shop.RunAsync([.. args, "--path", _shop.Folder]);
 
     [Fact]
     public async Task Each_change_says_what_it_removes_costs_and_how_to_try_it()
     {
         var (code, text, _) = await RunAsync("advise");
         Assert.Equal(0, code);
-        Assert.Contains("persistent volume, without which its data ends with the container; then add a standby with automatic failover to 'orders-db'", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "persistent volume, without which its data ends with the container; then add a standby with automatic failover to 'orders-db'",
+            text,
+            StringComparison.Ordinal
+        );
         Assert.Contains("removes   orders-db", text, StringComparison.Ordinal);
-        Assert.Contains($"spof fail orders-db --with-fix standby:orders-db --path {_shop.Folder}", text.ReplaceLineEndings(" ").Replace("                 ", "", StringComparison.Ordinal), StringComparison.Ordinal);
+        Assert.Contains(
+            $"spof fail orders-db --with-fix standby:orders-db --path {_shop.Folder}",
+            text.ReplaceLineEndings(" ").Replace("                 ", "", StringComparison.Ordinal),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task With_the_change_made_nothing_stops()
     {
         Assert.Contains("1 of 1 entry point stops", (await RunAsync("fail", "orders-db")).Out, StringComparison.Ordinal);
-        Assert.Contains("No entry point stops", (await RunAsync("fail", "orders-db", "--with-fix", "standby:orders-db")).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            "No entry point stops",
+            (await RunAsync("fail", "orders-db", "--with-fix", "standby:orders-db")).Out,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -39,14 +52,19 @@ public sealed class AdviseTests : IDisposable
         _shop.Write("prices.yml", "unit: EUR a month\ninstance: 40\nnodes:\n  orders-db: 310\n");
         var (_, text, _) = await RunAsync("advise", "--budget", "100", "--prices", Path.Combine(_shop.Folder, "prices.yml"));
         Assert.Contains("Cost in EUR a month.", text, StringComparison.Ordinal);
-        Assert.Contains("With a budget of 100: 1 change.\n       make      replica:web\n", text.ReplaceLineEndings("\n"), StringComparison.Ordinal);
+        Assert.Contains(
+            "With a budget of 100: 1 change.\n       make      replica:web\n",
+            text.ReplaceLineEndings("\n"),
+            StringComparison.Ordinal
+        );
         Assert.Contains("costs     310", text, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("--budget", "-1")]
     [InlineData("--top", "0")]
-    public async Task A_number_out_of_range_is_a_wrong_option(string option, string value) => Assert.Equal(2, (await RunAsync("advise", option, value)).Code);
+    public async Task A_number_out_of_range_is_a_wrong_option(string option, string value) =>
+        Assert.Equal(2, (await RunAsync("advise", option, value)).Code);
 
     [Theory]
     [InlineData("store: much", "'store' must be a number from 0 to 1000000000")]

@@ -58,7 +58,11 @@ public sealed class CommandLineTests : IDisposable
         var (code, text, _) = await Shop.RunAsync(command, "--help");
         Assert.Equal(0, code);
         Assert.All(text.Split('\n'), line => Assert.True(line.TrimEnd().Length <= 100, line));
-        Assert.Contains($"  spof {command} ", text[text.IndexOf("Examples:", StringComparison.Ordinal)..], StringComparison.Ordinal);
+        Assert.Contains(
+            $"  spof {command} ",
+            text[text.IndexOf("Examples:", StringComparison.Ordinal)..],
+            StringComparison.Ordinal
+        );
         Assert.Contains("\n  130  ", text, StringComparison.Ordinal);
     }
 
@@ -94,7 +98,12 @@ public sealed class CommandLineTests : IDisposable
         using var output = new StringWriter();
         using var error = new StringWriter();
         var file = Path.Combine(_folder, "out.json");
-        var code = await CommandLine.RunAsync(["scan", Repository.Sample("FragileShop"), "-o", file], output, error, cancelled.Token);
+        var code = await CommandLine.RunAsync(
+            ["scan", Repository.Sample("FragileShop"), "-o", file],
+            output,
+            error,
+            cancelled.Token
+        );
         Assert.Equal(130, code);
         Assert.False(File.Exists(file));
         Assert.Equal("", output.ToString());
@@ -108,10 +117,19 @@ public sealed class CommandLineTests : IDisposable
         using var output = new FaultyWriter();
         using var error = new StringWriter();
         string[] args = ["explain", "SPOF7001"];
-        var code = await CommandLine.RunAsync(diagnostic ? [.. args, "-v", "diagnostic"] : args, output, error, TestContext.Current.CancellationToken);
+        var code = await CommandLine.RunAsync(
+            diagnostic ? [.. args, "-v", "diagnostic"] : args,
+            output,
+            error,
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal(2, code);
-        Assert.StartsWith("spof: internal error: InvalidOperationException: the pen broke; please report it. Run with -v diagnostic for the stack trace", error.ToString(), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "spof: internal error: InvalidOperationException: the pen broke; please report it. Run with -v diagnostic for the stack trace",
+            error.ToString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal(diagnostic, error.ToString().Contains("   at ", StringComparison.Ordinal));
     }
 
@@ -143,7 +161,11 @@ public sealed class CommandLineTests : IDisposable
     [InlineData("text=out.md")]
     public async Task Every_file_asked_for_exists_also_when_there_is_nothing_to_report(string output)
     {
-        await File.WriteAllTextAsync(Path.Combine(_folder, "app.yaml"), "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: x }\n", TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(
+            Path.Combine(_folder, "app.yaml"),
+            "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: x }\n",
+            TestContext.Current.CancellationToken
+        );
         var equals = output.IndexOf('=', StringComparison.Ordinal);
         var path = Path.Combine(_folder, output[(equals + 1)..]);
         await Shop.RunAsync("scan", _folder, "-o", output[..(equals + 1)] + path);
@@ -173,14 +195,21 @@ public sealed class CommandLineTests : IDisposable
     [InlineData(true, false, "Acme.Api")]
     [InlineData(false, true, "Acme.Api")]
     [InlineData(false, false, "Api")]
-    public async Task Build_files_above_the_scanned_project_count_up_to_the_repository_or_the_named_root(bool isRepository, bool isNamed, string assembly)
+    public async Task Build_files_above_the_scanned_project_count_up_to_the_repository_or_the_named_root(
+        bool isRepository,
+        bool isNamed,
+        string assembly
+    )
     {
         if (isRepository)
         {
             Directory.CreateDirectory(Path.Combine(_folder, ".git"));
         }
 
-        await WriteAsync("Directory.Build.props", "<Project><PropertyGroup><AssemblyName>Acme.$(MSBuildProjectName)</AssemblyName></PropertyGroup></Project>");
+        await WriteAsync(
+            "Directory.Build.props",
+            "<Project><PropertyGroup><AssemblyName>Acme.$(MSBuildProjectName)</AssemblyName></PropertyGroup></Project>"
+        );
         await WriteAsync("src/Api/Api.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web" />""");
         foreach (var target in new[] { "src/Api", "src/Api/Api.csproj" })
         {

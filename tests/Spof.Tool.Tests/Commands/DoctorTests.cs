@@ -8,16 +8,21 @@ public sealed class DoctorTests : IDisposable
 
     public void Dispose() => _shop.Dispose();
 
-    private Task<(int Code, string Out, string Error)> DoctorAsync(params string[] args) => Shop.RunAsync(["doctor", "--path", _shop.Folder, .. args]);
+    private Task<(int Code, string Out, string Error)> DoctorAsync(params string[] args) =>
+        Shop.RunAsync(["doctor", "--path", _shop.Folder, .. args]);
 
     [Fact]
     public async Task What_was_understood_is_told_part_by_part()
     {
-        _shop.Write("src/Billing.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""");
+        _shop.Write(
+            "src/Billing.csproj",
+            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+        );
         _shop.Write("src/Program.cs", "WebApplication.CreateBuilder(args).Build().Run();");
         var (code, text, _) = await DoctorAsync();
         Assert.Equal(0, code);
-        Assert.Equal("""
+        Assert.Equal(
+            """
             OK     C#          1 project from source, 1 file
             OK     packages    all at hand
             OK     manifests   kubernetes 1
@@ -26,13 +31,17 @@ public sealed class DoctorTests : IDisposable
             WARN   deployment  1 project that no manifest runs
                    - Billing (code:Billing): no workload of this target runs the project (src/Billing.csproj:1)
 
-            """, text);
+            """,
+            text
+        );
     }
 
     [Fact]
     public async Task What_is_missing_comes_with_what_mends_it()
     {
-        _shop.Write("src/Web.csproj", """
+        _shop.Write(
+            "src/Web.csproj",
+            """
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
               <ItemGroup>
@@ -40,11 +49,16 @@ public sealed class DoctorTests : IDisposable
                 <Compile Remove="@(Others->'%(Identity)')" />
               </ItemGroup>
             </Project>
-            """);
+            """
+        );
         _shop.Write("deploy/broken.yaml", "apiVersion: v1\nkind: [");
         var (code, text, _) = await DoctorAsync();
         Assert.Equal(0, code);
-        Assert.Contains($"- src/Web.csproj:5: Compile Remove '@(Others->'%(Identity)')' is not understood.\n       fix  spof scan {_shop.Folder} --exact\n", text, StringComparison.Ordinal);
+        Assert.Contains(
+            $"- src/Web.csproj:5: Compile Remove '@(Others->'%(Identity)')' is not understood.\n       fix  spof scan {_shop.Folder} --exact\n",
+            text,
+            StringComparison.Ordinal
+        );
         Assert.Contains($"- Acme.Gone\n       fix  spof scan {_shop.Folder} --restore\n", text, StringComparison.Ordinal);
         Assert.Contains("broken inputs  1, not or not wholly read\n       - deploy/broken.yaml:", text, StringComparison.Ordinal);
     }
@@ -57,7 +71,11 @@ public sealed class DoctorTests : IDisposable
         _shop.Write("chart/Chart.yaml", "apiVersion: v2\nname: shop\n");
         _shop.Write("chart/templates/all.yaml", "{{ required \"a licence\" .Values.licence }}");
         var (_, text, _) = await DoctorAsync();
-        Assert.Contains("Elastic Beanstalk deploys the system or a part of it, and 2 files are not read\n       - infra:1: not read by this version: Elastic Beanstalk (2 files)\n       fix  state what it runs", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "Elastic Beanstalk deploys the system or a part of it, and 2 files are not read\n       - infra:1: not read by this version: Elastic Beanstalk (2 files)\n       fix  state what it runs",
+            text,
+            StringComparison.Ordinal
+        );
         Assert.Contains("fix  give a chart the values that it lacks with --values", text, StringComparison.Ordinal);
         Assert.DoesNotContain("other inputs", text, StringComparison.Ordinal);
     }
@@ -83,14 +101,21 @@ public sealed class DoctorTests : IDisposable
         Assert.Contains("- whether 'orders POST /orders' needs 'shop-queue': a handler reports", text, StringComparison.Ordinal);
 
         _shop.Write("stated.yml", "version: 1\nlinks:\n  - { from: \"code:Orders\", to: shop-queue, strength: hard }\n");
-        Assert.DoesNotContain("whether", (await Shop.RunAsync("doctor", "--path", sample, "--config", _shop.Path("stated.yml"))).Out, StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "whether",
+            (await Shop.RunAsync("doctor", "--path", sample, "--config", _shop.Path("stated.yml"))).Out,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task Programs_get_the_same_checks()
     {
         using var document = JsonDocument.Parse((await DoctorAsync("--format", "json")).Out);
-        var manifests = document.RootElement.GetProperty("checks").EnumerateArray().Single(c => c.GetProperty("name").GetString() == "manifests");
+        var manifests = document
+            .RootElement.GetProperty("checks")
+            .EnumerateArray()
+            .Single(c => c.GetProperty("name").GetString() == "manifests");
         Assert.Equal("ok kubernetes 1", $"{manifests.GetProperty("state")} {manifests.GetProperty("text")}");
     }
 }

@@ -7,41 +7,53 @@ public sealed class DoubtTests : IDisposable
 
     public void Dispose() => _shop.Dispose();
 
-    private void Deploy(string container) => _shop.Write("deploy/app.yaml", $$"""
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata: { name: web }
-        spec:
-          replicas: 3
-          selector: { matchLabels: { app: web } }
-          template:
-            metadata: { labels: { app: web } }
+    private void Deploy(string container) =>
+        _shop.Write(
+            "deploy/app.yaml",
+            $$"""
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: web }
             spec:
-              affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: topology.kubernetes.io/zone, labelSelector: { matchLabels: { app: web } } }] } }
-              containers: [{ name: web, image: "acme/web:1"{{container}} }]
-        ---
-        apiVersion: v1
-        kind: Service
-        metadata: { name: web }
-        spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80 }] }
-        ---
-        apiVersion: apps/v1
-        kind: StatefulSet
-        metadata: { name: ledger }
-        spec:
-          selector: { matchLabels: { app: ledger } }
-          template: { metadata: { labels: { app: ledger } }, spec: { containers: [{ name: db, image: "postgres:17" }] } }
-        """);
+              replicas: 3
+              selector: { matchLabels: { app: web } }
+              template:
+                metadata: { labels: { app: web } }
+                spec:
+                  affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: topology.kubernetes.io/zone, labelSelector: { matchLabels: { app: web } } }] } }
+                  containers: [{ name: web, image: "acme/web:1"{{container}} }]
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: { name: web }
+            spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80 }] }
+            ---
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: { name: ledger }
+            spec:
+              selector: { matchLabels: { app: ledger } }
+              template: { metadata: { labels: { app: ledger } }, spec: { containers: [{ name: db, image: "postgres:17" }] } }
+            """
+        );
 
     [Fact]
     public async Task What_runs_and_nobody_is_seen_to_need_may_be_needed_by_any()
     {
         Deploy("");
-        Assert.Contains("  web  survives the loss of any one part that it is known to need\n", (await _shop.ScanAsync()).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            "  web  survives the loss of any one part that it is known to need\n",
+            (await _shop.ScanAsync()).Out,
+            StringComparison.Ordinal
+        );
         var (code, text, _) = await Shop.RunAsync("fail", "ledger", "--expect", "survive", "--path", _shop.Folder);
         Assert.Equal(4, code);
         Assert.Contains("  ? not known         web\n", text, StringComparison.Ordinal);
-        Assert.Contains("Nothing that was read leads to 'ledger', so nobody can say who needs it.", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "Nothing that was read leads to 'ledger', so nobody can say who needs it.",
+            text,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]

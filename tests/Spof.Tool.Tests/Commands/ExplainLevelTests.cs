@@ -11,12 +11,18 @@ public sealed partial class ExplainLevelTests : IDisposable
 
     [Theory]
     [InlineData("", "Level       ERROR: it certainly stops an entry point of tier 1\n")]
-    [InlineData("entryPoints: [{ name: web, match: { node: web }, tier: 2 }]", "Level       WARN: no error, because the entry point is of tier 2\n")]
+    [InlineData(
+        "entryPoints: [{ name: web, match: { node: web }, tier: 2 }]",
+        "Level       WARN: no error, because the entry point is of tier 2\n"
+    )]
     [InlineData("rules: { \"SPOF70*\": { level: note } }", "Level       NOTE: set for SPOF70* under 'rules' in spof.yml\n")]
     public async Task The_level_comes_with_its_reason(string settings, string line)
     {
         _shop.Write("spof.yml", settings);
-        var fingerprint = Fingerprint().Match((await _shop.ScanAsync("-v", "detailed", "-o", _shop.Path("spof.json"))).Out).Groups[1].Value;
+        var fingerprint = Fingerprint()
+            .Match((await _shop.ScanAsync("-v", "detailed", "-o", _shop.Path("spof.json"))).Out)
+            .Groups[1]
+            .Value;
         var (_, text, _) = await Shop.RunAsync("explain", fingerprint, "--path", _shop.Folder);
         Assert.Contains(line, text, StringComparison.Ordinal);
         Assert.Equal(text, (await Shop.RunAsync("explain", fingerprint, "--from", _shop.Path("spof.json"))).Out);

@@ -6,14 +6,16 @@ public sealed class FailTests : IDisposable
 
     public void Dispose() => _shop.Dispose();
 
-    private Task<(int Code, string Out, string Error)> FailAsync(params string[] args) => Shop.RunAsync(["fail", .. args, "--path", _shop.Folder]);
+    private Task<(int Code, string Out, string Error)> FailAsync(params string[] args) =>
+        Shop.RunAsync(["fail", .. args, "--path", _shop.Folder]);
 
     [Fact]
     public async Task What_stops_is_told_with_the_reason()
     {
         var (code, text, _) = await FailAsync("orders-db");
         Assert.Equal(0, code);
-        Assert.Equal("""
+        Assert.Equal(
+            """
             Target k8s
             Gone: orders-db
             1 of 1 entry point stops.
@@ -24,15 +26,21 @@ public sealed class FailTests : IDisposable
               1  web                          stopped           needs orders-db
 
 
-            """, text);
+            """,
+            text
+        );
     }
 
     [Fact]
     public async Task One_instance_of_several_can_be_lost()
     {
-        _shop.Write("spof.yml", """nodes: [{ match: "k8s:shop/Deployment/web", replicas: 3, capacity: { max: 100, load: 150 } }]""");
+        _shop.Write(
+            "spof.yml",
+            """nodes: [{ match: "k8s:shop/Deployment/web", replicas: 3, capacity: { max: 100, load: 150 } }]"""
+        );
         var (_, text, _) = await FailAsync("web=1");
-        Assert.Equal("""
+        Assert.Equal(
+            """
             Target k8s
             Gone: 1 of 3 instances of web
             No entry point stops (1 of 1 goes on).
@@ -43,13 +51,17 @@ public sealed class FailTests : IDisposable
                    web  2 instances, 75 % full
 
 
-            """, text);
+            """,
+            text
+        );
     }
 
     [Fact]
     public async Task An_entry_point_with_a_call_that_leads_nobody_knows_where_is_not_called_up()
     {
-        _shop.Write("deploy/help.yaml", """
+        _shop.Write(
+            "deploy/help.yaml",
+            """
             apiVersion: apps/v1
             kind: Deployment
             metadata: { name: help, namespace: shop }
@@ -63,8 +75,10 @@ public sealed class FailTests : IDisposable
             kind: Service
             metadata: { name: help, namespace: shop }
             spec: { type: LoadBalancer, selector: { app: help }, ports: [{ port: 80 }] }
-            """);
-        Assert.Equal("""
+            """
+        );
+        Assert.Equal(
+            """
             Target k8s
             Gone: orders-db
             1 of 2 entry points stops (1 not known).
@@ -79,7 +93,9 @@ public sealed class FailTests : IDisposable
               1  web                          stopped           needs orders-db
 
 
-            """, (await FailAsync("orders-db")).Out);
+            """,
+            (await FailAsync("orders-db")).Out
+        );
 
         _shop.Write("spof.yml", """links: [{ from: help, to: "host:desk.acme.io", strength: hard }]""");
         Assert.Contains("● goes on           help\n", (await FailAsync("orders-db")).Out, StringComparison.Ordinal);
@@ -90,13 +106,17 @@ public sealed class FailTests : IDisposable
     {
         using var shop = new Shop();
         File.Delete(shop.Path("deploy/app.yaml"));
-        shop.Write("compose.yaml", """
+        shop.Write(
+            "compose.yaml",
+            """
             name: dev
             services:
               web: { image: "acme/web:1", ports: ["80:80"], depends_on: [cache] }
               cache: { image: "redis:7" }
-            """);
-        Assert.Equal("""
+            """
+        );
+        Assert.Equal(
+            """
             Target compose:dev
             Gone: cache
             No entry point stops (1 of 1 goes on), but 'web' might not start again without it.
@@ -104,7 +124,9 @@ public sealed class FailTests : IDisposable
               ● goes on           web  (but might not start again)
 
 
-            """, (await Shop.RunAsync("fail", "cache", "--path", shop.Folder)).Out);
+            """,
+            (await Shop.RunAsync("fail", "cache", "--path", shop.Folder)).Out
+        );
     }
 
     [Theory]
@@ -114,7 +136,14 @@ public sealed class FailTests : IDisposable
     [InlineData("domain:zone/eu-west-1a=1", "'domain:zone/eu-west-1a' is a failure domain and is lost as a whole")]
     public async Task Instances_are_a_whole_number_of_a_component(string lost, string message)
     {
-        _shop.Write("deploy/app.yaml", Shop.Manifest.Replace("containers: [{", "nodeSelector: { topology.kubernetes.io/zone: eu-west-1a }, containers: [{", StringComparison.Ordinal));
+        _shop.Write(
+            "deploy/app.yaml",
+            Shop.Manifest.Replace(
+                "containers: [{",
+                "nodeSelector: { topology.kubernetes.io/zone: eu-west-1a }, containers: [{",
+                StringComparison.Ordinal
+            )
+        );
         var (code, _, error) = await FailAsync(lost);
         Assert.Equal(2, code);
         Assert.Contains(message, error, StringComparison.Ordinal);
@@ -137,21 +166,33 @@ public sealed class FailTests : IDisposable
     [Fact]
     public async Task Of_an_autoscaled_component_the_minimum_counts()
     {
-        _shop.Write("deploy/scale.yaml", """
+        _shop.Write(
+            "deploy/scale.yaml",
+            """
             apiVersion: autoscaling/v2
             kind: HorizontalPodAutoscaler
             metadata: { name: web, namespace: shop }
             spec: { scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: web }, minReplicas: 2, maxReplicas: 10 }
-            """);
-        Assert.Equal("spof: 'web' has 2 to 10 instances, 2 of them for sure; write web=1 to web=2\n", (await FailAsync("web=5")).Error);
+            """
+        );
+        Assert.Equal(
+            "spof: 'web' has 2 to 10 instances, 2 of them for sure; write web=1 to web=2\n",
+            (await FailAsync("web=5")).Error
+        );
         Assert.Equal(0, (await FailAsync("web=2")).Code);
     }
 
     [Fact]
     public async Task A_third_party_is_lost_as_a_whole()
     {
-        _shop.Write("deploy/app.yaml", Shop.Manifest.Replace("postgres://orders-db/orders", "https://api.stripe.com/v1", StringComparison.Ordinal));
-        Assert.Equal("spof: 'api.stripe.com' is only lost as a whole; write api.stripe.com\n", (await FailAsync("api.stripe.com=1")).Error);
+        _shop.Write(
+            "deploy/app.yaml",
+            Shop.Manifest.Replace("postgres://orders-db/orders", "https://api.stripe.com/v1", StringComparison.Ordinal)
+        );
+        Assert.Equal(
+            "spof: 'api.stripe.com' is only lost as a whole; write api.stripe.com\n",
+            (await FailAsync("api.stripe.com=1")).Error
+        );
         Assert.Equal(0, (await FailAsync("api.stripe.com")).Code);
     }
 
@@ -166,8 +207,16 @@ public sealed class FailTests : IDisposable
     public async Task Instances_that_a_change_adds_can_be_lost_too()
     {
         Assert.Equal(2, (await FailAsync("web=2")).Code);
-        Assert.Contains("1 of 1 entry point stops.", (await FailAsync("web=2", "--with-fix", "replica:web")).Out, StringComparison.Ordinal);
-        Assert.Contains("'web' has 2 instances; write web=1 to web=2", (await FailAsync("web=3", "--with-fix", "replica:web")).Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "1 of 1 entry point stops.",
+            (await FailAsync("web=2", "--with-fix", "replica:web")).Out,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "'web' has 2 instances; write web=1 to web=2",
+            (await FailAsync("web=3", "--with-fix", "replica:web")).Error,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -195,7 +244,14 @@ public sealed class FailTests : IDisposable
     [InlineData("eu-west-1", "nothing is called 'eu-west-1'; did you mean 'domain:zone/eu-west-1a'?")]
     public async Task A_name_that_is_nearly_one_of_a_component_or_domain_brings_a_suggestion(string name, string message)
     {
-        _shop.Write("deploy/app.yaml", Shop.Manifest.Replace("containers: [{", "nodeSelector: { topology.kubernetes.io/zone: eu-west-1a }, containers: [{", StringComparison.Ordinal));
+        _shop.Write(
+            "deploy/app.yaml",
+            Shop.Manifest.Replace(
+                "containers: [{",
+                "nodeSelector: { topology.kubernetes.io/zone: eu-west-1a }, containers: [{",
+                StringComparison.Ordinal
+            )
+        );
         var (code, text, error) = await FailAsync(name);
         Assert.Equal((2, ""), (code, text));
         Assert.Contains(message, error, StringComparison.Ordinal);
@@ -205,7 +261,10 @@ public sealed class FailTests : IDisposable
     public async Task Suggestions_for_several_names_are_one_question()
     {
         var (_, _, error) = await FailAsync("ordes-db", "webb");
-        Assert.Equal("spof: nothing is called 'ordes-db', 'webb'; did you mean 'k8s:shop/StatefulSet/orders-db', and 'k8s:shop/Deployment/web'?\n", error);
+        Assert.Equal(
+            "spof: nothing is called 'ordes-db', 'webb'; did you mean 'k8s:shop/StatefulSet/orders-db', and 'k8s:shop/Deployment/web'?\n",
+            error
+        );
     }
 
     [Fact]
@@ -240,14 +299,28 @@ public sealed class FailTests : IDisposable
     [Fact]
     public async Task What_cannot_carry_the_load_falls_too_and_not_at_a_lower_load()
     {
-        _shop.Write("deploy/app.yaml", Shop.Manifest.Replace("replicas: 1\n  selector: { matchLabels: { app: web }", "replicas: 2\n  selector: { matchLabels: { app: web }", StringComparison.Ordinal));
-        _shop.Write("spof.yml", """
+        _shop.Write(
+            "deploy/app.yaml",
+            Shop.Manifest.Replace(
+                "replicas: 1\n  selector: { matchLabels: { app: web }",
+                "replicas: 2\n  selector: { matchLabels: { app: web }",
+                StringComparison.Ordinal
+            )
+        );
+        _shop.Write(
+            "spof.yml",
+            """
             nodes:
               - { match: "k8s:shop/Deployment/web", domains: { zone: [a, b] }, capacity: { max: 100, load: 120 } }
-            """);
+            """
+        );
 
         var (_, full, _) = await FailAsync("domain:zone/a");
-        Assert.Contains("What cannot carry the load that is left to it\n  1  web                          120 % on 1 instance\n", full, StringComparison.Ordinal);
+        Assert.Contains(
+            "What cannot carry the load that is left to it\n  1  web                          120 % on 1 instance\n",
+            full,
+            StringComparison.Ordinal
+        );
         Assert.Contains("✖ stopped           web", full, StringComparison.Ordinal);
 
         var (_, less, _) = await FailAsync("domain:zone/a", "--load", "0.8");
@@ -260,17 +333,31 @@ public sealed class FailTests : IDisposable
     [Fact]
     public async Task A_scan_shows_how_full_the_rest_is_after_a_loss()
     {
-        _shop.Write("deploy/app.yaml", Shop.Manifest.Replace("replicas: 1\n  selector: { matchLabels: { app: web }", "replicas: 2\n  selector: { matchLabels: { app: web }", StringComparison.Ordinal));
-        _shop.Write("spof.yml", """nodes: [{ match: "k8s:shop/Deployment/web", domains: { zone: [a, b] }, capacity: { max: 100, load: 120 } }]""");
+        _shop.Write(
+            "deploy/app.yaml",
+            Shop.Manifest.Replace(
+                "replicas: 1\n  selector: { matchLabels: { app: web }",
+                "replicas: 2\n  selector: { matchLabels: { app: web }",
+                StringComparison.Ordinal
+            )
+        );
+        _shop.Write(
+            "spof.yml",
+            """nodes: [{ match: "k8s:shop/Deployment/web", domains: { zone: [a, b] }, capacity: { max: 100, load: 120 } }]"""
+        );
 
         var (_, text, _) = await _shop.ScanInFullAsync();
         Assert.Contains("SPOF7010", text, StringComparison.Ordinal);
-        Assert.Contains("""
+        Assert.Contains(
+            """
             How full the rest is after one loss
                                        n  before  instance   host   zone   spare
               web                      2    60 %     120 %  120 %  120 %   -17 %  overloaded
 
-            """.ReplaceLineEndings("\n"), text, StringComparison.Ordinal);
+            """.ReplaceLineEndings("\n"),
+            text,
+            StringComparison.Ordinal
+        );
 
         var (_, less, _) = await _shop.ScanInFullAsync("--load", "0.8");
         Assert.DoesNotContain("SPOF7010", less, StringComparison.Ordinal);

@@ -5,7 +5,9 @@ namespace Spof.Tool.Tests.Commands;
 public sealed class FaultTreeTests : IDisposable
 {
     // The worked example of the page, so that what it shows is what the tool prints.
-    private static readonly string Example = Section(File.ReadAllText(Path.Combine(Repository.Root, "docs", "analysis.md")).ReplaceLineEndings("\n"));
+    private static readonly string Example = Section(
+        File.ReadAllText(Path.Combine(Repository.Root, "docs", "analysis.md")).ReplaceLineEndings("\n")
+    );
     private static readonly string Model = Block(Example, "xml");
 
     private readonly string _folder = Directory.CreateTempSubdirectory("spof-test-").FullName;
@@ -27,13 +29,27 @@ public sealed class FaultTreeTests : IDisposable
     public async Task A_long_chain_of_gates_is_solved_in_little_memory(string formula, string expected)
     {
         const int Length = 10_000;
-        var gates = Enumerable.Range(0, Length).Select(i =>
-            $"<define-gate name='g{i}'>{string.Format(System.Globalization.CultureInfo.InvariantCulture, formula, i, i == Length - 1 ? "<event name='last'/>" : $"<gate name='g{i + 1}'/>")}</define-gate>");
-        var events = Enumerable.Range(0, Length).SelectMany(i => new[] { $"e{i}", $"f{i}" }).Append("last").Select(e => $"<define-basic-event name='{e}'/>");
+        var gates = Enumerable
+            .Range(0, Length)
+            .Select(i =>
+                $"<define-gate name='g{i}'>{string.Format(System.Globalization.CultureInfo.InvariantCulture, formula, i, i == Length - 1 ? "<event name='last'/>" : $"<gate name='g{i + 1}'/>")}</define-gate>"
+            );
+        var events = Enumerable
+            .Range(0, Length)
+            .SelectMany(i => new[] { $"e{i}", $"f{i}" })
+            .Append("last")
+            .Select(e => $"<define-basic-event name='{e}'/>");
         var file = Path.Combine(_folder, "chain.xml");
-        await File.WriteAllTextAsync(file, $"<opsa-mef><define-fault-tree name='chain'>{string.Concat(gates)}</define-fault-tree><model-data>{string.Concat(events)}</model-data></opsa-mef>", TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(
+            file,
+            $"<opsa-mef><define-fault-tree name='chain'>{string.Concat(gates)}</define-fault-tree><model-data>{string.Concat(events)}</model-data></opsa-mef>",
+            TestContext.Current.CancellationToken
+        );
 
-        var (code, text, error) = await SpofProcess.RunAsync(["faulttree", file, "--limit", "0"], new Dictionary<string, string> { ["DOTNET_GCHeapHardLimit"] = "0x10000000" });
+        var (code, text, error) = await SpofProcess.RunAsync(
+            ["faulttree", file, "--limit", "0"],
+            new Dictionary<string, string> { ["DOTNET_GCHeapHardLimit"] = "0x10000000" }
+        );
 
         Assert.Equal((0, ""), (code, error));
         Assert.Contains(expected, text, StringComparison.Ordinal);
@@ -44,7 +60,8 @@ public sealed class FaultTreeTests : IDisposable
     {
         var (code, text, _) = await RunAsync(Model, "--order", "1", "--limit", "1", "--top", "web", "--no-probability");
         Assert.Equal(0, code);
-        Assert.Equal("""
+        Assert.Equal(
+            """
             Fault tree shop, top event web
             1 gate, 3 basic events
 
@@ -52,7 +69,9 @@ public sealed class FaultTreeTests : IDisposable
 
             Probability of the top event: none, not asked for
 
-            """, text);
+            """,
+            text
+        );
     }
 
     [Fact]
@@ -63,8 +82,18 @@ public sealed class FaultTreeTests : IDisposable
         using var json = JsonDocument.Parse(text);
         var sets = json.RootElement.GetProperty("minimalCutSets");
         Assert.Equal("4", sets.GetProperty("total").GetString());
-        Assert.Equal(["1:1", "2:3"], sets.GetProperty("byOrder").EnumerateArray().Select(o => $"{o.GetProperty("order").GetInt32()}:{o.GetProperty("count").GetString()}"));
-        Assert.Equal(["database", "web-1+web-2"], sets.GetProperty("listed").EnumerateArray().Select(s => string.Join('+', s.EnumerateArray().Select(e => e.GetString()))));
+        Assert.Equal(
+            ["1:1", "2:3"],
+            sets.GetProperty("byOrder")
+                .EnumerateArray()
+                .Select(o => $"{o.GetProperty("order").GetInt32()}:{o.GetProperty("count").GetString()}")
+        );
+        Assert.Equal(
+            ["database", "web-1+web-2"],
+            sets.GetProperty("listed")
+                .EnumerateArray()
+                .Select(s => string.Join('+', s.EnumerateArray().Select(e => e.GetString())))
+        );
         Assert.Equal(0.001297702, json.RootElement.GetProperty("probability").GetDouble(), 1e-15);
         Assert.Equal(4, json.RootElement.GetProperty("importances").GetArrayLength());
     }
@@ -72,7 +101,9 @@ public sealed class FaultTreeTests : IDisposable
     [Fact]
     public async Task A_bad_file_is_a_failure_with_file_and_line()
     {
-        var (code, text, error) = await RunAsync(Model.Replace("<or>", "<when>", StringComparison.Ordinal).Replace("</or>", "</when>", StringComparison.Ordinal));
+        var (code, text, error) = await RunAsync(
+            Model.Replace("<or>", "<when>", StringComparison.Ordinal).Replace("</or>", "</when>", StringComparison.Ordinal)
+        );
         Assert.Equal((2, "", $"spof: {Path.Combine(_folder, "model.xml")}:3: <when> is not supported\n"), (code, text, error));
     }
 

@@ -10,29 +10,46 @@ public sealed class GateTests
         Id = "k8s",
         Name = "k8s",
         Kind = TargetKind.Kubernetes,
-        EntryPoints = [new EntryPoint { Id = "k8s:shop/Ingress/web", Name = "web", Kind = EntryPointKind.Ingress, ComponentId = "k8s:shop/Deployment/web" }],
+        EntryPoints =
+        [
+            new EntryPoint
+            {
+                Id = "k8s:shop/Ingress/web",
+                Name = "web",
+                Kind = EntryPointKind.Ingress,
+                ComponentId = "k8s:shop/Deployment/web",
+            },
+        ],
         Coverage = new Coverage(3, 4, 4, 4),
     };
 
-    private static Assessment Of(FindingLevel? level, TargetRole role = TargetRole.Judged, params Gap[] gaps) => new()
-    {
-        System = new SystemModel { Name = "shop", Environment = "Production", Targets = [Target], Gaps = [.. gaps] },
-        Findings = level is null ? [] : [Finding(level.Value, role)],
-    };
+    private static Assessment Of(FindingLevel? level, TargetRole role = TargetRole.Judged, params Gap[] gaps) =>
+        new()
+        {
+            System = new SystemModel
+            {
+                Name = "shop",
+                Environment = "Production",
+                Targets = [Target],
+                Gaps = [.. gaps],
+            },
+            Findings = level is null ? [] : [Finding(level.Value, role)],
+        };
 
-    private static Finding Finding(FindingLevel level, TargetRole role) => new()
-    {
-        RuleId = "SPOF7001",
-        Level = level,
-        Message = "Losing 'db' stops 1 of 1 entry points.",
-        NodeId = "k8s:shop/StatefulSet/db",
-        NodeName = "db",
-        TargetRole = role,
-        Confidence = Confidence.High,
-        Verdict = Verdict.Certain,
-        Fix = "Add a standby.",
-        Fingerprint = "0123456789abcdef",
-    };
+    private static Finding Finding(FindingLevel level, TargetRole role) =>
+        new()
+        {
+            RuleId = "SPOF7001",
+            Level = level,
+            Message = "Losing 'db' stops 1 of 1 entry points.",
+            NodeId = "k8s:shop/StatefulSet/db",
+            NodeName = "db",
+            TargetRole = role,
+            Confidence = Confidence.High,
+            Verdict = Verdict.Certain,
+            Fix = "Add a standby.",
+            Fingerprint = "0123456789abcdef",
+        };
 
     [Theory]
     [InlineData(FindingLevel.Error, FindingLevel.Error, ExitCode.Gate)]
@@ -47,7 +64,9 @@ public sealed class GateTests
     public async Task A_route_whose_backend_is_missing_has_no_availability_and_keeps_to_no_budget()
     {
         using var shop = new Shop();
-        shop.Write("deploy/app.yaml", """
+        shop.Write(
+            "deploy/app.yaml",
+            """
             apiVersion: networking.k8s.io/v1
             kind: Ingress
             metadata: { name: shop }
@@ -57,29 +76,43 @@ public sealed class GateTests
             kind: Deployment
             metadata: { name: other }
             spec: { selector: { matchLabels: { app: other } }, template: { metadata: { labels: { app: other } }, spec: { containers: [{ name: o, image: acme/other }] } } }
-            """);
-        shop.Write("spof.yml", """
+            """
+        );
+        shop.Write(
+            "spof.yml",
+            """
             entryPoints: [{ name: shop, match: { node: "k8s:default/Ingress/shop" }, target: 99 }]
             gate: { budget: true, coverage: 20 }
-            """);
+            """
+        );
 
         var (code, text, error) = await shop.ScanAsync("-v", "normal");
 
         Assert.Equal((4, "gate: the availability of 'shop' could not be estimated (gate.budget)\n"), (code, error));
         Assert.DoesNotContain("100 %", text, StringComparison.Ordinal);
-        Assert.Contains("? not known         shop", (await Shop.RunAsync("fail", "other", "--path", shop.Folder)).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            "? not known         shop",
+            (await Shop.RunAsync("fail", "other", "--path", shop.Folder)).Out,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public void A_development_target_never_trips_the_gate() =>
-        Assert.Equal(ExitCode.Passed, Gate.JudgeAssessment(Of(FindingLevel.Error, TargetRole.Development), FindingLevel.Error, strict: false).Code);
+        Assert.Equal(
+            ExitCode.Passed,
+            Gate.JudgeAssessment(Of(FindingLevel.Error, TargetRole.Development), FindingLevel.Error, strict: false).Code
+        );
 
     [Fact]
     public void Too_little_coverage_is_incomplete_and_says_how_much()
     {
         var result = Gate.JudgeAssessment(Of(FindingLevel.Error) with { LeastCoverage = 90 }, FindingLevel.Error, strict: false);
         Assert.Equal((ExitCode.Incomplete, "not judged, 87 % known (gate.coverage: 90 %)"), (result.Code, result.Reason));
-        Assert.Equal(ExitCode.Gate, Gate.JudgeAssessment(Of(FindingLevel.Error) with { LeastCoverage = 87 }, FindingLevel.Error, strict: false).Code);
+        Assert.Equal(
+            ExitCode.Gate,
+            Gate.JudgeAssessment(Of(FindingLevel.Error) with { LeastCoverage = 87 }, FindingLevel.Error, strict: false).Code
+        );
     }
 
     /// <summary>The finding about a missed target is a note where defaults take part.</summary>
@@ -88,7 +121,13 @@ public sealed class GateTests
     [InlineData(false, "SPOF7030", FindingLevel.Note, ExitCode.Passed, "passed (fail-on error)")]
     [InlineData(true, "SPOF7031", FindingLevel.Note, ExitCode.Passed, "passed (fail-on error)")]
     [InlineData(true, "SPOF7030", FindingLevel.None, ExitCode.Passed, "passed (fail-on error)")]
-    internal void A_missed_availability_target_trips_the_gate_where_the_budget_counts(bool budget, string rule, FindingLevel level, ExitCode code, string reason)
+    internal void A_missed_availability_target_trips_the_gate_where_the_budget_counts(
+        bool budget,
+        string rule,
+        FindingLevel level,
+        ExitCode code,
+        string reason
+    )
     {
         var assessment = Of(null) with { Findings = [Finding(level, TargetRole.Judged) with { RuleId = rule }] };
         Assert.Equal(new GateResult(code, reason), Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: false, budget));
@@ -98,12 +137,39 @@ public sealed class GateTests
     public void A_target_without_an_estimate_is_incomplete()
     {
         var target = Target with { EntryPoints = [Target.EntryPoints[0] with { Target = 99.9 }] };
-        var assessment = Of(null) with { System = new SystemModel { Name = "shop", Environment = "Production", Targets = [target] } };
+        var assessment = Of(null) with
+        {
+            System = new SystemModel
+            {
+                Name = "shop",
+                Environment = "Production",
+                Targets = [target],
+            },
+        };
         Assert.Equal(
             new GateResult(ExitCode.Incomplete, "the availability of 'web' could not be estimated (gate.budget)"),
-            Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: false, budget: true));
-        EntryPointAvailability[] estimates = [.. new[] { Mode.Read, Mode.Write }.Select(m => new EntryPointAvailability { EntryPointId = target.EntryPoints[0].Id, Mode = m, Percent = 99.95 })];
-        var estimated = assessment with { Targets = [new TargetAssessment { TargetId = "k8s", Availability = new AvailabilityAssessment { EntryPoints = [.. estimates] } }] };
+            Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: false, budget: true)
+        );
+        EntryPointAvailability[] estimates =
+        [
+            .. new[] { Mode.Read, Mode.Write }.Select(m => new EntryPointAvailability
+            {
+                EntryPointId = target.EntryPoints[0].Id,
+                Mode = m,
+                Percent = 99.95,
+            }),
+        ];
+        var estimated = assessment with
+        {
+            Targets =
+            [
+                new TargetAssessment
+                {
+                    TargetId = "k8s",
+                    Availability = new AvailabilityAssessment { EntryPoints = [.. estimates] },
+                },
+            ],
+        };
         Assert.Equal(ExitCode.Passed, Gate.JudgeAssessment(estimated, FindingLevel.Error, strict: false, budget: true).Code);
     }
 
@@ -118,9 +184,19 @@ public sealed class GateTests
     [Fact]
     public void A_kind_of_input_that_is_not_read_yet_is_not_wholly_read_and_lowers_coverage()
     {
-        var assessment = Of(null, TargetRole.Judged, new Gap(new SourcePosition("main.tf", 1), "not read by this version: Terraform"));
-        Assert.Equal((ExitCode.Incomplete, "1 input was not wholly read (--strict; listed with -v d)"), Told(Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: true)));
-        Assert.Equal((ExitCode.Incomplete, "not judged, 77 % known (gate.coverage: 80 %)"), Told(Gate.JudgeAssessment(assessment with { LeastCoverage = 80 }, FindingLevel.Error, strict: false)));
+        var assessment = Of(
+            null,
+            TargetRole.Judged,
+            new Gap(new SourcePosition("main.tf", 1), "not read by this version: Terraform")
+        );
+        Assert.Equal(
+            (ExitCode.Incomplete, "1 input was not wholly read (--strict; listed with -v d)"),
+            Told(Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: true))
+        );
+        Assert.Equal(
+            (ExitCode.Incomplete, "not judged, 77 % known (gate.coverage: 80 %)"),
+            Told(Gate.JudgeAssessment(assessment with { LeastCoverage = 80 }, FindingLevel.Error, strict: false))
+        );
 
         static (ExitCode, string) Told(GateResult result) => (result.Code, result.Reason);
     }
@@ -129,20 +205,46 @@ public sealed class GateTests
     [Fact]
     public void A_system_that_only_an_unread_format_deploys_gets_no_verdict()
     {
-        var unread = new Gap(new SourcePosition("infra", 1), "not read by this version: Terraform") { Deploys = "Terraform", Files = 14 };
-        var code = Of(null) with { System = new SystemModel { Name = "shop", Environment = "Production", Targets = [Target with { Kind = TargetKind.Code, Coverage = new Coverage(99, 99, 0, 0) }], Gaps = [unread] } };
+        var unread = new Gap(new SourcePosition("infra", 1), "not read by this version: Terraform")
+        {
+            Deploys = "Terraform",
+            Files = 14,
+        };
+        var code = Of(null) with
+        {
+            System = new SystemModel
+            {
+                Name = "shop",
+                Environment = "Production",
+                Targets = [Target with { Kind = TargetKind.Code, Coverage = new Coverage(99, 99, 0, 0) }],
+                Gaps = [unread],
+            },
+        };
         Assert.Equal(ExitCode.Incomplete, Gate.JudgeAssessment(code, FindingLevel.Error, strict: false).Code);
         Assert.Equal(ExitCode.Passed, Gate.JudgeAssessment(code, FindingLevel.None, strict: false).Code);
 
-        var alone = Gate.JudgeAssessment(code with { System = code.System with { Gaps = [] } }, FindingLevel.Error, strict: false);
-        Assert.Equal(new GateResult(ExitCode.Passed, "passed (fail-on error), on the code alone: nothing here deploys it"), alone);
+        var alone = Gate.JudgeAssessment(
+            code with
+            {
+                System = code.System with { Gaps = [] },
+            },
+            FindingLevel.Error,
+            strict: false
+        );
+        Assert.Equal(
+            new GateResult(ExitCode.Passed, "passed (fail-on error), on the code alone: nothing here deploys it"),
+            alone
+        );
     }
 
     [Fact]
     public void A_note_is_no_unread_input()
     {
         var assessment = Of(null, TargetRole.Judged, new Gap(new SourcePosition("override.yml", 1), "not used", GapKind.Note));
-        Assert.Equal(ExitCode.Passed, Gate.JudgeAssessment(assessment with { LeastCoverage = 87 }, FindingLevel.Error, strict: true).Code);
+        Assert.Equal(
+            ExitCode.Passed,
+            Gate.JudgeAssessment(assessment with { LeastCoverage = 87 }, FindingLevel.Error, strict: true).Code
+        );
     }
 
     [Fact]
@@ -150,31 +252,68 @@ public sealed class GateTests
     {
         var one = Of(null);
         var without = Target with { Id = "k8s:blog", EntryPoints = [] };
-        var result = Gate.JudgeAssessment(one with { System = one.System with { Targets = [without, Target with { Role = TargetRole.Development }] } }, FindingLevel.None, strict: false);
+        var result = Gate.JudgeAssessment(
+            one with
+            {
+                System = one.System with { Targets = [without, Target with { Role = TargetRole.Development }] },
+            },
+            FindingLevel.None,
+            strict: false
+        );
         Assert.Equal(ExitCode.Nothing, result.Code);
         Assert.StartsWith("no entry point found, nothing was judged", result.Reason, StringComparison.Ordinal);
-        Assert.Equal(ExitCode.Passed, Gate.JudgeAssessment(one with { System = one.System with { Targets = [without, Target] } }, FindingLevel.Error, strict: false).Code);
+        Assert.Equal(
+            ExitCode.Passed,
+            Gate.JudgeAssessment(
+                one with
+                {
+                    System = one.System with { Targets = [without, Target] },
+                },
+                FindingLevel.Error,
+                strict: false
+            ).Code
+        );
     }
 
     [Fact]
     public void Nothing_to_analyse_is_said_and_is_no_pass()
     {
-        var empty = new Assessment { System = new SystemModel { Name = "x", Environment = "Production" } };
+        var empty = new Assessment
+        {
+            System = new SystemModel { Name = "x", Environment = "Production" },
+        };
         var result = Gate.JudgeAssessment(empty, FindingLevel.None, strict: false);
         Assert.Equal(ExitCode.Nothing, result.Code);
         Assert.Equal("nothing to analyse: no C# project and no manifest was found", result.Reason);
 
         var unread = Gate.JudgeAssessment(
-            empty with { System = empty.System with { Gaps = [new Gap(new SourcePosition("infra", 1), "not read by this version: Bicep")] } },
-            FindingLevel.None, strict: false);
-        Assert.Equal((ExitCode.Nothing, "nothing to analyse: nothing of what was found could be read (spof doctor lists it: 1)"), (unread.Code, unread.Reason));
+            empty with
+            {
+                System = empty.System with
+                {
+                    Gaps = [new Gap(new SourcePosition("infra", 1), "not read by this version: Bicep")],
+                },
+            },
+            FindingLevel.None,
+            strict: false
+        );
+        Assert.Equal(
+            (ExitCode.Nothing, "nothing to analyse: nothing of what was found could be read (spof doctor lists it: 1)"),
+            (unread.Code, unread.Reason)
+        );
     }
 
     [Fact]
     public void A_solution_that_was_asked_for_and_cannot_be_read_is_no_pass_beside_manifests_that_can()
     {
         var result = Gate.JudgeAssessment(Of(FindingLevel.Note), FindingLevel.None, strict: false, asked: "shop.slnx");
-        Assert.Equal(new GateResult(ExitCode.Nothing, "nothing to analyse: no C# project of 'shop.slnx' could be read (spof doctor says why)"), result);
+        Assert.Equal(
+            new GateResult(
+                ExitCode.Nothing,
+                "nothing to analyse: no C# project of 'shop.slnx' could be read (spof doctor says why)"
+            ),
+            result
+        );
         Assert.Equal(ExitCode.Passed, Gate.JudgeAssessment(Of(FindingLevel.Note), FindingLevel.None, strict: false).Code);
     }
 }

@@ -16,54 +16,76 @@ public sealed class GatewayScanTests : IDisposable
 
     private readonly TemporaryFolder _folder = new();
 
-    public GatewayScanTests() => _folder
-        .With("k8s/tracking.yaml", Workload("tracking", "acme/tracking:1", 1, 8080))
-        .With("k8s/pg.yaml", Workload("pg", "postgres:17", 1, 5432));
+    public GatewayScanTests() =>
+        _folder
+            .With("k8s/tracking.yaml", Workload("tracking", "acme/tracking:1", 1, 8080))
+            .With("k8s/pg.yaml", Workload("pg", "postgres:17", 1, 5432));
 
     public void Dispose() => _folder.Dispose();
 
-    private static string Workload(string name, string image, int replicas, int port, string service = "", string container = "", string pod = "") => $$"""
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata: { name: {{name}} }
-        spec:
-          replicas: {{replicas}}
-          selector: { matchLabels: { app: {{name}} } }
-          template:
-            metadata: { labels: { app: {{name}} } }
-            spec: { containers: [{ name: {{name}}, image: "{{image}}"{{container}} }]{{pod}} }
-        ---
-        apiVersion: v1
-        kind: Service
-        metadata: { name: {{name}} }
-        spec: { {{service}}selector: { app: {{name}} }, ports: [{ port: {{(port == 8080 && name == "gw" ? 80 : port)}}, targetPort: {{port}} }] }
-        """;
+    private static string Workload(
+        string name,
+        string image,
+        int replicas,
+        int port,
+        string service = "",
+        string container = "",
+        string pod = ""
+    ) =>
+        $$"""
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: {{name}} }
+            spec:
+              replicas: {{replicas}}
+              selector: { matchLabels: { app: {{name}} } }
+              template:
+                metadata: { labels: { app: {{name}} } }
+                spec: { containers: [{ name: {{name}}, image: "{{image}}"{{container}} }]{{pod}} }
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: { name: {{name}} }
+            spec: { {{service}}selector: { app: {{name}} }, ports: [{ port: {{(
+                port == 8080 && name == "gw" ? 80 : port
+            )}}, targetPort: {{port}} }] }
+            """;
 
-    private void Yarp(string path, string endpoints = "") => _folder
-        .With("Gw/Gw.csproj", """
-            <Project Sdk="Microsoft.NET.Sdk.Web">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
-              <ItemGroup><PackageReference Include="Yarp.ReverseProxy" Version="2.3.0" /><PackageReference Include="Npgsql.DependencyInjection" Version="9.0.0" /></ItemGroup>
-            </Project>
-            """)
-        .With("Gw/Program.cs", $"""
-            using Npgsql;
-            var builder = WebApplication.CreateBuilder(args);
-            builder.Services.AddReverseProxy().LoadFromConfig(builder.Configuration.GetSection("ReverseProxy"));
-            builder.Services.AddNpgsqlDataSource("Host=pg");
-            var app = builder.Build();
-            {endpoints}
-            app.MapReverseProxy();
-            app.Run();
-            """)
-        .With("Gw/appsettings.json", $$$"""
-            {
-              "ReverseProxy": {
-                "Routes": { "track": { "ClusterId": "tracking", "Match": { "Path": "{{{path}}}" } } },
-                "Clusters": { "tracking": { "Destinations": { "d": { "Address": "http://tracking:8080/" } } } }
-              }
-            }
-            """);
+    private void Yarp(string path, string endpoints = "") =>
+        _folder
+            .With(
+                "Gw/Gw.csproj",
+                """
+                <Project Sdk="Microsoft.NET.Sdk.Web">
+                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                  <ItemGroup><PackageReference Include="Yarp.ReverseProxy" Version="2.3.0" /><PackageReference Include="Npgsql.DependencyInjection" Version="9.0.0" /></ItemGroup>
+                </Project>
+                """
+            )
+            .With(
+                "Gw/Program.cs",
+                $"""
+                using Npgsql;
+                var builder = WebApplication.CreateBuilder(args);
+                builder.Services.AddReverseProxy().LoadFromConfig(builder.Configuration.GetSection("ReverseProxy"));
+                builder.Services.AddNpgsqlDataSource("Host=pg");
+                var app = builder.Build();
+                {endpoints}
+                app.MapReverseProxy();
+                app.Run();
+                """
+            )
+            .With(
+                "Gw/appsettings.json",
+                $$$"""
+                {
+                  "ReverseProxy": {
+                    "Routes": { "track": { "ClusterId": "tracking", "Match": { "Path": "{{{path}}}" } } },
+                    "Clusters": { "tracking": { "Destinations": { "d": { "Address": "http://tracking:8080/" } } } }
+                  }
+                }
+                """
+            );
 
     private async Task<string> ScanAsync(int expected = 1)
     {
@@ -79,7 +101,9 @@ public sealed class GatewayScanTests : IDisposable
     public async Task An_Ingress_before_a_gateway_stops_with_what_the_gateway_forwards_to(string route, string path, string name)
     {
         Yarp(route);
-        _folder.With("k8s/gw.yaml", Workload("gw", "acme/gw:1", 2, 8080)).With("k8s/ingress.yaml", Ingress.Replace("path: /,", $"path: {path},", StringComparison.Ordinal));
+        _folder
+            .With("k8s/gw.yaml", Workload("gw", "acme/gw:1", 2, 8080))
+            .With("k8s/ingress.yaml", Ingress.Replace("path: /,", $"path: {path},", StringComparison.Ordinal));
         var text = await ScanAsync();
 
         Assert.Contains("ERROR  tracking", text, StringComparison.Ordinal);
@@ -91,9 +115,15 @@ public sealed class GatewayScanTests : IDisposable
     public async Task An_Ingress_before_nginx_leads_to_its_locations_and_to_its_own_files()
     {
         const string Mount = ", volumeMounts: [{ name: c, mountPath: /etc/nginx/conf.d }]";
-        _folder.With("k8s/ingress.yaml", Ingress)
-            .With("k8s/gw.yaml", Workload("gw", "nginx:1.27", 2, 8080, container: Mount, pod: ", volumes: [{ name: c, configMap: { name: gw } }]"))
-            .With("k8s/config.yaml", """
+        _folder
+            .With("k8s/ingress.yaml", Ingress)
+            .With(
+                "k8s/gw.yaml",
+                Workload("gw", "nginx:1.27", 2, 8080, container: Mount, pod: ", volumes: [{ name: c, configMap: { name: gw } }]")
+            )
+            .With(
+                "k8s/config.yaml",
+                """
                 apiVersion: v1
                 kind: ConfigMap
                 metadata: { name: gw }
@@ -104,17 +134,25 @@ public sealed class GatewayScanTests : IDisposable
                       location / { root /usr/share/nginx/html; }
                       location /track { proxy_pass http://tracking:8080; }
                     }
-                """);
+                """
+            );
         var text = await ScanAsync();
 
-        Assert.Contains("  gw x.acme.io/       not known: whether one host holds all of gw\n  gw x.acme.io/track  stops without ", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "  gw x.acme.io/       not known: whether one host holds all of gw\n  gw x.acme.io/track  stops without ",
+            text,
+            StringComparison.Ordinal
+        );
         Assert.Contains("stops: gw x.acme.io/track\n       not stopped: gw x.acme.io/\n", text, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_database_of_the_gateways_own_endpoints_stops_these_and_no_route()
     {
-        Yarp("/track/{**rest}", "app.MapGet(\"/quote\", (NpgsqlDataSource db) => db.CreateCommand(\"select 1\").ExecuteScalarAsync());");
+        Yarp(
+            "/track/{**rest}",
+            "app.MapGet(\"/quote\", (NpgsqlDataSource db) => db.CreateCommand(\"select 1\").ExecuteScalarAsync());"
+        );
         _folder.With("k8s/gw.yaml", Workload("gw", "acme/gw:1", 2, 8080, service: "type: LoadBalancer, "));
         var text = await ScanAsync();
 

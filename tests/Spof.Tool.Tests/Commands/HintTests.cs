@@ -32,7 +32,11 @@ public sealed partial class HintTests : IDisposable
     {
         _shop.Write("other.yml", "version: 1");
         var (_, text, _) = await _shop.ScanAsync("--config", _shop.Path("other.yml"), "--environment", "Staging");
-        Assert.Contains($"--config {_shop.Path("other.yml")} --environment Staging", Explain().Match(text).Value, StringComparison.Ordinal);
+        Assert.Contains(
+            $"--config {_shop.Path("other.yml")} --environment Staging",
+            Explain().Match(text).Value,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

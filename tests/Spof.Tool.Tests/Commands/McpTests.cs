@@ -7,7 +7,10 @@ namespace Spof.Tool.Tests.Commands;
 
 public sealed class McpTests : IDisposable
 {
-    private static readonly string Executable = Path.Join(AppContext.BaseDirectory, OperatingSystem.IsWindows() ? "spof.exe" : "spof");
+    private static readonly string Executable = Path.Join(
+        AppContext.BaseDirectory,
+        OperatingSystem.IsWindows() ? "spof.exe" : "spof"
+    );
 
     private readonly Shop _shop = new();
 
@@ -19,21 +22,45 @@ public sealed class McpTests : IDisposable
         _shop.Write("deploy/app.yaml", Shop.WithWeb(2));
         _shop.Write("secret.txt", "hunter2");
         await Programs.CommitAsync(_shop.Folder);
-        await using var client = await McpClient.CreateAsync(new StdioClientTransport(new() { Command = Executable, Arguments = ["mcp", _shop.Folder], ShutdownTimeout = TimeSpan.FromSeconds(1) }));
+        await using var client = await McpClient.CreateAsync(
+            new StdioClientTransport(
+                new()
+                {
+                    Command = Executable,
+                    Arguments = ["mcp", _shop.Folder],
+                    ShutdownTimeout = TimeSpan.FromSeconds(1),
+                }
+            )
+        );
 
         Assert.All(await client.ListToolsAsync(), tool => Assert.True(tool.ProtocolTool.Annotations!.ReadOnlyHint));
-        Assert.Contains("1 of 1 entry point stops", await AskAsync("spof_what_if", "nodes", new[] { "orders-db" }), StringComparison.Ordinal);
+        Assert.Contains(
+            "1 of 1 entry point stops",
+            await AskAsync("spof_what_if", "nodes", new[] { "orders-db" }),
+            StringComparison.Ordinal
+        );
         Assert.Contains("nothing new", await AskAsync("spof_changes"), StringComparison.Ordinal);
         _shop.Write("deploy/app.yaml", Shop.Manifest);
         Assert.Contains("new       web", await AskAsync("spof_changes"), StringComparison.Ordinal);
         Assert.Contains("Run two instances of 'web'", await AskAsync("spof_explain", "id", "web"), StringComparison.Ordinal);
         Assert.StartsWith("LR\n", await AskAsync("spof_graph", "cursor", "flowchart ".Length), StringComparison.Ordinal);
-        Assert.StartsWith("error: spof: nothing is called 'ordrs-db'; did you mean", await AskAsync("spof_what_if", "nodes", new[] { "ordrs-db" }), StringComparison.Ordinal);
-        Assert.StartsWith("error: No value may", await AskAsync("spof_explain", "id", "@" + _shop.Path("secret.txt")), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "error: spof: nothing is called 'ordrs-db'; did you mean",
+            await AskAsync("spof_what_if", "nodes", new[] { "ordrs-db" }),
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "error: No value may",
+            await AskAsync("spof_explain", "id", "@" + _shop.Path("secret.txt")),
+            StringComparison.Ordinal
+        );
 
         async Task<string> AskAsync(string tool, string? name = null, object? value = null)
         {
-            var result = await client.CallToolAsync(tool, name is null ? null : new Dictionary<string, object?> { [name] = value });
+            var result = await client.CallToolAsync(
+                tool,
+                name is null ? null : new Dictionary<string, object?> { [name] = value }
+            );
             return (result.IsError == true ? "error: " : "") + ((TextContentBlock)result.Content.Single()).Text;
         }
     }
@@ -42,19 +69,34 @@ public sealed class McpTests : IDisposable
     public async Task Nothing_but_the_protocol_is_on_stdout_where_a_project_is_broken_and_the_server_ends_with_its_input()
     {
         _shop.Write("Broken.csproj", "<Project");
-        using var server = Process.Start(new ProcessStartInfo(Executable, ["mcp", _shop.Folder]) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true })!;
+        using var server = Process.Start(
+            new ProcessStartInfo(Executable, ["mcp", _shop.Folder])
+            {
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
+        )!;
 
-        await AskAsync("""{"jsonrpc":"2.0","id":1,"method":"initialize","params":{"protocolVersion":"2025-06-18","capabilities":{},"clientInfo":{"name":"test","version":"1"}}}""");
+        await AskAsync(
+            """{"jsonrpc":"2.0","id":1,"method":"initialize","params":{"protocolVersion":"2025-06-18","capabilities":{},"clientInfo":{"name":"test","version":"1"}}}"""
+        );
         var answer = await AskAsync("""{"jsonrpc":"2.0","id":2,"method":"tools/call","params":{"name":"spof_summary"}}""");
         server.StandardInput.Close();
 
-        Assert.Contains("Broken.csproj", answer.GetProperty("content")[0].GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "Broken.csproj",
+            answer.GetProperty("content")[0].GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal((0, "", ""), await SpofProcess.EndAsync(server));
 
         async Task<JsonElement> AskAsync(string request)
         {
             await server.StandardInput.WriteLineAsync(request);
-            return JsonElement.Parse((await server.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken))!).GetProperty("result");
+            return JsonElement
+                .Parse((await server.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken))!)
+                .GetProperty("result");
         }
     }
 }

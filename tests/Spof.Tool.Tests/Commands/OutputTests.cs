@@ -15,7 +15,11 @@ public sealed class OutputTests : IDisposable
         await _shop.ScanAsync("-o", link);
 
         Assert.NotNull(new FileInfo(link).LinkTarget);
-        Assert.StartsWith("{", await File.ReadAllTextAsync(real, TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "{",
+            await File.ReadAllTextAsync(real, TestContext.Current.CancellationToken),
+            StringComparison.Ordinal
+        );
         Assert.Equal([real], Directory.GetFiles(_shop.Path("out")));
     }
 
@@ -107,9 +111,10 @@ public sealed class OutputTests : IDisposable
         Assert.Contains("spof: No space left", error, StringComparison.Ordinal);
     }
 
-    private static TemporaryFolder TwoTargets() => new TemporaryFolder()
-        .With("blog/compose.yml", "services: { web: { image: ghost, ports: [ '81:81' ] } }")
-        .With("shop/compose.yml", "services: { web: { image: nginx, ports: [ '80:80' ] } }");
+    private static TemporaryFolder TwoTargets() =>
+        new TemporaryFolder()
+            .With("blog/compose.yml", "services: { web: { image: ghost, ports: [ '81:81' ] } }")
+            .With("shop/compose.yml", "services: { web: { image: nginx, ports: [ '80:80' ] } }");
 
     [Fact]
     public async Task Of_several_judged_targets_each_gets_a_fault_tree_of_its_own()

@@ -8,47 +8,64 @@ public sealed class RoutesTests : IDisposable
 
     public RoutesTests()
     {
-        _shop.Write("src/Billing.csproj", """
+        _shop.Write(
+            "src/Billing.csproj",
+            """
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
               <ItemGroup><PackageReference Include="Npgsql.DependencyInjection" Version="10.0.0" /><Using Include="Npgsql" /></ItemGroup>
             </Project>
-            """);
-        _shop.Write("src/Program.cs", """
+            """
+        );
+        _shop.Write(
+            "src/Program.cs",
+            """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddNpgsqlDataSource(builder.Configuration.GetConnectionString("Bills")!);
             var app = builder.Build();
             app.MapGet("/bills", (NpgsqlDataSource bills) => bills.OpenConnection().Database);
             app.MapGet("/taxes", () => 19);
             app.Run();
-            """);
+            """
+        );
     }
 
     public void Dispose() => _shop.Dispose();
 
-    private Task<(int Code, string Out, string Error)> RoutesAsync(params string[] args) => Shop.RunAsync(["routes", "--path", _shop.Folder, .. args]);
+    private Task<(int Code, string Out, string Error)> RoutesAsync(params string[] args) =>
+        Shop.RunAsync(["routes", "--path", _shop.Folder, .. args]);
 
     [Fact]
     public async Task Each_entry_says_what_it_needs()
     {
         var (code, text, _) = await RoutesAsync();
         Assert.Equal(0, code);
-        Assert.Equal("""
+        Assert.Equal(
+            """
             Billing
               GET /bills  needs PostgreSql:ConnectionStrings:Bills
               GET /taxes  asks nobody
               start-up    asks nobody
 
 
-            """, text);
+            """,
+            text
+        );
     }
 
     [Fact]
     public async Task A_route_whose_code_was_not_found_may_need_anything()
     {
-        _shop.Write("src/Program.cs", """var app = WebApplication.Create(args); app.MapGet("/bills", Elsewhere.Bills); app.Run();""");
+        _shop.Write(
+            "src/Program.cs",
+            """var app = WebApplication.Create(args); app.MapGet("/bills", Elsewhere.Bills); app.Run();"""
+        );
 
-        Assert.Contains("GET /bills  perhaps needs anything: the code that answers was not found", (await RoutesAsync()).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            "GET /bills  perhaps needs anything: the code that answers was not found",
+            (await RoutesAsync()).Out,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -63,19 +80,26 @@ public sealed class RoutesTests : IDisposable
     }
 
     [Fact]
-    public async Task A_table_has_a_row_for_each_need() => Assert.Equal("""
-        program,entry,dependency,answer,reason,way
-        Billing,GET /bills,PostgreSql:ConnectionStrings:Bills,hard,,src/Program.cs:4
-        Billing,GET /taxes,-,none,,src/Program.cs:5
-        Billing,start-up,-,none,,src/Program.cs:1
+    public async Task A_table_has_a_row_for_each_need() =>
+        Assert.Equal(
+            """
+            program,entry,dependency,answer,reason,way
+            Billing,GET /bills,PostgreSql:ConnectionStrings:Bills,hard,,src/Program.cs:4
+            Billing,GET /taxes,-,none,,src/Program.cs:5
+            Billing,start-up,-,none,,src/Program.cs:1
 
-        """, (await RoutesAsync("billing", "--format", "csv")).Out);
+            """,
+            (await RoutesAsync("billing", "--format", "csv")).Out
+        );
 
     [Fact]
     public async Task Programs_read_the_same_rows()
     {
         using var document = JsonDocument.Parse((await RoutesAsync("--format", "json")).Out);
-        Assert.Equal(["hard", "none", "none"], document.RootElement.GetProperty("entries").EnumerateArray().Select(e => e.GetProperty("answer").GetString()));
+        Assert.Equal(
+            ["hard", "none", "none"],
+            document.RootElement.GetProperty("entries").EnumerateArray().Select(e => e.GetProperty("answer").GetString())
+        );
     }
 
     [Fact]
@@ -83,6 +107,10 @@ public sealed class RoutesTests : IDisposable
     {
         var (code, _, error) = await RoutesAsync("Shipping");
         Assert.Equal(2, code);
-        Assert.Contains("no program 'Shipping' has routes, consumers or jobs; there are Billing", error, StringComparison.Ordinal);
+        Assert.Contains(
+            "no program 'Shipping' has routes, consumers or jobs; there are Billing",
+            error,
+            StringComparison.Ordinal
+        );
     }
 }

@@ -27,7 +27,12 @@ public sealed class SetUpTests : IDisposable
     {
         await Shop.RunAsync("init", _shop.Folder);
         var written = await File.ReadAllTextAsync(_shop.Path("spof.yml"));
-        _shop.Write("spof.yml", written.Replace("# entryPoints", "entryPoints", StringComparison.Ordinal).Replace("#   - { name: 'web'", "  - { name: 'till'", StringComparison.Ordinal));
+        _shop.Write(
+            "spof.yml",
+            written
+                .Replace("# entryPoints", "entryPoints", StringComparison.Ordinal)
+                .Replace("#   - { name: 'web'", "  - { name: 'till'", StringComparison.Ordinal)
+        );
         var (code, text, _) = await _shop.ScanAsync("--strict");
         Assert.Equal(0, code);
         Assert.Contains("till  stops without", text, StringComparison.Ordinal);
@@ -39,14 +44,31 @@ public sealed class SetUpTests : IDisposable
         _shop.Write("spof.yml", "system: mine\n");
         _shop.Write(".gitlab-ci.yml", "");
         _shop.Write("AGENTS.md", "Ours.\n");
-        _shop.Write(".config/dotnet-tools.json", """{ "version": 1, "isRoot": true, "tools": { "dotnet-ef": { "version": "10.0.0", "commands": ["dotnet-ef"] } } }""");
+        _shop.Write(
+            ".config/dotnet-tools.json",
+            """{ "version": 1, "isRoot": true, "tools": { "dotnet-ef": { "version": "10.0.0", "commands": ["dotnet-ef"] } } }"""
+        );
 
         await Shop.RunAsync("init", _shop.Folder, "--agents");
         var (_, again, _) = await Shop.RunAsync("init", _shop.Folder, "--agents");
 
-        Assert.Equal("system: mine\ngate:\n  baseline: .spof/baseline.json\n", await File.ReadAllTextAsync(_shop.Path("spof.yml")));
-        Assert.StartsWith("Ours.\n\n## Single points", await File.ReadAllTextAsync(_shop.Path("AGENTS.md")), StringComparison.Ordinal);
-        Assert.Equal(["dotnet-ef", "spofanalyzers.tool"], JsonElement.Parse(await File.ReadAllTextAsync(_shop.Path(".config/dotnet-tools.json"))).GetProperty("tools").EnumerateObject().Select(t => t.Name));
+        Assert.Equal(
+            "system: mine\ngate:\n  baseline: .spof/baseline.json\n",
+            await File.ReadAllTextAsync(_shop.Path("spof.yml"))
+        );
+        Assert.StartsWith(
+            "Ours.\n\n## Single points",
+            await File.ReadAllTextAsync(_shop.Path("AGENTS.md")),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            ["dotnet-ef", "spofanalyzers.tool"],
+            JsonElement
+                .Parse(await File.ReadAllTextAsync(_shop.Path(".config/dotnet-tools.json")))
+                .GetProperty("tools")
+                .EnumerateObject()
+                .Select(t => t.Name)
+        );
         Assert.True(File.Exists(_shop.Path(".gitlab/spof.yml")));
         Assert.DoesNotContain("wrote", again, StringComparison.Ordinal);
         Assert.Equal(0, (await _shop.ScanAsync()).Code);
@@ -56,9 +78,17 @@ public sealed class SetUpTests : IDisposable
     public async Task An_option_wins_over_a_variable_and_that_over_the_file_and_each_is_named()
     {
         _shop.Write("spof.yml", "gate:\n  failOn: warning\n  coverage: 80\ninputs: { environment: Staging }\n");
-        var variables = new Dictionary<string, string> { ["SPOF_FAIL_ON"] = "note", ["SPOF_ENVIRONMENT"] = "Test", ["SPOF_NO_CACHE"] = "1" };
+        var variables = new Dictionary<string, string>
+        {
+            ["SPOF_FAIL_ON"] = "note",
+            ["SPOF_ENVIRONMENT"] = "Test",
+            ["SPOF_NO_CACHE"] = "1",
+        };
 
-        var (_, text, error) = await SpofProcess.RunAsync(["config", "show", _shop.Folder, "--origin", "--environment", "Live", "--set", "password=hunter2"], variables);
+        var (_, text, error) = await SpofProcess.RunAsync(
+            ["config", "show", _shop.Folder, "--origin", "--environment", "Live", "--set", "password=hunter2"],
+            variables
+        );
 
         Assert.True(error.Length == 0, error);
         Assert.Matches(@"gate\.failOn: note +SPOF_FAIL_ON", text);
@@ -70,16 +100,25 @@ public sealed class SetUpTests : IDisposable
 
     [Fact]
     public async Task The_schema_is_that_of_the_repository() =>
-        Assert.Equal((await File.ReadAllTextAsync(Path.Join(Repository.Root, "schema", "spof.schema.json"))).ReplaceLineEndings("\n"), (await Shop.RunAsync("config", "schema")).Out);
+        Assert.Equal(
+            (await File.ReadAllTextAsync(Path.Join(Repository.Root, "schema", "spof.schema.json"))).ReplaceLineEndings("\n"),
+            (await Shop.RunAsync("config", "schema")).Out
+        );
 
     [Fact]
     public async Task Bash_completes_commands_options_and_their_values()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Its bash may be that of another system.");
-        const string Ask = """ask() { COMP_LINE=$1; COMP_POINT=${#1}; read -ra COMP_WORDS <<<"$1"; COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); _spof; echo "${COMPREPLY[*]}"; }""";
-        var script = $"{(await Shop.RunAsync("completions", "bash")).Out}{Ask}; ask 'spof risk ac'; ask 'spof scan --fail'; ask 'spof scan --fail-on w'";
+        const string Ask =
+            """ask() { COMP_LINE=$1; COMP_POINT=${#1}; read -ra COMP_WORDS <<<"$1"; COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); _spof; echo "${COMPREPLY[*]}"; }""";
+        var script =
+            $"{(await Shop.RunAsync("completions", "bash")).Out}{Ask}; ask 'spof risk ac'; ask 'spof scan --fail'; ask 'spof scan --fail-on w'";
 
-        var (_, text, _) = await Programs.RunAsync(_shop.Folder, ["bash", "-c", script], ("PATH", $"{AppContext.BaseDirectory}:{Environment.GetEnvironmentVariable("PATH")}"));
+        var (_, text, _) = await Programs.RunAsync(
+            _shop.Folder,
+            ["bash", "-c", script],
+            ("PATH", $"{AppContext.BaseDirectory}:{Environment.GetEnvironmentVariable("PATH")}")
+        );
 
         Assert.Equal("accept\n--fail-on\nwarning\n", text);
     }

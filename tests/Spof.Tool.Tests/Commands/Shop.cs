@@ -53,7 +53,12 @@ internal sealed class Shop : IDisposable
     }
 
     /// <summary>The same with so many instances of the web server.</summary>
-    public static string WithWeb(int replicas) => Manifest.Replace("replicas: 1\n  selector: { matchLabels: { app: web }", $"replicas: {replicas}\n  selector: {{ matchLabels: {{ app: web }}", StringComparison.Ordinal);
+    public static string WithWeb(int replicas) =>
+        Manifest.Replace(
+            "replicas: 1\n  selector: { matchLabels: { app: web }",
+            $"replicas: {replicas}\n  selector: {{ matchLabels: {{ app: web }}",
+            StringComparison.Ordinal
+        );
 
     /// <summary>Any other command about this folder.</summary>
     public Task<(int Code, string Out, string Error)> AskAsync(params string[] args) => RunAsync([.. args, "--path", Folder]);
@@ -61,7 +66,8 @@ internal sealed class Shop : IDisposable
     public Task<(int Code, string Out, string Error)> ScanAsync(params string[] args) => RunAsync(["scan", Folder, .. args]);
 
     /// <summary>With the chain of each finding, where no other verbosity is asked for.</summary>
-    public Task<(int Code, string Out, string Error)> ScanInFullAsync(params string[] args) => ScanAsync([.. args, .. args.Contains("-v") ? [] : new[] { "-v", "normal" }]);
+    public Task<(int Code, string Out, string Error)> ScanInFullAsync(params string[] args) =>
+        ScanAsync([.. args, .. args.Contains("-v") ? [] : new[] { "-v", "normal" }]);
 
     public static async Task<(int Code, string Out, string Error)> RunAsync(params string[] args)
     {
@@ -74,7 +80,13 @@ internal sealed class Shop : IDisposable
     public void Dispose()
     {
         // Git protects its objects from writing, which on Windows keeps them from being deleted.
-        Array.ForEach(new DirectoryInfo(Folder).GetFiles("*", new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.ReparsePoint }), file => file.IsReadOnly = false);
+        Array.ForEach(
+            new DirectoryInfo(Folder).GetFiles(
+                "*",
+                new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.ReparsePoint }
+            ),
+            file => file.IsReadOnly = false
+        );
         Directory.Delete(Folder, recursive: true);
     }
 }

@@ -24,7 +24,11 @@ public sealed class VerbosityTests : IDisposable
         Assert.StartsWith(detailed, diagnostic, StringComparison.Ordinal);
         Assert.Contains("read        deploy/app.yaml (", diagnostic, StringComparison.Ordinal);
         var words = string.Join(' ', diagnostic.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-        Assert.Contains("link k8s: k8s:shop/Deployment/web → k8s:shop/StatefulSet/orders-db (hard, read and write, request) config deploy/app.yaml:", words, StringComparison.Ordinal);
+        Assert.Contains(
+            "link k8s: k8s:shop/Deployment/web → k8s:shop/StatefulSet/orders-db (hard, read and write, request) config deploy/app.yaml:",
+            words,
+            StringComparison.Ordinal
+        );
         Assert.Contains("time: ", error, StringComparison.Ordinal);
         Assert.DoesNotContain("time: ", quietError, StringComparison.Ordinal);
     }

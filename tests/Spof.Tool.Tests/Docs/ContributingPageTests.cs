@@ -14,7 +14,10 @@ public sealed partial class ContributingPageTests
     [InlineData("Adding an output", "src/Spof.Tool/Output/OutputTarget.cs")]
     public void Each_section_names_the_file_where_it_begins_and_only_places_that_exist(string section, string first)
     {
-        var places = Places().Matches(Page.Split($"## {section}\n")[1].Split("\n## ")[0]).Select(m => m.Groups[1].Value).ToArray();
+        var places = Places()
+            .Matches(Page.Split($"## {section}\n")[1].Split("\n## ")[0])
+            .Select(m => m.Groups[1].Value)
+            .ToArray();
 
         Assert.Contains(first, places);
         Assert.All(places, p => Assert.True(Path.Exists(Path.Combine(Repository.Root, p)), p));

@@ -22,7 +22,10 @@ public sealed class FirstScreenPageTests
 
         var path = Path.Combine(Repository.Root, "README.md");
         var page = await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken);
-        var (from, to) = (page.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length, page.IndexOf(End, StringComparison.Ordinal));
+        var (from, to) = (
+            page.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length,
+            page.IndexOf(End, StringComparison.Ordinal)
+        );
 
         // Who has changed an answer sets the variable once and reads the difference.
         if (Environment.GetEnvironmentVariable("SPOF_WRITE_README") == "1")

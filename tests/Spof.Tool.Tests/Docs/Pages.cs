@@ -5,8 +5,14 @@ internal static class Pages
 {
     public static IReadOnlyList<string> All { get; } =
     [
-        .. new[] { "docs", "samples" }.SelectMany(f => Directory.GetFiles(Path.Combine(Repository.Root, f), "*.md", SearchOption.AllDirectories))
-            .Concat(Directory.GetDirectories(Path.Combine(Repository.Root, "src")).Select(f => Path.Combine(f, "README.md")).Where(File.Exists))
+        .. new[] { "docs", "samples" }
+            .SelectMany(f => Directory.GetFiles(Path.Combine(Repository.Root, f), "*.md", SearchOption.AllDirectories))
+            .Concat(
+                Directory
+                    .GetDirectories(Path.Combine(Repository.Root, "src"))
+                    .Select(f => Path.Combine(f, "README.md"))
+                    .Where(File.Exists)
+            )
             .Concat(Directory.GetFiles(Repository.Root, "*.md"))
             .Order(StringComparer.Ordinal),
     ];

@@ -16,7 +16,10 @@ public sealed class PublicAddressTests
         Assert.All(RuleBook.All, rule =>
         {
             Assert.StartsWith(pages, RuleBook.HelpLink(rule.Id), StringComparison.Ordinal);
-            Assert.True(File.Exists(Path.Combine(Repository.Root, RuleBook.HelpLink(rule.Id)[pages.Length..])), RuleBook.HelpLink(rule.Id));
+            Assert.True(
+                File.Exists(Path.Combine(Repository.Root, RuleBook.HelpLink(rule.Id)[pages.Length..])),
+                RuleBook.HelpLink(rule.Id)
+            );
         });
     }
 
@@ -24,10 +27,17 @@ public sealed class PublicAddressTests
     public void No_other_file_holds_the_address()
     {
         var address = new Uri(RuleBook.Home);
-        var files = new[] { "src", "docs", "tests", "samples", "schema", "templates", ".github", ".ci" }.SelectMany(f => FilesBelow(new DirectoryInfo(Path.Combine(Repository.Root, f))))
-            .Concat(Directory.GetFiles(Repository.Root)).ToArray();
+        var files = new[] { "src", "docs", "tests", "samples", "schema", "templates", ".github", ".ci" }
+            .SelectMany(f => FilesBelow(new DirectoryInfo(Path.Combine(Repository.Root, f))))
+            .Concat(Directory.GetFiles(Repository.Root))
+            .ToArray();
         Assert.Contains(files, f => f.EndsWith("SPOF7001.md", StringComparison.Ordinal));
-        Assert.Equal([Properties], files.Where(f => File.ReadAllText(f).Contains(address.Host + address.AbsolutePath, StringComparison.OrdinalIgnoreCase)));
+        Assert.Equal(
+            [Properties],
+            files.Where(f =>
+                File.ReadAllText(f).Contains(address.Host + address.AbsolutePath, StringComparison.OrdinalIgnoreCase)
+            )
+        );
     }
 
     /// <summary>SPOF_WRITE_README=1 writes it.</summary>
@@ -36,7 +46,11 @@ public sealed class PublicAddressTests
     {
         var path = Path.Combine(Repository.Root, "src", "Spof.Tool", "README.md");
         var page = File.ReadAllText(path);
-        var wanted = page.Replace(Screen(page), Screen(File.ReadAllText(Path.Combine(Repository.Root, "README.md"))), StringComparison.Ordinal);
+        var wanted = page.Replace(
+            Screen(page),
+            Screen(File.ReadAllText(Path.Combine(Repository.Root, "README.md"))),
+            StringComparison.Ordinal
+        );
         if (Environment.GetEnvironmentVariable("SPOF_WRITE_README") == "1")
         {
             File.WriteAllText(path, wanted);
@@ -53,6 +67,11 @@ public sealed class PublicAddressTests
     }
 
     private static IEnumerable<string> FilesBelow(DirectoryInfo folder) =>
-        folder.EnumerateFiles().Where(f => f.Extension is not (".dll" or ".png" or ".binlog")).Select(f => f.FullName)
-            .Concat(folder.EnumerateDirectories().Where(d => d.Name is not ("bin" or "obj" or "node_modules")).SelectMany(FilesBelow));
+        folder
+            .EnumerateFiles()
+            .Where(f => f.Extension is not (".dll" or ".png" or ".binlog"))
+            .Select(f => f.FullName)
+            .Concat(
+                folder.EnumerateDirectories().Where(d => d.Name is not ("bin" or "obj" or "node_modules")).SelectMany(FilesBelow)
+            );
 }

@@ -12,16 +12,30 @@ namespace Spof.Tool.Tests.Docs;
 /// <summary>Rule, page and the list of all rules stay in step.</summary>
 public sealed partial class RulePageTests
 {
-    private static readonly string[] Headings = ["What stops", "Why", "Bad", "Good", "Fix it in the manifest", "Options", "When to accept", "Evidence needed"];
+    private static readonly string[] Headings =
+    [
+        "What stops",
+        "Why",
+        "Bad",
+        "Good",
+        "Fix it in the manifest",
+        "Options",
+        "When to accept",
+        "Evidence needed",
+    ];
 
     private static readonly DiagnosticAnalyzer[] Analyzers =
     [
-        .. typeof(DefaultRulesAnalyzer).Assembly.GetTypes()
+        .. typeof(DefaultRulesAnalyzer)
+            .Assembly.GetTypes()
             .Where(t => typeof(DiagnosticAnalyzer).IsAssignableFrom(t) && !t.IsAbstract)
             .Select(t => (DiagnosticAnalyzer)Activator.CreateInstance(t)!),
     ];
 
-    private static readonly DiagnosticDescriptor[] Descriptors = [.. Analyzers.SelectMany(a => a.SupportedDiagnostics).Distinct()];
+    private static readonly DiagnosticDescriptor[] Descriptors =
+    [
+        .. Analyzers.SelectMany(a => a.SupportedDiagnostics).Distinct(),
+    ];
 
     public static TheoryData<string> Rules => [.. RuleBook.All.Select(p => p.Id)];
 
@@ -30,7 +44,9 @@ public sealed partial class RulePageTests
     public void A_page_has_every_section(string rule)
     {
         var page = RuleBook.Find(rule)!;
-        Assert.All(Headings, h => Assert.True(page.Sections.TryGetValue(h, out var text) && text.Length > 0, $"{rule} lacks '{h}'"));
+        Assert.All(Headings, h =>
+            Assert.True(page.Sections.TryGetValue(h, out var text) && text.Length > 0, $"{rule} lacks '{h}'")
+        );
         Assert.StartsWith($"# {rule}: ", page.Markdown, StringComparison.Ordinal);
     }
 
@@ -38,7 +54,9 @@ public sealed partial class RulePageTests
     public void Every_analyzer_has_its_page_with_the_same_title_and_link()
     {
         Assert.Equal(
-            RuleBook.All.Select(p => p.Id).Where(id => id[4] < '6').Order(StringComparer.Ordinal), Descriptors.Select(d => d.Id).Order(StringComparer.Ordinal));
+            RuleBook.All.Select(p => p.Id).Where(id => id[4] < '6').Order(StringComparer.Ordinal),
+            Descriptors.Select(d => d.Id).Order(StringComparer.Ordinal)
+        );
         Assert.All(Descriptors, d =>
         {
             Assert.Equal(d.Title.ToString(System.Globalization.CultureInfo.InvariantCulture), RuleBook.Find(d.Id)?.Title);
@@ -51,26 +69,53 @@ public sealed partial class RulePageTests
     [Fact]
     public void A_page_says_the_default_severity_of_its_analyzer()
     {
-        Assert.All(Descriptors, d => Assert.StartsWith(
-            d.IsEnabledByDefault ? d.DefaultSeverity.ToString() : "None", RuleTable.Cell(RuleBook.Find(d.Id)!, "Default severity"), StringComparison.Ordinal));
+        Assert.All(Descriptors, d =>
+            Assert.StartsWith(
+                d.IsEnabledByDefault ? d.DefaultSeverity.ToString() : "None",
+                RuleTable.Cell(RuleBook.Find(d.Id)!, "Default severity"),
+                StringComparison.Ordinal
+            )
+        );
     }
 
     /// <summary>What an analyzer reports at the end of a compilation, an editor does not show while the code is typed.</summary>
     [Fact]
     public void A_page_says_whether_an_editor_shows_the_rule_while_typing()
     {
-        Assert.All(Analyzers, a => Assert.All(a.SupportedDiagnostics, d => Assert.Equal(
-            WaitsForTheEnd(a.GetType()) ? "only in a build" : "yes", RuleTable.Cell(RuleBook.Find(d.Id)!, "Live in the IDE"))));
+        Assert.All(Analyzers, a =>
+            Assert.All(a.SupportedDiagnostics, d =>
+                Assert.Equal(
+                    WaitsForTheEnd(a.GetType()) ? "only in a build" : "yes",
+                    RuleTable.Cell(RuleBook.Find(d.Id)!, "Live in the IDE")
+                )
+            )
+        );
         Assert.True(WaitsForTheEnd(typeof(AtTheEnd)));
     }
 
     /// <summary>True when code of the analyzer or of one of its bases registers an action for the whole compilation.</summary>
     private static bool WaitsForTheEnd(Type? analyzer)
     {
-        for (var type = analyzer; type is not null && type != typeof(DiagnosticAnalyzer) && type != typeof(object); type = type.BaseType)
+        for (
+            var type = analyzer;
+            type is not null && type != typeof(DiagnosticAnalyzer) && type != typeof(object);
+            type = type.BaseType
+        )
         {
-            var bodies = type.GetNestedTypes(Everything).Append(type).SelectMany(t => t.GetMethods(Everything)).Where(m => m.GetMethodBody() is not null);
-            if (bodies.Any(m => Calls(m).Any(c => c.Name is nameof(CompilationStartAnalysisContext.RegisterCompilationEndAction) or nameof(AnalysisContext.RegisterCompilationAction))))
+            var bodies = type.GetNestedTypes(Everything)
+                .Append(type)
+                .SelectMany(t => t.GetMethods(Everything))
+                .Where(m => m.GetMethodBody() is not null);
+            if (
+                bodies.Any(m =>
+                    Calls(m)
+                        .Any(c =>
+                            c.Name
+                                is nameof(CompilationStartAnalysisContext.RegisterCompilationEndAction)
+                                    or nameof(AnalysisContext.RegisterCompilationAction)
+                        )
+                )
+            )
             {
                 return true;
             }
@@ -79,7 +124,8 @@ public sealed partial class RulePageTests
         return false;
     }
 
-    private const BindingFlags Everything = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static | BindingFlags.Instance | BindingFlags.DeclaredOnly;
+    private const BindingFlags Everything =
+        BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static | BindingFlags.Instance | BindingFlags.DeclaredOnly;
 
     /// <summary>Methods that the body may call: every token of one that its bytes hold, so that a call is never missed.</summary>
     private static IEnumerable<MethodBase> Calls(MethodInfo method)
@@ -130,17 +176,34 @@ public sealed partial class RulePageTests
     public void Every_rule_that_a_page_or_a_message_names_exists()
     {
         var pages = Pages.All.Select(f => (File: f, Text: File.ReadAllText(f)));
-        var messages = Directory.EnumerateFiles(Path.Combine(Repository.Root, "src"), "*.cs", SearchOption.AllDirectories)
-            .Select(f => (File: f, Text: string.Join('\n', File.ReadLines(f).Where(l => !l.TrimStart().StartsWith("//", StringComparison.Ordinal) && l.Contains('"')))));
+        var messages = Directory
+            .EnumerateFiles(Path.Combine(Repository.Root, "src"), "*.cs", SearchOption.AllDirectories)
+            .Select(f =>
+                (
+                    File: f,
+                    Text: string.Join(
+                        '\n',
+                        File.ReadLines(f).Where(l => !l.TrimStart().StartsWith("//", StringComparison.Ordinal) && l.Contains('"'))
+                    )
+                )
+            );
         Assert.All(pages.Concat(messages), source =>
-            Assert.All(RuleId().Matches(source.Text), id => Assert.True(RuleBook.Find(id.Value) is not null, $"{Path.GetFileName(source.File)} names {id.Value}")));
+            Assert.All(RuleId().Matches(source.Text), id =>
+                Assert.True(RuleBook.Find(id.Value) is not null, $"{Path.GetFileName(source.File)} names {id.Value}")
+            )
+        );
     }
 
     [Fact]
     public void Every_command_that_a_page_shows_is_one()
     {
         var root = CommandLine.Create(TextWriter.Null, TextWriter.Null);
-        var shown = Pages.All.SelectMany(File.ReadLines).Select(l => Command().Match(l)).Where(m => m.Success).Select(m => m.Groups["args"].Value.Split('#', '·', '|')[0]).ToArray();
+        var shown = Pages
+            .All.SelectMany(File.ReadLines)
+            .Select(l => Command().Match(l))
+            .Where(m => m.Success)
+            .Select(m => m.Groups["args"].Value.Split('#', '·', '|')[0])
+            .ToArray();
         Assert.True(shown.Length > 5);
         Assert.All(shown, line => Assert.True(root.Parse(line).Errors.Count == 0, line));
     }
@@ -148,8 +211,10 @@ public sealed partial class RulePageTests
     [Fact]
     public void The_settings_that_the_pages_show_are_read()
     {
-        var blocks = new[] { "commands.md", "spof-yml.md" }.SelectMany(page => File.ReadAllText(Path.Combine(Repository.Root, "docs", page)).Split("```yaml\n").Skip(1))
-            .Select(b => b[..b.IndexOf("```", StringComparison.Ordinal)]).ToArray();
+        var blocks = new[] { "commands.md", "spof-yml.md" }
+            .SelectMany(page => File.ReadAllText(Path.Combine(Repository.Root, "docs", page)).Split("```yaml\n").Skip(1))
+            .Select(b => b[..b.IndexOf("```", StringComparison.Ordinal)])
+            .ToArray();
         Assert.Equal(3, blocks.Length);
         Assert.NotEmpty(PriceFile.Read("prices.yml", blocks[0]).Nodes);
         Assert.NotEmpty(SettingsReader.Read("spof.yml", blocks[1]).Nodes);
@@ -160,6 +225,8 @@ public sealed partial class RulePageTests
     [GeneratedRegex(@"SPOF\d{4}")]
     private static partial Regex RuleId();
 
-    [GeneratedRegex(@"^( *- run: |\$ )?(spof|dotnet spof|(dnx|dotnet tool exec) (--yes )?SpofAnalyzers\.Tool|dotnet run --project src/Spof\.Tool --) (?<args>(scan|fail|explain|advise|doctor|graph|report|risk|baseline|init)\b.*)")]
+    [GeneratedRegex(
+        @"^( *- run: |\$ )?(spof|dotnet spof|(dnx|dotnet tool exec) (--yes )?SpofAnalyzers\.Tool|dotnet run --project src/Spof\.Tool --) (?<args>(scan|fail|explain|advise|doctor|graph|report|risk|baseline|init)\b.*)"
+    )]
     private static partial Regex Command();
 }

@@ -12,8 +12,13 @@ internal static class RuleTable
     /// <summary>Families by the first digit of their ids, what people ask first on top.</summary>
     private static readonly (char Digit, string Name)[] Families =
     [
-        ('7', "The whole system"), ('6', "Resources of a cloud"),
-        ('1', "Endpoints"), ('2', "Data stores and brokers"), ('3', "Remote calls"), ('4', "State in one process"), ('5', "Health and automation"),
+        ('7', "The whole system"),
+        ('6', "Resources of a cloud"),
+        ('1', "Endpoints"),
+        ('2', "Data stores and brokers"),
+        ('3', "Remote calls"),
+        ('4', "State in one process"),
+        ('5', "Health and automation"),
     ];
 
     /// <summary>The text with the tables between its marks.</summary>
@@ -30,7 +35,9 @@ internal static class RuleTable
             foreach (var page in pages.Where(p => p.Id[4] == digit))
             {
                 var fix = Cell(page, "Code fix").StartsWith("yes", StringComparison.OrdinalIgnoreCase) ? "yes" : "";
-                tables.Append($"| [{page.Id}]({page.Id}.md) | {page.Title} | {(Cell(page, "Default severity") is { Length: > 0 } level ? level.Split(' ', ';', ',')[0].ToLowerInvariant() : "by proof")} | {fix} |\n");
+                tables.Append(
+                    $"| [{page.Id}]({page.Id}.md) | {page.Title} | {(Cell(page, "Default severity") is { Length: > 0 } level ? level.Split(' ', ';', ',')[0].ToLowerInvariant() : "by proof")} | {fix} |\n"
+                );
             }
         }
 
@@ -39,5 +46,10 @@ internal static class RuleTable
 
     /// <summary>A cell of the table at the top of a page by its first column; empty when the page has none.</summary>
     public static string Cell(RulePage page, string name) =>
-        page.Markdown.Split('\n').Select(l => l.Split('|', StringSplitOptions.TrimEntries)).Where(c => c.Length > 3 && c[1] == name).Select(c => c[2]).FirstOrDefault() ?? "";
+        page.Markdown.Split('\n')
+            .Select(l => l.Split('|', StringSplitOptions.TrimEntries))
+            .Where(c => c.Length > 3 && c[1] == name)
+            .Select(c => c[2])
+            .FirstOrDefault()
+        ?? "";
 }

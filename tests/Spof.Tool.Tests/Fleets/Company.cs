@@ -32,7 +32,14 @@ internal sealed class Company : IDisposable
     {
         foreach (var name in _names.Where(name => !File.Exists(FragmentOf(name))))
         {
-            var (code, _, error) = await Shop.RunAsync("fragment", Folder["repos/" + name], "-o", FragmentOf(name), "--now", Today);
+            var (code, _, error) = await Shop.RunAsync(
+                "fragment",
+                Folder["repos/" + name],
+                "-o",
+                FragmentOf(name),
+                "--now",
+                Today
+            );
             Assert.True(code == 0, error);
         }
 
@@ -45,21 +52,57 @@ internal sealed class Company : IDisposable
     public async Task<byte[]> ResultAsync(params string[] arguments)
     {
         var all = await FragmentsAsync();
-        var (code, _, error) = await Shop.RunAsync(["merge", .. arguments.Length > 0 ? arguments : all, "--org", Folder["org.yml"], "-o", Folder["org.json"], "--fail-on", "none", "--now", Today]);
+        var (code, _, error) = await Shop.RunAsync([
+            "merge",
+            .. arguments.Length > 0 ? arguments : all,
+            "--org",
+            Folder["org.yml"],
+            "-o",
+            Folder["org.json"],
+            "--fail-on",
+            "none",
+            "--now",
+            Today,
+        ]);
         Assert.True(code == 0, error);
         return await File.ReadAllBytesAsync(Folder["org.json"], TestContext.Current.CancellationToken);
     }
 
-    public async Task<Assessment> MergeAsync(params string[] arguments) => SpofJson.Read(new MemoryStream(await ResultAsync(arguments)));
+    public async Task<Assessment> MergeAsync(params string[] arguments) =>
+        SpofJson.Read(new MemoryStream(await ResultAsync(arguments)));
 
     /// <summary>Each entry point with the instances and third parties that stop it alone, "?" behind those that perhaps do, and the calls that leave it open; one a line.</summary>
     public static string Stops(Assessment assessment)
     {
         var (target, answer) = (assessment.System.Targets[0], assessment.Targets[0]);
-        return string.Join('\n', target.EntryPoints.Select(entry => $"{entry.Name}: " + string.Join(", ",
-            answer.EntryPoints.Where(a => a.EntryPointId == entry.Id && a.Mode != Mode.Start).SelectMany(a => a.CutSets).Where(cut => cut is { Order: 1, Events: [{ Class: <= FailureClass.ThirdParty }] })
-                .Select(cut => target.Components.First(c => c.Id == cut.Events[0].NodeId).Name + (cut.Verdict == Verdict.Certain ? "" : "?")).Distinct().Order(StringComparer.Ordinal)
-                .Concat(answer.OpenCalls.Where(open => open.EntryPointId == entry.Id).SelectMany(open => open.Calls).Select(call => $"({call.Text})")))).Select(line => line.TrimEnd()).Order(StringComparer.Ordinal));
+        return string.Join(
+            '\n',
+            target
+                .EntryPoints.Select(entry =>
+                    $"{entry.Name}: "
+                    + string.Join(
+                        ", ",
+                        answer
+                            .EntryPoints.Where(a => a.EntryPointId == entry.Id && a.Mode != Mode.Start)
+                            .SelectMany(a => a.CutSets)
+                            .Where(cut => cut is { Order: 1, Events: [{ Class: <= FailureClass.ThirdParty }] })
+                            .Select(cut =>
+                                target.Components.First(c => c.Id == cut.Events[0].NodeId).Name
+                                + (cut.Verdict == Verdict.Certain ? "" : "?")
+                            )
+                            .Distinct()
+                            .Order(StringComparer.Ordinal)
+                            .Concat(
+                                answer
+                                    .OpenCalls.Where(open => open.EntryPointId == entry.Id)
+                                    .SelectMany(open => open.Calls)
+                                    .Select(call => $"({call.Text})")
+                            )
+                    )
+                )
+                .Select(line => line.TrimEnd())
+                .Order(StringComparer.Ordinal)
+        );
     }
 
     public void Dispose() => Folder.Dispose();

@@ -11,7 +11,14 @@ namespace Spof.Tool.Tests.Fleets;
 internal sealed class Daemon(string log, string[] command, params string[] wrapper) : IDisposable
 {
     private readonly Process _process = Process.Start(
-        new ProcessStartInfo("env", [.. wrapper, "bash", "-c", "exec >\"$0\" 2>&1; \"$@\" & read -r; kill -KILL $!; wait", log, .. command]) { RedirectStandardInput = true })!;
+        new ProcessStartInfo(
+            "env",
+            [.. wrapper, "bash", "-c", "exec >\"$0\" 2>&1; \"$@\" & read -r; kill -KILL $!; wait", log, .. command]
+        )
+        {
+            RedirectStandardInput = true,
+        }
+    )!;
 
     public int Id => _process.Id;
 
@@ -32,7 +39,14 @@ internal sealed class Daemon(string log, string[] command, params string[] wrapp
         {
             if (time.Elapsed > TimeSpan.FromMinutes(5))
             {
-                Assert.Fail(string.Join('\n', Directory.GetFiles(logs, "*.log", SearchOption.AllDirectories).SelectMany(file => File.ReadLines(file).TakeLast(20).Prepend(file))));
+                Assert.Fail(
+                    string.Join(
+                        '\n',
+                        Directory
+                            .GetFiles(logs, "*.log", SearchOption.AllDirectories)
+                            .SelectMany(file => File.ReadLines(file).TakeLast(20).Prepend(file))
+                    )
+                );
             }
 
             await Task.Delay(300, TestContext.Current.CancellationToken);

@@ -29,9 +29,13 @@ public sealed class EngineTests : IAsyncLifetime
 
     private static YamlNode[] Read(string name) => [.. YamlReader.Read(name, File.ReadAllText(Template(name))).Documents];
 
-    private static YamlNode Step(YamlNode job, string key, string start = "") => job["steps"]!.Items.Last(step => step[key]?.Text?.StartsWith(start, StringComparison.Ordinal) == true);
+    private static YamlNode Step(YamlNode job, string key, string start = "") =>
+        job["steps"]!.Items.Last(step => step[key]?.Text?.StartsWith(start, StringComparison.Ordinal) == true);
 
-    private static IEnumerable<string> Numbers(int first, YamlNode count) => Enumerable.Range(first, int.Parse(count.Text!, CultureInfo.InvariantCulture)).Select(n => n.ToString(CultureInfo.InvariantCulture));
+    private static IEnumerable<string> Numbers(int first, YamlNode count) =>
+        Enumerable
+            .Range(first, int.Parse(count.Text!, CultureInfo.InvariantCulture))
+            .Select(n => n.ToString(CultureInfo.InvariantCulture));
 
     private async Task<string> RunAsync(string folder, string[] command, params (string, string)[] variables)
     {
@@ -42,10 +46,15 @@ public sealed class EngineTests : IAsyncLifetime
 
     /// <summary>A job of a pipeline, which has a checkout of its own.</summary>
     private Task<string> JobAsync(string name, string script, params (string, string)[] variables) =>
-        RunAsync(Folder.With(name + "/repos.txt", File.ReadAllText(Folder["repos.txt"])).With(name + "/org.yml", "")[name], ["bash", "-e", "-c", script], variables);
+        RunAsync(
+            Folder.With(name + "/repos.txt", File.ReadAllText(Folder["repos.txt"])).With(name + "/org.yml", "")[name],
+            ["bash", "-e", "-c", script],
+            variables
+        );
 
     /// <summary>Hands on an artifact: what one folder holds, over what the other does.</summary>
-    private Task<string> UnpackAsync(string from, string to) => RunAsync(Folder.Root, ["cp", "-R", from + "/.", Directory.CreateDirectory(Folder[to]).FullName]);
+    private Task<string> UnpackAsync(string from, string to) =>
+        RunAsync(Folder.Root, ["cp", "-R", from + "/.", Directory.CreateDirectory(Folder[to]).FullName]);
 
     private async Task AssertUndisturbedAsync(string[] shards, string reports)
     {
@@ -59,7 +68,10 @@ public sealed class EngineTests : IAsyncLifetime
     public async Task GNU_parallel_runs_the_shards_and_then_the_merge()
     {
         Programs.Require("parallel");
-        await AssertUndisturbedAsync([await RunAsync(Folder.Root, ["bash", Template("parallel/fleet.sh"), "2"], ("PARALLEL_HOME", Folder.Root))], "");
+        await AssertUndisturbedAsync(
+            [await RunAsync(Folder.Root, ["bash", Template("parallel/fleet.sh"), "2"], ("PARALLEL_HOME", Folder.Root))],
+            ""
+        );
     }
 
     [Fact]
@@ -67,14 +79,21 @@ public sealed class EngineTests : IAsyncLifetime
     {
         var jobs = Read("k8s/indexed-job.yml");
         var containers = Array.ConvertAll(jobs, job => job["spec"]!["template"]!["spec"]!["containers"]!.Items.Single());
-        var commands = Array.ConvertAll(containers, container => container["command"]!.Items.Concat(container["args"]!.Items).Select(word => word.Text!).ToArray());
+        var commands = Array.ConvertAll(containers, container =>
+            container["command"]!.Items.Concat(container["args"]!.Items).Select(word => word.Text!).ToArray()
+        );
 
-        var shards = await Task.WhenAll(Numbers(0, jobs[0]["spec"]!["completions"]!).Select(index => RunAsync(Folder.Root, commands[0], ("JOB_COMPLETION_INDEX", index))));
+        var shards = await Task.WhenAll(
+            Numbers(0, jobs[0]["spec"]!["completions"]!)
+                .Select(index => RunAsync(Folder.Root, commands[0], ("JOB_COMPLETION_INDEX", index)))
+        );
         await RunAsync(Folder.Root, commands[1]);
 
         await AssertUndisturbedAsync(shards, "");
         Assert.Contains($" --shards {shards.Length} ", commands[0][^1], StringComparison.Ordinal);
-        Assert.All(containers, container => Assert.Equal(container["workingDir"]!.Text, container["volumeMounts"]!.Items.Single()["mountPath"]!.Text));
+        Assert.All(containers, container =>
+            Assert.Equal(container["workingDir"]!.Text, container["volumeMounts"]!.Items.Single()["mountPath"]!.Text)
+        );
     }
 
     [Fact]
@@ -83,11 +102,31 @@ public sealed class EngineTests : IAsyncLifetime
         var jobs = Read("github/fleet.yml").Single()["jobs"]!;
         var (scan, merge) = (jobs["scan"]!, jobs["merge"]!);
         string[] matrix = [.. scan["strategy"]!["matrix"]!["shard"]!.Items.Select(shard => shard.Text!)];
-        string Filled(YamlNode text, string shard) => text.Text!.Replace("${{ matrix.shard }}", shard).Replace("${{ strategy.job-total }}", matrix.Length.ToString(CultureInfo.InvariantCulture));
+        string Filled(YamlNode text, string shard) =>
+            text.Text!.Replace("${{ matrix.shard }}", shard)
+                .Replace("${{ strategy.job-total }}", matrix.Length.ToString(CultureInfo.InvariantCulture));
 
-        var shards = await Task.WhenAll(matrix.Select(shard => JobAsync(shard, Step(scan, "run")["run"]!.Text!, [.. Step(scan, "run")["env"]!.Entries.Select(v => (v.Key, Filled(v.Value, shard)))])));
-        var (upload, download) = (Step(scan, "uses", "actions/upload")["with"]!, Step(merge, "uses", "actions/download")["with"]!);
-        foreach (var shard in matrix.Where(shard => System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(download["pattern"]!.Text, Filled(upload["name"]!, shard))))
+        var shards = await Task.WhenAll(
+            matrix.Select(shard =>
+                JobAsync(
+                    shard,
+                    Step(scan, "run")["run"]!.Text!,
+                    [.. Step(scan, "run")["env"]!.Entries.Select(v => (v.Key, Filled(v.Value, shard)))]
+                )
+            )
+        );
+        var (upload, download) = (
+            Step(scan, "uses", "actions/upload")["with"]!,
+            Step(merge, "uses", "actions/download")["with"]!
+        );
+        foreach (
+            var shard in matrix.Where(shard =>
+                System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(
+                    download["pattern"]!.Text,
+                    Filled(upload["name"]!, shard)
+                )
+            )
+        )
         {
             await UnpackAsync($"{shard}/{upload["path"]!.Text}", $"merge/{download["path"]!.Text}");
         }
@@ -101,10 +140,19 @@ public sealed class EngineTests : IAsyncLifetime
     {
         var jobs = Read("gitlab/fleet.yml").Single();
         var (scan, merge) = (jobs["spof-scan"]!, jobs["spof-merge"]!);
-        string Script(YamlNode job) => string.Join('\n', jobs[job["extends"]!.Text!]!["before_script"]!.Items.Concat(job["script"]!.Items).Select(line => line.Text));
+        string Script(YamlNode job) =>
+            string.Join(
+                '\n',
+                jobs[job["extends"]!.Text!]!["before_script"]!.Items.Concat(job["script"]!.Items).Select(line => line.Text)
+            );
         static string Artifact(YamlNode job) => job["artifacts"]!["paths"]!.Items.Single().Text!;
 
-        var shards = await Task.WhenAll(Numbers(1, scan["parallel"]!).Select(index => JobAsync(index, Script(scan), ("CI_NODE_INDEX", index), ("CI_NODE_TOTAL", scan["parallel"]!.Text!))));
+        var shards = await Task.WhenAll(
+            Numbers(1, scan["parallel"]!)
+                .Select(index =>
+                    JobAsync(index, Script(scan), ("CI_NODE_INDEX", index), ("CI_NODE_TOTAL", scan["parallel"]!.Text!))
+                )
+        );
         foreach (var index in Numbers(1, scan["parallel"]!))
         {
             await UnpackAsync($"{index}/{Artifact(scan)}", $"merge/{Artifact(scan)}");
@@ -120,23 +168,55 @@ public sealed class EngineTests : IAsyncLifetime
         var jobs = Read("azure/fleet.yml").Single()["jobs"]!.Items;
         var (count, publish) = (jobs[0]["strategy"]!["parallel"]!, Step(jobs[0], "publish"));
 
-        var shards = await Task.WhenAll(Numbers(1, count).Select(position =>
-            JobAsync(position, Step(jobs[0], "bash")["bash"]!.Text!, ("SYSTEM_JOBPOSITIONINPHASE", position), ("SYSTEM_TOTALJOBSINPHASE", count.Text!))));
+        var shards = await Task.WhenAll(
+            Numbers(1, count)
+                .Select(position =>
+                    JobAsync(
+                        position,
+                        Step(jobs[0], "bash")["bash"]!.Text!,
+                        ("SYSTEM_JOBPOSITIONINPHASE", position),
+                        ("SYSTEM_TOTALJOBSINPHASE", count.Text!)
+                    )
+                )
+        );
         foreach (var position in Numbers(1, count))
         {
-            await UnpackAsync($"{position}/{publish["publish"]!.Text}", $"workspace/{publish["artifact"]!.Text!.Replace("$(System.JobPositionInPhase)", position)}");
+            await UnpackAsync(
+                $"{position}/{publish["publish"]!.Text}",
+                $"workspace/{publish["artifact"]!.Text!.Replace("$(System.JobPositionInPhase)", position)}"
+            );
         }
 
         var log = await JobAsync("merge", Step(jobs[1], "bash")["bash"]!.Text!, ("PIPELINE_WORKSPACE", Folder["workspace"]));
         await AssertUndisturbedAsync(shards, "merge/spof-report");
-        Assert.Equal(2, log.Split('\n').Count(line => line.StartsWith("##vso[artifact.upload", StringComparison.Ordinal) && File.Exists(line.Split(']')[1])));
+        Assert.Equal(
+            2,
+            log.Split('\n')
+                .Count(line =>
+                    line.StartsWith("##vso[artifact.upload", StringComparison.Ordinal) && File.Exists(line.Split(']')[1])
+                )
+        );
     }
 
     [Theory]
     [InlineData("github", "fail-fast", "actionlint")]
     [InlineData("gitlab", "expire_in", "check-jsonschema", "--builtin-schema", "vendor.gitlab-ci")]
-    [InlineData("azure", "dependsOn", "check-jsonschema", "--builtin-schema", "vendor.azure-pipelines", "--regex-variant", "nonunicode", "--data-transform", "azure-pipelines")]
-    public async Task A_pipeline_fits_its_schema_and_one_with_a_misspelt_key_does_not(string engine, string key, params string[] check)
+    [InlineData(
+        "azure",
+        "dependsOn",
+        "check-jsonschema",
+        "--builtin-schema",
+        "vendor.azure-pipelines",
+        "--regex-variant",
+        "nonunicode",
+        "--data-transform",
+        "azure-pipelines"
+    )]
+    public async Task A_pipeline_fits_its_schema_and_one_with_a_misspelt_key_does_not(
+        string engine,
+        string key,
+        params string[] check
+    )
     {
         var text = await File.ReadAllTextAsync(Template(engine + "/fleet.yml"), TestContext.Current.CancellationToken);
         Folder.With("as-written.yml", text).With("misspelt.yml", text.Replace(key, key + "x"));
@@ -153,24 +233,80 @@ public sealed class EngineTests : IAsyncLifetime
         Programs.Require("etcd", "kube-apiserver", "kubectl", "envsubst");
         using var key = RSA.Create();
         var (ports, token) = (Daemon.FreePorts(3), RandomNumberGenerator.GetHexString(32));
-        var (store, text) = ($"http://127.0.0.1:{ports[0]}", await File.ReadAllTextAsync(Template("k8s/indexed-job.yml"), TestContext.Current.CancellationToken));
-        Folder.With("key.pem", key.ExportRSAPrivateKeyPem()).With("tokens.csv", $"{token},test,test,system:masters").With("indexed-job.yml", text).With("misspelt.yml", text.Replace("parallelism", "paralelism"));
-        await _chain.StandInAsync("kubectl", $"exec '{Programs.Find("kubectl")}' --kubeconfig=/dev/null --cache-dir=cache --server=https://127.0.0.1:{ports[2]} --certificate-authority=apiserver.crt --token={token} \"$@\"\n");
-        using var etcd = new Daemon(Folder["etcd.log"], [Programs.Find("etcd")!, "--data-dir", Folder["etcd"], "--listen-client-urls", store, "--advertise-client-urls", store, "--listen-peer-urls", $"http://127.0.0.1:{ports[1]}"]);
-        using var server = new Daemon(Folder["server.log"],
-        [
-            Programs.Find("kube-apiserver")!, "--etcd-servers", store, "--bind-address=127.0.0.1", "--advertise-address=192.0.2.1", $"--secure-port={ports[2]}", "--cert-dir", Folder.Root, "--token-auth-file", Folder["tokens.csv"],
-            "--service-account-issuer=test", "--service-account-key-file", Folder["key.pem"], "--service-account-signing-key-file", Folder["key.pem"],
-        ]);
+        var (store, text) = (
+            $"http://127.0.0.1:{ports[0]}",
+            await File.ReadAllTextAsync(Template("k8s/indexed-job.yml"), TestContext.Current.CancellationToken)
+        );
+        Folder
+            .With("key.pem", key.ExportRSAPrivateKeyPem())
+            .With("tokens.csv", $"{token},test,test,system:masters")
+            .With("indexed-job.yml", text)
+            .With("misspelt.yml", text.Replace("parallelism", "paralelism"));
+        await _chain.StandInAsync(
+            "kubectl",
+            $"exec '{Programs.Find("kubectl")}' --kubeconfig=/dev/null --cache-dir=cache --server=https://127.0.0.1:{ports[2]} --certificate-authority=apiserver.crt --token={token} \"$@\"\n"
+        );
+        using var etcd = new Daemon(
+            Folder["etcd.log"],
+            [
+                Programs.Find("etcd")!,
+                "--data-dir",
+                Folder["etcd"],
+                "--listen-client-urls",
+                store,
+                "--advertise-client-urls",
+                store,
+                "--listen-peer-urls",
+                $"http://127.0.0.1:{ports[1]}",
+            ]
+        );
+        using var server = new Daemon(
+            Folder["server.log"],
+            [
+                Programs.Find("kube-apiserver")!,
+                "--etcd-servers",
+                store,
+                "--bind-address=127.0.0.1",
+                "--advertise-address=192.0.2.1",
+                $"--secure-port={ports[2]}",
+                "--cert-dir",
+                Folder.Root,
+                "--token-auth-file",
+                Folder["tokens.csv"],
+                "--service-account-issuer=test",
+                "--service-account-key-file",
+                Folder["key.pem"],
+                "--service-account-signing-key-file",
+                Folder["key.pem"],
+            ]
+        );
         await Daemon.UntilAsync(async () => (await ShellAsync("kubectl get namespace default")).Code == 0, Folder.Root);
-        string[] commands = [.. text.Split('\n').Where(line => line.StartsWith("#   ", StringComparison.Ordinal)).SelectMany(line => line[1..].Split("&&"))];
+        string[] commands =
+        [
+            .. text.Split('\n')
+                .Where(line => line.StartsWith("#   ", StringComparison.Ordinal))
+                .SelectMany(line => line[1..].Split("&&")),
+        ];
 
         // There is no node, so the wait is left out. The second run must hold the merge back again.
-        var (_, said, error) = await ShellAsync(string.Join(" && ", commands[0], commands[2], commands[0], "kubectl get job/spof-merge --output='jsonpath={.spec.suspend}'"));
+        var (_, said, error) = await ShellAsync(
+            string.Join(
+                " && ",
+                commands[0],
+                commands[2],
+                commands[0],
+                "kubectl get job/spof-merge --output='jsonpath={.spec.suspend}'"
+            )
+        );
 
         Assert.Equal(("", "true"), (error, said.Split('\n')[^1]));
-        Assert.Contains("unknown field \"spec.paralelism\"", (await ShellAsync("kubectl replace --dry-run=server --validate=strict --filename misspelt.yml")).Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "unknown field \"spec.paralelism\"",
+            (await ShellAsync("kubectl replace --dry-run=server --validate=strict --filename misspelt.yml")).Error,
+            StringComparison.Ordinal
+        );
 
-        Task<(int Code, string Out, string Error)> ShellAsync(string script) => Programs.RunAsync(Folder.Root, ["sh", "-c", script], [.. _chain.Variables, ("DOTNET_SDK_IMAGE", "dotnet/sdk:10.0")]);
+        Task<(int Code, string Out, string Error)> ShellAsync(string script) =>
+            Programs.RunAsync(Folder.Root, ["sh", "-c", script], [.. _chain.Variables, ("DOTNET_SDK_IMAGE", "dotnet/sdk:10.0")]);
     }
 }

@@ -12,12 +12,26 @@ public sealed class FleetTests : IDisposable
     /// <returns>The exit code, and what became of each repository.</returns>
     private async Task<string> ScanAsync(string list, params string[] options)
     {
-        var (code, output, error) = await Shop.RunAsync(["fleet", "scan", "--repos", _folder.With("repos.txt", list)["repos.txt"], "--work", _folder["work"], "--resume", .. options]);
-        var lines = output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)[..2]));
+        var (code, output, error) = await Shop.RunAsync([
+            "fleet",
+            "scan",
+            "--repos",
+            _folder.With("repos.txt", list)["repos.txt"],
+            "--work",
+            _folder["work"],
+            "--resume",
+            .. options,
+        ]);
+        var lines = output
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .Select(line =>
+                string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)[..2])
+            );
         return $"{code}: {(output.Length > 0 ? string.Join(", ", lines.Order(StringComparer.Ordinal)) : error)}";
     }
 
-    private async Task<string> MergeAsync() => (await Shop.RunAsync("merge", _folder["work"], "--org", _folder["org.yml"], "--format", "json")).Out;
+    private async Task<string> MergeAsync() =>
+        (await Shop.RunAsync("merge", _folder["work"], "--org", _folder["org.yml"], "--format", "json")).Out;
 
     [Fact]
     public async Task Only_what_has_changed_or_was_lost_is_scanned_again()
@@ -42,8 +56,15 @@ public sealed class FleetTests : IDisposable
     public async Task A_repository_that_fails_or_that_no_shard_came_to_is_a_gap_and_one_that_left_the_list_is_gone()
     {
         _folder.With("wrong/spof.yml", "nodse: []");
-        Assert.Equal("0: failed gone, failed wrong, scanned shop", await ScanAsync("source,name,size\n# three\nshop\ngone\nwrong"));
-        Assert.Contains("unknown key 'nodse'", await File.ReadAllTextAsync(_folder["work/wrong/log"], TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        Assert.Equal(
+            "0: failed gone, failed wrong, scanned shop",
+            await ScanAsync("source,name,size\n# three\nshop\ngone\nwrong")
+        );
+        Assert.Contains(
+            "unknown key 'nodse'",
+            await File.ReadAllTextAsync(_folder["work/wrong/log"], TestContext.Current.CancellationToken),
+            StringComparison.Ordinal
+        );
         Assert.Equal("0: unchanged shop", await ScanAsync("shop,,9\ngone\nshop,later,1", "--shard", "1/2"));
 
         var (status, merged) = (await Shop.RunAsync("fleet", "status", _folder["work"]), await MergeAsync());
@@ -66,7 +87,10 @@ public sealed class FleetTests : IDisposable
     [Fact]
     public async Task An_address_is_cloned_once_for_each_commit()
     {
-        var (address, commit) = (new Uri(_folder["shop"]).AbsoluteUri + ",acme/shop", await Programs.CommitAsync(_folder["shop"]));
+        var (address, commit) = (
+            new Uri(_folder["shop"]).AbsoluteUri + ",acme/shop",
+            await Programs.CommitAsync(_folder["shop"])
+        );
 
         Assert.Equal("0: scanned acme/shop", await ScanAsync(address));
         Assert.Equal("0: unchanged acme/shop", await ScanAsync(address));

@@ -9,20 +9,29 @@ namespace Spof.Tool.Tests.Fleets;
 /// <summary>What one repository needs is joined with what another provides where that is certain, and is listed where it is not.</summary>
 public sealed class MergeTests
 {
-    private const string Client = """builder.Services.AddHttpClient<Till>(c => c.BaseAddress = new Uri(builder.Configuration["Till"]!));""";
-    private const string Till = """class Till(HttpClient http) { public Task<string> PayAsync() => http.GetStringAsync("pay"); }""";
+    private const string Client =
+        """builder.Services.AddHttpClient<Till>(c => c.BaseAddress = new Uri(builder.Configuration["Till"]!));""";
+    private const string Till =
+        """class Till(HttpClient http) { public Task<string> PayAsync() => http.GetStringAsync("pay"); }""";
     private const string Pay = """app.MapGet("/", (Till till) => till.PayAsync());""";
 
     /// <summary>Two instances of a public program that calls one address.</summary>
-    private static SmallSystem Desk(string address) => new SmallSystem().Program("Desk", Client, Pay, Till).Deploy("desk", 2, Variable("Till", address));
+    private static SmallSystem Desk(string address) =>
+        new SmallSystem().Program("Desk", Client, Pay, Till).Deploy("desk", 2, Variable("Till", address));
 
     /// <summary>The same without code.</summary>
     private static SmallSystem BareDesk(string address) => new SmallSystem().Deploy("desk", 2, Variable("TILL_URL", address));
 
-    private static SmallSystem One(string name, string container = "", string? image = null) => new SmallSystem().Deploy(name, 1, container, image: image);
+    private static SmallSystem One(string name, string container = "", string? image = null) =>
+        new SmallSystem().Deploy(name, 1, container, image: image);
 
-    private static SmallSystem Ingress(SmallSystem system, string service, string path) => system.Object("networking.k8s.io/v1", "Ingress", service,
-        $"spec: {{ rules: [{{ host: api.acme.com, http: {{ paths: [{{ path: {path}, pathType: Prefix, backend: {{ service: {{ name: {service}, port: {{ number: 80 }} }} }} }}] }} }}] }}");
+    private static SmallSystem Ingress(SmallSystem system, string service, string path) =>
+        system.Object(
+            "networking.k8s.io/v1",
+            "Ingress",
+            service,
+            $"spec: {{ rules: [{{ host: api.acme.com, http: {{ paths: [{{ path: {path}, pathType: Prefix, backend: {{ service: {{ name: {service}, port: {{ number: 80 }} }} }} }}] }} }}] }}"
+        );
 
     [Fact]
     public async Task The_sample_stops_one_route_across_three_repositories_and_names_the_owner_of_each_hop()
@@ -31,17 +40,51 @@ public sealed class MergeTests
         var sample = Path.Join(Repository.Root, "samples", "Company");
         foreach (var name in await File.ReadAllLinesAsync(Path.Join(sample, "repos.txt"), TestContext.Current.CancellationToken))
         {
-            await Shop.RunAsync("fragment", Path.Join(sample, name), "--root", Path.Join(sample, name), "-o", folder[name + ".spof.gz"]);
+            await Shop.RunAsync(
+                "fragment",
+                Path.Join(sample, name),
+                "--root",
+                Path.Join(sample, name),
+                "-o",
+                folder[name + ".spof.gz"]
+            );
         }
 
-        var (code, text, _) = await Shop.RunAsync("merge", folder.Root, "--org", Path.Join(sample, "org.yml"), "-o", folder["org.json"], "-v", "normal");
+        var (code, text, _) = await Shop.RunAsync(
+            "merge",
+            folder.Root,
+            "--org",
+            Path.Join(sample, "org.yml"),
+            "-o",
+            folder["org.json"],
+            "-v",
+            "normal"
+        );
 
         Assert.Equal(1, code);
-        Assert.Matches(@"GET /catalogue +survives the loss of any one part\n +webshop POST /checkout +stops without databases/ledger\n", text.ReplaceLineEndings("\n"));
-        Assert.Matches(@"(?s)webshop/Program\.cs:6 .*\[webshop, @company/shop\].*payments/Program\.cs:12 .*\[payments, team-payments\].*databases/ledger\.yaml:8 .*\[databases, dba\]", text);
-        Assert.Contains("Gone: databases/ledger  [databases, dba]", (await Shop.RunAsync("fail", "ledger", "--from", folder["org.json"])).Out, StringComparison.Ordinal);
-        Assert.Contains("standby to 'databases/ledger'", (await Shop.RunAsync("advise", "--from", folder["org.json"])).Out.Replace("with automatic failover ", ""), StringComparison.Ordinal);
-        Assert.Contains("[payments, team-payments]", (await Shop.RunAsync("explain", "ledger", "--from", folder["org.json"])).Out, StringComparison.Ordinal);
+        Assert.Matches(
+            @"GET /catalogue +survives the loss of any one part\n +webshop POST /checkout +stops without databases/ledger\n",
+            text.ReplaceLineEndings("\n")
+        );
+        Assert.Matches(
+            @"(?s)webshop/Program\.cs:6 .*\[webshop, @company/shop\].*payments/Program\.cs:12 .*\[payments, team-payments\].*databases/ledger\.yaml:8 .*\[databases, dba\]",
+            text
+        );
+        Assert.Contains(
+            "Gone: databases/ledger  [databases, dba]",
+            (await Shop.RunAsync("fail", "ledger", "--from", folder["org.json"])).Out,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "standby to 'databases/ledger'",
+            (await Shop.RunAsync("advise", "--from", folder["org.json"])).Out.Replace("with automatic failover ", ""),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "[payments, team-payments]",
+            (await Shop.RunAsync("explain", "ledger", "--from", folder["org.json"])).Out,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -51,7 +94,10 @@ public sealed class MergeTests
     [InlineData("http://till.other.svc", "desk: (till.other)\npay/till: pay/till")]
     [InlineData("http://tills.default", "desk: (tills.default)\npay/till: pay/till")]
     [InlineData("https://api.stripe.com", "desk: api.stripe.com\npay/till: pay/till")]
-    public async Task A_name_is_joined_where_it_is_the_same_and_what_is_called_is_no_entry_point_any_more(string address, string stops)
+    public async Task A_name_is_joined_where_it_is_the_same_and_what_is_called_is_no_entry_point_any_more(
+        string address,
+        string stops
+    )
     {
         using var company = new Company().With("desk", Desk(address)).With("pay", One("till"));
 
@@ -67,19 +113,33 @@ public sealed class MergeTests
     [InlineData("repositories: [{ match: pay, namespace: money }]", "desk: shop/till", null)]
     public async Task A_name_that_several_provide_is_listed_until_a_rule_says_which(string rules, string stops, string? said)
     {
-        using var company = new Company().With("desk", BareDesk("http://till")).With("pay", One("till")).With("shop", One("till")).Org(rules);
+        using var company = new Company()
+            .With("desk", BareDesk("http://till"))
+            .With("pay", One("till"))
+            .With("shop", One("till"))
+            .Org(rules);
 
         var merged = await company.MergeAsync();
 
         Assert.StartsWith(stops + "\n", Company.Stops(merged), StringComparison.Ordinal);
-        string[] texts = [.. merged.System.Remarks.Select(r => r.Text), .. merged.System.Targets[0].Unlinked.Select(u => u.Reason)];
-        Assert.True(said is null ? texts.Length == 0 : texts[0].Contains(said, StringComparison.Ordinal), string.Join('\n', texts));
+        string[] texts =
+        [
+            .. merged.System.Remarks.Select(r => r.Text),
+            .. merged.System.Targets[0].Unlinked.Select(u => u.Reason),
+        ];
+        Assert.True(
+            said is null ? texts.Length == 0 : texts[0].Contains(said, StringComparison.Ordinal),
+            string.Join('\n', texts)
+        );
     }
 
     [Fact]
     public async Task A_rule_joins_a_name_that_no_manifest_makes()
     {
-        using var company = new Company().With("desk", Desk("https://cash.acme.com")).With("pay", One("till").Deploy("audit", 1)).Org("joins: [{ need: cash.acme.com, provider: pay, name: till }]");
+        using var company = new Company()
+            .With("desk", Desk("https://cash.acme.com"))
+            .With("pay", One("till").Deploy("audit", 1))
+            .Org("joins: [{ need: cash.acme.com, provider: pay, name: till }]");
 
         var merged = await company.MergeAsync();
 
@@ -105,7 +165,10 @@ public sealed class MergeTests
     [InlineData("https://api.acme.com/other/", "desk: (api.acme.com)")]
     public async Task A_public_host_is_joined_by_the_path(string address, string stops)
     {
-        using var company = new Company().With("desk", Desk(address)).With("pay", Ingress(One("till"), "till", "/till")).With("store", Ingress(One("stock"), "stock", "/stock"));
+        using var company = new Company()
+            .With("desk", Desk(address))
+            .With("pay", Ingress(One("till"), "till", "/till"))
+            .With("store", Ingress(One("stock"), "stock", "/stock"));
 
         Assert.StartsWith(stops + "\n", Company.Stops(await company.MergeAsync()), StringComparison.Ordinal);
     }
@@ -115,7 +178,9 @@ public sealed class MergeTests
     [InlineData("/docs", "desk: (api.acme.com)")]
     public async Task The_only_route_of_a_host_answers_only_for_its_path(string path, string stops)
     {
-        using var company = new Company().With("desk", Desk("https://api.acme.com/till/")).With("pay", Ingress(One("till"), "till", path));
+        using var company = new Company()
+            .With("desk", Desk("https://api.acme.com/till/"))
+            .With("pay", Ingress(One("till"), "till", path));
 
         Assert.StartsWith(stops + "\n", Company.Stops(await company.MergeAsync()), StringComparison.Ordinal);
     }
@@ -125,7 +190,10 @@ public sealed class MergeTests
     [InlineData("http://till.default.svc", "desk: pay/till")]
     public async Task The_namespace_of_a_repository_changes_no_address_that_names_one(string address, string stops)
     {
-        using var company = new Company().With("desk", BareDesk(address)).With("pay", One("till")).With("shop", One("till"))
+        using var company = new Company()
+            .With("desk", BareDesk(address))
+            .With("pay", One("till"))
+            .With("shop", One("till"))
             .Org("repositories: [{ match: desk, namespace: shop }, { match: shop, namespace: shop }]");
 
         Assert.StartsWith(stops + "\n", Company.Stops(await company.MergeAsync()), StringComparison.Ordinal);
@@ -134,11 +202,20 @@ public sealed class MergeTests
     [Theory]
     [InlineData("true", "pay/till, platform/proxy")]
     [InlineData("false", "pay/till")]
-    public async Task An_ingress_that_stands_alone_needs_its_backend_and_the_controller_of_its_class(string isDefault, string stops)
+    public async Task An_ingress_that_stands_alone_needs_its_backend_and_the_controller_of_its_class(
+        string isDefault,
+        string stops
+    )
     {
-        var platform = One("proxy", "args: [--ingress-class=edge]").File("k8s/class.yaml",
-            $"{{ apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {{ name: edge, annotations: {{ ingressclass.kubernetes.io/is-default-class: '{isDefault}' }} }} }}");
-        using var company = new Company().With("edge", Ingress(new(), "till", "/")).With("pay", One("till")).With("platform", platform);
+        var platform = One("proxy", "args: [--ingress-class=edge]")
+            .File(
+                "k8s/class.yaml",
+                $"{{ apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {{ name: edge, annotations: {{ ingressclass.kubernetes.io/is-default-class: '{isDefault}' }} }} }}"
+            );
+        using var company = new Company()
+            .With("edge", Ingress(new(), "till", "/"))
+            .With("pay", One("till"))
+            .With("platform", platform);
 
         Assert.Contains($"api.acme.com/: {stops}\n", Company.Stops(await company.MergeAsync()) + "\n", StringComparison.Ordinal);
     }
@@ -146,7 +223,8 @@ public sealed class MergeTests
     [Fact]
     public async Task A_list_of_variables_from_another_repository_is_told_as_not_known()
     {
-        using var company = new Company().With("desk", new SmallSystem().Deploy("desk", 2, "envFrom: [{ configMapRef: { name: shared } }]"))
+        using var company = new Company()
+            .With("desk", new SmallSystem().Deploy("desk", 2, "envFrom: [{ configMapRef: { name: shared } }]"))
             .With("ops", new SmallSystem().Object("v1", "ConfigMap", "shared", "data: { MODE: fast }"));
 
         Assert.Equal("desk: (desk's environment)", Company.Stops(await company.MergeAsync()));
@@ -158,9 +236,17 @@ public sealed class MergeTests
     [InlineData(2, 2, "desk", "desk:", false)]
     [InlineData(3, 1, "other", "desk:", true)]
     [InlineData(1, 2, "desk", "desk: desk", true)]
-    public async Task An_autoscaler_of_another_repository_takes_instances_away_or_is_named(int replicas, int least, string scaled, string stops, bool isNamed)
+    public async Task An_autoscaler_of_another_repository_takes_instances_away_or_is_named(
+        int replicas,
+        int least,
+        string scaled,
+        string stops,
+        bool isNamed
+    )
     {
-        using var company = new Company().With("desk", new SmallSystem().Deploy("desk", replicas)).With("ops", Autoscaler(scaled, least));
+        using var company = new Company()
+            .With("desk", new SmallSystem().Deploy("desk", replicas))
+            .With("ops", Autoscaler(scaled, least));
 
         var (_, text, _) = await Shop.RunAsync(["merge", .. await company.FragmentsAsync()]);
 
@@ -180,21 +266,42 @@ public sealed class MergeTests
         Assert.Equal("desk: desk", Company.Stops(merged));
     }
 
-    private static SmallSystem Autoscaler(string scaled, int least) => new SmallSystem().Object(
-        "autoscaling/v2", "HorizontalPodAutoscaler", "load", $"spec: {{ minReplicas: {least}, maxReplicas: 4, scaleTargetRef: {{ kind: Deployment, name: {scaled} }} }}");
+    private static SmallSystem Autoscaler(string scaled, int least) =>
+        new SmallSystem().Object(
+            "autoscaling/v2",
+            "HorizontalPodAutoscaler",
+            "load",
+            $"spec: {{ minReplicas: {least}, maxReplicas: 4, scaleTargetRef: {{ kind: Deployment, name: {scaled} }} }}"
+        );
 
     [Theory]
     [InlineData("shared", "desk:")]
     [InlineData("other", "desk: (desk's environment)")]
-    public async Task A_scan_alone_does_not_know_where_a_missing_list_of_variables_leads(string declared, string stops) => Assert.Equal(stops, Company.Stops(
-        await new SmallSystem().Deploy("desk", 2, "envFrom: [{ configMapRef: { name: shared } }]").Object("v1", "ConfigMap", declared, "data: { MODE: fast }").ScanAsync()));
+    public async Task A_scan_alone_does_not_know_where_a_missing_list_of_variables_leads(string declared, string stops) =>
+        Assert.Equal(
+            stops,
+            Company.Stops(
+                await new SmallSystem()
+                    .Deploy("desk", 2, "envFrom: [{ configMapRef: { name: shared } }]")
+                    .Object("v1", "ConfigMap", declared, "data: { MODE: fast }")
+                    .ScanAsync()
+            )
+        );
 
     [Fact]
     public async Task A_changed_fragment_that_gives_up_a_host_leaves_it_to_who_answers_for_the_domain()
     {
-        var rest = One("rest").Object("networking.k8s.io/v1", "Ingress", "rest",
-            "spec: { rules: [{ host: '*.acme.com', http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: rest, port: { number: 80 } } } }] } }] }");
-        using var company = new Company().With("desk", Desk("https://api.acme.com/")).With("pay", Ingress(One("till"), "till", "/")).With("old", rest);
+        var rest = One("rest")
+            .Object(
+                "networking.k8s.io/v1",
+                "Ingress",
+                "rest",
+                "spec: { rules: [{ host: '*.acme.com', http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: rest, port: { number: 80 } } } }] } }] }"
+            );
+        using var company = new Company()
+            .With("desk", Desk("https://api.acme.com/"))
+            .With("pay", Ingress(One("till"), "till", "/"))
+            .With("old", rest);
         One("till").WriteTo(company.Folder, "next/pay");
         await Shop.RunAsync("fragment", company.Folder["next/pay"], "-o", company.Folder["next.spof.gz"]);
 
@@ -208,8 +315,16 @@ public sealed class MergeTests
     [InlineData("joins: [{ need: redis, provider: other }]", "other/redis")]
     public async Task A_service_of_Compose_is_found_from_another_repository_only_by_a_rule(string rules, string stops)
     {
-        using var company = new Company().Org(rules).With("other", new SmallSystem().File("compose.yaml", "services: { redis: { image: redis } }"))
-            .With("desk", new SmallSystem().File("compose.yaml", "services: { desk: { image: acme/desk, ports: ['80:80'], environment: { REDIS_URL: 'redis://redis' } } }"));
+        using var company = new Company()
+            .Org(rules)
+            .With("other", new SmallSystem().File("compose.yaml", "services: { redis: { image: redis } }"))
+            .With(
+                "desk",
+                new SmallSystem().File(
+                    "compose.yaml",
+                    "services: { desk: { image: acme/desk, ports: ['80:80'], environment: { REDIS_URL: 'redis://redis' } } }"
+                )
+            );
 
         Assert.StartsWith($"desk: desk, {stops}\n", Company.Stops(await company.MergeAsync()) + "\n", StringComparison.Ordinal);
     }
@@ -217,13 +332,23 @@ public sealed class MergeTests
     [Fact]
     public async Task The_Compose_file_of_a_developer_does_not_keep_code_from_where_it_is_deployed()
     {
-        var code = new SmallSystem().Program("Desk", Client, Pay, Till)
-            .File("compose.yaml", "services: { desk: { image: acme/desk, environment: { ASPNETCORE_ENVIRONMENT: Development, Till: 'http://fake' } }, fake: { image: acme/fake } }");
-        using var company = new Company().With("code", code).With("pay", One("till")).With("deploy", new SmallSystem().Deploy("desk", 2, Variable("Till", "http://till")));
+        var code = new SmallSystem()
+            .Program("Desk", Client, Pay, Till)
+            .File(
+                "compose.yaml",
+                "services: { desk: { image: acme/desk, environment: { ASPNETCORE_ENVIRONMENT: Development, Till: 'http://fake' } }, fake: { image: acme/fake } }"
+            );
+        using var company = new Company()
+            .With("code", code)
+            .With("pay", One("till"))
+            .With("deploy", new SmallSystem().Deploy("desk", 2, Variable("Till", "http://till")));
 
         var merged = await company.MergeAsync();
 
-        Assert.Equal(["pay/till"], merged.Findings.Where(f => f is { RuleId: "SPOF7001", Level: >= FindingLevel.Warning }).Select(f => f.NodeName));
+        Assert.Equal(
+            ["pay/till"],
+            merged.Findings.Where(f => f is { RuleId: "SPOF7001", Level: >= FindingLevel.Warning }).Select(f => f.NodeName)
+        );
         Assert.Contains(merged.System.Targets[0].Components, c => c is { Name: "deploy/desk", Projects.IsEmpty: false });
     }
 
@@ -242,8 +367,14 @@ public sealed class MergeTests
     [Fact]
     public async Task An_external_name_leads_on_into_a_third_repository()
     {
-        using var company = new Company().With("desk", BareDesk("http://cash")).With("pay", One("till"))
-            .With("names", One("audit").Object("v1", "Service", "cash", "spec: { type: ExternalName, externalName: till.default.svc.cluster.local }"));
+        using var company = new Company()
+            .With("desk", BareDesk("http://cash"))
+            .With("pay", One("till"))
+            .With(
+                "names",
+                One("audit")
+                    .Object("v1", "Service", "cash", "spec: { type: ExternalName, externalName: till.default.svc.cluster.local }")
+            );
 
         Assert.StartsWith("desk: pay/till\n", Company.Stops(await company.MergeAsync()), StringComparison.Ordinal);
     }
@@ -252,10 +383,19 @@ public sealed class MergeTests
     [InlineData("acme/desk:1.2", "Till", "deploy/desk: pay/till")]
     [InlineData("acme/desk:1.2", "OTHER", "deploy/desk: (Till)\npay/till: pay/till")]
     [InlineData("acme/bureau:1.2", "OTHER", "code/Desk: code/Desk?, (Till)\ndeploy/desk:\npay/till: pay/till")]
-    public async Task The_code_of_one_repository_runs_with_the_settings_of_another_that_deploys_its_image(string image, string key, string stops)
+    public async Task The_code_of_one_repository_runs_with_the_settings_of_another_that_deploys_its_image(
+        string image,
+        string key,
+        string stops
+    )
     {
-        using var company = new Company().With("code", new SmallSystem().Program("Desk", Client, Pay, Till)).With("pay", One("till"))
-            .With("deploy", new SmallSystem().Deploy("desk", 2, Variable(key, key == "Till" ? "http://till" : "on"), image: image));
+        using var company = new Company()
+            .With("code", new SmallSystem().Program("Desk", Client, Pay, Till))
+            .With("pay", One("till"))
+            .With(
+                "deploy",
+                new SmallSystem().Deploy("desk", 2, Variable(key, key == "Till" ? "http://till" : "on"), image: image)
+            );
 
         Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
     }
@@ -265,9 +405,21 @@ public sealed class MergeTests
     [InlineData("Acme.Other", "desk:")]
     public async Task Who_references_a_package_perhaps_needs_what_its_code_calls(string package, string stops)
     {
-        var library = new SmallSystem().File("Acme.Rates.csproj", """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""")
-            .File("Rates.cs", """public static class Rates { static readonly HttpClient Http = new(); public static Task<string> NowAsync() => Http.GetStringAsync("https://api.stripe.com/v1"); }""");
-        using var company = new Company().With("rates", library).With("desk", new SmallSystem().Program("Desk", "", """app.MapGet("/", () => 1);""", "", package + "@1.0.0").Deploy("desk", 2));
+        var library = new SmallSystem()
+            .File(
+                "Acme.Rates.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+            )
+            .File(
+                "Rates.cs",
+                """public static class Rates { static readonly HttpClient Http = new(); public static Task<string> NowAsync() => Http.GetStringAsync("https://api.stripe.com/v1"); }"""
+            );
+        using var company = new Company()
+            .With("rates", library)
+            .With(
+                "desk",
+                new SmallSystem().Program("Desk", "", """app.MapGet("/", () => 1);""", "", package + "@1.0.0").Deploy("desk", 2)
+            );
 
         Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
     }
@@ -276,17 +428,44 @@ public sealed class MergeTests
     [InlineData("Paid", "rabbit", true)]
     [InlineData("Refunded", "rabbit", false)]
     [InlineData("Paid", "hare", false)]
-    public async Task A_consumer_needs_who_sends_its_messages_through_the_same_broker(string taken, string broker, bool needsSender)
+    public async Task A_consumer_needs_who_sends_its_messages_through_the_same_broker(
+        string taken,
+        string broker,
+        bool needsSender
+    )
     {
-        static string Bus(string host, string more = "") => $$"""builder.Services.AddMassTransit(x => { {{more}} x.UsingRabbitMq((c, bus) => bus.Host("{{host}}")); });""";
-        var sender = new SmallSystem().Program("Desk", Bus("rabbit"), """app.MapPost("/", (IPublishEndpoint bus) => bus.Publish(new Paid()));""", "record Paid;", "MassTransit.RabbitMQ@8.2.0")
-            .Imports("Desk", "MassTransit").Deploy("desk", 1);
+        static string Bus(string host, string more = "") =>
+            $$"""builder.Services.AddMassTransit(x => { {{more}} x.UsingRabbitMq((c, bus) => bus.Host("{{host}}")); });""";
+        var sender = new SmallSystem()
+            .Program(
+                "Desk",
+                Bus("rabbit"),
+                """app.MapPost("/", (IPublishEndpoint bus) => bus.Publish(new Paid()));""",
+                "record Paid;",
+                "MassTransit.RabbitMQ@8.2.0"
+            )
+            .Imports("Desk", "MassTransit")
+            .Deploy("desk", 1);
         var consumer = new SmallSystem()
-            .Program("Mail", Bus(broker, "x.AddConsumer<Mailer>();"), "", $$"""record {{taken}}; class Mailer : IConsumer<{{taken}}> { public Task Consume(ConsumeContext<{{taken}}> c) => Task.CompletedTask; }""", "MassTransit.RabbitMQ@8.2.0")
-            .Imports("Mail", "MassTransit").Deploy("mail", 2);
-        using var company = new Company().With("desk", sender).With("mail", consumer).With("bus", One("rabbit", image: "rabbitmq:4").Deploy("hare", 1, image: "rabbitmq:4"));
+            .Program(
+                "Mail",
+                Bus(broker, "x.AddConsumer<Mailer>();"),
+                "",
+                $$"""record {{taken}}; class Mailer : IConsumer<{{taken}}> { public Task Consume(ConsumeContext<{{taken}}> c) => Task.CompletedTask; }""",
+                "MassTransit.RabbitMQ@8.2.0"
+            )
+            .Imports("Mail", "MassTransit")
+            .Deploy("mail", 2);
+        using var company = new Company()
+            .With("desk", sender)
+            .With("mail", consumer)
+            .With("bus", One("rabbit", image: "rabbitmq:4").Deploy("hare", 1, image: "rabbitmq:4"));
 
-        Assert.Contains($"mail: bus/{broker}{(needsSender ? ", desk" : "")}\n", Company.Stops(await company.MergeAsync()) + "\n", StringComparison.Ordinal);
+        Assert.Contains(
+            $"mail: bus/{broker}{(needsSender ? ", desk" : "")}\n",
+            Company.Stops(await company.MergeAsync()) + "\n",
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -295,8 +474,10 @@ public sealed class MergeTests
     [InlineData("consumesApis: [other/cash]", "desk:\npay/till: pay/till")]
     public async Task What_a_catalog_says_that_one_uses_it_perhaps_needs(string uses, string stops)
     {
-        static string Entity(string name, string spec) => $"apiVersion: backstage.io/v1alpha1\nkind: Component\nmetadata: {{ name: {name} }}\nspec: {{ {spec} }}";
-        using var company = new Company().With("desk", new SmallSystem().Deploy("desk", 2).File("catalog-info.yaml", Entity("desk", uses)))
+        static string Entity(string name, string spec) =>
+            $"apiVersion: backstage.io/v1alpha1\nkind: Component\nmetadata: {{ name: {name} }}\nspec: {{ {spec} }}";
+        using var company = new Company()
+            .With("desk", new SmallSystem().Deploy("desk", 2).File("catalog-info.yaml", Entity("desk", uses)))
             .With("pay", One("till").File("catalog-info.yaml", Entity("till", "providesApis: [cash]")));
 
         Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
@@ -305,35 +486,70 @@ public sealed class MergeTests
     [Theory]
     [InlineData("http://till", false)]
     [InlineData("http://other", true)]
-    public async Task What_the_owners_of_a_repository_have_accepted_holds_only_while_it_stops_nothing_of_others(string address, bool isAccepted)
+    public async Task What_the_owners_of_a_repository_have_accepted_holds_only_while_it_stops_nothing_of_others(
+        string address,
+        bool isAccepted
+    )
     {
-        var pay = Ingress(One("till"), "till", "/").File(".spof/risks.yml", "- { rule: SPOF7001, node: 'k8s:default/Deployment/till', owner: ann, reason: moves soon, until: 2027-03-01 }");
+        var pay = Ingress(One("till"), "till", "/")
+            .File(
+                ".spof/risks.yml",
+                "- { rule: SPOF7001, node: 'k8s:default/Deployment/till', owner: ann, reason: moves soon, until: 2027-03-01 }"
+            );
         using var company = new Company().With("desk", BareDesk(address)).With("pay", pay);
 
         var merged = await company.MergeAsync();
 
         Assert.Equal(isAccepted, merged.Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "pay/till" }).IsAccepted);
-        Assert.Equal(!isAccepted, merged.System.Remarks.Any(r => r.Text.Contains("does not cover desk", StringComparison.Ordinal)));
+        Assert.Equal(
+            !isAccepted,
+            merged.System.Remarks.Any(r => r.Text.Contains("does not cover desk", StringComparison.Ordinal))
+        );
     }
 
     [Fact]
     public async Task What_stops_other_repositories_is_accepted_for_the_whole_system_and_is_not_stale_where_it_is_not_asked_about()
     {
-        using var company = new Company().With("desk", BareDesk("http://till")).With("pay", One("till")).With("mail", One("mail"));
+        using var company = new Company()
+            .With("desk", BareDesk("http://till"))
+            .With("pay", One("till"))
+            .With("mail", One("mail"));
         await company.MergeAsync();
 
         var (code, _, error) = await Shop.RunAsync(
-            "risk", "accept", "pay/till", "--from", company.Folder["org.json"], "--path", company.Folder.Root, "--owner", "ann", "--reason", "moves soon", "--until", "2027-03-01", "--now", Company.Today);
+            "risk",
+            "accept",
+            "pay/till",
+            "--from",
+            company.Folder["org.json"],
+            "--path",
+            company.Folder.Root,
+            "--owner",
+            "ann",
+            "--reason",
+            "moves soon",
+            "--until",
+            "2027-03-01",
+            "--now",
+            Company.Today
+        );
 
         Assert.True(code == 0, error);
         Assert.Equal(["pay/till"], (await company.MergeAsync()).Findings.Where(f => f.IsAccepted).Select(f => f.NodeName));
-        Assert.Empty((await company.MergeAsync([.. await company.FragmentsAsync(), "--changed", company.FragmentOf("mail")])).System.Remarks.Where(r => r.IsStale).Select(r => r.Text));
+        Assert.Empty(
+            (await company.MergeAsync([.. await company.FragmentsAsync(), "--changed", company.FragmentOf("mail")]))
+                .System.Remarks.Where(r => r.IsStale)
+                .Select(r => r.Text)
+        );
     }
 
     [Fact]
     public async Task A_broken_fragment_is_a_repository_that_was_not_read_and_weighs_as_much_as_another()
     {
-        using var company = new Company().With("desk", BareDesk("http://till")).With("pay", One("till")).With("mail", One("mail"));
+        using var company = new Company()
+            .With("desk", BareDesk("http://till"))
+            .With("pay", One("till"))
+            .With("mail", One("mail"));
         var all = await company.FragmentsAsync();
         Array.ForEach(all[1..], file => File.WriteAllBytes(file, File.ReadAllBytes(file)[..200]));
 
@@ -359,8 +575,11 @@ public sealed class MergeTests
     [Fact]
     public async Task A_fragment_holds_no_secret_and_the_same_files_elsewhere_give_the_same_bytes()
     {
-        static SmallSystem Secretive() => Desk("https://ann:hunter2secret@till.acme.com/pay?key=hunter2secret").File("Desk/appsettings.json", """{ "Mail": { "Password": "hunter2secret", "Note": "hunter2secret" } }""");
-        using Company one = new Company().With("desk", Secretive()), other = new Company().With("desk", Secretive());
+        static SmallSystem Secretive() =>
+            Desk("https://ann:hunter2secret@till.acme.com/pay?key=hunter2secret")
+                .File("Desk/appsettings.json", """{ "Mail": { "Password": "hunter2secret", "Note": "hunter2secret" } }""");
+        using Company one = new Company().With("desk", Secretive()),
+            other = new Company().With("desk", Secretive());
 
         var bytes = await File.ReadAllBytesAsync((await one.FragmentsAsync())[0], TestContext.Current.CancellationToken);
 
@@ -368,7 +587,10 @@ public sealed class MergeTests
         var content = await text.ReadToEndAsync(TestContext.Current.CancellationToken);
         Assert.Contains("till.acme.com", content, StringComparison.Ordinal);
         Assert.DoesNotContain("hunter2", content, StringComparison.Ordinal);
-        Assert.Equal(bytes, await File.ReadAllBytesAsync((await other.FragmentsAsync())[0], TestContext.Current.CancellationToken));
+        Assert.Equal(
+            bytes,
+            await File.ReadAllBytesAsync((await other.FragmentsAsync())[0], TestContext.Current.CancellationToken)
+        );
     }
 
     [Theory]
@@ -388,7 +610,10 @@ public sealed class MergeTests
             while (parts.Count > round + 1)
             {
                 random.Shuffle(System.Runtime.InteropServices.CollectionsMarshal.AsSpan(parts));
-                var (taken, bundle) = (Math.Min(parts.Count, random.Next(2, 5)), company.Folder[$"{round}-{parts.Count}.spof.gz"]);
+                var (taken, bundle) = (
+                    Math.Min(parts.Count, random.Next(2, 5)),
+                    company.Folder[$"{round}-{parts.Count}.spof.gz"]
+                );
                 Assert.Equal(0, (await Shop.RunAsync(["merge", .. parts[..taken], "--bundle", bundle])).Code);
                 parts = [.. parts[taken..], bundle];
             }
@@ -409,9 +634,15 @@ public sealed class MergeTests
 
         var merged = System.Text.RegularExpressions.Regex.Replace(Company.Stops(await company.MergeAsync()), @"r\d+/", "");
 
-        var expected = Company.Stops(await whole.ScanAsync()).Split('\n').Single(line => line.StartsWith("desk:", StringComparison.Ordinal));
+        var expected = Company
+            .Stops(await whole.ScanAsync())
+            .Split('\n')
+            .Single(line => line.StartsWith("desk:", StringComparison.Ordinal));
         Assert.Contains(',', expected);
-        Assert.Equal(expected.Split(' ', ',').Order(), merged.Split('\n').Single(line => line.StartsWith("desk:", StringComparison.Ordinal)).Split(' ', ',').Order());
+        Assert.Equal(
+            expected.Split(' ', ',').Order(),
+            merged.Split('\n').Single(line => line.StartsWith("desk:", StringComparison.Ordinal)).Split(' ', ',').Order()
+        );
     }
 
     [Theory]
@@ -431,7 +662,10 @@ public sealed class MergeTests
 
             var around = Company.Stops(await company.MergeAsync([.. all, "--changed", file])).Split('\n').ToHashSet();
 
-            var after = Company.Stops(await company.MergeAsync([.. all.Except([company.FragmentOf(name)]), file])).Split('\n').ToHashSet();
+            var after = Company
+                .Stops(await company.MergeAsync([.. all.Except([company.FragmentOf(name)]), file]))
+                .Split('\n')
+                .ToHashSet();
             Assert.Subset(after, around);
             Assert.Superset(after.Except(before).ToHashSet(), around);
             Assert.DoesNotContain(around, line => line.StartsWith("apart", StringComparison.Ordinal));
@@ -446,9 +680,20 @@ public sealed class MergeTests
         whole = new();
         for (var i = 0; i < Services; i++)
         {
-            var next = i + 1 < Services ? $"{{ name: NEXT_URL, value: 'http://s{random.Next(i + 1, Math.Min(Services, i + 3))}{(random.Next(2) == 0 ? "" : ".default.svc")}' }}," : "";
-            var (name, replicas, env) = (i == 0 ? "desk" : $"s{i}", random.Next(1, 3), $"env: [{next} {{ name: DB_URL, value: 'postgres://db{random.Next(3)}/main' }}]");
-            foreach (var system in new[] { whole, repositories[i % repositories.Length] }.Concat(withNamesakes && i == 4 ? [repositories[0]] : []))
+            var next =
+                i + 1 < Services
+                    ? $"{{ name: NEXT_URL, value: 'http://s{random.Next(i + 1, Math.Min(Services, i + 3))}{(random.Next(2) == 0 ? "" : ".default.svc")}' }},"
+                    : "";
+            var (name, replicas, env) = (
+                i == 0 ? "desk" : $"s{i}",
+                random.Next(1, 3),
+                $"env: [{next} {{ name: DB_URL, value: 'postgres://db{random.Next(3)}/main' }}]"
+            );
+            foreach (
+                var system in new[] { whole, repositories[i % repositories.Length] }.Concat(
+                    withNamesakes && i == 4 ? [repositories[0]] : []
+                )
+            )
             {
                 system.Deploy(name, replicas, env);
             }
@@ -456,7 +701,9 @@ public sealed class MergeTests
 
         for (var i = 0; i < 3; i++)
         {
-            Array.ForEach([whole, repositories[random.Next(repositories.Length)]], system => system.Deploy($"db{i}", 1, image: "postgres:17"));
+            Array.ForEach([whole, repositories[random.Next(repositories.Length)]], system =>
+                system.Deploy($"db{i}", 1, image: "postgres:17")
+            );
         }
 
         return repositories.Index().Aggregate(new Company(), (company, r) => company.With($"r{r.Index}", r.Item));

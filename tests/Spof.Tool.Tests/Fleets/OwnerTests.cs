@@ -21,7 +21,8 @@ public sealed class OwnerTests
     [InlineData("[Operations][2] @sre\n/deploy/\nmy\\ app/ @ann", "deploy/a.yaml", "@sre")]
     [InlineData("[Operations][2] @sre\n/deploy/\nmy\\ app/ @ann", "my app/a.cs", "@ann")]
     [InlineData("# * @all", "a.cs", null)]
-    public void The_last_pattern_of_CODEOWNERS_that_fits_names_the_owners(string text, string path, string? owners) => Assert.Equal(owners, new CodeOwners(text).OwnersOf(path));
+    public void The_last_pattern_of_CODEOWNERS_that_fits_names_the_owners(string text, string path, string? owners) =>
+        Assert.Equal(owners, new CodeOwners(text).OwnersOf(path));
 
     [Theory]
     [InlineData("owner: board", "desk: shop, audit: law", "board", "board")]
@@ -30,13 +31,28 @@ public sealed class OwnerTests
     [InlineData("", "", "@all", "@ops")]
     public async Task What_is_said_more_directly_wins(string settings, string entities, string ofDesk, string ofAudit)
     {
-        var catalog = entities.Split(", ", StringSplitOptions.RemoveEmptyEntries).Select(e => e.Split(": "))
-            .Select(e => $"apiVersion: backstage.io/v1alpha1\nkind: Component\nmetadata: {{ name: {e[0]} }}\nspec: {{ owner: {e[1]} }}\n");
-        using var company = new Company().With("shop", new SmallSystem().Deploy("desk", 1).Deploy("audit", 1)
-            .File("spof.yml", settings).File("catalog-info.yaml", string.Join("---\n", catalog)).File(".github/CODEOWNERS", "* @all\naudit.yaml @ops").File("docs/CODEOWNERS", "* @nobody"));
+        var catalog = entities
+            .Split(", ", StringSplitOptions.RemoveEmptyEntries)
+            .Select(e => e.Split(": "))
+            .Select(e =>
+                $"apiVersion: backstage.io/v1alpha1\nkind: Component\nmetadata: {{ name: {e[0]} }}\nspec: {{ owner: {e[1]} }}\n"
+            );
+        using var company = new Company().With(
+            "shop",
+            new SmallSystem()
+                .Deploy("desk", 1)
+                .Deploy("audit", 1)
+                .File("spof.yml", settings)
+                .File("catalog-info.yaml", string.Join("---\n", catalog))
+                .File(".github/CODEOWNERS", "* @all\naudit.yaml @ops")
+                .File("docs/CODEOWNERS", "* @nobody")
+        );
 
         var system = (await company.MergeAsync()).System;
 
-        Assert.Equal([("shop", ofAudit), ("shop", ofDesk)], system.Targets[0].Components.Select(new Ownership(system).OfComponent).Select(whose => whose!.Value));
+        Assert.Equal(
+            [("shop", ofAudit), ("shop", ofDesk)],
+            system.Targets[0].Components.Select(new Ownership(system).OfComponent).Select(whose => whose!.Value)
+        );
     }
 }

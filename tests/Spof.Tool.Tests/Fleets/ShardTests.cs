@@ -16,7 +16,8 @@ public sealed class ShardTests
     [InlineData("auto", "SYSTEM_JOBPOSITIONINPHASE=2 SYSTEM_TOTALJOBSINPHASE=5", null, 2, 5)]
     [InlineData("auto", "JOB_COMPLETION_INDEX=0", 6, 1, 6)]
     [InlineData("auto", "AWS_BATCH_JOB_ARRAY_INDEX=5", 6, 6, 6)]
-    public void Each_engine_says_which_shard_this_is(string text, string variables, int? count, int number, int of) => Assert.Equal(new(number, of), Parse(text, variables, count));
+    public void Each_engine_says_which_shard_this_is(string text, string variables, int? count, int number, int of) =>
+        Assert.Equal(new(number, of), Parse(text, variables, count));
 
     [Theory]
     [InlineData("auto", "", 4)]
@@ -27,13 +28,17 @@ public sealed class ShardTests
     [InlineData("0/4", "", null)]
     [InlineData("5/4", "", null)]
     [InlineData("2", "", 4)]
-    public void A_shard_that_is_not_certain_is_refused(string text, string variables, int? count) => Assert.Throws<UserError>(() => Parse(text, variables, count));
+    public void A_shard_that_is_not_certain_is_refused(string text, string variables, int? count) =>
+        Assert.Throws<UserError>(() => Parse(text, variables, count));
 
     [Fact]
     public void All_shards_take_each_repository_once_and_about_the_same_size_whatever_the_order_of_the_list()
     {
         var random = new Random(1);
-        var all = Enumerable.Range(0, 200).Select(i => new ListedRepository($"r{i}", "", random.Next(1, 4) == 1 ? random.Next(1, 1000) : 1)).ToArray();
+        var all = Enumerable
+            .Range(0, 200)
+            .Select(i => new ListedRepository($"r{i}", "", random.Next(1, 4) == 1 ? random.Next(1, 1000) : 1))
+            .ToArray();
 
         var parts = Enumerable.Range(1, 7).Select(number => new Shard(number, 7).PartOf(all.Shuffle()).ToArray()).ToArray();
 

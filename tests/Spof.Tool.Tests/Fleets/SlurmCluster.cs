@@ -21,42 +21,69 @@ internal sealed class SlurmCluster : IDisposable
     {
         Programs.Require("slurmctld", "slurmd", "sbatch", "munged", "setpriv");
         Directory.CreateDirectory(_folder["disk"]);
-        Assert.SkipUnless((await Programs.RunAsync(_folder.Root, [.. Machine, "mount", "-t", "tmpfs", "disk", "disk"])).Code == 0, "The nodes of Slurm need root, with the right to make namespaces and to mount.");
+        Assert.SkipUnless(
+            (await Programs.RunAsync(_folder.Root, [.. Machine, "mount", "-t", "tmpfs", "disk", "disk"])).Code == 0,
+            "The nodes of Slurm need root, with the right to make namespaces and to mount."
+        );
 
         // Short waits: as it comes, Slurm gives a silent node five minutes, and holds a job that it has requeued for two more.
         var ports = Daemon.FreePorts(3);
-        _folder.With("munge.key", RandomNumberGenerator.GetHexString(64)).With("slurm.conf", $"""
-            ClusterName=spof
-            SlurmctldHost=localhost
-            SlurmctldPort={ports[0]}
-            SlurmUser=root
-            AuthInfo=socket={_folder["munge.socket"]},cred_expire=10
-            StateSaveLocation={_folder["state"]}
-            SlurmdSpoolDir={_folder["%n"]}
-            SlurmctldPidFile={_folder["slurmctld.pid"]}
-            SlurmdPidFile={_folder["%n.pid"]}
-            ProctrackType=proctrack/linuxproc
-            SelectType=select/cons_tres
-            SlurmdParameters=config_overrides
-            SlurmdTimeout=15
-            SchedulerParameters=batch_sched_delay=0,sched_interval=1
-            NodeName=n1 NodeHostname=localhost Port={ports[1]} CPUs=1 RealMemory=8192
-            NodeName=n2 NodeHostname=localhost Port={ports[2]} CPUs=1 RealMemory=8192
-            PartitionName=all Nodes=n1,n2 Default=YES
+        _folder
+            .With("munge.key", RandomNumberGenerator.GetHexString(64))
+            .With(
+                "slurm.conf",
+                $"""
+                ClusterName=spof
+                SlurmctldHost=localhost
+                SlurmctldPort={ports[0]}
+                SlurmUser=root
+                AuthInfo=socket={_folder["munge.socket"]},cred_expire=10
+                StateSaveLocation={_folder["state"]}
+                SlurmdSpoolDir={_folder["%n"]}
+                SlurmctldPidFile={_folder["slurmctld.pid"]}
+                SlurmdPidFile={_folder["%n.pid"]}
+                ProctrackType=proctrack/linuxproc
+                SelectType=select/cons_tres
+                SlurmdParameters=config_overrides
+                SlurmdTimeout=15
+                SchedulerParameters=batch_sched_delay=0,sched_interval=1
+                NodeName=n1 NodeHostname=localhost Port={ports[1]} CPUs=1 RealMemory=8192
+                NodeName=n2 NodeHostname=localhost Port={ports[2]} CPUs=1 RealMemory=8192
+                PartitionName=all Nodes=n1,n2 Default=YES
 
-            """);
-        Start("munged", "munged", "--foreground", "--force", "--socket", _folder["munge.socket"], "--key-file", _folder["munge.key"], "--pid-file", _folder["munge.pid"], "--seed-file", _folder["munge.seed"]);
+                """
+            );
+        Start(
+            "munged",
+            "munged",
+            "--foreground",
+            "--force",
+            "--socket",
+            _folder["munge.socket"],
+            "--key-file",
+            _folder["munge.key"],
+            "--pid-file",
+            _folder["munge.pid"],
+            "--seed-file",
+            _folder["munge.seed"]
+        );
         await UntilAsync(() => Task.FromResult(File.Exists(_folder["munge.socket"])));
         Start("slurmctld", "slurmctld", "-D");
         foreach (var node in new[] { "n1", "n2" })
         {
             // Its jobs are root, but may not read what nobody may.
-            Start(node, "sh", "-c", $"mount -t tmpfs -o size=8m disk \"$TMPDIR\" && exec setpriv --bounding-set=-dac_override,-dac_read_search slurmd -D -N {node}");
+            Start(
+                node,
+                "sh",
+                "-c",
+                $"mount -t tmpfs -o size=8m disk \"$TMPDIR\" && exec setpriv --bounding-set=-dac_override,-dac_read_search slurmd -D -N {node}"
+            );
         }
 
         await UntilAsync(async () => await AskAsync("sinfo", "--states=idle", "--format=%D") == "2");
 
-        void Start(string name, params string[] command) => _daemons[name] = new(_folder[name + ".log"], command, [.. Variables.Select(v => $"{v.Name}={v.Value}"), .. Machine]);
+        void Start(string name, params string[] command) =>
+            _daemons[name] = new(_folder[name + ".log"], command, [.. Variables.Select(v => $"{v.Name}={v.Value}"), .. Machine]);
     }
 
     /// <summary>Without warning, and without telling the controller.</summary>
@@ -85,5 +112,6 @@ internal sealed class SlurmCluster : IDisposable
     }
 
     /// <summary>Null where the controller does not answer.</summary>
-    private async Task<string?> AskAsync(params string[] command) => await Programs.RunAsync(_folder.Root, [.. command, "--noheader"], Variables) is (0, var answer, _) ? answer.Trim() : null;
+    private async Task<string?> AskAsync(params string[] command) =>
+        await Programs.RunAsync(_folder.Root, [.. command, "--noheader"], Variables) is (0, var answer, _) ? answer.Trim() : null;
 }

@@ -16,7 +16,10 @@ public sealed class SlurmTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        Assert.SkipUnless(Environment.GetEnvironmentVariable("SPOF_TEST_ENGINES") == "1", "tests/fleet-on-engines runs it, where Slurm is installed.");
+        Assert.SkipUnless(
+            Environment.GetEnvironmentVariable("SPOF_TEST_ENGINES") == "1",
+            "tests/fleet-on-engines runs it, where Slurm is installed."
+        );
         await _slurm.StartAsync();
     }
 
@@ -43,7 +46,8 @@ public sealed class SlurmTests : IAsyncLifetime
     }
 
     /// <summary>Over all runs so far.</summary>
-    private string[] Told(string outcome) => CallingChain.Told(outcome, string.Concat(Directory.GetFiles(Folder["logs"], "scan-*").Select(File.ReadAllText)));
+    private string[] Told(string outcome) =>
+        CallingChain.Told(outcome, string.Concat(Directory.GetFiles(Folder["logs"], "scan-*").Select(File.ReadAllText)));
 
     [Fact]
     public async Task The_shard_of_a_node_that_dies_goes_on_on_the_other_with_the_repository_that_it_had_in_hand()
@@ -51,7 +55,10 @@ public sealed class SlurmTests : IAsyncLifetime
         // The first clone never ends, and tells on which node it is.
         await Programs.CommitAsync(Folder["repos/stock"]);
         Folder.With("repos.txt", $"repos/desk\nrepos/orders\nrepos/prices\nfile://{Folder["repos/stock"]}");
-        await _chain.StandInAsync("git", $"[ \"$1\" = clone ] && ln -s \"$SLURMD_NODENAME\" '{Folder["node"]}' && sleep infinity\nexec '{Programs.Find("git")}' \"$@\"\n");
+        await _chain.StandInAsync(
+            "git",
+            $"[ \"$1\" = clone ] && ln -s \"$SLURMD_NODENAME\" '{Folder["node"]}' && sleep infinity\nexec '{Programs.Find("git")}' \"$@\"\n"
+        );
         var undisturbed = await _chain.UndisturbedAsync();
 
         await SubmitAsync();
@@ -105,7 +112,10 @@ public sealed class SlurmTests : IAsyncLifetime
 
         // Two more runs, whose mergers wait for each other, each on its node. What they replace is something else.
         Folder.With("org.json", "old").With("org.html", "old");
-        await _chain.StandInAsync("spof", $"[ \"$1\" = merge ] && touch \"$SLURMD_NODENAME\" && until [ -f n1 ] && [ -f n2 ]; do sleep 0.02; done\nexec '{AppContext.BaseDirectory}spof' \"$@\"\n");
+        await _chain.StandInAsync(
+            "spof",
+            $"[ \"$1\" = merge ] && touch \"$SLURMD_NODENAME\" && until [ -f n1 ] && [ -f n2 ]; do sleep 0.02; done\nexec '{AppContext.BaseDirectory}spof' \"$@\"\n"
+        );
         await Task.WhenAll(SubmitAsync(), SubmitAsync());
 
         Assert.Equal(["COMPLETED", "COMPLETED", "COMPLETED"], await _slurm.EndsOfAsync("spof-merge"));

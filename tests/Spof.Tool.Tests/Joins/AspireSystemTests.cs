@@ -7,63 +7,148 @@ public sealed class AspireSystemTests
 {
     private const string Hot = """desk.WithReference(b.AddRedis("hot"));""";
     private const string Integrated = """builder.AddNpgsqlDbContext<Loans>("loans");""";
-    private const string Enriched = """builder.Services.AddDbContext<Loans>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("loans"))); builder.EnrichNpgsqlDbContext<Loans>();""";
+    private const string Enriched =
+        """builder.Services.AddDbContext<Loans>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("loans"))); builder.EnrichNpgsqlDbContext<Loans>();""";
 
     [Theory]
-    [InlineData("""builder.AddRedisClient("hot");""", "(StackExchange.Redis.IConnectionMultiplexer r) => r.GetDatabase().StringGet(\"k\")", "", "hot")]
+    [InlineData(
+        """builder.AddRedisClient("hot");""",
+        "(StackExchange.Redis.IConnectionMultiplexer r) => r.GetDatabase().StringGet(\"k\")",
+        "",
+        "hot"
+    )]
     [InlineData("""builder.AddKeyedRedisClient("hot"); builder.UseOrleans();""", "() => 1", "", "hot")]
     [InlineData("""builder.AddKeyedRedisClient("hot");""", "() => 1", "", "")]
     [InlineData("""builder.AddRedisOutputCache("hot");""", "() => 1", "", "")]
     [InlineData("""builder.AddRedisOutputCache("hot");""", "() => 1", "/health", "hot")]
     [InlineData("""builder.AddRedisOutputCache("hot");""", "() => 1", "/alive", "")]
     [InlineData("""builder.AddRedisOutputCache("hot", s => s.DisableHealthChecks = true);""", "() => 1", "/health", "")]
-    public async Task An_integration_joins_by_name_and_brings_a_health_check(string setup, string handler, string probe, string points)
+    public async Task An_integration_joins_by_name_and_brings_a_health_check(
+        string setup,
+        string handler,
+        string probe,
+        string points
+    )
     {
-        var system = Host(Hot + (probe == "" ? "" : $"""desk.WithHttpProbe(ProbeType.Readiness, "{probe}");""")).Program("desk", setup, $$"""
-            app.MapGet("/", {{handler}});
-            app.MapHealthChecks("/health");
-            app.MapHealthChecks("/alive", new() { Predicate = c => c.Tags.Contains("live") });
-            """, "", "Aspire.StackExchange.Redis", "Aspire.StackExchange.Redis.OutputCaching");
+        var system = Host(Hot + (probe == "" ? "" : $"""desk.WithHttpProbe(ProbeType.Readiness, "{probe}");"""))
+            .Program(
+                "desk",
+                setup,
+                $$"""
+                app.MapGet("/", {{handler}});
+                app.MapHealthChecks("/health");
+                app.MapHealthChecks("/alive", new() { Predicate = c => c.Tags.Contains("live") });
+                """,
+                "",
+                "Aspire.StackExchange.Redis",
+                "Aspire.StackExchange.Redis.OutputCaching"
+            );
 
         Assert.Equal(points, string.Join(' ', (await system.SinglePointsAsync()).Select(f => f.NodeName)));
     }
 
     [Theory]
-    [InlineData("AzureEventHubs", "AddAzureEventHubProducerClient", "EventHubProducerClient", "Aspire.Azure.Messaging.EventHubs", "/use 3, probe")]
+    [InlineData(
+        "AzureEventHubs",
+        "AddAzureEventHubProducerClient",
+        "EventHubProducerClient",
+        "Aspire.Azure.Messaging.EventHubs",
+        "/use 3, probe"
+    )]
     [InlineData("AzureSearch", "AddAzureSearchClient", "SearchIndexClient", "Aspire.Azure.Search.Documents", "/use 1, probe")]
     [InlineData("AzureKeyVault", "AddAzureKeyVaultClient", "SecretClient", "Aspire.Azure.Security.KeyVault", "/use 3, probe")]
     [InlineData("AzureOpenAI", "AddAzureOpenAIClient", "ChatClient", "Aspire.Azure.AI.OpenAI", "/use 3")]
     [InlineData("Ollama", "AddOllamaApiClient", "IChatClient", "CommunityToolkit.Aspire.OllamaSharp", "/use ")]
     [InlineData("Milvus", "AddMilvusClient", "MilvusClient", "Aspire.Milvus.Client", "/use , probe")]
-    public async Task Only_the_route_that_uses_the_client_of_an_integration_needs_its_resource(string resource, string method, string client, string package, string needs)
+    public async Task Only_the_route_that_uses_the_client_of_an_integration_needs_its_resource(
+        string resource,
+        string method,
+        string client,
+        string package,
+        string needs
+    )
     {
-        var scan = await Host($"""desk.WithReference(b.Add{resource}("one")).WithHttpProbe(ProbeType.Liveness, "/health");""").Imports("desk", client == "ChatClient" ? ["OpenAI.Chat"] : [])
-            .File("desk/appsettings.json", """{ "Aspire": { "Azure": { "Search": { "Documents": { "ClientOptions": { "Retry": { "MaxRetries": 1 } } } } } } }""")
-            .Program("desk", $"""builder.{method}("one");""", $"""app.MapGet("/use", ({client} c) => c.SendAsync()); app.MapGet("/idle", () => 1); app.MapHealthChecks("/health");""", "", package).ScanAsync();
+        var scan = await Host($"""desk.WithReference(b.Add{resource}("one")).WithHttpProbe(ProbeType.Liveness, "/health");""")
+            .Imports("desk", client == "ChatClient" ? ["OpenAI.Chat"] : [])
+            .File(
+                "desk/appsettings.json",
+                """{ "Aspire": { "Azure": { "Search": { "Documents": { "ClientOptions": { "Retry": { "MaxRetries": 1 } } } } } } }"""
+            )
+            .Program(
+                "desk",
+                $"""builder.{method}("one");""",
+                $"""app.MapGet("/use", ({client} c) => c.SendAsync()); app.MapGet("/idle", () => 1); app.MapHealthChecks("/health");""",
+                "",
+                package
+            )
+            .ScanAsync();
 
         var target = scan.System.Targets[0];
-        Assert.Equal(needs, string.Join(", ", target.Dependencies.Where(d => d is { Targets: ["aspire:one"], Strength: Strength.Hard })
-            .Select(d => d.Weakness is null ? $"{d.From.Split(' ')[^1]} {d.Client!.Retries}" : "probe").Order(StringComparer.Ordinal)));
+        Assert.Equal(
+            needs,
+            string.Join(
+                ", ",
+                target
+                    .Dependencies.Where(d => d is { Targets: ["aspire:one"], Strength: Strength.Hard })
+                    .Select(d => d.Weakness is null ? $"{d.From.Split(' ')[^1]} {d.Client!.Retries}" : "probe")
+                    .Order(StringComparer.Ordinal)
+            )
+        );
         Assert.DoesNotContain(target.Components, c => c.Kind == ComponentKind.ThirdParty);
     }
 
     [Theory]
-    [InlineData("AzureKeyVault", """builder.Configuration.AddAzureKeyVaultSecrets("one");""", "Aspire.Azure.Security.KeyVault", "Startup Hard")]
-    [InlineData("Keycloak", """builder.Services.AddAuthentication().AddKeycloakJwtBearer("one", "staff");""", "Aspire.Keycloak.Authentication", "Request Unknown")]
-    public async Task Secrets_are_needed_to_start_and_a_login_server_perhaps(string resource, string setup, string package, string needs)
+    [InlineData(
+        "AzureKeyVault",
+        """builder.Configuration.AddAzureKeyVaultSecrets("one");""",
+        "Aspire.Azure.Security.KeyVault",
+        "Startup Hard"
+    )]
+    [InlineData(
+        "Keycloak",
+        """builder.Services.AddAuthentication().AddKeycloakJwtBearer("one", "staff");""",
+        "Aspire.Keycloak.Authentication",
+        "Request Unknown"
+    )]
+    public async Task Secrets_are_needed_to_start_and_a_login_server_perhaps(
+        string resource,
+        string setup,
+        string package,
+        string needs
+    )
     {
-        var scan = await Host($"""desk.WithReference(b.Add{resource}("one"));""").Program("desk", setup, """app.MapGet("/", () => 1);""", "", package).ScanAsync();
+        var scan = await Host($"""desk.WithReference(b.Add{resource}("one"));""")
+            .Program("desk", setup, """app.MapGet("/", () => 1);""", "", package)
+            .ScanAsync();
 
-        Assert.Equal(needs, string.Join(", ", scan.System.Targets[0].Dependencies.Where(d => d is { Targets: ["aspire:one"], Code.IsEmpty: false, Strength: not Strength.Soft }).Select(d => $"{d.Phase} {d.Strength}")));
+        Assert.Equal(
+            needs,
+            string.Join(
+                ", ",
+                scan.System.Targets[0]
+                    .Dependencies.Where(d => d is { Targets: ["aspire:one"], Code.IsEmpty: false, Strength: not Strength.Soft })
+                    .Select(d => $"{d.Phase} {d.Strength}")
+            )
+        );
     }
 
     [Fact]
     public async Task The_programs_that_an_app_host_starts_do_not_run_in_one_process()
     {
-        var scan = await new SmallSystem().File("host/host.csproj", """
-            <Project Sdk="Aspire.AppHost.Sdk/13.6.5"><ItemGroup><ProjectReference Include="../desk/desk.csproj" /><ProjectReference Include="../blog/blog.csproj" /></ItemGroup></Project>
-            """).File("host/AppHost.cs", """var b = DistributedApplication.CreateBuilder(args); b.AddProject<Projects.desk>("desk");""")
-            .Program("desk", """builder.AddMilvusClient("one");""", "", "", "Aspire.Milvus.Client").Program("blog", "", """app.MapGet("/", (MilvusClient c) => 1);""").ScanAsync();
+        var scan = await new SmallSystem()
+            .File(
+                "host/host.csproj",
+                """
+                <Project Sdk="Aspire.AppHost.Sdk/13.6.5"><ItemGroup><ProjectReference Include="../desk/desk.csproj" /><ProjectReference Include="../blog/blog.csproj" /></ItemGroup></Project>
+                """
+            )
+            .File(
+                "host/AppHost.cs",
+                """var b = DistributedApplication.CreateBuilder(args); b.AddProject<Projects.desk>("desk");"""
+            )
+            .Program("desk", """builder.AddMilvusClient("one");""", "", "", "Aspire.Milvus.Client")
+            .Program("blog", "", """app.MapGet("/", (MilvusClient c) => 1);""")
+            .ScanAsync();
 
         Assert.NotEmpty(scan.System.Projects.Single(p => p.AssemblyName == "desk").Dependencies.Single().Unknowns);
     }
@@ -73,11 +158,20 @@ public sealed class AspireSystemTests
     [InlineData(", s => s.DisableRetry = true", false)]
     public async Task A_context_retries_unless_that_is_switched_off(string settings, bool retries)
     {
-        var scan = await Host("""desk.WithReference(b.AddPostgres("pg").AddDatabase("loans"));""").Program(
-            "desk", $"""builder.AddNpgsqlDbContext<Loans>("loans"{settings});""", """app.MapGet("/", (Loans db) => db.SaveChanges());""",
-            "class Loans : Microsoft.EntityFrameworkCore.DbContext;", "Aspire.Npgsql.EntityFrameworkCore.PostgreSQL").ScanAsync();
+        var scan = await Host("""desk.WithReference(b.AddPostgres("pg").AddDatabase("loans"));""")
+            .Program(
+                "desk",
+                $"""builder.AddNpgsqlDbContext<Loans>("loans"{settings});""",
+                """app.MapGet("/", (Loans db) => db.SaveChanges());""",
+                "class Loans : Microsoft.EntityFrameworkCore.DbContext;",
+                "Aspire.Npgsql.EntityFrameworkCore.PostgreSQL"
+            )
+            .ScanAsync();
 
-        Assert.Equal(retries, scan.System.Targets[0].Dependencies.Single(d => d.Targets is ["aspire:pg"]).Client!.HasRetry == true);
+        Assert.Equal(
+            retries,
+            scan.System.Targets[0].Dependencies.Single(d => d.Targets is ["aspire:pg"]).Client!.HasRetry == true
+        );
     }
 
     [Theory]
@@ -85,14 +179,46 @@ public sealed class AspireSystemTests
     [InlineData(Enriched, "'DisableHealthChecks': true, 'Loans': { 'CommandTimeout': 4 }, 'CommandTimeout': 9", "pg 6 4")]
     [InlineData(Integrated, "'loans': { 'DisableHealthChecks': true, 'DisableRetry': true }", "pg  30")]
     [InlineData(Integrated, "'other': { 'DisableHealthChecks': true, 'DisableRetry': true }", "pg 6 30, probe")]
-    [InlineData(Integrated + "builder.Services.AddHealthChecks().AddDbContextCheck<Loans>();", "'DisableHealthChecks': true", "pg 6 30, probe")]
-    public async Task A_context_has_the_retries_limit_and_check_that_its_settings_leave_it(string setup, string settings, string needs)
+    [InlineData(
+        Integrated + "builder.Services.AddHealthChecks().AddDbContextCheck<Loans>();",
+        "'DisableHealthChecks': true",
+        "pg 6 30, probe"
+    )]
+    public async Task A_context_has_the_retries_limit_and_check_that_its_settings_leave_it(
+        string setup,
+        string settings,
+        string needs
+    )
     {
-        var scan = await Host("""desk.WithReference(b.AddPostgres("pg").AddDatabase("loans")).WithHttpProbe(ProbeType.Liveness, "/health");""").Imports("desk", "Microsoft.EntityFrameworkCore")
-            .File("desk/appsettings.json", $$"""{ 'Aspire': { 'Npgsql': { 'EntityFrameworkCore': { 'PostgreSQL': { {{settings}} } } } } }""".Replace('\'', '"'))
-            .Program("desk", setup, """app.MapGet("/", (Loans db) => db.SaveChanges()); app.MapHealthChecks("/health");""", "class Loans : DbContext;", "Aspire.Npgsql.EntityFrameworkCore.PostgreSQL").ScanAsync();
+        var scan = await Host(
+                """desk.WithReference(b.AddPostgres("pg").AddDatabase("loans")).WithHttpProbe(ProbeType.Liveness, "/health");"""
+            )
+            .Imports("desk", "Microsoft.EntityFrameworkCore")
+            .File(
+                "desk/appsettings.json",
+                $$"""{ 'Aspire': { 'Npgsql': { 'EntityFrameworkCore': { 'PostgreSQL': { {{settings}} } } } } }""".Replace(
+                    '\'',
+                    '"'
+                )
+            )
+            .Program(
+                "desk",
+                setup,
+                """app.MapGet("/", (Loans db) => db.SaveChanges()); app.MapHealthChecks("/health");""",
+                "class Loans : DbContext;",
+                "Aspire.Npgsql.EntityFrameworkCore.PostgreSQL"
+            )
+            .ScanAsync();
 
-        Assert.Equal(needs, string.Join(", ", scan.System.Targets[0].Dependencies.Where(d => d.Targets is ["aspire:pg"]).Select(d => d.Weakness is null ? $"pg {d.Client!.Retries} {d.Client.TimeoutSeconds}" : "probe")));
+        Assert.Equal(
+            needs,
+            string.Join(
+                ", ",
+                scan.System.Targets[0]
+                    .Dependencies.Where(d => d.Targets is ["aspire:pg"])
+                    .Select(d => d.Weakness is null ? $"pg {d.Client!.Retries} {d.Client.TimeoutSeconds}" : "probe")
+            )
+        );
     }
 
     [Theory]
@@ -103,27 +229,47 @@ public sealed class AspireSystemTests
     [InlineData("""$"http://{(args.Length > 0 ? "stock" : "other")}" """, false)]
     public async Task Each_endpoint_of_a_service_leads_to_it(string address, bool isLinked)
     {
-        var scan = await Host("""desk.WithReference(b.AddContainer("stock", "acme/stock").GetEndpoint("admin"));""").Program(
-            "desk", $"""builder.Services.AddHttpClient("stock", c => c.BaseAddress = new({address}));""", """app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("stock").GetStringAsync("/"));""").ScanAsync();
+        var scan = await Host("""desk.WithReference(b.AddContainer("stock", "acme/stock").GetEndpoint("admin"));""")
+            .Program(
+                "desk",
+                $"""builder.Services.AddHttpClient("stock", c => c.BaseAddress = new({address}));""",
+                """app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("stock").GetStringAsync("/"));"""
+            )
+            .ScanAsync();
 
         Assert.Equal(isLinked, scan.System.Targets[0].Unlinked.IsEmpty);
     }
 
     [Fact]
-    public async Task More_replicas_do_not_cure_the_one_machine_of_Compose() => Assert.StartsWith("Run the system where several hosts", (await Host("""
-        b.AddDockerComposeEnvironment("box"); desk.PublishAsDockerComposeService((_, s) => s.Deploy = new() { Replicas = 2 });
-        """).Program("desk", "", "").FindingAsync("SPOF7003"))!.Fix, StringComparison.Ordinal);
+    public async Task More_replicas_do_not_cure_the_one_machine_of_Compose() =>
+        Assert.StartsWith(
+            "Run the system where several hosts",
+            (
+                await Host(
+                        """
+                        b.AddDockerComposeEnvironment("box"); desk.PublishAsDockerComposeService((_, s) => s.Deploy = new() { Replicas = 2 });
+                        """
+                    )
+                    .Program("desk", "", "")
+                    .FindingAsync("SPOF7003")
+            )!.Fix,
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("https+http://stock")]
     [InlineData("http://_admin.stock")]
     public async Task A_name_of_service_discovery_is_a_link_and_the_defaults_count_for_its_client(string address)
     {
-        var scan = await Host("""desk.WithReference(b.AddContainer("stock", "acme/stock").GetEndpoint("admin"));""").Program(
-            "desk", $"""builder.AddServiceDefaults(); builder.Services.AddHttpClient("stock", c => c.BaseAddress = new("{address}"));""",
-            """app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("stock").GetStringAsync("/"));""",
-            "static class Defaults { public static void AddServiceDefaults<T>(this T b) where T : IHostApplicationBuilder => b.Services.ConfigureHttpClientDefaults(h => h.AddStandardResilienceHandler()); }",
-            "Microsoft.Extensions.Http.Resilience@10.0.0").ScanAsync();
+        var scan = await Host("""desk.WithReference(b.AddContainer("stock", "acme/stock").GetEndpoint("admin"));""")
+            .Program(
+                "desk",
+                $"""builder.AddServiceDefaults(); builder.Services.AddHttpClient("stock", c => c.BaseAddress = new("{address}"));""",
+                """app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("stock").GetStringAsync("/"));""",
+                "static class Defaults { public static void AddServiceDefaults<T>(this T b) where T : IHostApplicationBuilder => b.Services.ConfigureHttpClientDefaults(h => h.AddStandardResilienceHandler()); }",
+                "Microsoft.Extensions.Http.Resilience@10.0.0"
+            )
+            .ScanAsync();
 
         Assert.Equal(3, scan.System.Targets[0].Dependencies.Single(d => d.Targets is ["aspire:stock"]).Client?.Retries);
     }
@@ -132,7 +278,8 @@ public sealed class AspireSystemTests
     public async Task An_address_that_no_client_can_be_using_is_no_need()
     {
         var system = Host("""desk.WithEnvironment("ReturnUrl", b.AddProject<Projects.blog>("blog").GetEndpoint("http"));""")
-            .Program("desk", "", """app.MapGet("/", () => 1);""", "", "Acme.Absent").Program("blog", "", "");
+            .Program("desk", "", """app.MapGet("/", () => 1);""", "", "Acme.Absent")
+            .Program("blog", "", "");
 
         Assert.Empty(await system.SinglePointsAsync());
     }
@@ -145,7 +292,14 @@ public sealed class AspireSystemTests
     {
         var system = Host(code).Program("desk", "", "").File("compose.yaml", "services: { desk: { image: acme/desk } }");
 
-        Assert.Equal(judged, Assert.Single((await (hasCluster ? system.Deploy("desk", 2) : system).ScanAsync()).System.Targets, t => t.Role == TargetRole.Judged).Kind);
+        Assert.Equal(
+            judged,
+            Assert
+                .Single((await (hasCluster ? system.Deploy("desk", 2) : system).ScanAsync()).System.Targets, t =>
+                    t.Role == TargetRole.Judged
+                )
+                .Kind
+        );
     }
 
     [Fact]
@@ -154,7 +308,11 @@ public sealed class AspireSystemTests
         var finding = await Host("""b.AddDockerComposeEnvironment("box");""").Program("desk", "", "").FindingAsync("SPOF6011");
 
         Assert.Equal((FindingLevel.Warning, 4), (finding!.Level, finding.Chain[0].At.Line));
-        Assert.StartsWith("'desk' has 2 replicas in the app model, and the Docker Compose publisher deploys 1.", finding.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "'desk' has 2 replicas in the app model, and the Docker Compose publisher deploys 1.",
+            finding.Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -166,24 +324,42 @@ public sealed class AspireSystemTests
     [InlineData("desk.PublishAsDockerFile();", null, true)]
     [InlineData("""if (b.ExecutionContext.IsPublishMode) { desk.WithEnvironment("Mode", "live"); }""", null, true)]
     [InlineData("""b.AddOurPlatform("live");""", null, true)]
-    public async Task An_app_host_that_nothing_publishes_gives_notes_and_no_verdict(string code, string? script, bool isProduction)
+    public async Task An_app_host_that_nothing_publishes_gives_notes_and_no_verdict(
+        string code,
+        string? script,
+        bool isProduction
+    )
     {
-        var scan = await new SmallSystem().File("run.sh", script ?? "").Program("desk", "", """app.MapGet("/", () => 1);""").File("apphost.cs", $"""
-            #:sdk Aspire.AppHost.Sdk@13.6.5
-            var b = DistributedApplication.CreateBuilder(args);
-            var desk = b.AddCSharpApp("desk", "./desk");
-            {code}
-            """).ScanAsync();
+        var scan = await new SmallSystem()
+            .File("run.sh", script ?? "")
+            .Program("desk", "", """app.MapGet("/", () => 1);""")
+            .File(
+                "apphost.cs",
+                $"""
+                #:sdk Aspire.AppHost.Sdk@13.6.5
+                var b = DistributedApplication.CreateBuilder(args);
+                var desk = b.AddCSharpApp("desk", "./desk");
+                {code}
+                """
+            )
+            .ScanAsync();
 
-        Assert.Equal(isProduction, scan.Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "desk" }).Level > FindingLevel.Note);
+        Assert.Equal(
+            isProduction,
+            scan.Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "desk" }).Level > FindingLevel.Note
+        );
         Assert.Equal(isProduction, scan.Basis != AnswerBasis.CodeAlone);
     }
 
-    internal static SmallSystem Host(string code) => new SmallSystem().File("apphost.cs", $"""
-        #:sdk Aspire.AppHost.Sdk@13.6.5
-        var b = DistributedApplication.CreateBuilder(args);
-        var desk = b.AddCSharpApp("desk", "./desk").WithExternalHttpEndpoints()
-            .WithReplicas(2);
-        {code}
-        """);
+    internal static SmallSystem Host(string code) =>
+        new SmallSystem().File(
+            "apphost.cs",
+            $"""
+            #:sdk Aspire.AppHost.Sdk@13.6.5
+            var b = DistributedApplication.CreateBuilder(args);
+            var desk = b.AddCSharpApp("desk", "./desk").WithExternalHttpEndpoints()
+                .WithReplicas(2);
+            {code}
+            """
+        );
 }

@@ -12,11 +12,20 @@ public sealed class ConnectionTextTests
     private const string Postgres = "Npgsql.NpgsqlDataSource.Create(text).OpenConnection()";
     private const string Mongo = "new MongoDB.Driver.MongoClient(text).ListDatabaseNames()";
     private const string Redis = "StackExchange.Redis.ConnectionMultiplexer.Connect(text).GetDatabase().Ping()";
-    private const string Conflict = "Server=a.corp;Failover Partner=b.corp;MultiSubnetFailover=true;Database=loans;Password=kN7pw2Lq";
+    private const string Conflict =
+        "Server=a.corp;Failover Partner=b.corp;MultiSubnetFailover=true;Database=loans;Password=kN7pw2Lq";
 
-    private static SmallSystem Desk(string call, string npgsql = "10.0.3") => new SmallSystem().Program(
-        "desk", """var text = builder.Configuration.GetConnectionString("Loans")!;""", $"app.MapGet(\"/\", () => {{ {call}; }});", "",
-        "Microsoft.Data.SqlClient", "Npgsql@" + npgsql, "MongoDB.Driver", "StackExchange.Redis");
+    private static SmallSystem Desk(string call, string npgsql = "10.0.3") =>
+        new SmallSystem().Program(
+            "desk",
+            """var text = builder.Configuration.GetConnectionString("Loans")!;""",
+            $"app.MapGet(\"/\", () => {{ {call}; }});",
+            "",
+            "Microsoft.Data.SqlClient",
+            "Npgsql@" + npgsql,
+            "MongoDB.Driver",
+            "StackExchange.Redis"
+        );
 
     [Theory]
     [InlineData(Sql, Conflict, "SPOF2002", FindingLevel.Warning)]
@@ -27,7 +36,12 @@ public sealed class ConnectionTextTests
     [InlineData(Postgres, "Host=north.lan,south.lan;Target Session Attributes=prefer-standby", "SPOF2002", FindingLevel.Note)]
     [InlineData(Postgres, "Host=north.lan,south.lan;Target Session Attributes=primary", "SPOF2002", null)]
     [InlineData(Postgres + ".CreateCommand().ExecuteNonQuery()", "Host=north.lan,south.lan", "SPOF2002", FindingLevel.Warning)]
-    [InlineData(Postgres + ".CreateCommand().ExecuteNonQuery()", "Host=north.lan,south.lan;Port=6432", "SPOF2002", FindingLevel.Note)]
+    [InlineData(
+        Postgres + ".CreateCommand().ExecuteNonQuery()",
+        "Host=north.lan,south.lan;Port=6432",
+        "SPOF2002",
+        FindingLevel.Note
+    )]
     [InlineData(Redis, "north.lan:26379,south.lan:26379", "SPOF2002", FindingLevel.Warning)]
     [InlineData(Redis, "north.lan:26379,south.lan:26379,serviceName=loans", "SPOF2002", null)]
     [InlineData(Mongo, "mongodb://books/?directConnection=true", "SPOF2007", FindingLevel.Warning)]
@@ -41,8 +55,15 @@ public sealed class ConnectionTextTests
     [Fact]
     public async Task A_Secret_is_judged_and_not_shown()
     {
-        var assessment = await Desk(Sql).Deploy("desk", 2, "envFrom: [{ secretRef: { name: keys } }]")
-            .Object("v1", "Secret", "keys", $"data: {{ ConnectionStrings__Loans: {Convert.ToBase64String(Encoding.UTF8.GetBytes(Conflict))} }}").ScanAsync();
+        var assessment = await Desk(Sql)
+            .Deploy("desk", 2, "envFrom: [{ secretRef: { name: keys } }]")
+            .Object(
+                "v1",
+                "Secret",
+                "keys",
+                $"data: {{ ConnectionStrings__Loans: {Convert.ToBase64String(Encoding.UTF8.GetBytes(Conflict))} }}"
+            )
+            .ScanAsync();
         using var written = new MemoryStream();
         SpofJson.Write(written, assessment);
 
@@ -55,7 +76,9 @@ public sealed class ConnectionTextTests
     [InlineData("ConnectionStrings__Other", true)]
     public async Task A_text_that_the_deployment_overrides_is_not_judged(string variable, bool isReported)
     {
-        var system = Desk(Sql).File("desk/appsettings.json", $$"""{ "ConnectionStrings": { "Loans": "{{Conflict}}" } }""").Deploy("desk", 2, Variable(variable, "Server=listener"));
+        var system = Desk(Sql)
+            .File("desk/appsettings.json", $$"""{ "ConnectionStrings": { "Loans": "{{Conflict}}" } }""")
+            .Deploy("desk", 2, Variable(variable, "Server=listener"));
         Assert.Equal(isReported, await system.FindingAsync("SPOF2002") is not null);
     }
 
@@ -65,7 +88,9 @@ public sealed class ConnectionTextTests
     [InlineData("error", FindingLevel.Error)]
     public async Task The_severity_that_the_user_sets_holds_for_it(string severity, FindingLevel? level)
     {
-        var system = Desk(Sql).File(".editorconfig", $"[*.cs]\ndotnet_diagnostic.SPOF2002.severity = {severity}").Deploy("desk", 2, Variable("ConnectionStrings__Loans", Conflict));
+        var system = Desk(Sql)
+            .File(".editorconfig", $"[*.cs]\ndotnet_diagnostic.SPOF2002.severity = {severity}")
+            .Deploy("desk", 2, Variable("ConnectionStrings__Loans", Conflict));
         Assert.Equal(level, (await system.FindingAsync("SPOF2002"))?.Level);
     }
 
@@ -74,29 +99,42 @@ public sealed class ConnectionTextTests
     [InlineData("10.0.3", "Add 'Target Session Attributes=primary'")]
     public async Task The_version_that_the_project_asks_for_chooses_the_fix(string version, string fix)
     {
-        var found = await Desk(Postgres, version).Deploy("desk", 2, Variable("ConnectionStrings__Loans", "Host=north.lan,south.lan")).FindingAsync("SPOF2002");
+        var found = await Desk(Postgres, version)
+            .Deploy("desk", 2, Variable("ConnectionStrings__Loans", "Host=north.lan,south.lan"))
+            .FindingAsync("SPOF2002");
         Assert.Contains(fix, found?.Fix, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("mongodb://m1/?directConnection=true", "m1")]
     [InlineData("mongodb://m1,m2/?replicaSet=rs", "")]
-    [InlineData("mongodb://m3", "m3", "var s = MongoDB.Driver.MongoClientSettings.FromConnectionString(text); s.DirectConnection = true; new MongoDB.Driver.MongoClient(s).ListDatabaseNames()")]
+    [InlineData(
+        "mongodb://m3",
+        "m3",
+        "var s = MongoDB.Driver.MongoClientSettings.FromConnectionString(text); s.DirectConnection = true; new MongoDB.Driver.MongoClient(s).ListDatabaseNames()"
+    )]
     [InlineData("mongodb://m2,m3", "")]
     public async Task A_client_that_is_bound_to_a_member_loses_that_member(string text, string points, string call = Mongo)
     {
-        var system = new[] { "m1", "m2", "m3" }.Aggregate(Desk(call), (s, name) => s.Deploy(name, 1, "args: [--replSet, rs]", image: "mongo:8"))
+        var system = new[] { "m1", "m2", "m3" }
+            .Aggregate(Desk(call), (s, name) => s.Deploy(name, 1, "args: [--replSet, rs]", image: "mongo:8"))
             .Deploy("desk", 2, Variable("ConnectionStrings__Loans", text));
         Assert.Equal(points, string.Join(' ', (await system.SinglePointsAsync()).Select(f => f.NodeName)));
     }
+
     [Theory]
     [InlineData("chart/Chart.yaml", true)]
     [InlineData("chart/About.txt", false)]
     public async Task Compose_overrides_nothing_for_a_chart_that_is_not_read(string path, bool isReported)
     {
-        var system = Desk(Sql).File("desk/appsettings.json", $$"""{ "ConnectionStrings": { "Loans": "{{Conflict}}" } }""")
-            .File("compose.yaml", "services: { desk: { build: desk, ports: ['80:80'], environment: { ConnectionStrings__Loans: Server=listener } } }")
-            .File(path, "apiVersion: v2\nname: desk\nversion: 1.0.0").File("chart/templates/all.yaml", "{{ required \"a licence\" .Values.licence }}");
+        var system = Desk(Sql)
+            .File("desk/appsettings.json", $$"""{ "ConnectionStrings": { "Loans": "{{Conflict}}" } }""")
+            .File(
+                "compose.yaml",
+                "services: { desk: { build: desk, ports: ['80:80'], environment: { ConnectionStrings__Loans: Server=listener } } }"
+            )
+            .File(path, "apiVersion: v2\nname: desk\nversion: 1.0.0")
+            .File("chart/templates/all.yaml", "{{ required \"a licence\" .Values.licence }}");
         Assert.Equal(isReported, await system.FindingAsync("SPOF2002") is not null);
     }
 
@@ -105,30 +143,69 @@ public sealed class ConnectionTextTests
     [InlineData("shelf-1:26379,serviceName=main,abortConnect=false", "")]
     public async Task The_Redis_configuration_of_the_deployment_is_judged_instead_of_that_of_the_file(string text, string rules)
     {
-        var assessment = await new SmallSystem().Deploy("desk", 2, Variable("Redis", text)).File("desk/appsettings.json", """{ "Redis": "shelf:6379" }""")
-            .Program("desk", """builder.Services.AddSingleton(StackExchange.Redis.ConnectionMultiplexer.Connect(builder.Configuration["Redis"]!));""", "", "", "StackExchange.Redis")
+        var assessment = await new SmallSystem()
+            .Deploy("desk", 2, Variable("Redis", text))
+            .File("desk/appsettings.json", """{ "Redis": "shelf:6379" }""")
+            .Program(
+                "desk",
+                """builder.Services.AddSingleton(StackExchange.Redis.ConnectionMultiplexer.Connect(builder.Configuration["Redis"]!));""",
+                "",
+                "",
+                "StackExchange.Redis"
+            )
             .ScanAsync();
 
-        Assert.Equal(rules, string.Join(' ', assessment.Findings.Select(f => f.RuleId).Where(id => id.StartsWith("SPOF20", StringComparison.Ordinal)).Order()));
+        Assert.Equal(
+            rules,
+            string.Join(
+                ' ',
+                assessment.Findings.Select(f => f.RuleId).Where(id => id.StartsWith("SPOF20", StringComparison.Ordinal)).Order()
+            )
+        );
     }
 
     [Theory]
     [InlineData("ConnectionStrings__Loans", true)]
     [InlineData("ConnectionStrings__Fines", false)]
-    public async Task A_mounted_file_that_is_named_like_the_key_is_judged(string name, bool isReported) => Assert.Equal(isReported, await Desk(Sql)
-        .Deploy("desk", 2, "volumeMounts: [{ name: v, mountPath: /run/keys }]", "volumes: [{ name: v, secret: { secretName: keys } }]")
-        .Object("v1", "Secret", "keys", $"stringData: {{ {name}: '{Conflict}' }}").FindingAsync("SPOF2002") is not null);
+    public async Task A_mounted_file_that_is_named_like_the_key_is_judged(string name, bool isReported) =>
+        Assert.Equal(
+            isReported,
+            await Desk(Sql)
+                .Deploy(
+                    "desk",
+                    2,
+                    "volumeMounts: [{ name: v, mountPath: /run/keys }]",
+                    "volumes: [{ name: v, secret: { secretName: keys } }]"
+                )
+                .Object("v1", "Secret", "keys", $"stringData: {{ {name}: '{Conflict}' }}")
+                .FindingAsync("SPOF2002")
+                is not null
+        );
 
     [Theory]
     [InlineData("false", 0)]
     [InlineData("post", 1)]
     public async Task A_switch_is_no_host(string value, int unlinked) =>
-        Assert.Equal(unlinked, (await new SmallSystem().Deploy("desk", 2, Variable("Mail__TrustServer", value)).ScanAsync()).System.Targets[0].Unlinked.Length);
+        Assert.Equal(
+            unlinked,
+            (await new SmallSystem().Deploy("desk", 2, Variable("Mail__TrustServer", value)).ScanAsync())
+                .System
+                .Targets[0]
+                .Unlinked
+                .Length
+        );
 
     [Theory]
     [InlineData("", true)]
     [InlineData("TargetSessionAttributes = \"primary\"", false)]
-    public async Task Hosts_that_a_builder_is_given_need_a_role_too(string more, bool isReported) => Assert.Equal(isReported, await Desk(
-        $$"""var parts = new Npgsql.NpgsqlConnectionStringBuilder { Host = builder.Configuration["DB_HOST"], {{more}} }; new Npgsql.NpgsqlConnection(parts.ConnectionString).Open()""")
-        .Deploy("desk", 2, Variable("DB_HOST", "north.lan,south.lan")).FindingAsync("SPOF2002") is not null);
+    public async Task Hosts_that_a_builder_is_given_need_a_role_too(string more, bool isReported) =>
+        Assert.Equal(
+            isReported,
+            await Desk(
+                    $$"""var parts = new Npgsql.NpgsqlConnectionStringBuilder { Host = builder.Configuration["DB_HOST"], {{more}} }; new Npgsql.NpgsqlConnection(parts.ConnectionString).Open()"""
+                )
+                .Deploy("desk", 2, Variable("DB_HOST", "north.lan,south.lan"))
+                .FindingAsync("SPOF2002")
+                is not null
+        );
 }

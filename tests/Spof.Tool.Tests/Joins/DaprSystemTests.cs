@@ -6,7 +6,8 @@ namespace Spof.Tool.Tests.Joins;
 public sealed class DaprSystemTests
 {
     private const string Read = """dapr.GetStateAsync<int>("loans", "k")""";
-    private const string Store = "spec: { type: state.redis, metadata: [{ name: redisHost, value: 'hot:6379' }, { name: actorStateStore, value: 'true' }] }";
+    private const string Store =
+        "spec: { type: state.redis, metadata: [{ name: redisHost, value: 'hot:6379' }, { name: actorStateStore, value: 'true' }] }";
 
     [Theory]
     [InlineData(Read, "hot")]
@@ -17,15 +18,29 @@ public sealed class DaprSystemTests
     [InlineData("""dapr.InvokeMethodAsync<int>(HttpMethod.Get, "stock", "hours")""", "stock")]
     [InlineData("""{ var http = DaprClient.CreateInvokeHttpClient("stock"); return http.GetStringAsync("/hours"); }""", "stock")]
     [InlineData("""new HttpClient().GetStringAsync("http://localhost:3500/v1.0/invoke/stock/method/count")""", "hot stock")]
-    [InlineData("""new HttpClient().GetStringAsync($"http://localhost:{Environment.GetEnvironmentVariable("DAPR_HTTP_PORT")}/v1.0/state/loans/k")""", "hot")]
+    [InlineData(
+        """new HttpClient().GetStringAsync($"http://localhost:{Environment.GetEnvironmentVariable("DAPR_HTTP_PORT")}/v1.0/state/loans/k")""",
+        "hot"
+    )]
     [InlineData("""new HttpClient().GetStringAsync("https://api.acme.io/v1.0/state/loans/k")""", "api.acme.io")]
-    [InlineData("""{ var http = new HttpClient(); http.DefaultRequestHeaders.Add("dapr-app-id", "stock"); return http.GetStringAsync("http://localhost:3500/hours"); }""", "stock")]
+    [InlineData(
+        """{ var http = new HttpClient(); http.DefaultRequestHeaders.Add("dapr-app-id", "stock"); return http.GetStringAsync("http://localhost:3500/hours"); }""",
+        "stock"
+    )]
     [InlineData("""ActorProxy.Create<IShelf>(new("1"), "Shelf").Count()""", "dapr-placement hot stock")]
     public async Task A_call_needs_what_it_names(string call, string points)
     {
-        var system = Cluster(call).Deploy("dapr-placement", 1, image: "daprio/placement:1.18").Dapr("stock", 1).Imports("stock", "Dapr.Client").Program(
-            "stock", "builder.Services.AddActors(o => o.Actors.RegisterActor<Shelf>());", $"""app.MapGet("/count", (DaprClient dapr) => {Read}); app.MapGet("/hours", () => 9);""",
-            """class Shelf : Actor { public Task<int> Count() => StateManager.GetStateAsync<int>("n"); }""", "Dapr.AspNetCore");
+        var system = Cluster(call)
+            .Deploy("dapr-placement", 1, image: "daprio/placement:1.18")
+            .Dapr("stock", 1)
+            .Imports("stock", "Dapr.Client")
+            .Program(
+                "stock",
+                "builder.Services.AddActors(o => o.Actors.RegisterActor<Shelf>());",
+                $"""app.MapGet("/count", (DaprClient dapr) => {Read}); app.MapGet("/hours", () => 9);""",
+                """class Shelf : Actor { public Task<int> Count() => StateManager.GetStateAsync<int>("n"); }""",
+                "Dapr.AspNetCore"
+            );
 
         Assert.Equal(points, await ServingAsync(system));
     }
@@ -33,41 +48,75 @@ public sealed class DaprSystemTests
     [Theory]
     [InlineData("stock", "stock")]
     [InlineData("other", "")]
-    public async Task A_client_that_is_registered_with_the_header_calls_that_app_without_the_SDK(string client, string points) => Assert.Equal(points, await ServingAsync(
-        new SmallSystem().Dapr("desk", 2).Dapr("stock", 1).Program(
-            "desk", """
-            builder.Services.AddHttpClient("stock", c => { c.BaseAddress = new("http://localhost:3500"); c.DefaultRequestHeaders.Add("dapr-app-id", "stock"); });
-            builder.Services.AddHttpClient("other", c => c.BaseAddress = new("http://localhost:3500"));
-            """, $"""app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("{client}").GetStringAsync("/hours"));""")));
+    public async Task A_client_that_is_registered_with_the_header_calls_that_app_without_the_SDK(string client, string points) =>
+        Assert.Equal(
+            points,
+            await ServingAsync(
+                new SmallSystem()
+                    .Dapr("desk", 2)
+                    .Dapr("stock", 1)
+                    .Program(
+                        "desk",
+                        """
+                        builder.Services.AddHttpClient("stock", c => { c.BaseAddress = new("http://localhost:3500"); c.DefaultRequestHeaders.Add("dapr-app-id", "stock"); });
+                        builder.Services.AddHttpClient("other", c => c.BaseAddress = new("http://localhost:3500"));
+                        """,
+                        $"""app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("{client}").GetStringAsync("/hours"));"""
+                    )
+            )
+        );
 
     [Fact]
     public async Task The_address_of_the_sidecar_is_not_missed() =>
-        Assert.Empty((await Cluster("""new HttpClient().GetStringAsync("http://localhost:3500/v1.0/state/loans/k")""").ScanAsync()).System.Targets[0].Unlinked);
+        Assert.Empty(
+            (await Cluster("""new HttpClient().GetStringAsync("http://localhost:3500/v1.0/state/loans/k")""").ScanAsync())
+                .System
+                .Targets[0]
+                .Unlinked
+        );
 
     [Fact]
-    public async Task A_job_needs_the_scheduler_and_not_placement() => Assert.Equal("dapr-scheduler", await ServingAsync(
-        Cluster("""dapr.ScheduleJobAsync("remind", null)""").Deploy("dapr-scheduler", 1, image: "daprio/scheduler:1.18").Deploy("dapr-placement", 1, image: "daprio/placement:1.18")));
+    public async Task A_job_needs_the_scheduler_and_not_placement() =>
+        Assert.Equal(
+            "dapr-scheduler",
+            await ServingAsync(
+                Cluster("""dapr.ScheduleJobAsync("remind", null)""")
+                    .Deploy("dapr-scheduler", 1, image: "daprio/scheduler:1.18")
+                    .Deploy("dapr-placement", 1, image: "daprio/placement:1.18")
+            )
+        );
 
     [Theory]
     [InlineData(Store, true)]
     [InlineData(Store + "\nscopes: [other]", false)]
     [InlineData("spec: { type: state.redis, ignoreErrors: true, metadata: [{ name: redisHost, value: 'hot:6379' }] }", false)]
     public async Task A_sidecar_starts_only_with_the_components_in_its_scope(string component, bool isNeeded) =>
-        Assert.Equal(isNeeded, (await Cluster("1", component).SinglePointsAsync()).Any(f => f is { NodeName: "hot", Modes: [Mode.Start] } && f.Fix.Contains("'scopes'", StringComparison.Ordinal)));
+        Assert.Equal(
+            isNeeded,
+            (await Cluster("1", component).SinglePointsAsync()).Any(f =>
+                f is { NodeName: "hot", Modes: [Mode.Start] } && f.Fix.Contains("'scopes'", StringComparison.Ordinal)
+            )
+        );
 
     [Theory]
     [InlineData("user=app host=hot password=walnut")]
     [InlineData("app:walnut@tcp(hot:3306)/loans")]
     [InlineData("hot.{namespace}.svc.cluster.local:6379")]
-    public async Task Addresses_are_read_as_the_sidecar_reads_them(string address) => Assert.Equal("hot", await ServingAsync(Cluster(Read, Store.Replace("hot:6379", address))));
+    public async Task Addresses_are_read_as_the_sidecar_reads_them(string address) =>
+        Assert.Equal("hot", await ServingAsync(Cluster(Read, Store.Replace("hot:6379", address))));
 
     [Fact]
     public async Task A_component_out_of_scope_is_not_known() =>
-        Assert.Contains((await Cluster(Read, Store + "\nscopes: [other]").ScanAsync()).System.Targets[0].Unlinked, u => u is { Text: "loans", IsSoft: false });
+        Assert.Contains((await Cluster(Read, Store + "\nscopes: [other]").ScanAsync()).System.Targets[0].Unlinked, u =>
+            u is { Text: "loans", IsSoft: false }
+        );
 
     [Fact]
     public async Task State_in_the_sidecar_is_a_warning() =>
-        Assert.Equal(FindingLevel.Warning, (await Cluster(Read, "spec: { type: state.in-memory }").FindingAsync("SPOF6013"))?.Level);
+        Assert.Equal(
+            FindingLevel.Warning,
+            (await Cluster(Read, "spec: { type: state.in-memory }").FindingAsync("SPOF6013"))?.Level
+        );
 
     [Theory]
     [InlineData("""app.MapPost("/due", () => 1).WithTopic("events", "due");""", "other")]
@@ -75,10 +124,23 @@ public sealed class DaprSystemTests
     [InlineData("""app.MapPost("/due", () => 1);""", "mailer")]
     public async Task A_route_that_takes_a_topic_is_a_consumer_of_the_broker(string route, string subscriber)
     {
-        var system = Cluster("1").Dapr("mailer", 2).Program("mailer", "", route, "", "Dapr.AspNetCore").Deploy("queue", 1, image: "rabbitmq:4")
+        var system = Cluster("1")
+            .Dapr("mailer", 2)
+            .Program("mailer", "", route, "", "Dapr.AspNetCore")
+            .Deploy("queue", 1, image: "rabbitmq:4")
             .Object("v1", "Secret", "queue", "stringData: { url: 'amqp://app:walnut@queue:5672' }")
-            .Object("dapr.io/v1alpha1", "Component", "events", "spec: { type: pubsub.rabbitmq, metadata: [{ name: connectionString, secretKeyRef: { name: queue, key: url } }] }\nscopes: [mailer]")
-            .Object("dapr.io/v2alpha1", "Subscription", "due", $"spec: {{ pubsubname: events, topic: due, routes: {{ default: /due }} }}\nscopes: [{subscriber}]");
+            .Object(
+                "dapr.io/v1alpha1",
+                "Component",
+                "events",
+                "spec: { type: pubsub.rabbitmq, metadata: [{ name: connectionString, secretKeyRef: { name: queue, key: url } }] }\nscopes: [mailer]"
+            )
+            .Object(
+                "dapr.io/v2alpha1",
+                "Subscription",
+                "due",
+                $"spec: {{ pubsubname: events, topic: due, routes: {{ default: /due }} }}\nscopes: [{subscriber}]"
+            );
 
         Assert.Equal("queue", await ServingAsync(system));
     }
@@ -89,9 +151,21 @@ public sealed class DaprSystemTests
     [InlineData("""File.ReadAllText("topics.json")""", "/dapr/subscribe", true)]
     public async Task Subscriptions_that_a_program_lists_by_hand_are_read_or_a_gap(string list, string consumer, bool isGap)
     {
-        var scan = await new SmallSystem().Dapr("desk", 2).Deploy("queue", 1, image: "rabbitmq:4")
-            .Program("desk", "", $"""app.MapGet("/", () => 1); app.MapPost("/due", () => 1); app.MapGet("/dapr/subscribe", () => {list});""")
-            .Object("dapr.io/v1alpha1", "Component", "events", "spec: { type: pubsub.rabbitmq, metadata: [{ name: connectionString, value: 'amqp://queue:5672' }] }").ScanAsync();
+        var scan = await new SmallSystem()
+            .Dapr("desk", 2)
+            .Deploy("queue", 1, image: "rabbitmq:4")
+            .Program(
+                "desk",
+                "",
+                $"""app.MapGet("/", () => 1); app.MapPost("/due", () => 1); app.MapGet("/dapr/subscribe", () => {list});"""
+            )
+            .Object(
+                "dapr.io/v1alpha1",
+                "Component",
+                "events",
+                "spec: { type: pubsub.rabbitmq, metadata: [{ name: connectionString, value: 'amqp://queue:5672' }] }"
+            )
+            .ScanAsync();
 
         Assert.Contains(scan.Findings, f => f.NodeName == "queue" && f.Stops.Contains("code:desk#consume " + consumer));
         Assert.Equal(isGap, scan.System.Gaps.Any(g => g.Reason.Contains("/dapr/subscribe", StringComparison.Ordinal)));
@@ -102,56 +176,119 @@ public sealed class DaprSystemTests
     [InlineData("other", 1)]
     public async Task A_named_policy_stands_before_the_default(string target, int retries)
     {
-        var scan = await Cluster(Read).Object("dapr.io/v1alpha1", "Resiliency", "calls", $$"""
-            spec:
-              policies: { timeouts: { DefaultTimeoutPolicy: 2s }, retries: { patient: { maxRetries: 4 }, DefaultComponentRetryPolicy: { maxRetries: 1 } } }
-              targets: { components: { {{target}}: { outbound: { retry: patient } } } }
-            """).ScanAsync();
+        var scan = await Cluster(Read)
+            .Object(
+                "dapr.io/v1alpha1",
+                "Resiliency",
+                "calls",
+                $$"""
+                spec:
+                  policies: { timeouts: { DefaultTimeoutPolicy: 2s }, retries: { patient: { maxRetries: 4 }, DefaultComponentRetryPolicy: { maxRetries: 1 } } }
+                  targets: { components: { {{target}}: { outbound: { retry: patient } } } }
+                """
+            )
+            .ScanAsync();
 
-        Assert.Contains(scan.System.Targets[0].Dependencies, d => d.Phase == Phase.Request && d.Client?.Retries == retries && d.Client.TimeoutSeconds == 2);
+        Assert.Contains(scan.System.Targets[0].Dependencies, d =>
+            d.Phase == Phase.Request && d.Client?.Retries == retries && d.Client.TimeoutSeconds == 2
+        );
     }
 
     [Theory]
     [InlineData("", "dapr-placement hot")]
     [InlineData("global: { ha: { enabled: true } }", "hot")]
-    public async Task The_values_of_its_chart_decide_about_the_control_plane(string values, string points) => Assert.Equal(points, await ServingAsync(
-        Cluster("""dapr.ScheduleNewWorkflowAsync("Lend")""").Object("helm.toolkit.fluxcd.io/v2", "HelmRelease", "dapr", $"spec: {{ chart: {{ spec: {{ chart: dapr }} }}, values: {{ {values} }} }}")));
+    public async Task The_values_of_its_chart_decide_about_the_control_plane(string values, string points) =>
+        Assert.Equal(
+            points,
+            await ServingAsync(
+                Cluster("""dapr.ScheduleNewWorkflowAsync("Lend")""")
+                    .Object(
+                        "helm.toolkit.fluxcd.io/v2",
+                        "HelmRelease",
+                        "dapr",
+                        $"spec: {{ chart: {{ spec: {{ chart: dapr }} }}, values: {{ {values} }} }}"
+                    )
+            )
+        );
 
     [Fact]
-    public async Task In_Compose_the_sidecar_can_be_lost_by_itself() => Assert.Equal("desk hot side", await ServingAsync(
-        Desk(new(), Read).Object("dapr.io/v1alpha1", "Component", "loans", Store).File("compose.yaml", """
-            services:
-              desk: { image: acme/desk, ports: ["80:8080"] }
-              side: { image: daprio/daprd, network_mode: "service:desk", command: ./daprd -app-id front --resources-path /parts, volumes: ["./k8s:/parts"] }
-              hot: { image: redis }
-            """)));
+    public async Task In_Compose_the_sidecar_can_be_lost_by_itself() =>
+        Assert.Equal(
+            "desk hot side",
+            await ServingAsync(
+                Desk(new(), Read)
+                    .Object("dapr.io/v1alpha1", "Component", "loans", Store)
+                    .File(
+                        "compose.yaml",
+                        """
+                        services:
+                          desk: { image: acme/desk, ports: ["80:8080"] }
+                          side: { image: daprio/daprd, network_mode: "service:desk", command: ./daprd -app-id front --resources-path /parts, volumes: ["./k8s:/parts"] }
+                          hot: { image: redis }
+                        """
+                    )
+            )
+        );
 
     [Fact]
-    public async Task In_Container_Apps_components_belong_to_the_environment() => Assert.Equal("hot", await ServingAsync(Desk(new(), Read).File("main.bicep", """
-        resource spare 'Microsoft.Cache/redis@2024-03-01' = { name: 'spare', properties: { sku: { name: 'Basic' } } }
-        resource hot 'Microsoft.Cache/redis@2024-03-01' = { name: 'hot', properties: { sku: { name: 'Basic' } } }
-        resource env 'Microsoft.App/managedEnvironments@2024-03-01' = {
-          name: 'env'
-          resource loans 'daprComponents' = { name: 'loans', properties: { componentType: 'state.redis', metadata: [{ name: 'redisHost', value: '${hot.properties.hostName}:6380' }], scopes: ['front'] } }
-        }
-        resource desk 'Microsoft.App/containerApps@2024-03-01' = {
-          name: 'desk'
-          properties: { environmentId: env.id, configuration: { ingress: { external: true }, dapr: { enabled: true, appId: 'front' } }, template: { scale: { minReplicas: 2 } } }
-        }
-        """)));
+    public async Task In_Container_Apps_components_belong_to_the_environment() =>
+        Assert.Equal(
+            "hot",
+            await ServingAsync(
+                Desk(new(), Read)
+                    .File(
+                        "main.bicep",
+                        """
+                        resource spare 'Microsoft.Cache/redis@2024-03-01' = { name: 'spare', properties: { sku: { name: 'Basic' } } }
+                        resource hot 'Microsoft.Cache/redis@2024-03-01' = { name: 'hot', properties: { sku: { name: 'Basic' } } }
+                        resource env 'Microsoft.App/managedEnvironments@2024-03-01' = {
+                          name: 'env'
+                          resource loans 'daprComponents' = { name: 'loans', properties: { componentType: 'state.redis', metadata: [{ name: 'redisHost', value: '${hot.properties.hostName}:6380' }], scopes: ['front'] } }
+                        }
+                        resource desk 'Microsoft.App/containerApps@2024-03-01' = {
+                          name: 'desk'
+                          properties: { environmentId: env.id, configuration: { ingress: { external: true }, dapr: { enabled: true, appId: 'front' } }, template: { scale: { minReplicas: 2 } } }
+                        }
+                        """
+                    )
+            )
+        );
 
     [Fact]
-    public async Task An_app_host_gives_sidecars_and_components() => Assert.Equal("hot", await ServingAsync(Desk(AspireSystemTests.Host("""
-        var loans = b.AddDaprStateStore("loans").WithMetadata("redisHost", b.AddRedis("hot").GetEndpoint("tcp").Property(EndpointProperty.HostAndPort));
-        desk.WithDaprSidecar(side => side.WithReference(loans));
-        """), Read)));
+    public async Task An_app_host_gives_sidecars_and_components() =>
+        Assert.Equal(
+            "hot",
+            await ServingAsync(
+                Desk(
+                    AspireSystemTests.Host(
+                        """
+                        var loans = b.AddDaprStateStore("loans").WithMetadata("redisHost", b.AddRedis("hot").GetEndpoint("tcp").Property(EndpointProperty.HostAndPort));
+                        desk.WithDaprSidecar(side => side.WithReference(loans));
+                        """
+                    ),
+                    Read
+                )
+            )
+        );
 
     private static SmallSystem Desk(SmallSystem system, string call) =>
-        system.Imports("desk", "Dapr.Client").Program("desk", "", $"""app.MapGet("/", (DaprClient dapr) => {call}); app.MapGet("/about", () => 1);""", "", "Dapr.AspNetCore");
+        system
+            .Imports("desk", "Dapr.Client")
+            .Program(
+                "desk",
+                "",
+                $"""app.MapGet("/", (DaprClient dapr) => {call}); app.MapGet("/about", () => 1);""",
+                "",
+                "Dapr.AspNetCore"
+            );
 
     private static SmallSystem Cluster(string call, string component = Store) =>
-        Desk(new(), call).Dapr("desk", 2).Deploy("hot", 1, image: "redis:7").Object("dapr.io/v1alpha1", "Component", "loans", component);
+        Desk(new(), call)
+            .Dapr("desk", 2)
+            .Deploy("hot", 1, image: "redis:7")
+            .Object("dapr.io/v1alpha1", "Component", "loans", component);
 
     /// <summary>What stops a running system.</summary>
-    private static async Task<string> ServingAsync(SmallSystem system) => string.Join(' ', (await system.SinglePointsAsync()).Where(f => f.Modes is not [Mode.Start]).Select(f => f.NodeName));
+    private static async Task<string> ServingAsync(SmallSystem system) =>
+        string.Join(' ', (await system.SinglePointsAsync()).Where(f => f.Modes is not [Mode.Start]).Select(f => f.NodeName));
 }

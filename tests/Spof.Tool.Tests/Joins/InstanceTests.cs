@@ -8,7 +8,8 @@ public sealed class InstanceTests
 {
     private const string Page = """app.MapGet("/", () => "open");""";
     private const string Cookies = "builder.Services.AddAuthentication().AddCookie();";
-    private const string KeyFolder = """builder.Services.AddDataProtection().PersistKeysToFileSystem(new DirectoryInfo("/keys"));""";
+    private const string KeyFolder =
+        """builder.Services.AddDataProtection().PersistKeysToFileSystem(new DirectoryInfo("/keys"));""";
     private const string Claim = "volumes: [{ name: v, persistentVolumeClaim: { claimName: disk } }]";
 
     private const string Reminders = """
@@ -27,9 +28,17 @@ public sealed class InstanceTests
     [InlineData(KeyFolder, 2, "volumes: [{ name: v, emptyDir: {} }]", FindingLevel.Warning)]
     [InlineData("builder.Services.AddIdentityApiEndpoints<object>();", 2, "", FindingLevel.Warning)]
     [InlineData(KeyFolder, 2, Claim, FindingLevel.Note)]
-    public async Task Keys_of_each_instance_are_a_warning_where_several_run(string setup, int replicas, string pod, FindingLevel level)
+    public async Task Keys_of_each_instance_are_a_warning_where_several_run(
+        string setup,
+        int replicas,
+        string pod,
+        FindingLevel level
+    )
     {
-        var system = new SmallSystem().Program("desk", setup, Page).Imports("desk", "Microsoft.AspNetCore.DataProtection").Deploy("desk", replicas, pod: pod);
+        var system = new SmallSystem()
+            .Program("desk", setup, Page)
+            .Imports("desk", "Microsoft.AspNetCore.DataProtection")
+            .Deploy("desk", replicas, pod: pod);
         Assert.Equal(level, (await system.FindingAsync("SPOF4004"))?.Level);
     }
 
@@ -42,18 +51,25 @@ public sealed class InstanceTests
     [InlineData("""if (File.Exists("IsLeader")) await http.PostAsync("http://post/reminders", null);""", 3, null)]
     public async Task A_round_that_sends_is_done_by_each_instance(string round, int replicas, FindingLevel? level)
     {
-        var system = new SmallSystem().Deploy("desk", replicas).Program("desk", "builder.Services.AddHostedService<Reminders>();", Page, $$"""
-            interface IPost { Task RemindAsync(); }
-            class Post(HttpClient http) : IPost { public Task RemindAsync() => http.PostAsync("http://post/reminders", null); }
-            class Reminders(HttpClient http, IPost post) : BackgroundService
-            {
-                protected override async Task ExecuteAsync(CancellationToken stop)
+        var system = new SmallSystem()
+            .Deploy("desk", replicas)
+            .Program(
+                "desk",
+                "builder.Services.AddHostedService<Reminders>();",
+                Page,
+                $$"""
+                interface IPost { Task RemindAsync(); }
+                class Post(HttpClient http) : IPost { public Task RemindAsync() => http.PostAsync("http://post/reminders", null); }
+                class Reminders(HttpClient http, IPost post) : BackgroundService
                 {
-                    using var daily = new PeriodicTimer(TimeSpan.FromDays(1));
-                    while (await daily.WaitForNextTickAsync(stop)) { {{round}} }
+                    protected override async Task ExecuteAsync(CancellationToken stop)
+                    {
+                        using var daily = new PeriodicTimer(TimeSpan.FromDays(1));
+                        while (await daily.WaitForNextTickAsync(stop)) { {{round}} }
+                    }
                 }
-            }
-            """);
+                """
+            );
         Assert.Equal(level, (await system.FindingAsync("SPOF4009"))?.Level);
     }
 
@@ -62,8 +78,16 @@ public sealed class InstanceTests
     [InlineData(1, Claim, FindingLevel.Note)]
     public async Task Instances_without_a_common_volume_have_a_database_file_each(int replicas, string pod, FindingLevel level)
     {
-        var system = new SmallSystem().Imports("desk", "Microsoft.EntityFrameworkCore").Deploy("desk", replicas, Variable("Loans", "Data Source=/v/loans.db"), pod)
-            .Program("desk", """builder.Services.AddDbContext<Loans>(o => o.UseSqlite(builder.Configuration["Loans"]));""", Page, "class Loans : DbContext;", "Microsoft.EntityFrameworkCore.Sqlite");
+        var system = new SmallSystem()
+            .Imports("desk", "Microsoft.EntityFrameworkCore")
+            .Deploy("desk", replicas, Variable("Loans", "Data Source=/v/loans.db"), pod)
+            .Program(
+                "desk",
+                """builder.Services.AddDbContext<Loans>(o => o.UseSqlite(builder.Configuration["Loans"]));""",
+                Page,
+                "class Loans : DbContext;",
+                "Microsoft.EntityFrameworkCore.Sqlite"
+            );
         Assert.Equal(level, (await system.FindingAsync("SPOF2005"))?.Level);
     }
 
@@ -72,7 +96,9 @@ public sealed class InstanceTests
     [InlineData("ReadWriteMany", "Spread the instances")]
     public async Task Nobody_is_told_to_spread_what_a_volume_holds_on_one_host(string mode, string fix)
     {
-        var system = new SmallSystem().Deploy("desk", 3, pod: Claim).Object("v1", "PersistentVolumeClaim", "disk", $"spec: {{ accessModes: [{mode}] }}");
+        var system = new SmallSystem()
+            .Deploy("desk", 3, pod: Claim)
+            .Object("v1", "PersistentVolumeClaim", "disk", $"spec: {{ accessModes: [{mode}] }}");
         Assert.StartsWith(fix, (await system.FindingAsync("SPOF7003"))?.Fix, StringComparison.Ordinal);
     }
 
@@ -82,7 +108,9 @@ public sealed class InstanceTests
     [InlineData("restart: unless-stopped", false)]
     public async Task An_only_instance_without_a_restart_policy_is_said_to_stay_away(string policy, bool stays)
     {
-        var found = await new SmallSystem().File("compose.yaml", $"services:\n  desk: {{ image: acme/desk, ports: ['80:80'], {policy} }}").FindingAsync("SPOF7001");
+        var found = await new SmallSystem()
+            .File("compose.yaml", $"services:\n  desk: {{ image: acme/desk, ports: ['80:80'], {policy} }}")
+            .FindingAsync("SPOF7001");
         Assert.Equal(stays, found!.Message.Contains("Nothing starts it again", StringComparison.Ordinal));
     }
 
@@ -92,11 +120,19 @@ public sealed class InstanceTests
     [InlineData("Other", "memory", FindingLevel.Note)]
     public async Task The_deployment_chooses_the_branch_that_keeps_sessions(string variable, string value, FindingLevel? level)
     {
-        var system = new SmallSystem().Deploy("desk", 2, Variable(variable, value)).Program("desk", """
-            if (builder.Configuration["Sessions"] == "redis") builder.Services.AddStackExchangeRedisCache(o => o.Configuration = "sessions");
-            else builder.Services.AddDistributedMemoryCache();
-            builder.Services.AddSession();
-            """, """app.UseSession(); app.MapGet("/", (HttpContext c) => c.Session.SetString("shelf", "4"));""", "", "Microsoft.Extensions.Caching.StackExchangeRedis");
+        var system = new SmallSystem()
+            .Deploy("desk", 2, Variable(variable, value))
+            .Program(
+                "desk",
+                """
+                if (builder.Configuration["Sessions"] == "redis") builder.Services.AddStackExchangeRedisCache(o => o.Configuration = "sessions");
+                else builder.Services.AddDistributedMemoryCache();
+                builder.Services.AddSession();
+                """,
+                """app.UseSession(); app.MapGet("/", (HttpContext c) => c.Session.SetString("shelf", "4"));""",
+                "",
+                "Microsoft.Extensions.Caching.StackExchangeRedis"
+            );
         Assert.Equal(level, (await system.FindingAsync("SPOF4003"))?.Level);
     }
 
@@ -105,8 +141,13 @@ public sealed class InstanceTests
     [InlineData("server a;", FindingLevel.Note)]
     public async Task Workloads_of_one_program_behind_one_proxy_are_its_instances(string servers, FindingLevel level)
     {
-        var system = new SmallSystem().Program("desk", Cookies, Page).File("site.conf", $"upstream all {{ {servers} }}\nserver {{ location / {{ proxy_pass http://all; }} }}")
-            .File("compose.yaml", "services:\n  door: { image: nginx, ports: ['80:80'], volumes: ['./site.conf:/etc/nginx/conf.d/site.conf'] }\n  a: { image: desk }\n  b: { image: desk }");
+        var system = new SmallSystem()
+            .Program("desk", Cookies, Page)
+            .File("site.conf", $"upstream all {{ {servers} }}\nserver {{ location / {{ proxy_pass http://all; }} }}")
+            .File(
+                "compose.yaml",
+                "services:\n  door: { image: nginx, ports: ['80:80'], volumes: ['./site.conf:/etc/nginx/conf.d/site.conf'] }\n  a: { image: desk }\n  b: { image: desk }"
+            );
         Assert.Equal(level, (await system.FindingAsync("SPOF4004"))?.Level);
     }
 
@@ -115,8 +156,13 @@ public sealed class InstanceTests
     [InlineData("/var/lib/postgresql/data", false)]
     public async Task A_volume_for_backups_keeps_no_database(string path, bool lacksOne)
     {
-        var system = new SmallSystem().Deploy("desk", 2, Variable("DB_HOST", "loans")).Deploy("loans", 1, $"volumeMounts: [{{ name: v, mountPath: {path} }}]", Claim, "postgres:17");
-        Assert.Equal(lacksOne, (await system.FindingAsync("SPOF7001"))!.Fix.Contains("persistent volume", StringComparison.Ordinal));
+        var system = new SmallSystem()
+            .Deploy("desk", 2, Variable("DB_HOST", "loans"))
+            .Deploy("loans", 1, $"volumeMounts: [{{ name: v, mountPath: {path} }}]", Claim, "postgres:17");
+        Assert.Equal(
+            lacksOne,
+            (await system.FindingAsync("SPOF7001"))!.Fix.Contains("persistent volume", StringComparison.Ordinal)
+        );
     }
 
     [Theory]
@@ -124,8 +170,15 @@ public sealed class InstanceTests
     [InlineData(3, true)]
     public async Task A_budget_counts_all_pods_that_it_selects(int least, bool blocks)
     {
-        var system = new SmallSystem().Deploy("desk", 2).Deploy("canary", 1).Object(
-            "policy/v1", "PodDisruptionBudget", "all", $"spec: {{ minAvailable: {least}, selector: {{ matchExpressions: [{{ key: app, operator: Exists }}] }} }}");
+        var system = new SmallSystem()
+            .Deploy("desk", 2)
+            .Deploy("canary", 1)
+            .Object(
+                "policy/v1",
+                "PodDisruptionBudget",
+                "all",
+                $"spec: {{ minAvailable: {least}, selector: {{ matchExpressions: [{{ key: app, operator: Exists }}] }} }}"
+            );
         Assert.Equal(blocks, (await system.ScanAsync()).Findings.Any(f => f.RuleId == "SPOF7008"));
     }
 
@@ -135,9 +188,16 @@ public sealed class InstanceTests
     [InlineData(KeyFolder, "/keys", "volumes: [{ name: v, hostPath: { path: /keys } }]", FindingLevel.Warning)]
     [InlineData(Cookies, "/home/app/.aspnet", Claim, FindingLevel.Note)]
     [InlineData(Cookies, "/keys", Claim, FindingLevel.Warning)]
-    public async Task Only_a_volume_that_all_share_and_that_holds_the_keys_is_their_cure(string setup, string mount, string pod, FindingLevel level)
+    public async Task Only_a_volume_that_all_share_and_that_holds_the_keys_is_their_cure(
+        string setup,
+        string mount,
+        string pod,
+        FindingLevel level
+    )
     {
-        var system = new SmallSystem().Program("desk", setup, Page).Imports("desk", "Microsoft.AspNetCore.DataProtection")
+        var system = new SmallSystem()
+            .Program("desk", setup, Page)
+            .Imports("desk", "Microsoft.AspNetCore.DataProtection")
             .Deploy("desk", 2, $"volumeMounts: [{{ name: v, mountPath: {mount} }}]", pod);
 
         Assert.Equal(level, (await system.FindingAsync("SPOF4004"))?.Level);
@@ -146,18 +206,28 @@ public sealed class InstanceTests
     [Theory]
     [InlineData("track: blue", Verdict.Possible)]
     [InlineData("app: desk", null)]
-    public async Task Two_deployments_behind_one_service_may_share_a_host_unless_one_avoids_the_other(string avoided, Verdict? verdict)
+    public async Task Two_deployments_behind_one_service_may_share_a_host_unless_one_avoids_the_other(
+        string avoided,
+        Verdict? verdict
+    )
     {
-        var system = new SmallSystem().Deploy("desk", 1).Object("apps/v1", "Deployment", "blue", $$"""
-            spec:
-              template:
-                metadata: { labels: { app: desk, track: blue } }
+        var system = new SmallSystem()
+            .Deploy("desk", 1)
+            .Object(
+                "apps/v1",
+                "Deployment",
+                "blue",
+                $$"""
                 spec:
-                  containers: [{ name: main, image: acme/desk }]
-                  affinity:
-                    podAntiAffinity:
-                      requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { {{avoided}} } } }]
-            """);
+                  template:
+                    metadata: { labels: { app: desk, track: blue } }
+                    spec:
+                      containers: [{ name: main, image: acme/desk }]
+                      affinity:
+                        podAntiAffinity:
+                          requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { {{avoided}} } } }]
+                """
+            );
 
         Assert.Equal(verdict, (await system.FindingAsync("SPOF7003"))?.Verdict);
     }
@@ -165,7 +235,10 @@ public sealed class InstanceTests
     [Fact]
     public async Task The_advice_for_a_volume_of_one_host_moves_its_data()
     {
-        var assessment = await new SmallSystem().Deploy("desk", 3, pod: Claim).Object("v1", "PersistentVolumeClaim", "disk", "spec: { accessModes: [ReadWriteOnce] }").ScanAsync();
+        var assessment = await new SmallSystem()
+            .Deploy("desk", 3, pod: Claim)
+            .Object("v1", "PersistentVolumeClaim", "disk", "spec: { accessModes: [ReadWriteOnce] }")
+            .ScanAsync();
 
         Assert.Equal(FixKind.Spread, Assert.Single(assessment.Targets[0].Advice).Kind);
     }
@@ -175,7 +248,10 @@ public sealed class InstanceTests
     [InlineData(2, FindingLevel.Warning)]
     public async Task A_scheduler_without_a_store_fires_in_each_instance(int replicas, FindingLevel level)
     {
-        var system = new SmallSystem().Deploy("desk", replicas).Imports("desk", "Quartz").Program("desk", "builder.Services.AddQuartz();", Page, "", "Quartz.Extensions.Hosting");
+        var system = new SmallSystem()
+            .Deploy("desk", replicas)
+            .Imports("desk", "Quartz")
+            .Program("desk", "builder.Services.AddQuartz();", Page, "", "Quartz.Extensions.Hosting");
 
         Assert.Equal(level, (await system.FindingAsync("SPOF4006"))?.Level);
     }
@@ -184,41 +260,95 @@ public sealed class InstanceTests
     [InlineData("Ledger", 2, FindingLevel.Warning)]
     [InlineData("Ledger", 1, FindingLevel.Note)]
     [InlineData("LoanMonitor", 2, FindingLevel.Note)]
-    public async Task A_list_that_requests_fill_is_a_warning_where_several_run(string owner, int replicas, FindingLevel level) => Assert.Equal(level, (await new SmallSystem()
-        .Program("desk", $"builder.Services.AddSingleton<{owner}>();", $"app.MapPost(\"/\", (Loan loan, {owner} all) => all.Lend(loan));",
-            $"record Loan(int Book); class {owner} {{ readonly List<Loan> _all = []; public int Lend(Loan loan) {{ _all.Add(loan); return _all.Count; }} }}")
-        .Deploy("desk", replicas).FindingAsync("SPOF4001"))?.Level);
+    public async Task A_list_that_requests_fill_is_a_warning_where_several_run(string owner, int replicas, FindingLevel level) =>
+        Assert.Equal(
+            level,
+            (
+                await new SmallSystem()
+                    .Program(
+                        "desk",
+                        $"builder.Services.AddSingleton<{owner}>();",
+                        $"app.MapPost(\"/\", (Loan loan, {owner} all) => all.Lend(loan));",
+                        $"record Loan(int Book); class {owner} {{ readonly List<Loan> _all = []; public int Lend(Loan loan) {{ _all.Add(loan); return _all.Count; }} }}"
+                    )
+                    .Deploy("desk", replicas)
+                    .FindingAsync("SPOF4001")
+            )?.Level
+        );
 
     [Theory]
     [InlineData("Guid.NewGuid()", FindingLevel.Warning)]
     [InlineData("text.Length", null)]
-    public async Task What_a_cache_keeps_under_a_new_key_has_no_other_copy(string key, FindingLevel? level) => Assert.Equal(level, (await new SmallSystem()
-        .Program("desk", "builder.Services.AddMemoryCache();", $"app.MapPost(\"/\", (string text, IMemoryCache cache) => {{ var key = {key}; cache.Set(key, text); return key; }});")
-        .Imports("desk", "Microsoft.Extensions.Caching.Memory").Deploy("desk", 2).FindingAsync("SPOF4001"))?.Level);
+    public async Task What_a_cache_keeps_under_a_new_key_has_no_other_copy(string key, FindingLevel? level) =>
+        Assert.Equal(
+            level,
+            (
+                await new SmallSystem()
+                    .Program(
+                        "desk",
+                        "builder.Services.AddMemoryCache();",
+                        $"app.MapPost(\"/\", (string text, IMemoryCache cache) => {{ var key = {key}; cache.Set(key, text); return key; }});"
+                    )
+                    .Imports("desk", "Microsoft.Extensions.Caching.Memory")
+                    .Deploy("desk", 2)
+                    .FindingAsync("SPOF4001")
+            )?.Level
+        );
 
     [Theory]
     [InlineData("text", FindingLevel.Warning)]
     [InlineData("await File.ReadAllTextAsync(text)", FindingLevel.Note)]
-    public async Task A_distributed_cache_in_memory_is_a_warning_where_it_holds_the_only_copy(string value, FindingLevel level) => Assert.Equal(level, (await new SmallSystem()
-        .Program("desk", "builder.Services.AddDistributedMemoryCache();", $"app.MapPost(\"/\", async (string text, IDistributedCache cache) => await cache.SetStringAsync(\"k\", {value}));")
-        .Imports("desk", "Microsoft.Extensions.Caching.Distributed").Deploy("desk", 2).FindingAsync("SPOF4003"))?.Level);
+    public async Task A_distributed_cache_in_memory_is_a_warning_where_it_holds_the_only_copy(string value, FindingLevel level) =>
+        Assert.Equal(
+            level,
+            (
+                await new SmallSystem()
+                    .Program(
+                        "desk",
+                        "builder.Services.AddDistributedMemoryCache();",
+                        $"app.MapPost(\"/\", async (string text, IDistributedCache cache) => await cache.SetStringAsync(\"k\", {value}));"
+                    )
+                    .Imports("desk", "Microsoft.Extensions.Caching.Distributed")
+                    .Deploy("desk", 2)
+                    .FindingAsync("SPOF4003")
+            )?.Level
+        );
 
     [Theory]
     [InlineData("Coravel", "", "app.Services.UseScheduler(s => s.Schedule(() => { }).Daily());", "SPOF4006")]
-    [InlineData("Microsoft.Identity.Web", "builder.Services.AddMicrosoftIdentityWebAppAuthentication(builder.Configuration);", "", "SPOF4004")]
-    public async Task What_a_library_keeps_in_each_instance_is_a_warning(string package, string setup, string use, string rule) => Assert.Equal(
-        FindingLevel.Warning, (await new SmallSystem().Program("desk", setup, use + Page, "", package).Imports("desk", package).Deploy("desk", 2).FindingAsync(rule))?.Level);
+    [InlineData(
+        "Microsoft.Identity.Web",
+        "builder.Services.AddMicrosoftIdentityWebAppAuthentication(builder.Configuration);",
+        "",
+        "SPOF4004"
+    )]
+    public async Task What_a_library_keeps_in_each_instance_is_a_warning(string package, string setup, string use, string rule) =>
+        Assert.Equal(
+            FindingLevel.Warning,
+            (
+                await new SmallSystem()
+                    .Program("desk", setup, use + Page, "", package)
+                    .Imports("desk", package)
+                    .Deploy("desk", 2)
+                    .FindingAsync(rule)
+            )?.Level
+        );
 
     [Theory]
     [InlineData("north", FindingLevel.Warning)]
     [InlineData("south", null)]
     public async Task A_round_is_done_by_each_service_with_the_same_program_and_settings(string tenant, FindingLevel? level)
     {
-        var system = new SmallSystem().Program("desk", "builder.Services.AddHostedService<Reminders>();", Page, Reminders).File("compose.yaml", $$"""
-            services:
-              one: { image: acme/desk, ports: ['81:80'], environment: { Tenant: north } }
-              two: { image: acme/desk, ports: ['82:80'], environment: { Tenant: {{tenant}} } }
-            """);
+        var system = new SmallSystem()
+            .Program("desk", "builder.Services.AddHostedService<Reminders>();", Page, Reminders)
+            .File(
+                "compose.yaml",
+                $$"""
+                services:
+                  one: { image: acme/desk, ports: ['81:80'], environment: { Tenant: north } }
+                  two: { image: acme/desk, ports: ['82:80'], environment: { Tenant: {{tenant}} } }
+                """
+            );
         Assert.Equal(level, (await system.FindingAsync("SPOF4009"))?.Level);
     }
 
@@ -227,8 +357,14 @@ public sealed class InstanceTests
     [InlineData("false", null)]
     public async Task A_round_that_a_setting_switches_off_is_not_done(string value, FindingLevel? level)
     {
-        var system = new SmallSystem().Deploy("desk", 3, Variable("Remind", value))
-            .Program("desk", """if (builder.Configuration.GetValue<bool>("Remind")) builder.Services.AddHostedService<Reminders>();""", Page, Reminders);
+        var system = new SmallSystem()
+            .Deploy("desk", 3, Variable("Remind", value))
+            .Program(
+                "desk",
+                """if (builder.Configuration.GetValue<bool>("Remind")) builder.Services.AddHostedService<Reminders>();""",
+                Page,
+                Reminders
+            );
         Assert.Equal(level, (await system.FindingAsync("SPOF4009"))?.Level);
     }
 
@@ -240,13 +376,19 @@ public sealed class InstanceTests
     public async Task Services_share_keys_only_in_one_volume_of_one_host(string second, string constraint, FindingLevel level)
     {
         var swarm = constraint == "" ? "" : $"deploy: {{ placement: {{ constraints: [{constraint}] }} }}";
-        var system = new SmallSystem().Program("desk", KeyFolder, Page).Imports("desk", "Microsoft.AspNetCore.DataProtection")
-            .File("site.conf", "upstream all { server a; server b; }\nserver { location / { proxy_pass http://all; } }").File("compose.yaml", $$"""
-            services:
-              door: { image: nginx, ports: ['80:80'], volumes: ['./site.conf:/etc/nginx/conf.d/site.conf'] }
-              a: { image: desk, volumes: ['keys:/keys'], {{swarm}} }
-              b: { image: desk, volumes: ['{{second}}:/keys'], {{swarm}} }
-            """);
+        var system = new SmallSystem()
+            .Program("desk", KeyFolder, Page)
+            .Imports("desk", "Microsoft.AspNetCore.DataProtection")
+            .File("site.conf", "upstream all { server a; server b; }\nserver { location / { proxy_pass http://all; } }")
+            .File(
+                "compose.yaml",
+                $$"""
+                services:
+                  door: { image: nginx, ports: ['80:80'], volumes: ['./site.conf:/etc/nginx/conf.d/site.conf'] }
+                  a: { image: desk, volumes: ['keys:/keys'], {{swarm}} }
+                  b: { image: desk, volumes: ['{{second}}:/keys'], {{swarm}} }
+                """
+            );
         Assert.Equal(level, (await system.FindingAsync("SPOF4004"))?.Level);
     }
 
@@ -254,29 +396,57 @@ public sealed class InstanceTests
     [InlineData("Random.Shared.Next(9999).ToString()", "cache.Get<string>(card)", FindingLevel.Warning)]
     [InlineData("Draw()", "var pin = cache.Get<string>(card); cache.Remove(card)", FindingLevel.Warning)]
     [InlineData("Draw()", "cache.Remove(card)", null)]
-    public async Task A_code_that_is_drawn_or_read_once_is_no_copy(string value, string later, FindingLevel? level) => Assert.Equal(level, (await new SmallSystem()
-        .Program("desk", "builder.Services.AddMemoryCache();", Page, $$"""
-            class Pins(IMemoryCache cache)
-            {
-                public void Issue(string card) { cache.Set(card, {{value}}); }
-                public void Check(string card) { {{later}}; }
-                static string Draw() => Console.ReadLine();
-            }
-            """)
-        .Imports("desk", "Microsoft.Extensions.Caching.Memory").Deploy("desk", 2).FindingAsync("SPOF4001"))?.Level);
+    public async Task A_code_that_is_drawn_or_read_once_is_no_copy(string value, string later, FindingLevel? level) =>
+        Assert.Equal(
+            level,
+            (
+                await new SmallSystem()
+                    .Program(
+                        "desk",
+                        "builder.Services.AddMemoryCache();",
+                        Page,
+                        $$"""
+                        class Pins(IMemoryCache cache)
+                        {
+                            public void Issue(string card) { cache.Set(card, {{value}}); }
+                            public void Check(string card) { {{later}}; }
+                            static string Draw() => Console.ReadLine();
+                        }
+                        """
+                    )
+                    .Imports("desk", "Microsoft.Extensions.Caching.Memory")
+                    .Deploy("desk", 2)
+                    .FindingAsync("SPOF4001")
+            )?.Level
+        );
 
     [Theory]
     [InlineData("AddSingleton", "", "desk")]
     [InlineData("AddScoped", "", "")]
     [InlineData("AddScoped", "static", "desk post")]
-    public async Task State_in_a_plain_library_belongs_to_the_program_that_keeps_it(string registration, string modifier, string holders)
+    public async Task State_in_a_plain_library_belongs_to_the_program_that_keeps_it(
+        string registration,
+        string modifier,
+        string holders
+    )
     {
-        const string Project = """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>"""
+        const string Project =
+            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>"""
             + """<ItemGroup><ProjectReference Include="../core/core.csproj" /></ItemGroup></Project>""";
-        var scan = await new SmallSystem().Deploy("desk", 2).Deploy("post", 2).Program("desk", $"builder.Services.{registration}<Shelf>();", Page).Program("post", "", Page)
-            .File("desk/desk.csproj", Project).File("post/post.csproj", Project)
-            .File("core/core.csproj", """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""")
-            .File("core/Shelf.cs", $$"""
+        var scan = await new SmallSystem()
+            .Deploy("desk", 2)
+            .Deploy("post", 2)
+            .Program("desk", $"builder.Services.{registration}<Shelf>();", Page)
+            .Program("post", "", Page)
+            .File("desk/desk.csproj", Project)
+            .File("post/post.csproj", Project)
+            .File(
+                "core/core.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+            )
+            .File(
+                "core/Shelf.cs",
+                $$"""
                 public record Loan(string Reader);
                 public class Shelf
                 {
@@ -284,7 +454,9 @@ public sealed class InstanceTests
                     public void Lend(int book, string reader) => _lent[book] = new Loan(reader);
                     public void Return(int book) => _lent.Remove(book);
                 }
-                """).ScanAsync();
+                """
+            )
+            .ScanAsync();
         Assert.Equal(holders, string.Join(' ', scan.Findings.Where(f => f.RuleId == "SPOF7060").Select(f => f.NodeName).Order()));
     }
 }

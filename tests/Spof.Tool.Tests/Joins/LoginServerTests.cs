@@ -11,10 +11,20 @@ public sealed class LoginServerTests
     [InlineData("JwtBearer", "Audience", null)]
     public async Task The_authority_is_needed_by_some_requests(string scheme, string property, string? reason)
     {
-        var assessment = await new SmallSystem().Deploy("desk", 2, Variable("Issuer", "http://gate/realms/library")).Deploy("gate", 1, image: "keycloak/keycloak:26").Program(
-            "desk", $$"""builder.Services.AddAuthentication().Add{{scheme}}("main", o => { o.{{property}} = builder.Configuration["Issuer"]; });""",
-            """app.MapGet("/", () => "yours").RequireAuthorization();""", "", "Microsoft.AspNetCore.Authentication." + scheme).ScanAsync();
-        var said = assessment.Findings.SingleOrDefault(f => f.NodeName == "gate" && f.Chain.Any(e => e.Layer == EvidenceLayer.Code));
+        var assessment = await new SmallSystem()
+            .Deploy("desk", 2, Variable("Issuer", "http://gate/realms/library"))
+            .Deploy("gate", 1, image: "keycloak/keycloak:26")
+            .Program(
+                "desk",
+                $$"""builder.Services.AddAuthentication().Add{{scheme}}("main", o => { o.{{property}} = builder.Configuration["Issuer"]; });""",
+                """app.MapGet("/", () => "yours").RequireAuthorization();""",
+                "",
+                "Microsoft.AspNetCore.Authentication." + scheme
+            )
+            .ScanAsync();
+        var said = assessment.Findings.SingleOrDefault(f =>
+            f.NodeName == "gate" && f.Chain.Any(e => e.Layer == EvidenceLayer.Code)
+        );
         Assert.Contains(reason ?? "nothing", said?.Message ?? "nothing", StringComparison.Ordinal);
     }
 
@@ -24,9 +34,16 @@ public sealed class LoginServerTests
     [InlineData("""Bind("Other", o)""", false)]
     public async Task A_section_that_is_bound_to_the_options_holds_the_authority(string binding, bool isNeeded)
     {
-        var system = new SmallSystem().Deploy("desk", 2).Deploy("gate", 1, image: "keycloak/keycloak:26").Program(
-            "desk", $"builder.Services.AddAuthentication().AddJwtBearer(o => builder.Configuration.{binding});",
-            """app.MapGet("/", () => "yours").RequireAuthorization();""", "", "Microsoft.AspNetCore.Authentication.JwtBearer")
+        var system = new SmallSystem()
+            .Deploy("desk", 2)
+            .Deploy("gate", 1, image: "keycloak/keycloak:26")
+            .Program(
+                "desk",
+                $"builder.Services.AddAuthentication().AddJwtBearer(o => builder.Configuration.{binding});",
+                """app.MapGet("/", () => "yours").RequireAuthorization();""",
+                "",
+                "Microsoft.AspNetCore.Authentication.JwtBearer"
+            )
             .File("desk/appsettings.json", """{ "Login": { "Authority": "http://gate" } }""");
 
         Assert.Equal(isNeeded, (await system.FindingAsync("SPOF7001"))?.NodeName == "gate");

@@ -11,15 +11,27 @@ public sealed class LostInstanceTests
     [InlineData("mongodb://books-0.books,books-1.books/?replicaSet=rs", true)]
     public async Task The_lost_instance_may_be_the_pod_that_a_client_is_bound_to(string text, bool survives)
     {
-        var system = new SmallSystem().Deploy("desk", 2, Variable("Books", text))
-            .Program("desk", "", """app.MapGet("/", () => new MongoDB.Driver.MongoClient(builder.Configuration["Books"]).ListDatabaseNames());""", "", "MongoDB.Driver")
+        var system = new SmallSystem()
+            .Deploy("desk", 2, Variable("Books", text))
+            .Program(
+                "desk",
+                "",
+                """app.MapGet("/", () => new MongoDB.Driver.MongoClient(builder.Configuration["Books"]).ListDatabaseNames());""",
+                "",
+                "MongoDB.Driver"
+            )
             .Object("v1", "Service", "books", "spec: { clusterIP: None, selector: { app: books }, ports: [{ port: 27017 }] }")
-            .Object("apps/v1", "StatefulSet", "books", """
+            .Object(
+                "apps/v1",
+                "StatefulSet",
+                "books",
+                """
                 spec:
                   replicas: 3
                   serviceName: books
                   template: { metadata: { labels: { app: books } }, spec: { containers: [{ name: main, image: "mongo:8", args: [--replSet, rs] }] } }
-                """);
+                """
+            );
         Assert.Equal(survives, await SurvivesOneOfAsync(system, "books"));
     }
 
@@ -28,15 +40,23 @@ public sealed class LostInstanceTests
     [InlineData("queue.SetQuorumQueue();", true)]
     public async Task The_lost_instance_may_be_the_node_of_a_queue(string setting, bool survives)
     {
-        var system = new SmallSystem().Imports("desk", "MassTransit").Deploy("desk", 2, Variable("Post", "amqp://post"))
-            .Object("rabbitmq.com/v1beta1", "RabbitmqCluster", "post", "spec: { replicas: 3 }").Program(
-                "desk", $$"""
+        var system = new SmallSystem()
+            .Imports("desk", "MassTransit")
+            .Deploy("desk", 2, Variable("Post", "amqp://post"))
+            .Object("rabbitmq.com/v1beta1", "RabbitmqCluster", "post", "spec: { replicas: 3 }")
+            .Program(
+                "desk",
+                $$"""
                 builder.Services.AddMassTransit(bus => bus.UsingRabbitMq((_, rabbit) =>
                 {
                     rabbit.Host(new Uri(builder.Configuration["Post"]!));
                     rabbit.ReceiveEndpoint("returns", queue => { {{setting}} });
                 }));
-                """, """app.MapPost("/", (IPublishEndpoint bus) => bus.Publish(new Returned()));""", "record Returned;", "MassTransit.RabbitMQ");
+                """,
+                """app.MapPost("/", (IPublishEndpoint bus) => bus.Publish(new Returned()));""",
+                "record Returned;",
+                "MassTransit.RabbitMQ"
+            );
         Assert.Equal(survives, await SurvivesOneOfAsync(system, "post"));
     }
 
@@ -44,6 +64,8 @@ public sealed class LostInstanceTests
     {
         var system = (await files.ScanAsync()).System;
         var target = system.Targets.Single();
-        return !WhatIf.Lose(system, target.Id, [new LostNode(target.Components.Single(c => c.Name == name).Id, 1)]).Survives.IsEmpty;
+        return !WhatIf
+            .Lose(system, target.Id, [new LostNode(target.Components.Single(c => c.Name == name).Id, 1)])
+            .Survives.IsEmpty;
     }
 }

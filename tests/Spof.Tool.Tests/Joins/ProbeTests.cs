@@ -10,37 +10,48 @@ public sealed class ProbeTests
     private const string Ready = "readinessProbe: { httpGet: { path: /well, port: 80 } }";
     private const string Tagged = """AddCheck<CoverCheck>("covers", tags: ["remote"])""";
     private const string Needed = "(Covers covers) => covers.GetAsync()";
-    private const string Optional = """async (Covers covers) => { try { return await covers.GetAsync(); } catch (Exception) { return "plain"; } }""";
+    private const string Optional =
+        """async (Covers covers) => { try { return await covers.GetAsync(); } catch (Exception) { return "plain"; } }""";
 
-    private static SmallSystem Desk(string probe, string check, string options, string route, string path = "\"/well\"") => new SmallSystem()
-        .Imports("desk", "Microsoft.Extensions.Diagnostics.HealthChecks").Deploy("desk", 2, Variable("Covers", "http://covers") + ", " + probe).Deploy("covers", 1)
-        .Program(
-            "desk",
-            $"""
-            builder.Services.AddHttpClient<Covers>(c => c.BaseAddress = new Uri(builder.Configuration["Covers"]!));
-            builder.Services.AddHealthChecks().{check};
-            """,
-            $"""
-            app.MapHealthChecks({path}{options});
-            app.MapGroup("/inner").MapHealthChecks("/all");
-            app.MapGet("/hours", () => "9 to 5");
-            app.MapGet("/cover", {route});
-            """,
-            """
-            class Covers(HttpClient http) { public Task<string> GetAsync() => http.GetStringAsync("one"); }
-            class CoverCheck(Covers covers) : IHealthCheck
-            {
-                public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken stop)
+    private static SmallSystem Desk(string probe, string check, string options, string route, string path = "\"/well\"") =>
+        new SmallSystem()
+            .Imports("desk", "Microsoft.Extensions.Diagnostics.HealthChecks")
+            .Deploy("desk", 2, Variable("Covers", "http://covers") + ", " + probe)
+            .Deploy("covers", 1)
+            .Program(
+                "desk",
+                $"""
+                builder.Services.AddHttpClient<Covers>(c => c.BaseAddress = new Uri(builder.Configuration["Covers"]!));
+                builder.Services.AddHealthChecks().{check};
+                """,
+                $"""
+                app.MapHealthChecks({path}{options});
+                app.MapGroup("/inner").MapHealthChecks("/all");
+                app.MapGet("/hours", () => "9 to 5");
+                app.MapGet("/cover", {route});
+                """,
+                """
+                class Covers(HttpClient http) { public Task<string> GetAsync() => http.GetStringAsync("one"); }
+                class CoverCheck(Covers covers) : IHealthCheck
                 {
-                    try { await covers.GetAsync(); return HealthCheckResult.Healthy(); }
-                    catch (Exception) { return HealthCheckResult.Unhealthy(); }
+                    public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken stop)
+                    {
+                        try { await covers.GetAsync(); return HealthCheckResult.Healthy(); }
+                        catch (Exception) { return HealthCheckResult.Unhealthy(); }
+                    }
                 }
-            }
-            """);
+                """
+            );
 
     [Theory]
     [InlineData(Live, Tagged, "", Needed, FindingLevel.Warning)]
-    [InlineData("livenessProbe: { exec: { command: [sh, -c, 'curl -sf http://localhost/well'] } }", Tagged, "", Needed, FindingLevel.Warning)]
+    [InlineData(
+        "livenessProbe: { exec: { command: [sh, -c, 'curl -sf http://localhost/well'] } }",
+        Tagged,
+        "",
+        Needed,
+        FindingLevel.Warning
+    )]
     [InlineData(Live, Tagged, """, new() { Predicate = c => c.Tags.Contains("remote") }""", Needed, FindingLevel.Warning)]
     [InlineData(Live, Tagged, """, new() { Predicate = c => !c.Tags.Contains("remote") }""", Needed, null)]
     [InlineData(Live, Tagged, ", new() { Predicate = _ => false }", Needed, null)]
@@ -53,10 +64,21 @@ public sealed class ProbeTests
     [InlineData(Ready, Tagged, "", Optional, FindingLevel.Warning)]
     [InlineData(Ready, Tagged, "", Needed, FindingLevel.Note)]
     [InlineData(Ready, """AddUrlGroup(new Uri(builder.Configuration["Covers"]!))""", "", Optional, FindingLevel.Warning)]
-    [InlineData(Ready, """AddUrlGroup(new Uri(builder.Configuration["Covers"]!), failureStatus: HealthStatus.Degraded)""", "", Optional, null)]
+    [InlineData(
+        Ready,
+        """AddUrlGroup(new Uri(builder.Configuration["Covers"]!), failureStatus: HealthStatus.Degraded)""",
+        "",
+        Optional,
+        null
+    )]
     [InlineData(Ready, """AddUrlGroup(new Uri("http://elsewhere"))""", "", Optional, null)]
-    public async Task A_probe_is_reported_where_it_fails_with_a_dependency(string probe, string check, string options, string route, FindingLevel? level) =>
-        Assert.Equal(level, (await Desk(probe, check, options, route).FindingAsync("SPOF7009"))?.Level);
+    public async Task A_probe_is_reported_where_it_fails_with_a_dependency(
+        string probe,
+        string check,
+        string options,
+        string route,
+        FindingLevel? level
+    ) => Assert.Equal(level, (await Desk(probe, check, options, route).FindingAsync("SPOF7009"))?.Level);
 
     [Theory]
     [InlineData("", 1)]
@@ -71,6 +93,9 @@ public sealed class ProbeTests
     public async Task A_probe_whose_page_is_not_found_is_not_known_to_ask_nothing(string path, string reason)
     {
         var target = (await Desk(Live, Tagged, "", Needed, path).ScanAsync()).System.Targets[0];
-        Assert.Equal(reason, string.Concat(target.Unknowns.Concat(target.Dependencies.SelectMany(d => d.Unknowns)).Select(u => u.Reason)));
+        Assert.Equal(
+            reason,
+            string.Concat(target.Unknowns.Concat(target.Dependencies.SelectMany(d => d.Unknowns)).Select(u => u.Reason))
+        );
     }
 }

@@ -7,12 +7,18 @@ public sealed class ProxyFailoverTests
 {
     private const string Partly = "in part";
 
-    private static SmallSystem Behind(string image, string path, string text) => new SmallSystem().File("proxy.conf", text).File("compose.yaml", $$"""
-        services:
-          door: { image: {{image}}, ports: ['80:80'], volumes: ['./proxy.conf:{{path}}'] }
-          a: { image: acme/a }
-          b: { image: acme/b }
-        """);
+    private static SmallSystem Behind(string image, string path, string text) =>
+        new SmallSystem()
+            .File("proxy.conf", text)
+            .File(
+                "compose.yaml",
+                $$"""
+                services:
+                  door: { image: {{image}}, ports: ['80:80'], volumes: ['./proxy.conf:{{path}}'] }
+                  a: { image: acme/a }
+                  b: { image: acme/b }
+                """
+            );
 
     /// <summary>The backends that are needed each by itself.</summary>
     private static async Task<string> VerdictAsync(SmallSystem system)
@@ -21,16 +27,31 @@ public sealed class ProxyFailoverTests
         var findings = assessment.Findings;
         var needed = findings.Where(f => f is { RuleId: "SPOF7001", Verdict: Verdict.Certain, NodeName: "a" or "b" }).ToArray();
         Assert.All(needed, f => Assert.DoesNotContain("instances", f.Fix, StringComparison.Ordinal));
-        Assert.Equal(needed.Select(f => f.NodeId).Order(), assessment.Targets[0].Advice.SingleOrDefault(a => a.Kind == FixKind.Setting)?.Effect.Removes ?? []);
-        return string.Join(' ', needed.Select(f => f.NodeName).Order().Concat(findings.Where(f => f.RuleId == "SPOF7012").Select(_ => Partly)));
+        Assert.Equal(
+            needed.Select(f => f.NodeId).Order(),
+            assessment.Targets[0].Advice.SingleOrDefault(a => a.Kind == FixKind.Setting)?.Effect.Removes ?? []
+        );
+        return string.Join(
+            ' ',
+            needed.Select(f => f.NodeName).Order().Concat(findings.Where(f => f.RuleId == "SPOF7012").Select(_ => Partly))
+        );
     }
 
     [Theory]
     [InlineData("", Partly)]
     [InlineData("proxy_read_timeout 3s; proxy_next_upstream error timeout http_503;", Partly)]
     [InlineData("proxy_read_timeout 3s; proxy_next_upstream error timeout http_503 non_idempotent;", "")]
-    public async Task Nginx(string settings, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind(
-        "nginx", "/etc/nginx/conf.d/site.conf", $"upstream both {{ server a; server b; }}\nserver {{ listen 80; location / {{ proxy_pass http://both; {settings} }} }}")));
+    public async Task Nginx(string settings, string verdict) =>
+        Assert.Equal(
+            verdict,
+            await VerdictAsync(
+                Behind(
+                    "nginx",
+                    "/etc/nginx/conf.d/site.conf",
+                    $"upstream both {{ server a; server b; }}\nserver {{ listen 80; location / {{ proxy_pass http://both; {settings} }} }}"
+                )
+            )
+        );
 
     [Theory]
     [InlineData("", "", "", "a b")]
@@ -40,8 +61,17 @@ public sealed class ProxyFailoverTests
     [InlineData("", "check", "", "b")]
     [InlineData("", "check", "check", Partly)]
     [InlineData("option httpchk", "check", "backup", "")]
-    public async Task HAProxy(string option, string a, string b, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind(
-        "haproxy", "/usr/local/etc/haproxy/haproxy.cfg", $"listen web\n mode http\n bind :80\n {option}\n server a a:80 {a}\n server b b:80 {b}\n")));
+    public async Task HAProxy(string option, string a, string b, string verdict) =>
+        Assert.Equal(
+            verdict,
+            await VerdictAsync(
+                Behind(
+                    "haproxy",
+                    "/usr/local/etc/haproxy/haproxy.cfg",
+                    $"listen web\n mode http\n bind :80\n {option}\n server a a:80 {a}\n server b b:80 {b}\n"
+                )
+            )
+        );
 
     [Theory]
     [InlineData("", "a b")]
@@ -52,49 +82,100 @@ public sealed class ProxyFailoverTests
     [InlineData("lb_retries 1\nlb_policy round_robin", Partly)]
     [InlineData("health_uri /well", "")]
     public async Task Caddy(string settings, string verdict) =>
-        Assert.Equal(verdict, await VerdictAsync(Behind("caddy", "/etc/caddy/Caddyfile", $":80 {{\nreverse_proxy a:80 b:80 {{\n{settings}\n}}\n}}\n")));
+        Assert.Equal(
+            verdict,
+            await VerdictAsync(
+                Behind("caddy", "/etc/caddy/Caddyfile", $":80 {{\nreverse_proxy a:80 b:80 {{\n{settings}\n}}\n}}\n")
+            )
+        );
 
     [Theory]
     [InlineData("", "a b")]
     [InlineData("""  "HealthCheck": { "Passive": { "Enabled": true } },""", Partly)]
     [InlineData("""  "HealthCheck": { "Active": { "Enabled": "True" } },""", "")]
-    [InlineData("""  "HealthCheck": { "Active": { "Enabled": true } }, "SessionAffinity": { "Enabled": true, "FailurePolicy": "Return503Error" },""", "a b")]
-    public async Task Yarp(string settings, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind("acme/door", "/unused", "")
-        .Program("door", """builder.Services.AddReverseProxy().LoadFromConfig(builder.Configuration.GetSection("ReverseProxy"));""", "app.MapReverseProxy();", "", "Yarp.ReverseProxy")
-        .File("door/appsettings.json", $$"""
-        { "ReverseProxy": {
-          "Routes": { "all": { "ClusterId": "both", "Match": { "Path": "/" } } },
-          "Clusters": { "both": { {{settings}} "Destinations": { "a": { "Address": "http://a" }, "b": { "Address": "http://b" } } } } } }
-        """)));
+    [InlineData(
+        """  "HealthCheck": { "Active": { "Enabled": true } }, "SessionAffinity": { "Enabled": true, "FailurePolicy": "Return503Error" },""",
+        "a b"
+    )]
+    public async Task Yarp(string settings, string verdict) =>
+        Assert.Equal(
+            verdict,
+            await VerdictAsync(
+                Behind("acme/door", "/unused", "")
+                    .Program(
+                        "door",
+                        """builder.Services.AddReverseProxy().LoadFromConfig(builder.Configuration.GetSection("ReverseProxy"));""",
+                        "app.MapReverseProxy();",
+                        "",
+                        "Yarp.ReverseProxy"
+                    )
+                    .File(
+                        "door/appsettings.json",
+                        $$"""
+                        { "ReverseProxy": {
+                          "Routes": { "all": { "ClusterId": "both", "Match": { "Path": "/" } } },
+                          "Clusters": { "both": { {{settings}} "Destinations": { "a": { "Address": "http://a" }, "b": { "Address": "http://b" } } } } } }
+                        """
+                    )
+            )
+        );
 
     [Theory]
     [InlineData("proxy_pass http://a;", true)]
     [InlineData("resolver 127.0.0.11; set $to a; proxy_pass http://$to;", false)]
     public async Task Nginx_needs_the_names_that_it_looks_up_when_it_starts(string pass, bool isNeeded)
     {
-        var assessment = await Behind("nginx", "/etc/nginx/conf.d/site.conf", $"server {{ listen 80; location / {{ {pass} }} }}").ScanAsync();
+        var assessment = await Behind("nginx", "/etc/nginx/conf.d/site.conf", $"server {{ listen 80; location / {{ {pass} }} }}")
+            .ScanAsync();
         Assert.Equal(isNeeded, assessment.System.Targets[0].Dependencies.Any(d => d.Phase == Phase.Startup));
     }
 
     [Theory]
     [InlineData("Production", "")]
     [InlineData("Staging", "a b")]
-    public async Task Yarp_has_the_checks_of_its_environment(string environment, string verdict) => Assert.Equal(verdict, await VerdictAsync(
-        new SmallSystem().Deploy("desk", 2).Deploy("a", 1).Deploy("b", 1).Program("desk", "builder.Services.AddReverseProxy();", "app.MapReverseProxy();", "", "Yarp.ReverseProxy")
-            .File($"desk/appsettings.{environment}.json", """{ "ReverseProxy": { "Clusters": { "both": { "HealthCheck": { "Active": { "Enabled": true } } } } } }""")
-            .File("desk/appsettings.json", """
-                { "ReverseProxy": {
-                  "Routes": { "all": { "ClusterId": "both", "Match": { "Path": "/" } } },
-                  "Clusters": { "both": { "Destinations": { "a": { "Address": "http://a" }, "b": { "Address": "http://b" } } } } } }
-                """)));
+    public async Task Yarp_has_the_checks_of_its_environment(string environment, string verdict) =>
+        Assert.Equal(
+            verdict,
+            await VerdictAsync(
+                new SmallSystem()
+                    .Deploy("desk", 2)
+                    .Deploy("a", 1)
+                    .Deploy("b", 1)
+                    .Program("desk", "builder.Services.AddReverseProxy();", "app.MapReverseProxy();", "", "Yarp.ReverseProxy")
+                    .File(
+                        $"desk/appsettings.{environment}.json",
+                        """{ "ReverseProxy": { "Clusters": { "both": { "HealthCheck": { "Active": { "Enabled": true } } } } } }"""
+                    )
+                    .File(
+                        "desk/appsettings.json",
+                        """
+                        { "ReverseProxy": {
+                          "Routes": { "all": { "ClusterId": "both", "Match": { "Path": "/" } } },
+                          "Clusters": { "both": { "Destinations": { "a": { "Address": "http://a" }, "b": { "Address": "http://b" } } } } } }
+                        """
+                    )
+            )
+        );
 
     [Theory]
     [InlineData("max_fails=0", "a b")]
     [InlineData("", Partly)]
-    public async Task Nginx_that_neither_tries_again_nor_counts_failures_needs_each(string server, string verdict) => Assert.Equal(verdict, await VerdictAsync(new SmallSystem()
-        .File("compose.yaml", "services:\n  door: { build: ., ports: ['80:80'] }\n  a: { image: acme/a }\n  b: { image: acme/b }")
-        .File("Dockerfile", "FROM nginx\nCOPY sites/*.conf /etc/nginx/conf.d/")
-        .File("sites/one.conf", $"upstream both {{ server a {server}; server b {server}; }}\nserver {{ listen 80; location / {{ proxy_pass http://both; proxy_next_upstream off; }} }}")));
+    public async Task Nginx_that_neither_tries_again_nor_counts_failures_needs_each(string server, string verdict) =>
+        Assert.Equal(
+            verdict,
+            await VerdictAsync(
+                new SmallSystem()
+                    .File(
+                        "compose.yaml",
+                        "services:\n  door: { build: ., ports: ['80:80'] }\n  a: { image: acme/a }\n  b: { image: acme/b }"
+                    )
+                    .File("Dockerfile", "FROM nginx\nCOPY sites/*.conf /etc/nginx/conf.d/")
+                    .File(
+                        "sites/one.conf",
+                        $"upstream both {{ server a {server}; server b {server}; }}\nserver {{ listen 80; location / {{ proxy_pass http://both; proxy_next_upstream off; }} }}"
+                    )
+            )
+        );
 
     [Theory]
     [InlineData("loadBalancer: { servers: *both }", "", "a b")]
@@ -104,28 +185,43 @@ public sealed class ProxyFailoverTests
     [InlineData("weighted: { services: [{ name: one }, { name: two }] }", "", "a b")]
     [InlineData("weighted: { healthCheck: {}, services: [{ name: one }, { name: two }] }", "", "")]
     [InlineData("failover: { service: one, fallback: two }", "", "")]
-    public async Task Traefik(string service, string middleware, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind("traefik", "/etc/traefik/routes.yml", $$"""
-        http:
-          routers: { all: { rule: 'PathPrefix(`/`)', service: shop, middlewares: [{{middleware}}] } }
-          middlewares: { again: { retry: { attempts: 2 } } }
-          services:
-            unused: { loadBalancer: { servers: &both [{ url: 'http://a' }, { url: 'http://b' }] } }
-            one: { loadBalancer: { servers: [{ url: 'http://a' }], healthCheck: { path: / } } }
-            two: { loadBalancer: { servers: [{ url: 'http://b' }], healthCheck: { path: / } } }
-            shop: { {{service}} }
-        """)));
+    public async Task Traefik(string service, string middleware, string verdict) =>
+        Assert.Equal(
+            verdict,
+            await VerdictAsync(
+                Behind(
+                    "traefik",
+                    "/etc/traefik/routes.yml",
+                    $$"""
+                    http:
+                      routers: { all: { rule: 'PathPrefix(`/`)', service: shop, middlewares: [{{middleware}}] } }
+                      middlewares: { again: { retry: { attempts: 2 } } }
+                      services:
+                        unused: { loadBalancer: { servers: &both [{ url: 'http://a' }, { url: 'http://b' }] } }
+                        one: { loadBalancer: { servers: [{ url: 'http://a' }], healthCheck: { path: / } } }
+                        two: { loadBalancer: { servers: [{ url: 'http://b' }], healthCheck: { path: / } } }
+                        shop: { {{service}} }
+                    """
+                )
+            )
+        );
 
     [Theory]
     [InlineData("true", "door")]
     [InlineData("false", "a door")]
     public async Task Containers_whose_labels_name_one_service_of_Traefik_stand_in_for_each_other(string isEnabled, string needed)
     {
-        var found = await new SmallSystem().File("compose.yaml", $$"""
-            services:
-              door: { image: traefik, ports: ['80:80'], command: [--providers.docker] }
-              a: { image: acme/a, labels: ['traefik.http.routers.shop.rule=Host(`shop.test`)', traefik.http.services.shop.loadbalancer.server.port=80] }
-              b: { image: acme/b, labels: { traefik.enable: '{{isEnabled}}', traefik.http.services.shop.loadbalancer.server.port: 80 } }
-            """).SinglePointsAsync();
+        var found = await new SmallSystem()
+            .File(
+                "compose.yaml",
+                $$"""
+                services:
+                  door: { image: traefik, ports: ['80:80'], command: [--providers.docker] }
+                  a: { image: acme/a, labels: ['traefik.http.routers.shop.rule=Host(`shop.test`)', traefik.http.services.shop.loadbalancer.server.port=80] }
+                  b: { image: acme/b, labels: { traefik.enable: '{{isEnabled}}', traefik.http.services.shop.loadbalancer.server.port: 80 } }
+                """
+            )
+            .SinglePointsAsync();
 
         Assert.Equal(needed, string.Join(' ', found.Select(f => f.NodeName)));
     }
@@ -134,45 +230,90 @@ public sealed class ProxyFailoverTests
     [InlineData("", 0, "a b")]
     [InlineData("", 1, "a")]
     [InlineData("outlier_detection: {}", 1, "")]
-    public async Task Envoy(string setting, int priority, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind("envoyproxy/envoy", "/etc/envoy/envoy.yaml", $$"""
-        static_resources:
-          listeners: [{ address: { socket_address: { port_value: 80 } }, filter_chains: [{ filters: [{ typed_config: { cluster: both } }] }] }]
-          clusters:
-          - name: both
-            {{setting}}
-            load_assignment:
-              endpoints:
-              - { lb_endpoints: [{ endpoint: { address: { socket_address: { address: a } } } }] }
-              - { priority: {{priority}}, lb_endpoints: [{ endpoint: { address: { socket_address: { address: b } } } }] }
-        """)));
+    public async Task Envoy(string setting, int priority, string verdict) =>
+        Assert.Equal(
+            verdict,
+            await VerdictAsync(
+                Behind(
+                    "envoyproxy/envoy",
+                    "/etc/envoy/envoy.yaml",
+                    $$"""
+                    static_resources:
+                      listeners: [{ address: { socket_address: { port_value: 80 } }, filter_chains: [{ filters: [{ typed_config: { cluster: both } }] }] }]
+                      clusters:
+                      - name: both
+                        {{setting}}
+                        load_assignment:
+                          endpoints:
+                          - { lb_endpoints: [{ endpoint: { address: { socket_address: { address: a } } } }] }
+                          - { priority: {{priority}}, lb_endpoints: [{ endpoint: { address: { socket_address: { address: b } } } }] }
+                    """
+                )
+            )
+        );
 
     [Theory]
     [InlineData("", Partly)]
     [InlineData("hcmethod=GET", "")]
-    public async Task Apache(string setting, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind(
-        "httpd", "/usr/local/apache2/conf/httpd.conf",
-        $"<Proxy \"balancer://both\">\nBalancerMember http://a {setting}\nBalancerMember http://b {setting}\n</Proxy>\nProxyPass / balancer://both/")));
+    public async Task Apache(string setting, string verdict) =>
+        Assert.Equal(
+            verdict,
+            await VerdictAsync(
+                Behind(
+                    "httpd",
+                    "/usr/local/apache2/conf/httpd.conf",
+                    $"<Proxy \"balancer://both\">\nBalancerMember http://a {setting}\nBalancerMember http://b {setting}\n</Proxy>\nProxyPass / balancer://both/"
+                )
+            )
+        );
 
     [Theory]
     [InlineData("round_robin", "", "a b")]
     [InlineData("fallback", "", "a")]
     [InlineData("round_robin", ".probe = well;", "")]
-    public async Task Varnish(string director, string probe, string verdict) => Assert.Equal(verdict, await VerdictAsync(Behind("varnish", "/etc/varnish/default.vcl", $$"""
-        backend one { .host = "a"; .port = "80"; {{probe}} } # .probe comes later
-        backend two { .host = "b"; {{probe}} }
-        sub vcl_init { new both = directors.{{director}}(); both.add_backend(one); both.add_backend(two); }
-        sub vcl_recv { set req.backend_hint = both.backend(); }
-        """)));
+    public async Task Varnish(string director, string probe, string verdict) =>
+        Assert.Equal(
+            verdict,
+            await VerdictAsync(
+                Behind(
+                    "varnish",
+                    "/etc/varnish/default.vcl",
+                    $$"""
+                    backend one { .host = "a"; .port = "80"; {{probe}} } # .probe comes later
+                    backend two { .host = "b"; {{probe}} }
+                    sub vcl_init { new both = directors.{{director}}(); both.add_backend(one); both.add_backend(two); }
+                    sub vcl_recv { set req.backend_hint = both.backend(); }
+                    """
+                )
+            )
+        );
 
     [Fact]
-    public async Task A_host_list_of_PgBouncer_is_no_failover() => Assert.Equal(Partly, await VerdictAsync(
-        Behind("pgbouncer", "/etc/pgbouncer/pgbouncer.ini", "[databases]\nshop = host=a,b password=x\n[pgbouncer]\nlisten_port = 80")));
+    public async Task A_host_list_of_PgBouncer_is_no_failover() =>
+        Assert.Equal(
+            Partly,
+            await VerdictAsync(
+                Behind(
+                    "pgbouncer",
+                    "/etc/pgbouncer/pgbouncer.ini",
+                    "[databases]\nshop = host=a,b password=x\n[pgbouncer]\nlisten_port = 80"
+                )
+            )
+        );
 
     [Fact]
-    public async Task A_configuration_that_passes_through_a_build_stage_is_read() => Assert.Contains(await new SmallSystem()
-        .File("compose.yaml", "services: { door: { build: door, ports: ['80:80'] }, desk: { image: acme/desk } }")
-        .File("door/Dockerfile", "FROM node AS pages\nWORKDIR /src\nCOPY . .\nFROM nginx\nCOPY --from=pages /src/site.conf /etc/nginx/conf.d/")
-        .File("door/site.conf", "server { listen 80; location / { proxy_pass http://desk; } }").SinglePointsAsync(), f => f.NodeName == "desk");
+    public async Task A_configuration_that_passes_through_a_build_stage_is_read() =>
+        Assert.Contains(
+            await new SmallSystem()
+                .File("compose.yaml", "services: { door: { build: door, ports: ['80:80'] }, desk: { image: acme/desk } }")
+                .File(
+                    "door/Dockerfile",
+                    "FROM node AS pages\nWORKDIR /src\nCOPY . .\nFROM nginx\nCOPY --from=pages /src/site.conf /etc/nginx/conf.d/"
+                )
+                .File("door/site.conf", "server { listen 80; location / { proxy_pass http://desk; } }")
+                .SinglePointsAsync(),
+            f => f.NodeName == "desk"
+        );
 
     [Theory]
     [InlineData(2, "", Partly)]
@@ -180,22 +321,48 @@ public sealed class ProxyFailoverTests
     [InlineData(1, "", "a")]
     public async Task Traefik_chooses_among_the_replicas_of_one_service(int replicas, string check, string verdict)
     {
-        var scan = await new SmallSystem().File("compose.yaml", $$"""
-            services:
-              door: { image: traefik, ports: ['80:80'], command: [--providers.docker] }
-              a: { image: acme/a, deploy: { replicas: {{replicas}} }, labels: ['traefik.http.routers.shop.rule=Host(`shop.test`)'], {{check}} }
-            """).ScanAsync();
-        Assert.Equal(verdict, string.Concat(scan.Findings.Select(f => f.RuleId == "SPOF7012" ? Partly : f is { RuleId: "SPOF7001", NodeName: "a" } ? "a" : "")));
+        var scan = await new SmallSystem()
+            .File(
+                "compose.yaml",
+                $$"""
+                services:
+                  door: { image: traefik, ports: ['80:80'], command: [--providers.docker] }
+                  a: { image: acme/a, deploy: { replicas: {{replicas}} }, labels: ['traefik.http.routers.shop.rule=Host(`shop.test`)'], {{check}} }
+                """
+            )
+            .ScanAsync();
+        Assert.Equal(
+            verdict,
+            string.Concat(
+                scan.Findings.Select(f =>
+                    f.RuleId == "SPOF7012" ? Partly
+                    : f is { RuleId: "SPOF7001", NodeName: "a" } ? "a"
+                    : ""
+                )
+            )
+        );
     }
 
     [Theory]
     [InlineData("", Partly)]
     [InlineData("health_checks: [{}],", "")]
-    public async Task Envoy_chooses_among_the_replicas_of_one_service(string check, string verdict) => Assert.Equal(verdict, await VerdictAsync(new SmallSystem()
-        .File("compose.yaml", "services:\n  door: { image: envoyproxy/envoy, ports: ['80:80'], volumes: ['./proxy.conf:/etc/envoy/envoy.yaml'] }\n  a: { image: acme/a, deploy: { replicas: 2 } }")
-        .File("proxy.conf", $$"""
-        static_resources:
-          listeners: [{ address: { socket_address: { port_value: 80 } }, filter_chains: [{ filters: [{ typed_config: { cluster: all } }] }] }]
-          clusters: [{ name: all, {{check}} load_assignment: { endpoints: [{ lb_endpoints: [{ endpoint: { address: { socket_address: { address: a } } } }] }] } }]
-        """)));
+    public async Task Envoy_chooses_among_the_replicas_of_one_service(string check, string verdict) =>
+        Assert.Equal(
+            verdict,
+            await VerdictAsync(
+                new SmallSystem()
+                    .File(
+                        "compose.yaml",
+                        "services:\n  door: { image: envoyproxy/envoy, ports: ['80:80'], volumes: ['./proxy.conf:/etc/envoy/envoy.yaml'] }\n  a: { image: acme/a, deploy: { replicas: 2 } }"
+                    )
+                    .File(
+                        "proxy.conf",
+                        $$"""
+                        static_resources:
+                          listeners: [{ address: { socket_address: { port_value: 80 } }, filter_chains: [{ filters: [{ typed_config: { cluster: all } }] }] }]
+                          clusters: [{ name: all, {{check}} load_assignment: { endpoints: [{ lb_endpoints: [{ endpoint: { address: { socket_address: { address: a } } } }] }] } }]
+                        """
+                    )
+            )
+        );
 }

@@ -7,13 +7,26 @@ public sealed class SdkDefaultTests
 {
     [Theory]
     [InlineData("AWSSDK.S3", """new AmazonS3Client().GetObjectAsync("a", "b")""", 2, true)]
-    [InlineData("AWSSDK.S3", """new AmazonS3Client(new AmazonS3Config { Timeout = TimeSpan.FromSeconds(3) }).GetObjectAsync("a", "b")""", null, false)]
+    [InlineData(
+        "AWSSDK.S3",
+        """new AmazonS3Client(new AmazonS3Config { Timeout = TimeSpan.FromSeconds(3) }).GetObjectAsync("a", "b")""",
+        null,
+        false
+    )]
     [InlineData("Stripe.net", """new ChargeService().GetAsync("a")""", 2, false)]
-    [InlineData("Stripe.net", """{ StripeConfiguration.MaxNetworkRetries = 5; return new ChargeService().GetAsync("a"); }""", null, false)]
+    [InlineData(
+        "Stripe.net",
+        """{ StripeConfiguration.MaxNetworkRetries = 5; return new ChargeService().GetAsync("a"); }""",
+        null,
+        false
+    )]
     public async Task Retries_and_waits_are_those_of_the_library(string package, string handler, int? retries, bool isUnlimited)
     {
-        var scan = await new SmallSystem().Program("desk", "", $"app.MapGet(\"/\", () => {handler});", "", package)
-            .Imports("desk", package == "Stripe.net" ? "Stripe" : "Amazon.S3").Deploy("desk", 2).ScanAsync();
+        var scan = await new SmallSystem()
+            .Program("desk", "", $"app.MapGet(\"/\", () => {handler});", "", package)
+            .Imports("desk", package == "Stripe.net" ? "Stripe" : "Amazon.S3")
+            .Deploy("desk", 2)
+            .ScanAsync();
 
         var client = scan.System.Targets[0].Dependencies.Single(d => d.Client is not null).Client!;
         Assert.Equal((retries, isUnlimited), (client.Retries, client.IsUnlimited));
@@ -27,9 +40,20 @@ public sealed class SdkDefaultTests
     [InlineData("GetAsync(new RestRequest())", "return answer.IsSuccessful ? 1 : 0;", true)]
     public async Task A_failure_that_stands_in_the_answer_is_handled_without_a_catch(string call, string then, bool stops)
     {
-        var (client, package) = call.StartsWith("Search", StringComparison.Ordinal) ? ("ElasticsearchClient", "Elastic.Clients.Elasticsearch") : ("RestClient", "RestSharp");
-        var system = new SmallSystem().Deploy("desk", 2).Deploy("finder", 1).Imports("desk", package).Program(
-            "desk", $"""builder.Services.AddSingleton(new {client}(new Uri("http://finder")));""", $$"""app.MapGet("/", async ({{client}} c) => { var answer = await c.{{call}}; {{then}} });""", "", package);
+        var (client, package) = call.StartsWith("Search", StringComparison.Ordinal)
+            ? ("ElasticsearchClient", "Elastic.Clients.Elasticsearch")
+            : ("RestClient", "RestSharp");
+        var system = new SmallSystem()
+            .Deploy("desk", 2)
+            .Deploy("finder", 1)
+            .Imports("desk", package)
+            .Program(
+                "desk",
+                $"""builder.Services.AddSingleton(new {client}(new Uri("http://finder")));""",
+                $$"""app.MapGet("/", async ({{client}} c) => { var answer = await c.{{call}}; {{then}} });""",
+                "",
+                package
+            );
 
         Assert.Equal(stops, (await system.SinglePointsAsync()).Length > 0);
     }
@@ -40,11 +64,21 @@ public sealed class SdkDefaultTests
     [InlineData("client.AddStandardResilienceHandler();", null)]
     public async Task Only_a_retry_turns_to_another_endpoint_of_service_discovery(string handler, Verdict? verdict)
     {
-        var scan = await new SmallSystem().Deploy("desk", 2).Deploy("north", 1).Deploy("south", 1).Imports("desk", "Microsoft.Extensions.Http.Resilience")
-            .File("desk/appsettings.json", """{ "Services": { "stock": { "http": ["http://north", "http://south"] } } }""").Program(
-                "desk", $"""var client = builder.Services.AddHttpClient("stock", c => c.BaseAddress = new("http://stock")); {handler} client.AddServiceDiscovery();""",
-                """app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("stock").GetStringAsync("/"));""", "",
-                "Microsoft.Extensions.Http.Resilience@11.0.1", "Microsoft.Extensions.ServiceDiscovery").ScanAsync();
+        var scan = await new SmallSystem()
+            .Deploy("desk", 2)
+            .Deploy("north", 1)
+            .Deploy("south", 1)
+            .Imports("desk", "Microsoft.Extensions.Http.Resilience")
+            .File("desk/appsettings.json", """{ "Services": { "stock": { "http": ["http://north", "http://south"] } } }""")
+            .Program(
+                "desk",
+                $"""var client = builder.Services.AddHttpClient("stock", c => c.BaseAddress = new("http://stock")); {handler} client.AddServiceDiscovery();""",
+                """app.MapGet("/", (IHttpClientFactory f) => f.CreateClient("stock").GetStringAsync("/"));""",
+                "",
+                "Microsoft.Extensions.Http.Resilience@11.0.1",
+                "Microsoft.Extensions.ServiceDiscovery"
+            )
+            .ScanAsync();
 
         Assert.Equal(verdict, scan.Findings.SingleOrDefault(f => f is { RuleId: "SPOF7001", NodeName: "south" })?.Verdict);
     }

@@ -6,44 +6,106 @@ namespace Spof.Tool.Tests.Joins;
 public sealed class WorkBesideRequestsTests
 {
     private const string Ask = """Npgsql.NpgsqlDataSource.Create("Host=pg").OpenConnection()""";
-    private const string Bus = """builder.Services.AddMassTransit(b => { b.AddConsumer<Due>(); b.UsingRabbitMq((_, r) => r.Host("queue")); });""";
-    private const string Consumer = "class Due : IConsumer<string> { public Task Consume(ConsumeContext<string> c) => Task.CompletedTask; }";
+    private const string Bus =
+        """builder.Services.AddMassTransit(b => { b.AddConsumer<Due>(); b.UsingRabbitMq((_, r) => r.Host("queue")); });""";
+    private const string Consumer =
+        "class Due : IConsumer<string> { public Task Consume(ConsumeContext<string> c) => Task.CompletedTask; }";
     private const string Hosted = "builder.Services.AddHostedService<Due>();";
-    private const string Loop = "class Due : BackgroundService { protected override async Task ExecuteAsync(CancellationToken t) { ";
-    private const string Channel = """var channel = await (await new ConnectionFactory { HostName = "queue" }.CreateConnectionAsync()).CreateChannelAsync(); """;
+    private const string Loop =
+        "class Due : BackgroundService { protected override async Task ExecuteAsync(CancellationToken t) { ";
+    private const string Channel =
+        """var channel = await (await new ConnectionFactory { HostName = "queue" }.CreateConnectionAsync()).CreateChannelAsync(); """;
 
     [Theory]
     [InlineData(Bus, Ask, Consumer, "pg: desk 1; queue: desk consume Due 2")]
-    [InlineData("", "1", "class Due : Quartz.IJob { public async Task Execute(Quartz.IJobExecutionContext c) => " + Ask + "; }", "pg: desk job Due 2")]
-    [InlineData(Hosted, "1", Loop + Channel + """await channel.BasicConsumeAsync("due", true, null); } }""", "queue: desk background Due 2")]
+    [InlineData(
+        "",
+        "1",
+        "class Due : Quartz.IJob { public async Task Execute(Quartz.IJobExecutionContext c) => " + Ask + "; }",
+        "pg: desk job Due 2"
+    )]
+    [InlineData(
+        Hosted,
+        "1",
+        Loop + Channel + """await channel.BasicConsumeAsync("due", true, null); } }""",
+        "queue: desk background Due 2"
+    )]
     [InlineData(Hosted, "1", Loop + Channel + """await channel.QueueDeclareAsync("due"); } }""", "")]
-    public async Task Work_stops_with_what_it_needs_and_routes_with_what_they_need(string setup, string answer, string types, string stops)
+    public async Task Work_stops_with_what_it_needs_and_routes_with_what_they_need(
+        string setup,
+        string answer,
+        string types,
+        string stops
+    )
     {
-        var scan = await new SmallSystem().Deploy("desk", 2).Deploy("pg", 1, image: "postgres:17").Deploy("queue", 1, image: "rabbitmq:4").Imports("desk", "MassTransit", "RabbitMQ.Client")
-            .Program("desk", setup, $"""app.MapGet("/", () => {answer});""", types, "MassTransit.RabbitMQ", "RabbitMQ.Client", "Npgsql", "Quartz").ScanAsync();
+        var scan = await new SmallSystem()
+            .Deploy("desk", 2)
+            .Deploy("pg", 1, image: "postgres:17")
+            .Deploy("queue", 1, image: "rabbitmq:4")
+            .Imports("desk", "MassTransit", "RabbitMQ.Client")
+            .Program(
+                "desk",
+                setup,
+                $"""app.MapGet("/", () => {answer});""",
+                types,
+                "MassTransit.RabbitMQ",
+                "RabbitMQ.Client",
+                "Npgsql",
+                "Quartz"
+            )
+            .ScanAsync();
 
-        Assert.Equal(stops, string.Join("; ", from finding in scan.Findings
-                                              where finding is { RuleId: "SPOF7001", Verdict: Verdict.Certain } && finding.Modes.Contains(Mode.Write)
-                                              from entry in scan.System.Targets[0].EntryPoints
-                                              where finding.Stops.Contains(entry.Id)
-                                              orderby finding.NodeName
-                                              select $"{finding.NodeName}: {entry.Name} {entry.Tier}"));
+        Assert.Equal(
+            stops,
+            string.Join(
+                "; ",
+                from finding in scan.Findings
+                where finding is { RuleId: "SPOF7001", Verdict: Verdict.Certain } && finding.Modes.Contains(Mode.Write)
+                from entry in scan.System.Targets[0].EntryPoints
+                where finding.Stops.Contains(entry.Id)
+                orderby finding.NodeName
+                select $"{finding.NodeName}: {entry.Name} {entry.Tier}"
+            )
+        );
     }
 
     [Theory]
     [InlineData("Microsoft.NET.Sdk.Worker", "Host.CreateApplicationBuilder().Build().Run();", "")]
     [InlineData("Microsoft.NET.Sdk", "System.Console.ReadLine();", "")]
     [InlineData("Microsoft.NET.Sdk", "WebApplication.Create().Run();", "GET /loans")]
-    public async Task A_program_answers_the_controllers_of_one_that_it_references_only_with_a_server_of_its_own(string sdk, string start, string routes)
+    public async Task A_program_answers_the_controllers_of_one_that_it_references_only_with_a_server_of_its_own(
+        string sdk,
+        string start,
+        string routes
+    )
     {
-        var scan = await new SmallSystem().Imports("desk", "Microsoft.AspNetCore.Mvc")
-            .Program("desk", "", """app.MapGet("/hours", () => 1);""", """public class LoansController : ControllerBase { [HttpGet("/loans")] public int Get() => 1; }""")
-            .File("night/Program.cs", start).File("night/night.csproj", $"""
+        var scan = await new SmallSystem()
+            .Imports("desk", "Microsoft.AspNetCore.Mvc")
+            .Program(
+                "desk",
+                "",
+                """app.MapGet("/hours", () => 1);""",
+                """public class LoansController : ControllerBase { [HttpGet("/loans")] public int Get() => 1; }"""
+            )
+            .File("night/Program.cs", start)
+            .File(
+                "night/night.csproj",
+                $"""
                 <Project Sdk="{sdk}">
                   <PropertyGroup><TargetFramework>net10.0</TargetFramework><OutputType>Exe</OutputType></PropertyGroup>
                   <ItemGroup><ProjectReference Include="../desk/desk.csproj" /></ItemGroup>
                 </Project>
-                """).ScanAsync();
-        Assert.Equal(routes, string.Join(", ", scan.System.Projects.Single(p => p.AssemblyName == "night").Entries.Where(e => e.Kind == EntryKind.Route).Select(e => e.Name)));
+                """
+            )
+            .ScanAsync();
+        Assert.Equal(
+            routes,
+            string.Join(
+                ", ",
+                scan.System.Projects.Single(p => p.AssemblyName == "night")
+                    .Entries.Where(e => e.Kind == EntryKind.Route)
+                    .Select(e => e.Name)
+            )
+        );
     }
 }

@@ -8,15 +8,17 @@ public sealed class DraftTests
 {
     private static string[] Files() => Directory.GetFiles(Path.GetTempPath(), "spof-????????????????????????????????");
 
-    private static Draft Of(string text, int times, string? place = null) => Draft.WriteDraft(
-        stream =>
-        {
-            for (var i = 0; i < times; i++)
+    private static Draft Of(string text, int times, string? place = null) =>
+        Draft.WriteDraft(
+            stream =>
             {
-                stream.Write(Encoding.UTF8.GetBytes(text));
-            }
-        },
-        place);
+                for (var i = 0; i < times; i++)
+                {
+                    stream.Write(Encoding.UTF8.GetBytes(text));
+                }
+            },
+            place
+        );
 
     [Theory]
     [InlineData(0)]

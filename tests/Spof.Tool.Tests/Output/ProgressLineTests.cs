@@ -51,8 +51,15 @@ public sealed class ProgressLineTests
     [Fact]
     public void Elsewhere_a_plain_line_comes_every_ten_seconds_at_most()
     {
-        var shown = Shown(false, true, [.. Enumerable.Range(1, 29).Select(i => (1, new CodeProgress(i, 30, "A.csproj", "B.csproj")))]);
-        Assert.Equal("reading C#: 10 of 30 projects, still at B.csproj\nreading C#: 20 of 30 projects, still at B.csproj\n", shown);
+        var shown = Shown(
+            false,
+            true,
+            [.. Enumerable.Range(1, 29).Select(i => (1, new CodeProgress(i, 30, "A.csproj", "B.csproj")))]
+        );
+        Assert.Equal(
+            "reading C#: 10 of 30 projects, still at B.csproj\nreading C#: 20 of 30 projects, still at B.csproj\n",
+            shown
+        );
     }
 
     [Theory]
@@ -66,5 +73,9 @@ public sealed class ProgressLineTests
 
     [Fact]
     public void A_name_from_the_repository_moves_no_cursor() =>
-        Assert.DoesNotContain("\u001b[31m", Shown(false, true, (10, Step with { Slowest = "\u001b[31mred.csproj" })), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "\u001b[31m",
+            Shown(false, true, (10, Step with { Slowest = "\u001b[31mred.csproj" })),
+            StringComparison.Ordinal
+        );
 }

@@ -12,9 +12,23 @@ public sealed class Browser : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        if ((Environment.GetEnvironmentVariable("SPOF_BROWSER") ?? Programs.Find("chromium", "chromium-browser", "google-chrome")) is { } path)
+        if (
+            (
+                Environment.GetEnvironmentVariable("SPOF_BROWSER")
+                ?? Programs.Find("chromium", "chromium-browser", "google-chrome")
+            ) is
+            { } path
+        )
         {
-            _browser = await Puppeteer.LaunchAsync(new() { ExecutablePath = path, Args = ["--disable-gpu", .. Environment.IsPrivilegedProcess ? ["--no-sandbox"] : Array.Empty<string>()], Timeout = 300_000, ProtocolTimeout = 300_000 });
+            _browser = await Puppeteer.LaunchAsync(
+                new()
+                {
+                    ExecutablePath = path,
+                    Args = ["--disable-gpu", .. Environment.IsPrivilegedProcess ? ["--no-sandbox"] : Array.Empty<string>()],
+                    Timeout = 300_000,
+                    ProtocolTimeout = 300_000,
+                }
+            );
         }
     }
 

@@ -18,15 +18,38 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
     private const string Database = "k8s:shop/StatefulSet/orders-db";
 
     private static readonly string[] Views =
-        ["view=flow", $"view=flow&part={Database}&gone={Database}", "view=domains&gone=domain:zone/eu-west-1a", "tab=findings", "tab=fixes", "tab=domains", "tab=load", "tab=budget", "tab=coverage", "tab=method"];
+    [
+        "view=flow",
+        $"view=flow&part={Database}&gone={Database}",
+        "view=domains&gone=domain:zone/eu-west-1a",
+        "tab=findings",
+        "tab=fixes",
+        "tab=domains",
+        "tab=load",
+        "tab=budget",
+        "tab=coverage",
+        "tab=method",
+    ];
 
-    private static Task ShowAsync(IPage page, string state) => page.EvaluateFunctionAsync("state => { history.pushState(null, '', '#' + state); dispatchEvent(new PopStateEvent('popstate')); }", state);
+    private static Task ShowAsync(IPage page, string state) =>
+        page.EvaluateFunctionAsync(
+            "state => { history.pushState(null, '', '#' + state); dispatchEvent(new PopStateEvent('popstate')); }",
+            state
+        );
 
-    private static Task<string> TextAsync(IPage page, string selector) => page.EvaluateFunctionAsync<string>("selector => document.querySelector(selector).textContent", selector);
+    private static Task<string> TextAsync(IPage page, string selector) =>
+        page.EvaluateFunctionAsync<string>("selector => document.querySelector(selector).textContent", selector);
 
     private static async Task TabToAsync(IPage page, string text)
     {
-        for (var pressed = 0; !await page.EvaluateFunctionAsync<bool>("text => document.activeElement.matches('button') && document.activeElement.textContent.startsWith(text)", text); pressed++)
+        for (
+            var pressed = 0;
+            !await page.EvaluateFunctionAsync<bool>(
+                "text => document.activeElement.matches('button') && document.activeElement.textContent.startsWith(text)",
+                text
+            );
+            pressed++
+        )
         {
             Assert.True(pressed < 60, $"The keyboard does not reach '{text}'.");
             await page.Keyboard.PressAsync("Tab");
@@ -35,7 +58,13 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         await page.Keyboard.PressAsync("Enter");
     }
 
-    private static SystemModel SystemOf(DeploymentTarget target) => new() { Name = "random", Environment = "Production", Targets = [target] };
+    private static SystemModel SystemOf(DeploymentTarget target) =>
+        new()
+        {
+            Name = "random",
+            Environment = "Production",
+            Targets = [target],
+        };
 
     [Fact]
     public async Task It_asks_for_nothing_but_itself_keeps_its_policy_and_shows_a_hostile_name_as_text()
@@ -43,7 +72,8 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         using var shop = new Shop();
         shop.Write("deploy/app.yaml", FormatTests.Hostile(Shop.Manifest));
         await using var page = await browser.NewPageAsync();
-        List<string> requests = [], complaints = [];
+        List<string> requests = [],
+            complaints = [];
         page.Request += (_, e) => requests.Add(e.Request.Url);
         page.Console += (_, e) => complaints.Add(e.Message.Text);
         page.PageError += (_, e) => complaints.Add(e.Message);
@@ -57,9 +87,17 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
 
         await ShowAsync(page, "");
         Assert.Contains("<img src=x>", await TextAsync(page, "main"), StringComparison.Ordinal);
-        Assert.StartsWith("file:", Assert.Single(requests, url => !url.StartsWith("data:", StringComparison.Ordinal)), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "file:",
+            Assert.Single(requests, url => !url.StartsWith("data:", StringComparison.Ordinal)),
+            StringComparison.Ordinal
+        );
         Assert.Empty(complaints);
-        Assert.False(await page.EvaluateExpressionAsync<bool>("document.body.append(Object.assign(document.createElement('script'), { text: 'window.ran = true' })), 'ran' in window"));
+        Assert.False(
+            await page.EvaluateExpressionAsync<bool>(
+                "document.body.append(Object.assign(document.createElement('script'), { text: 'window.ran = true' })), 'ran' in window"
+            )
+        );
     }
 
     [Fact]
@@ -99,8 +137,12 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         foreach (var view in Views)
         {
             await ShowAsync(page, $"theme={theme}&{view}");
-            var violations = await page.EvaluateExpressionAsync<string[]>("axe.run({ resultTypes: ['violations'] }).then(result => result.violations.map(v => `${v.id}: ${v.nodes[0].html}`))");
-            Assert.Empty(violations.Concat(await page.EvaluateFunctionAsync<string[]>(Defects)).Select(defect => $"{view}: {defect}"));
+            var violations = await page.EvaluateExpressionAsync<string[]>(
+                "axe.run({ resultTypes: ['violations'] }).then(result => result.violations.map(v => `${v.id}: ${v.nodes[0].html}`))"
+            );
+            Assert.Empty(
+                violations.Concat(await page.EvaluateFunctionAsync<string[]>(Defects)).Select(defect => $"{view}: {defect}")
+            );
         }
     }
 
@@ -127,24 +169,76 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
     public async Task Its_simulation_equals_the_engine_on_a_thousand_random_systems()
     {
         await using var page = await browser.NewPageAsync();
-        await page.AddScriptTagAsync(new AddTagOptions { Path = Path.Join(Repository.Root, "src", "Spof.Reporting", "Html", "Page", "simulation.js") });
-        var cases = Enumerable.Range(0, 1000).Select(seed =>
-        {
-            var (random, target) = (new Random(seed), RandomSystems.Create(seed));
+        await page.AddScriptTagAsync(
+            new AddTagOptions { Path = Path.Join(Repository.Root, "src", "Spof.Reporting", "Html", "Page", "simulation.js") }
+        );
+        var cases = Enumerable
+            .Range(0, 1000)
+            .Select(seed =>
+            {
+                var (random, target) = (new Random(seed), RandomSystems.Create(seed));
 
-            // In every third one, a part lives on one instance of another; in every second one, load moves between alternatives.
-            target = seed % 3 > 0 ? target : target with { Components = target.Components.SetItem(0, target.Components[0] with { LivesOn = target.Components[1].Id }) };
-            var system = SystemOf(target = seed % 2 == 0 ? target : target with { Components = [.. target.Components.Select(c => c with { Capacity = SystemBuilder.Declared(random.Next(150), 100) })] });
-            LostNode[] nodes = [.. target.Components.Select(c => new LostNode(c.Id, c.CanFail && random.Next(3) == 0 ? 1 : null)), .. target.Domains.Select(d => new LostNode(d.Id))];
-            var losses = Enumerable.Range(1, 4).Select(count => nodes.OrderBy(_ => random.Next()).Take(count).ToArray()).ToArray();
-            return (Seed: seed, Model: new LossModel(system, target), Losses: losses, Answers: losses.Select(lost => string.Concat(WhatIf.Lose(system, target.Id, lost).Outcomes.Select(o => (int)o.State))).ToArray());
-        }).ToArray();
+                // In every third one, a part lives on one instance of another; in every second one, load moves between alternatives.
+                target =
+                    seed % 3 > 0
+                        ? target
+                        : target with
+                        {
+                            Components = target.Components.SetItem(
+                                0,
+                                target.Components[0] with
+                                {
+                                    LivesOn = target.Components[1].Id,
+                                }
+                            ),
+                        };
+                var system = SystemOf(
+                    target =
+                        seed % 2 == 0
+                            ? target
+                            : target with
+                            {
+                                Components =
+                                [
+                                    .. target.Components.Select(c =>
+                                        c with
+                                        {
+                                            Capacity = SystemBuilder.Declared(random.Next(150), 100),
+                                        }
+                                    ),
+                                ],
+                            }
+                );
+                LostNode[] nodes =
+                [
+                    .. target.Components.Select(c => new LostNode(c.Id, c.CanFail && random.Next(3) == 0 ? 1 : null)),
+                    .. target.Domains.Select(d => new LostNode(d.Id)),
+                ];
+                var losses = Enumerable
+                    .Range(1, 4)
+                    .Select(count => nodes.OrderBy(_ => random.Next()).Take(count).ToArray())
+                    .ToArray();
+                return (
+                    Seed: seed,
+                    Model: new LossModel(system, target),
+                    Losses: losses,
+                    Answers: losses
+                        .Select(lost => string.Concat(WhatIf.Lose(system, target.Id, lost).Outcomes.Select(o => (int)o.State)))
+                        .ToArray()
+                );
+            })
+            .ToArray();
 
         var simulated = await page.EvaluateFunctionAsync<string[][]>(
             "text => JSON.parse(text).map(({ model, losses }) => losses.map(lost => new Simulation(model).lose(new Map(lost.map(one => [one.id, one.instances ?? 0]))).entryPoints.flat().join('')))",
-            JsonSerializer.Serialize(cases.Select(c => new { c.Model, c.Losses }), JsonSerializerOptions.Web));
+            JsonSerializer.Serialize(cases.Select(c => new { c.Model, c.Losses }), JsonSerializerOptions.Web)
+        );
 
-        Assert.Empty(cases.Where((c, i) => !c.Answers.SequenceEqual(simulated[i])).Select(c => $"{c.Seed}: {string.Join(' ', c.Answers)}, not {string.Join(' ', simulated[c.Seed])}"));
+        Assert.Empty(
+            cases
+                .Where((c, i) => !c.Answers.SequenceEqual(simulated[i]))
+                .Select(c => $"{c.Seed}: {string.Join(' ', c.Answers)}, not {string.Join(' ', simulated[c.Seed])}")
+        );
         Assert.Equal("01234", string.Concat(cases.SelectMany(c => c.Answers).SelectMany(states => states).Distinct().Order()));
     }
 }

@@ -44,7 +44,21 @@ internal sealed class Forge : IDisposable
             switch (request.HttpMethod, request.Url!.AbsolutePath.Split('/')[1..])
             {
                 case ("GET", ["repos", "acme", "shop", "issues", "7", "comments"]):
-                    await JsonSerializer.SerializeAsync(response.OutputStream, Comments.Select((body, id) => new { id, body, user = new { login = "somebody", type = id < OfPeople ? "User" : "Bot" } }).Skip(100 * (int.Parse(request.QueryString["page"]!) - 1)).Take(100));
+                    await JsonSerializer.SerializeAsync(
+                        response.OutputStream,
+                        Comments
+                            .Select(
+                                (body, id) =>
+                                    new
+                                    {
+                                        id,
+                                        body,
+                                        user = new { login = "somebody", type = id < OfPeople ? "User" : "Bot" },
+                                    }
+                            )
+                            .Skip(100 * (int.Parse(request.QueryString["page"]!) - 1))
+                            .Take(100)
+                    );
                     break;
                 case ("POST", ["repos", "acme", "shop", "issues", "7", "comments"]) when !IsReadOnly:
                     Comments.Add(Body());

@@ -19,7 +19,10 @@ public sealed class PipelineTests : IAsyncLifetime
         await Programs.CommitAsync(_shop.Folder);
 
         // The tests of the package install the tool; here the SDK hands on to the one that is built.
-        _runner.With("bin/dotnet", "#!/bin/sh\ncase \"$1 $2\" in 'tool restore') exit ;; 'tool exec') shift 5 ;; *) shift ;; esac\nexec spof \"$@\"\n");
+        _runner.With(
+            "bin/dotnet",
+            "#!/bin/sh\ncase \"$1 $2\" in 'tool restore') exit ;; 'tool exec') shift 5 ;; *) shift ;; esac\nexec spof \"$@\"\n"
+        );
         await Programs.RunAsync(_runner.Root, ["chmod", "+x", "bin/dotnet"]);
     }
 
@@ -30,24 +33,55 @@ public sealed class PipelineTests : IAsyncLifetime
         return default;
     }
 
-    private static YamlNode Read(string file) => YamlReader.Read(file, File.ReadAllText(Path.Join(Repository.Root, file))).Documents.Single();
+    private static YamlNode Read(string file) =>
+        YamlReader.Read(file, File.ReadAllText(Path.Join(Repository.Root, file))).Documents.Single();
 
-    private Task<(int Code, string Out, string Error)> BashAsync(string script, string? folder, params (string, string)[] variables) =>
-        Programs.RunAsync(folder ?? _shop.Folder, ["bash", "-e", "-c", script], [("PATH", $"{_runner["bin"]}:{AppContext.BaseDirectory}:{Environment.GetEnvironmentVariable("PATH")}"), .. variables]);
+    private Task<(int Code, string Out, string Error)> BashAsync(
+        string script,
+        string? folder,
+        params (string, string)[] variables
+    ) =>
+        Programs.RunAsync(
+            folder ?? _shop.Folder,
+            ["bash", "-e", "-c", script],
+            [("PATH", $"{_runner["bin"]}:{AppContext.BaseDirectory}:{Environment.GetEnvironmentVariable("PATH")}"), .. variables]
+        );
 
     /// <summary>One step of the action, with the defaults of its inputs.</summary>
-    private Task<(int Code, string Out, string Error)> StepAsync(string script, string? folder, params (string, string)[] variables)
+    private Task<(int Code, string Out, string Error)> StepAsync(
+        string script,
+        string? folder,
+        params (string, string)[] variables
+    )
     {
         Programs.Require("jq", "curl");
         var action = Read("action.yml");
-        var step = action["runs"]!["steps"]!.Items.Single(s => s["run"]?.Text?.Contains(script, StringComparison.Ordinal) == true);
-        var context = action["inputs"]!.Entries.ToDictionary(input => "inputs." + input.Key, input => input.Value["default"]!.Text!);
-        (context["inputs.output-directory"], context["github.event.pull_request.base.sha"], context["github.event.pull_request.number"]) = (_runner["reports"], _base, "7");
-        return BashAsync(step["run"]!.Text!, folder,
-        [
-            .. step["env"]!.Entries.Select(variable => (variable.Key, context[variable.Value.Text!.Trim('$', '{', '}', ' ')])),
-            ("GITHUB_ACTION_PATH", Repository.Root), ("GITHUB_OUTPUT", _runner["outputs"]), ("GITHUB_STEP_SUMMARY", _runner["summary"]), ("GITHUB_REPOSITORY", "acme/shop"), .. variables,
-        ]);
+        var step = action["runs"]!["steps"]!.Items.Single(s =>
+            s["run"]?.Text?.Contains(script, StringComparison.Ordinal) == true
+        );
+        var context = action["inputs"]!.Entries.ToDictionary(
+            input => "inputs." + input.Key,
+            input => input.Value["default"]!.Text!
+        );
+        (
+            context["inputs.output-directory"],
+            context["github.event.pull_request.base.sha"],
+            context["github.event.pull_request.number"]
+        ) = (_runner["reports"], _base, "7");
+        return BashAsync(
+            step["run"]!.Text!,
+            folder,
+            [
+                .. step["env"]!.Entries.Select(variable =>
+                    (variable.Key, context[variable.Value.Text!.Trim('$', '{', '}', ' ')])
+                ),
+                ("GITHUB_ACTION_PATH", Repository.Root),
+                ("GITHUB_OUTPUT", _runner["outputs"]),
+                ("GITHUB_STEP_SUMMARY", _runner["summary"]),
+                ("GITHUB_REPOSITORY", "acme/shop"),
+                .. variables,
+            ]
+        );
     }
 
     [Fact]
@@ -56,13 +90,30 @@ public sealed class PipelineTests : IAsyncLifetime
         await Programs.GitAsync(_runner.Root, "clone", "--quiet", "--depth=1", "file://" + _shop.Folder, "clone");
         var head = await Programs.GitAsync(_shop.Folder, "rev-parse", "HEAD");
 
-        var (code, log, error) = await StepAsync("scan.sh", _runner["clone"], ("GITHUB_REF", "refs/pull/7/merge"), ("GITHUB_SHA", head), ("BASE_SHA", "an older one"));
+        var (code, log, error) = await StepAsync(
+            "scan.sh",
+            _runner["clone"],
+            ("GITHUB_REF", "refs/pull/7/merge"),
+            ("GITHUB_SHA", head),
+            ("BASE_SHA", "an older one")
+        );
 
         Assert.True(code == 0, error);
-        Assert.StartsWith("::error file=deploy/app.yaml,line=5,col=13,title=Single point of failure%3A web stops web::", log, StringComparison.Ordinal);
-        Assert.Superset(new HashSet<string> { "exit-code=1", "spof-count=2", "new-count=1", "html=" + _runner["reports/spof.html"] }, (await File.ReadAllLinesAsync(_runner["outputs"])).ToHashSet());
+        Assert.StartsWith(
+            "::error file=deploy/app.yaml,line=5,col=13,title=Single point of failure%3A web stops web::",
+            log,
+            StringComparison.Ordinal
+        );
+        Assert.Superset(
+            new HashSet<string> { "exit-code=1", "spof-count=2", "new-count=1", "html=" + _runner["reports/spof.html"] },
+            (await File.ReadAllLinesAsync(_runner["outputs"])).ToHashSet()
+        );
         Assert.Contains("1 new, 2 in all", await File.ReadAllTextAsync(_runner["summary"]), StringComparison.Ordinal);
-        Assert.Contains(CommandLine.Version, Read("action.yml")["inputs"]!["version"]!["default"]!.Text, StringComparison.Ordinal);
+        Assert.Contains(
+            CommandLine.Version,
+            Read("action.yml")["inputs"]!["version"]!["default"]!.Text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -104,8 +155,19 @@ public sealed class PipelineTests : IAsyncLifetime
 
         // An action of the same repository is checked too, and the inputs that it is given.
         _shop.Write("action.yml", await File.ReadAllTextAsync(Path.Join(Repository.Root, "action.yml")));
-        _shop.Write(".github/workflows/local.yml", string.Join('\n', workflow.Split('\n').Select(line => line.Contains("/SpofAnalyzers@", StringComparison.Ordinal) ? "      - uses: ./" : line)));
-        _shop.Write(".github/workflows/packages.yml", await File.ReadAllTextAsync(Path.Join(Repository.Root, ".github", "workflows", "packages.yml")));
+        _shop.Write(
+            ".github/workflows/local.yml",
+            string.Join(
+                '\n',
+                workflow
+                    .Split('\n')
+                    .Select(line => line.Contains("/SpofAnalyzers@", StringComparison.Ordinal) ? "      - uses: ./" : line)
+            )
+        );
+        _shop.Write(
+            ".github/workflows/packages.yml",
+            await File.ReadAllTextAsync(Path.Join(Repository.Root, ".github", "workflows", "packages.yml"))
+        );
         var (code, said, _) = await Programs.RunAsync(_shop.Folder, ["actionlint"]);
         Assert.True(code == 0, said);
     }
@@ -114,11 +176,21 @@ public sealed class PipelineTests : IAsyncLifetime
     public async Task The_step_for_Azure_logs_what_is_new_and_uploads_what_it_wrote()
     {
         var script = Read("templates/azure/spof.yml")["steps"]!.Items[1]["bash"]!.Text!;
-        var (code, log, _) = await BashAsync(script, null, ("SCANNED", "."), ("MORE_OPTIONS", ""), ("BUILD_REASON", "PullRequest"), ("AGENT_TEMPDIRECTORY", _runner.Root));
+        var (code, log, _) = await BashAsync(
+            script,
+            null,
+            ("SCANNED", "."),
+            ("MORE_OPTIONS", ""),
+            ("BUILD_REASON", "PullRequest"),
+            ("AGENT_TEMPDIRECTORY", _runner.Root)
+        );
         string[] commands = log.TrimEnd().Split('\n');
 
         Assert.Equal(1, code);
-        Assert.Equal("##vso[task.logissue type=error;sourcepath=deploy/app.yaml;linenumber=5;columnnumber=13;code=SPOF7001]Losing 'web' stops the only entry point: web.", commands[0]);
+        Assert.Equal(
+            "##vso[task.logissue type=error;sourcepath=deploy/app.yaml;linenumber=5;columnnumber=13;code=SPOF7001]Losing 'web' stops the only entry point: web.",
+            commands[0]
+        );
         Assert.Equal(3, commands[1..].Count(upload => File.Exists(upload.Split(']')[1])));
     }
 
@@ -126,10 +198,18 @@ public sealed class PipelineTests : IAsyncLifetime
     public async Task The_job_for_GitLab_writes_each_artifact_that_it_names()
     {
         var job = Read("templates/gitlab/spof.yml")["spof"]!;
-        var (code, _, error) = await BashAsync(string.Join('\n', job["script"]!.Items.Select(line => line.Text)), null, ("SCANNED", "."), ("CI_MERGE_REQUEST_DIFF_BASE_SHA", _base));
+        var (code, _, error) = await BashAsync(
+            string.Join('\n', job["script"]!.Items.Select(line => line.Text)),
+            null,
+            ("SCANNED", "."),
+            ("CI_MERGE_REQUEST_DIFF_BASE_SHA", _base)
+        );
 
         Assert.Equal((1, "gate: 1 new error (fail-on error)\n"), (code, error));
-        Assert.All(job["artifacts"]!["reports"]!.Entries.Select(report => report.Value).Concat(job["artifacts"]!["paths"]!.Items), file => Assert.True(File.Exists(_shop.Path(file.Text!))));
+        Assert.All(
+            job["artifacts"]!["reports"]!.Entries.Select(report => report.Value).Concat(job["artifacts"]!["paths"]!.Items),
+            file => Assert.True(File.Exists(_shop.Path(file.Text!)))
+        );
     }
 
     [Fact]

@@ -8,20 +8,30 @@ public sealed class AcceptanceTests : IDisposable
 {
     private readonly Shop _shop = new();
 
-    public AcceptanceTests() => _shop.Write("spof.yml", "nodes: [{ match: web, replicas: 2 }]\nrules: { SPOF7001: { level: error } }");
+    public AcceptanceTests() =>
+        _shop.Write("spof.yml", "nodes: [{ match: web, replicas: 2 }]\nrules: { SPOF7001: { level: error } }");
 
     public void Dispose() => _shop.Dispose();
 
     private void Accept(string which, string until = "2027-03-31") =>
-        _shop.Write(".spof/risks.yml", $"- {{ {which}, owner: team-orders, reason: Migration in Q1, until: {until}, ticket: OPS-1 }}\n");
+        _shop.Write(
+            ".spof/risks.yml",
+            $"- {{ {which}, owner: team-orders, reason: Migration in Q1, until: {until}, ticket: OPS-1 }}\n"
+        );
 
-    private Task<(int Code, string Out, string Error)> ScanAsync(params string[] args) => _shop.ScanInFullAsync([.. args, "--now", "2027-01-15"]);
+    private Task<(int Code, string Out, string Error)> ScanAsync(params string[] args) =>
+        _shop.ScanInFullAsync([.. args, "--now", "2027-01-15"]);
 
     private async Task<JsonElement> OrdersDbAsync()
     {
         var (_, json, _) = await ScanAsync("--format", "json");
-        return JsonDocument.Parse(json).RootElement.GetProperty("findings").EnumerateArray()
-            .Single(f => f.GetProperty("ruleId").GetString() == "SPOF7001" && f.GetProperty("nodeName").GetString() == "orders-db");
+        return JsonDocument
+            .Parse(json)
+            .RootElement.GetProperty("findings")
+            .EnumerateArray()
+            .Single(f =>
+                f.GetProperty("ruleId").GetString() == "SPOF7001" && f.GetProperty("nodeName").GetString() == "orders-db"
+            );
     }
 
     [Fact]
@@ -30,8 +40,13 @@ public sealed class AcceptanceTests : IDisposable
         var (code, before, _) = await ScanAsync();
         Assert.Equal(1, code);
         var shown = before[before.IndexOf("- { finding: ", StringComparison.Ordinal)..].Split('\n')[0];
-        _shop.Write(".spof/risks.yml", shown.Replace("owner: …", "owner: me", StringComparison.Ordinal)
-            .Replace("reason: …", "reason: planned", StringComparison.Ordinal).Replace("until: …", "until: 2027-03-31", StringComparison.Ordinal));
+        _shop.Write(
+            ".spof/risks.yml",
+            shown
+                .Replace("owner: …", "owner: me", StringComparison.Ordinal)
+                .Replace("reason: …", "reason: planned", StringComparison.Ordinal)
+                .Replace("until: …", "until: 2027-03-31", StringComparison.Ordinal)
+        );
 
         var (accepted, text, _) = await ScanAsync();
         Assert.Equal(0, accepted);
@@ -57,9 +72,19 @@ public sealed class AcceptanceTests : IDisposable
         var acceptance = (await OrdersDbAsync()).GetProperty("acceptance");
         Assert.Equal(
             ("accepted", "team-orders", "2027-03-31", "OPS-1"),
-            (acceptance.GetProperty("state").GetString(), acceptance.GetProperty("owner").GetString(), acceptance.GetProperty("until").GetString(), acceptance.GetProperty("ticket").GetString()));
+            (
+                acceptance.GetProperty("state").GetString(),
+                acceptance.GetProperty("owner").GetString(),
+                acceptance.GetProperty("until").GetString(),
+                acceptance.GetProperty("ticket").GetString()
+            )
+        );
         Assert.DoesNotContain("\"SPOF7001\"", (await ScanAsync("--format", "sarif")).Out, StringComparison.Ordinal);
-        Assert.Contains("by team-orders until 2027-03-31: Migration in Q1 (.spof/risks.yml:1)", (await ScanAsync("-v", "d")).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            "by team-orders until 2027-03-31: Migration in Q1 (.spof/risks.yml:1)",
+            (await ScanAsync("-v", "d")).Out,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -67,13 +92,30 @@ public sealed class AcceptanceTests : IDisposable
     [InlineData("2027-01-14", "grace", "warning", 0)]
     [InlineData("2027-01-01", "grace", "warning", 0)]
     [InlineData("2026-12-31", "expired", "error", 1)]
-    public async Task The_last_day_counts_and_after_it_the_finding_comes_back_first_as_a_warning(string until, string state, string level, int expected)
+    public async Task The_last_day_counts_and_after_it_the_finding_comes_back_first_as_a_warning(
+        string until,
+        string state,
+        string level,
+        int expected
+    )
     {
         Accept("rule: SPOF7001, node: orders-db", until);
         var finding = await OrdersDbAsync();
-        Assert.Equal((state, level), (finding.GetProperty("acceptance").GetProperty("state").GetString(), finding.GetProperty("level").GetString()));
-        Assert.Equal(state == "grace", finding.GetProperty("levelReason").GetString() == "no error for 14 days after its acceptance ended");
-        Assert.Equal(state != "accepted", finding.GetProperty("message").GetString()!.EndsWith($" It was accepted by team-orders until {until}.", StringComparison.Ordinal));
+        Assert.Equal(
+            (state, level),
+            (finding.GetProperty("acceptance").GetProperty("state").GetString(), finding.GetProperty("level").GetString())
+        );
+        Assert.Equal(
+            state == "grace",
+            finding.GetProperty("levelReason").GetString() == "no error for 14 days after its acceptance ended"
+        );
+        Assert.Equal(
+            state != "accepted",
+            finding
+                .GetProperty("message")
+                .GetString()!
+                .EndsWith($" It was accepted by team-orders until {until}.", StringComparison.Ordinal)
+        );
         Assert.Equal(expected, (await ScanAsync()).Code);
     }
 
@@ -95,13 +137,22 @@ public sealed class AcceptanceTests : IDisposable
     [InlineData("2027-03-31", "2027-01-01", 0)]
     [InlineData("2026-01-01", "2027-03-31", 0)]
     [InlineData("2026-01-01", "2026-02-01", 1)]
-    public async Task Of_two_entries_for_one_finding_the_one_with_the_later_day_counts_and_the_second_is_listed(string first, string second, int expected)
+    public async Task Of_two_entries_for_one_finding_the_one_with_the_later_day_counts_and_the_second_is_listed(
+        string first,
+        string second,
+        int expected
+    )
     {
-        static string Entry(string until) => $"- {{ rule: SPOF7001, node: orders-db, owner: me, reason: planned, until: {until} }}\n";
+        static string Entry(string until) =>
+            $"- {{ rule: SPOF7001, node: orders-db, owner: me, reason: planned, until: {until} }}\n";
         _shop.Write(".spof/risks.yml", Entry(first) + Entry(second));
         var (code, text, _) = await ScanAsync();
         Assert.Equal(expected, code);
-        Assert.Contains("NOTE   .spof/risks.yml:2  the acceptance of SPOF7001 of 'orders-db' repeats that of SPOF7001 of 'orders-db' (.spof/risks.yml:1)", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "NOTE   .spof/risks.yml:2  the acceptance of SPOF7001 of 'orders-db' repeats that of SPOF7001 of 'orders-db' (.spof/risks.yml:1)",
+            text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -109,7 +160,11 @@ public sealed class AcceptanceTests : IDisposable
     {
         Accept("rule: SPOF7001, node: orders-db", "2026-11-20");
         var text = (await ScanAsync()).Out;
-        Assert.Contains("expired   by team-orders, ended 2026-11-20: Migration in Q1 (.spof/risks.yml:1)", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "expired   by team-orders, ended 2026-11-20: Migration in Q1 (.spof/risks.yml:1)",
+            text,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("accepted  ", text, StringComparison.Ordinal);
     }
 
@@ -130,7 +185,11 @@ public sealed class AcceptanceTests : IDisposable
         Accept("rule: SPOF7001, node: orders-db");
         var (code, text, _) = await ScanAsync();
         Assert.Equal(1, code);
-        Assert.Contains("'node' orders-db fits several nodes of k8s: k8s:blog/StatefulSet/orders-db, k8s:shop/StatefulSet/orders-db", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "'node' orders-db fits several nodes of k8s: k8s:blog/StatefulSet/orders-db, k8s:shop/StatefulSet/orders-db",
+            text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

@@ -82,15 +82,31 @@ public sealed class InlineAcceptanceTests
     }
 
     private static string[] With(string member, JsonElement result) =>
-        [.. result.GetProperty("findings").EnumerateArray().Where(f => f.TryGetProperty(member, out _)).Select(f => f.GetProperty("nodeName").GetString()!).Distinct()];
+        [
+            .. result
+                .GetProperty("findings")
+                .EnumerateArray()
+                .Where(f => f.TryGetProperty(member, out _))
+                .Select(f => f.GetProperty("nodeName").GetString()!)
+                .Distinct(),
+        ];
 
     [Theory]
     [InlineData("apiVersion: apps/v1\nkind: StatefulSet", $"# spof:accept {Statement}\napiVersion: apps/v1\nkind: StatefulSet")]
     [InlineData(Database, $"{Database} # spof:accept {Statement}")]
-    [InlineData(Database, $"metadata:\n  name: orders-db\n  namespace: shop\n  annotations:\n    spof/accept: \"{Statement}\"\nspec:\n  replicas: 1")]
-    [InlineData("metadata: { labels: { app: orders-db } }", $"metadata:\n      labels: {{ app: orders-db }}\n      annotations:\n        spof/accept: |\n          {Statement}")]
+    [InlineData(
+        Database,
+        $"metadata:\n  name: orders-db\n  namespace: shop\n  annotations:\n    spof/accept: \"{Statement}\"\nspec:\n  replicas: 1"
+    )]
+    [InlineData(
+        "metadata: { labels: { app: orders-db } }",
+        $"metadata:\n      labels: {{ app: orders-db }}\n      annotations:\n        spof/accept: |\n          {Statement}"
+    )]
     public async Task On_an_object_of_Kubernetes_or_its_pod_template(string part, string replaced) =>
-        Assert.Equal(["orders-db"], With("acceptance", await ScanAsync("app.yaml", Shop.Manifest.Replace(part, replaced, StringComparison.Ordinal))));
+        Assert.Equal(
+            ["orders-db"],
+            With("acceptance", await ScanAsync("app.yaml", Shop.Manifest.Replace(part, replaced, StringComparison.Ordinal)))
+        );
 
     [Theory]
     [InlineData("compose.yaml", Compose, "ABOVE", $"# spof:accept {Statement}")]
@@ -99,24 +115,64 @@ public sealed class InlineAcceptanceTests
     [InlineData("main.tf", Terraform, "INSIDE", "// spof:accept SPOF7001 until=2027-03-31 owner=me -- test data")]
     [InlineData("main.bicep", Bicep, "ABOVE", "// spof:accept SPOF7001 until=2027-03-31 owner=me -- test data")]
     [InlineData("stack.yaml", CloudFormation, "INSIDE", "spof/accept: SPOF7001 until=2027-03-31 owner=me -- test data")]
-    [InlineData("stack.json", CloudFormationJson, "INSIDE", "\"spof/accept\": \"SPOF7001 until=2027-03-31 owner=me -- test data\"")]
+    [InlineData(
+        "stack.json",
+        CloudFormationJson,
+        "INSIDE",
+        "\"spof/accept\": \"SPOF7001 until=2027-03-31 owner=me -- test data\""
+    )]
     public async Task On_or_above_a_resource_of_each_format(string file, string text, string place, string written) =>
-        Assert.Equal(["db"], With("acceptance", await ScanAsync(file, text.Replace(place, written, StringComparison.Ordinal).Replace("ABOVE", "", StringComparison.Ordinal).Replace("INSIDE", "", StringComparison.Ordinal))));
+        Assert.Equal(
+            ["db"],
+            With(
+                "acceptance",
+                await ScanAsync(
+                    file,
+                    text.Replace(place, written, StringComparison.Ordinal)
+                        .Replace("ABOVE", "", StringComparison.Ordinal)
+                        .Replace("INSIDE", "", StringComparison.Ordinal)
+                )
+            )
+        );
 
     [Fact]
     public async Task The_last_line_of_a_block_or_document_is_not_about_the_next_one()
     {
-        var compose = Compose.Replace("ABOVE", $"  # spof:accept {Statement}", StringComparison.Ordinal).Replace("INSIDE", "", StringComparison.Ordinal);
+        var compose = Compose
+            .Replace("ABOVE", $"  # spof:accept {Statement}", StringComparison.Ordinal)
+            .Replace("INSIDE", "", StringComparison.Ordinal);
         Assert.Equal(["web"], With("acceptance", await ScanAsync("compose.yaml", compose)));
-        Assert.Empty(With("acceptance", await ScanAsync("app.yaml", Shop.Manifest.Replace("---\napiVersion: apps/v1", $"# spof:accept {Statement}\n---\napiVersion: apps/v1", StringComparison.Ordinal))));
+        Assert.Empty(
+            With(
+                "acceptance",
+                await ScanAsync(
+                    "app.yaml",
+                    Shop.Manifest.Replace(
+                        "---\napiVersion: apps/v1",
+                        $"# spof:accept {Statement}\n---\napiVersion: apps/v1",
+                        StringComparison.Ordinal
+                    )
+                )
+            )
+        );
     }
 
     [Fact]
     public async Task One_on_an_item_of_a_list_is_about_that_item_and_not_about_a_host_that_it_names()
     {
-        var items = Shop.Manifest.Replace("postgres://orders-db/orders\" }", "postgres://orders-db/orders\" }, { name: MAIN, value: \"postgres://db.example.org/main\" }", StringComparison.Ordinal)
-            .Replace("kind: Deployment", $"kind: Deployment # spof:accept {Statement}", StringComparison.Ordinal).Split("\n---\n").Select(item => "- " + item.Replace("\n", "\n  ", StringComparison.Ordinal));
-        Assert.Equal(["web"], With("acceptance", await ScanAsync("app.yaml", "apiVersion: v1\nkind: List\nitems:\n" + string.Join('\n', items))));
+        var items = Shop
+            .Manifest.Replace(
+                "postgres://orders-db/orders\" }",
+                "postgres://orders-db/orders\" }, { name: MAIN, value: \"postgres://db.example.org/main\" }",
+                StringComparison.Ordinal
+            )
+            .Replace("kind: Deployment", $"kind: Deployment # spof:accept {Statement}", StringComparison.Ordinal)
+            .Split("\n---\n")
+            .Select(item => "- " + item.Replace("\n", "\n  ", StringComparison.Ordinal));
+        Assert.Equal(
+            ["web"],
+            With("acceptance", await ScanAsync("app.yaml", "apiVersion: v1\nkind: List\nitems:\n" + string.Join('\n', items)))
+        );
     }
 
     [Theory]
@@ -126,9 +182,16 @@ public sealed class InlineAcceptanceTests
     [InlineData("SPOF7004 owner=me until=2027-03-31 -- another rule", "is stale")]
     public async Task One_that_is_wrong_or_about_nothing_accepts_nothing_and_is_told(string statement, string told)
     {
-        var result = await ScanAsync("app.yaml", Shop.Manifest.Replace(Database, $"{Database} # spof:accept {statement}", StringComparison.Ordinal));
+        var result = await ScanAsync(
+            "app.yaml",
+            Shop.Manifest.Replace(Database, $"{Database} # spof:accept {statement}", StringComparison.Ordinal)
+        );
         Assert.Empty(With("acceptance", result));
-        Assert.Contains(told, Assert.Single(result.GetProperty("remarks").EnumerateArray()).GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            told,
+            Assert.Single(result.GetProperty("remarks").EnumerateArray()).GetProperty("text").GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -137,12 +200,30 @@ public sealed class InlineAcceptanceTests
     [InlineData("ignore-check.kube-linter.io/latest-tag: about something else", false)]
     public async Task What_another_scanner_passes_over_is_shown_and_not_accepted(string annotation, bool isShown)
     {
-        var result = await ScanAsync("app.yaml", Shop.Manifest.Replace(Database, $"metadata:\n  name: orders-db\n  namespace: shop\n  annotations:\n    {annotation}\nspec:\n  replicas: 1", StringComparison.Ordinal));
+        var result = await ScanAsync(
+            "app.yaml",
+            Shop.Manifest.Replace(
+                Database,
+                $"metadata:\n  name: orders-db\n  namespace: shop\n  annotations:\n    {annotation}\nspec:\n  replicas: 1",
+                StringComparison.Ordinal
+            )
+        );
         Assert.Equal(isShown ? ["orders-db"] : [], With("acceptedElsewhere", result));
         Assert.Empty(With("acceptance", result));
     }
 
     [Fact]
     public async Task So_is_a_skipped_check_of_Checkov() =>
-        Assert.Equal(["db"], With("acceptedElsewhere", await ScanAsync("main.tf", Terraform.Replace("ABOVE", "", StringComparison.Ordinal).Replace("INSIDE", "#checkov:skip=CKV_AWS_157:test data", StringComparison.Ordinal))));
+        Assert.Equal(
+            ["db"],
+            With(
+                "acceptedElsewhere",
+                await ScanAsync(
+                    "main.tf",
+                    Terraform
+                        .Replace("ABOVE", "", StringComparison.Ordinal)
+                        .Replace("INSIDE", "#checkov:skip=CKV_AWS_157:test data", StringComparison.Ordinal)
+                )
+            )
+        );
 }

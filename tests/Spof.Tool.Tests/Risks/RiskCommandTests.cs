@@ -8,10 +8,20 @@ public sealed class RiskCommandTests : IDisposable
 
     public void Dispose() => _shop.Dispose();
 
-    private Task<(int Code, string Out, string Error)> RiskAsync(params string[] args) => _shop.AskAsync(["risk", .. args, "--now", "2027-01-15"]);
+    private Task<(int Code, string Out, string Error)> RiskAsync(params string[] args) =>
+        _shop.AskAsync(["risk", .. args, "--now", "2027-01-15"]);
 
     private Task<(int Code, string Out, string Error)> AcceptAsync(string name, params string[] more) =>
-        RiskAsync(["accept", name, "--owner", "team x", "--reason", "it's: #later", .. more.Contains("--until") ? [] : new[] { "--until", "2027-01-20" }, .. more]);
+        RiskAsync([
+            "accept",
+            name,
+            "--owner",
+            "team x",
+            "--reason",
+            "it's: #later",
+            .. more.Contains("--until") ? [] : new[] { "--until", "2027-01-20" },
+            .. more,
+        ]);
 
     [Theory]
     [InlineData("file", ".spof/risks.yml")]
@@ -21,10 +31,19 @@ public sealed class RiskCommandTests : IDisposable
         Assert.Equal(0, (await AcceptAsync("web", "--where", where, "--ticket", "OPS-1")).Code);
         Assert.Equal(0, (await AcceptAsync("orders-db", "--where", where)).Code);
         Assert.Equal(0, (await _shop.ScanAsync("--now", "2027-01-20", "--strict")).Code);
-        Assert.Contains($"web,SPOF7001,team x,2027-01-20,ends soon,\"it's: #later OPS-1\",{file}:", (await RiskAsync("list", "--format", "csv")).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            $"web,SPOF7001,team x,2027-01-20,ends soon,\"it's: #later OPS-1\",{file}:",
+            (await RiskAsync("list", "--format", "csv")).Out,
+            StringComparison.Ordinal
+        );
 
         await RiskAsync("renew", "orders-db", "--until", "2027-06-30");
-        Assert.Equal(["what", "web"], (await RiskAsync("list", "--expiring", "30")).Out.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' ')[0]));
+        Assert.Equal(
+            ["what", "web"],
+            (await RiskAsync("list", "--expiring", "30"))
+                .Out.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+                .Select(line => line.Split(' ')[0])
+        );
 
         _shop.Write("spof.yml", "nodes: [{ match: web, replicas: 2 }]");
         await RiskAsync("prune");
@@ -65,11 +84,19 @@ public sealed class RiskCommandTests : IDisposable
     [Fact]
     public async Task Nothing_but_a_comment_is_pruned_from_a_manifest_and_nothing_by_a_scan_of_another_deployment()
     {
-        var manifest = Shop.Manifest.Replace("- name: web", "- name: web # spof:accept SPOF7004 until=2027-03-31 owner=me -- gone", StringComparison.Ordinal);
+        var manifest = Shop.Manifest.Replace(
+            "- name: web",
+            "- name: web # spof:accept SPOF7004 until=2027-03-31 owner=me -- gone",
+            StringComparison.Ordinal
+        );
         _shop.Write("deploy/app.yaml", manifest);
         Assert.Contains("remove it by hand", (await RiskAsync("prune")).Out, StringComparison.Ordinal);
         Assert.Equal(manifest, await File.ReadAllTextAsync(_shop.Path("deploy/app.yaml")));
-        Assert.Contains("leave out --environment", (await RiskAsync("prune", "--environment", "Staging")).Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "leave out --environment",
+            (await RiskAsync("prune", "--environment", "Staging")).Error,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

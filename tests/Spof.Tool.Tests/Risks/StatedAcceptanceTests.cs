@@ -6,7 +6,8 @@ namespace Spof.Tool.Tests.Risks;
 /// <summary>An <c>[AcceptSpof]</c> in the code is judged as an entry of the file is. The package with the attribute need not be restored.</summary>
 public sealed class StatedAcceptanceTests : IDisposable
 {
-    private const string Full = "[AcceptSpof(\"SPOF3006\", Owner = \"team-prices\", Until = \"2027-03-31\", Reason = \"replaced in Q1\")]";
+    private const string Full =
+        "[AcceptSpof(\"SPOF3006\", Owner = \"team-prices\", Until = \"2027-03-31\", Reason = \"replaced in Q1\")]";
 
     private readonly Shop _shop = new();
 
@@ -14,8 +15,13 @@ public sealed class StatedAcceptanceTests : IDisposable
 
     private async Task<JsonElement> ScanAsync(string attribute, params string[] args)
     {
-        _shop.Write("src/Prices/Prices.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""");
-        _shop.Write("src/Prices/Program.cs", $$"""
+        _shop.Write(
+            "src/Prices/Prices.csproj",
+            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+        );
+        _shop.Write(
+            "src/Prices/Program.cs",
+            $$"""
             using SpofAnalyzers;
             WebApplication.CreateBuilder(args).Build().Run();
             static class Prices
@@ -23,7 +29,8 @@ public sealed class StatedAcceptanceTests : IDisposable
                 {{attribute}}
                 static readonly HttpClient Client = new();
             }
-            """);
+            """
+        );
         var (_, json, _) = await _shop.ScanAsync([.. args, "--now", "2027-01-15", "--format", "json"]);
         return JsonDocument.Parse(json).RootElement;
     }
@@ -32,7 +39,9 @@ public sealed class StatedAcceptanceTests : IDisposable
         result.GetProperty("findings").EnumerateArray().Single(f => f.GetProperty("ruleId").GetString() == "SPOF3006");
 
     private static string? State(JsonElement finding) =>
-        finding.TryGetProperty("acceptance", out var acceptance) && acceptance.ValueKind == JsonValueKind.Object ? acceptance.GetProperty("state").GetString() : null;
+        finding.TryGetProperty("acceptance", out var acceptance) && acceptance.ValueKind == JsonValueKind.Object
+            ? acceptance.GetProperty("state").GetString()
+            : null;
 
     [Fact]
     public async Task A_finding_is_accepted_where_it_stands()
@@ -40,8 +49,15 @@ public sealed class StatedAcceptanceTests : IDisposable
         var acceptance = Finding(await ScanAsync(Full)).GetProperty("acceptance");
         Assert.Equal(
             ("accepted", "team-prices", "replaced in Q1", "2027-03-31", "src/Prices/Program.cs", 5),
-            (acceptance.GetProperty("state").GetString(), acceptance.GetProperty("owner").GetString(), acceptance.GetProperty("reason").GetString(),
-                acceptance.GetProperty("until").GetString(), acceptance.GetProperty("at").GetProperty("path").GetString(), acceptance.GetProperty("at").GetProperty("line").GetInt32()));
+            (
+                acceptance.GetProperty("state").GetString(),
+                acceptance.GetProperty("owner").GetString(),
+                acceptance.GetProperty("reason").GetString(),
+                acceptance.GetProperty("until").GetString(),
+                acceptance.GetProperty("at").GetProperty("path").GetString(),
+                acceptance.GetProperty("at").GetProperty("line").GetInt32()
+            )
+        );
     }
 
     [Theory]
@@ -56,7 +72,10 @@ public sealed class StatedAcceptanceTests : IDisposable
     [InlineData("[AcceptSpof(\"SPOF3006\", Owner = \"me\", Until = \"2027-03-31\", Reason = \" \")]", "'Reason' is missing")]
     [InlineData("[AcceptSpof(\"SPOF3006\", Owner = \"me\", Reason = \"replaced\")]", "'Until' is missing")]
     [InlineData("[AcceptSpof(\"SPOF3006\", Owner = \"me\", Until = \"31.3.2027\", Reason = \"replaced\")]", "'until' is no date")]
-    [InlineData("[AcceptSpof(\"SPOF3006\", Owner = \"me\", Until = \"2029-03-31\", Reason = \"replaced\")]", "'until' is more than 365 days away")]
+    [InlineData(
+        "[AcceptSpof(\"SPOF3006\", Owner = \"me\", Until = \"2029-03-31\", Reason = \"replaced\")]",
+        "'until' is more than 365 days away"
+    )]
     public async Task An_acceptance_that_is_wrong_in_a_field_is_void_and_told(string attribute, string problem)
     {
         var result = await ScanAsync(attribute);

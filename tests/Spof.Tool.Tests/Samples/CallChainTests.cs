@@ -22,27 +22,28 @@ public sealed class CallChainTests
         """;
 
     /// <summary>A client of one service that calls another, with what its registration says after the address.</summary>
-    private static string Program(string client, string key, string timeout, string chain, string more = "") => $$"""
-        using Microsoft.EntityFrameworkCore;
-        using Microsoft.Extensions.Http.Resilience;
-        using Polly;
+    private static string Program(string client, string key, string timeout, string chain, string more = "") =>
+        $$"""
+            using Microsoft.EntityFrameworkCore;
+            using Microsoft.Extensions.Http.Resilience;
+            using Polly;
 
-        var builder = WebApplication.CreateBuilder(args);
-        builder.Services.AddHttpClient<{{client}}>(client =>
-        {
-            client.BaseAddress = new Uri(builder.Configuration["{{key}}"]!);
-            {{timeout}}
-        }){{chain}};
-        {{more}}
-        var app = builder.Build();
-        app.MapGet("/", (HttpContext http, {{client}} client) => client.GetAsync(http.RequestAborted));
-        app.Run();
+            var builder = WebApplication.CreateBuilder(args);
+            builder.Services.AddHttpClient<{{client}}>(client =>
+            {
+                client.BaseAddress = new Uri(builder.Configuration["{{key}}"]!);
+                {{timeout}}
+            }){{chain}};
+            {{more}}
+            var app = builder.Build();
+            app.MapGet("/", (HttpContext http, {{client}} client) => client.GetAsync(http.RequestAborted));
+            app.Run();
 
-        public sealed class {{client}}(HttpClient http)
-        {
-            public Task<string> GetAsync(CancellationToken cancellation) => http.GetStringAsync("items", cancellation);
-        }
-        """;
+            public sealed class {{client}}(HttpClient http)
+            {
+                public Task<string> GetAsync(CancellationToken cancellation) => http.GetStringAsync("items", cancellation);
+            }
+            """;
 
     private const string Retry3 = """
 
@@ -51,22 +52,32 @@ public sealed class CallChainTests
 
     private static Shop Services(string storefront, string orders)
     {
-        var shop = new Shop().With("compose.yaml", Compose).With("src/Inventory/Program.cs", "WebApplication.CreateBuilder(args).Build().Run();")
-            .With("src/Storefront/Program.cs", storefront).With("src/Orders/Program.cs", orders);
+        var shop = new Shop()
+            .With("compose.yaml", Compose)
+            .With("src/Inventory/Program.cs", "WebApplication.CreateBuilder(args).Build().Run();")
+            .With("src/Storefront/Program.cs", storefront)
+            .With("src/Orders/Program.cs", orders);
         foreach (var project in new[] { "Storefront", "Orders", "Inventory" })
         {
-            shop.With($"src/{project}/{project}.csproj", """
-                <Project Sdk="Microsoft.NET.Sdk.Web">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
-                  <ItemGroup>
-                    <PackageReference Include="Microsoft.Extensions.Http.Resilience" Version="10.11.0" />
-                    <PackageReference Include="Npgsql.EntityFrameworkCore.PostgreSQL" Version="10.0.3" />
-                  </ItemGroup>
-                </Project>
-                """).With($"src/{project}/Dockerfile", $"""
-                FROM mcr.microsoft.com/dotnet/aspnet:10.0
-                ENTRYPOINT ["dotnet", "{project}.dll"]
-                """);
+            shop.With(
+                    $"src/{project}/{project}.csproj",
+                    """
+                    <Project Sdk="Microsoft.NET.Sdk.Web">
+                      <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                      <ItemGroup>
+                        <PackageReference Include="Microsoft.Extensions.Http.Resilience" Version="10.11.0" />
+                        <PackageReference Include="Npgsql.EntityFrameworkCore.PostgreSQL" Version="10.0.3" />
+                      </ItemGroup>
+                    </Project>
+                    """
+                )
+                .With(
+                    $"src/{project}/Dockerfile",
+                    $"""
+                    FROM mcr.microsoft.com/dotnet/aspnet:10.0
+                    ENTRYPOINT ["dotnet", "{project}.dll"]
+                    """
+                );
         }
 
         return shop;
@@ -83,36 +94,67 @@ public sealed class CallChainTests
     [Fact]
     public async Task Retries_of_two_services_in_a_row_multiply()
     {
-        var finding = Assert.Single(await ScanAsync(Services(
-            Program("OrdersClient", "Services:Orders", "client.Timeout = TimeSpan.FromSeconds(60);", Retry3),
-            Program("InventoryClient", "Services:Inventory", "client.Timeout = TimeSpan.FromSeconds(10);", Retry3))));
+        var finding = Assert.Single(
+            await ScanAsync(
+                Services(
+                    Program("OrdersClient", "Services:Orders", "client.Timeout = TimeSpan.FromSeconds(60);", Retry3),
+                    Program("InventoryClient", "Services:Inventory", "client.Timeout = TimeSpan.FromSeconds(10);", Retry3)
+                )
+            )
+        );
 
         Assert.Equal(("SPOF7020", FindingLevel.Warning, "orders"), (finding.RuleId, finding.Level, finding.NodeName));
-        Assert.Contains("can become 16 calls of it: 4 by 'storefront' × 4 by 'orders'.", finding.Message, StringComparison.Ordinal);
-        Assert.All(
-            new[] { "src/Storefront/Program.cs", "src/Orders/Program.cs" },
-            file => Assert.Contains(finding.Chain, e => e.At.Path == file && e.Text.Contains("AddRetry", StringComparison.Ordinal)));
+        Assert.Contains(
+            "can become 16 calls of it: 4 by 'storefront' × 4 by 'orders'.",
+            finding.Message,
+            StringComparison.Ordinal
+        );
+        Assert.All(new[] { "src/Storefront/Program.cs", "src/Orders/Program.cs" }, file =>
+            Assert.Contains(finding.Chain, e => e.At.Path == file && e.Text.Contains("AddRetry", StringComparison.Ordinal))
+        );
     }
 
     [Fact]
     public async Task A_service_that_waits_longer_than_its_caller_is_found_through_the_connection_string()
     {
-        var finding = Assert.Single(await ScanAsync(Services(
-            Program("OrdersClient", "Services:Orders", "client.Timeout = TimeSpan.FromSeconds(5);", ""),
-            Program("InventoryClient", "Services:Inventory", "client.Timeout = TimeSpan.FromSeconds(3);", "", """
-                builder.Services.AddDbContext<OrdersContext>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("Orders"), p => p.EnableRetryOnFailure(3)));
-                """) + """
+        var finding = Assert.Single(
+            await ScanAsync(
+                Services(
+                    Program("OrdersClient", "Services:Orders", "client.Timeout = TimeSpan.FromSeconds(5);", ""),
+                    Program(
+                        "InventoryClient",
+                        "Services:Inventory",
+                        "client.Timeout = TimeSpan.FromSeconds(3);",
+                        "",
+                        """
+                        builder.Services.AddDbContext<OrdersContext>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("Orders"), p => p.EnableRetryOnFailure(3)));
+                        """
+                    )
+                        + """
 
-                public sealed class OrdersContext(DbContextOptions<OrdersContext> options) : DbContext(options);
-                """)));
+                        public sealed class OrdersContext(DbContextOptions<OrdersContext> options) : DbContext(options);
+                        """
+                )
+            )
+        );
 
         Assert.Equal(("SPOF7021", "orders"), (finding.RuleId, finding.NodeName));
-        Assert.StartsWith("'storefront' waits 5 s for 'orders', which may wait 8 s (4 attempts of 2 s) for 'orders-db'", finding.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "'storefront' waits 5 s for 'orders', which may wait 8 s (4 attempts of 2 s) for 'orders-db'",
+            finding.Message,
+            StringComparison.Ordinal
+        );
         Assert.Contains(finding.Chain, e => e.Text == "command timeout 2 s" && e.At.Path == "compose.yaml");
     }
 
     [Fact]
-    public async Task Retries_at_the_outermost_alone_and_waiting_that_shrinks_inwards_are_right() => Assert.Empty(await ScanAsync(Services(
-        Program("OrdersClient", "Services:Orders", "client.Timeout = TimeSpan.FromSeconds(20);", Retry3),
-        Program("InventoryClient", "Services:Inventory", "client.Timeout = TimeSpan.FromSeconds(3);", ""))));
+    public async Task Retries_at_the_outermost_alone_and_waiting_that_shrinks_inwards_are_right() =>
+        Assert.Empty(
+            await ScanAsync(
+                Services(
+                    Program("OrdersClient", "Services:Orders", "client.Timeout = TimeSpan.FromSeconds(20);", Retry3),
+                    Program("InventoryClient", "Services:Inventory", "client.Timeout = TimeSpan.FromSeconds(3);", "")
+                )
+            )
+        );
 }

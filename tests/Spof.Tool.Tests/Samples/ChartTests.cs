@@ -16,15 +16,24 @@ public sealed class ChartTests : IDisposable
     {
         Copy("FragileShop", "");
         Directory.Delete(Path.Join(_folder.Root, "deploy", "k8s"), recursive: true);
-        await File.AppendAllTextAsync(Path.Join(_folder.Root, "spof.yml"), "inputs: { manifests: { helm: [{ chart: chart, namespace: shop }] } }", TestContext.Current.CancellationToken);
+        await File.AppendAllTextAsync(
+            Path.Join(_folder.Root, "spof.yml"),
+            "inputs: { manifests: { helm: [{ chart: chart, namespace: shop }] } }",
+            TestContext.Current.CancellationToken
+        );
 
         var ofChart = await Scanned.FolderAsync(_folder.Root);
 
         Assert.Empty(ofChart.System.Gaps);
         Assert.Equal(Verdicts(await Scanned.SampleAsync("FragileShop")), Verdicts(ofChart));
 
-        static IEnumerable<string> Verdicts(Assessment assessment) => assessment.Findings.Where(f => f.TargetRole == TargetRole.Judged)
-            .Select(f => $"{f.RuleId} {f.Level} {f.Verdict} {f.NodeId} {f.Class} {string.Join(',', f.Modes)} {string.Join(',', f.Stops)}").Order(StringComparer.Ordinal);
+        static IEnumerable<string> Verdicts(Assessment assessment) =>
+            assessment
+                .Findings.Where(f => f.TargetRole == TargetRole.Judged)
+                .Select(f =>
+                    $"{f.RuleId} {f.Level} {f.Verdict} {f.NodeId} {f.Class} {string.Join(',', f.Modes)} {string.Join(',', f.Stops)}"
+                )
+                .Order(StringComparer.Ordinal);
     }
 
     [Fact]
@@ -32,12 +41,23 @@ public sealed class ChartTests : IDisposable
     {
         Copy("FragileShop", "FragileShop");
         Copy("FragileShopAppHost", "AppHost");
-        var request = new Tool.Scanning.ScanRequest { Folder = _folder["AppHost"], Root = _folder.Root, Settings = SpofSettings.Default };
+        var request = new Tool.Scanning.ScanRequest
+        {
+            Folder = _folder["AppHost"],
+            Root = _folder.Root,
+            Settings = SpofSettings.Default,
+        };
 
-        Assert.Equal(Points(await Scanned.SampleAsync("FragileShop")), Points(await Tool.Scanning.Scan.RunAsync(request, null, TestContext.Current.CancellationToken)));
+        Assert.Equal(
+            Points(await Scanned.SampleAsync("FragileShop")),
+            Points(await Tool.Scanning.Scan.RunAsync(request, null, TestContext.Current.CancellationToken))
+        );
 
-        static IEnumerable<string> Points(Assessment assessment) => assessment.Findings.Where(f => f is { TargetRole: TargetRole.Judged, RuleId: "SPOF7001", Level: > FindingLevel.Note })
-            .Select(f => $"{f.Level} {f.NodeName} {string.Join(',', f.Modes)}").Order(StringComparer.Ordinal);
+        static IEnumerable<string> Points(Assessment assessment) =>
+            assessment
+                .Findings.Where(f => f is { TargetRole: TargetRole.Judged, RuleId: "SPOF7001", Level: > FindingLevel.Note })
+                .Select(f => $"{f.Level} {f.NodeName} {string.Join(',', f.Modes)}")
+                .Order(StringComparer.Ordinal);
     }
 
     [Fact]
@@ -47,12 +67,18 @@ public sealed class ChartTests : IDisposable
 
         Assert.Equal(
             [("chart/templates/edge.yaml", "replicas: {{ .Values.edge.replicas }}"), ("chart/values.yaml", "replicas: 1")],
-            edge.Chain.TakeLast(2).Select(e => (e.At.Path, File.ReadAllLines(Path.Join(_folder.Root, e.At.Path))[e.At.Line - 1].Trim())));
+            edge.Chain.TakeLast(2)
+                .Select(e => (e.At.Path, File.ReadAllLines(Path.Join(_folder.Root, e.At.Path))[e.At.Line - 1].Trim()))
+        );
     }
 
     [Fact]
     public async Task One_line_tells_how_a_variant_differs() =>
-        Assert.Contains("k8s@staging\nstaging runs 1 catalogue-db, what is judged 3; 1 more workload differs\n", await ScanAsync(), StringComparison.Ordinal);
+        Assert.Contains(
+            "k8s@staging\nstaging runs 1 catalogue-db, what is judged 3; 1 more workload differs\n",
+            await ScanAsync(),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("", "", false)]
@@ -70,14 +96,28 @@ public sealed class ChartTests : IDisposable
     public async Task The_user_says_which_values_count(string options, string release, bool isSingle)
     {
         _folder.With("spof.yml", $"inputs: {{ manifests: {{ helm: [{release}] }} }}");
-        var text = await ScanAsync([.. options.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(word => word.Contains('/') ? Path.Join(_folder.Root, word) : word)]);
+        var text = await ScanAsync([
+            .. options
+                .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                .Select(word => word.Contains('/') ? Path.Join(_folder.Root, word) : word),
+        ]);
 
-        Assert.Equal(isSingle, text.Split('\n').Any(line => line.Contains("stops without", StringComparison.Ordinal) && line.Contains("catalogue-db", StringComparison.Ordinal)));
+        Assert.Equal(
+            isSingle,
+            text.Split('\n')
+                .Any(line =>
+                    line.Contains("stops without", StringComparison.Ordinal)
+                    && line.Contains("catalogue-db", StringComparison.Ordinal)
+                )
+        );
     }
 
     [Fact]
-    public async Task A_file_gives_a_value() => Assert.Matches(
-        "stops without.*catalogue-db", await ScanAsync("--set-file", "catalogueDb.replicas=" + _folder.With("count.txt", "1")["count.txt"]));
+    public async Task A_file_gives_a_value() =>
+        Assert.Matches(
+            "stops without.*catalogue-db",
+            await ScanAsync("--set-file", "catalogueDb.replicas=" + _folder.With("count.txt", "1")["count.txt"])
+        );
 
     [Fact]
     public async Task An_environment_that_nothing_is_named_after_is_refused()
@@ -93,7 +133,11 @@ public sealed class ChartTests : IDisposable
     {
         _folder.With("chart/Chart.yaml", "name: shop\ndependencies: [{ name: search }]\nappVersion: v1");
         Assert.Contains("chart/Chart.yaml:2: Helm: the dependency 'search'", await ScanAsync(), StringComparison.Ordinal);
-        Assert.Contains("the dependency 'search'", (await Commands.Shop.RunAsync("doctor", "--path", _folder.Root)).Out, StringComparison.Ordinal);
+        Assert.Contains(
+            "the dependency 'search'",
+            (await Commands.Shop.RunAsync("doctor", "--path", _folder.Root)).Out,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -102,7 +146,12 @@ public sealed class ChartTests : IDisposable
     [InlineData("kustomize: [overlays/prod]", "'overlays/prod' holds no kustomization")]
     public async Task A_stated_path_that_leads_nowhere_does_not_pass(string stated, string reason)
     {
-        var (code, output, _) = await Commands.Shop.RunAsync("scan", _folder.With("spof.yml", $"inputs: {{ manifests: {{ {stated} }} }}").Root, "--set", "edge.replicas=2");
+        var (code, output, _) = await Commands.Shop.RunAsync(
+            "scan",
+            _folder.With("spof.yml", $"inputs: {{ manifests: {{ {stated} }} }}").Root,
+            "--set",
+            "edge.replicas=2"
+        );
 
         Assert.Equal(4, code);
         Assert.Contains(reason, output, StringComparison.Ordinal);
@@ -113,14 +162,28 @@ public sealed class ChartTests : IDisposable
     {
         _folder.With("eu/kustomization.yaml", "resources: [../base]\nreplicas: [{ name: api, count: 2 }]");
 
-        Assert.Contains("lies outside the scanned folder", Assert.Single((await Scanned.FolderAsync(Path.Join(_folder.Root, "eu"))).System.Gaps).Reason, StringComparison.Ordinal);
+        Assert.Contains(
+            "lies outside the scanned folder",
+            Assert.Single((await Scanned.FolderAsync(Path.Join(_folder.Root, "eu"))).System.Gaps).Reason,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
     [InlineData("", 0)]
     [InlineData("{{ .Values.none.deep }}", 4)]
     public async Task A_chart_of_which_a_template_fails_does_not_pass(string template, int code) =>
-        Assert.Equal(code, (await Commands.Shop.RunAsync("scan", _folder.With("chart/templates/more.yaml", template).Root, "--set", "edge.replicas=2")).Code);
+        Assert.Equal(
+            code,
+            (
+                await Commands.Shop.RunAsync(
+                    "scan",
+                    _folder.With("chart/templates/more.yaml", template).Root,
+                    "--set",
+                    "edge.replicas=2"
+                )
+            ).Code
+        );
 
     [Theory]
     [InlineData("text")]
@@ -128,7 +191,16 @@ public sealed class ChartTests : IDisposable
     [InlineData("sarif")]
     public async Task No_password_of_the_values_or_of_the_command_line_is_shown(string format)
     {
-        var text = await ScanAsync("--format", format, "-v", "detailed", "--set", "ordersDb.password=not-a-real-one", "--set-json", """{"key":"not-a-real="}""");
+        var text = await ScanAsync(
+            "--format",
+            format,
+            "-v",
+            "detailed",
+            "--set",
+            "ordersDb.password=not-a-real-one",
+            "--set-json",
+            """{"key":"not-a-real="}"""
+        );
 
         Assert.Contains("orders-db", text, StringComparison.Ordinal);
         Assert.DoesNotContain("not-a-real", text, StringComparison.Ordinal);
@@ -144,7 +216,9 @@ public sealed class ChartTests : IDisposable
     private void Copy(string sample, string into)
     {
         var source = Repository.Sample(sample);
-        var paths = Directory.EnumerateFiles(source, "*", SearchOption.AllDirectories).Select(file => Path.GetRelativePath(source, file));
+        var paths = Directory
+            .EnumerateFiles(source, "*", SearchOption.AllDirectories)
+            .Select(file => Path.GetRelativePath(source, file));
         foreach (var path in paths.Where(p => !p.Split(Path.DirectorySeparatorChar).Any(part => part is "bin" or "obj")))
         {
             _folder.With(Path.Join(into, path), File.ReadAllText(Path.Join(source, path)));

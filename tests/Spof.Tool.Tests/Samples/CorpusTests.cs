@@ -5,9 +5,10 @@ namespace Spof.Tool.Tests.Samples;
 /// <summary>Real manifests by other people; each result below was read against the files.</summary>
 public sealed class CorpusTests
 {
-    public static TheoryData<string> Trees => Repository.Corpus is { } corpus
-        ? [.. Directory.GetDirectories(corpus).Select(d => Path.GetFileName(d)!).Order(StringComparer.Ordinal)]
-        : ["absent"];
+    public static TheoryData<string> Trees =>
+        Repository.Corpus is { } corpus
+            ? [.. Directory.GetDirectories(corpus).Select(d => Path.GetFileName(d)!).Order(StringComparer.Ordinal)]
+            : ["absent"];
 
     [Theory]
     [MemberData(nameof(Trees))]
@@ -15,8 +16,16 @@ public sealed class CorpusTests
     {
         var assessment = await Scanned.CorpusAsync(tree);
         Assert.True(assessment.System.Inputs.Length + assessment.System.Gaps.Length > 0);
-        Assert.All(assessment.System.Gaps, g => Assert.True(File.Exists(Path.Combine(Repository.Corpus!, tree, g.At.Path)) || Directory.Exists(Path.Combine(Repository.Corpus!, tree, g.At.Path)), g.At.Path));
-        Assert.All(assessment.Findings.Where(f => f.Level == FindingLevel.Error), f => Assert.True(f.Confidence >= Confidence.High));
+        Assert.All(assessment.System.Gaps, g =>
+            Assert.True(
+                File.Exists(Path.Combine(Repository.Corpus!, tree, g.At.Path))
+                    || Directory.Exists(Path.Combine(Repository.Corpus!, tree, g.At.Path)),
+                g.At.Path
+            )
+        );
+        Assert.All(assessment.Findings.Where(f => f.Level == FindingLevel.Error), f =>
+            Assert.True(f.Confidence >= Confidence.High)
+        );
     }
 
     [Fact]
@@ -24,7 +33,10 @@ public sealed class CorpusTests
     {
         var assessment = await Scanned.CorpusAsync("patroni");
         var findings = assessment.Findings.Where(f => f.TargetId == "compose:patroni" && f.Verdict == Verdict.Certain).ToArray();
-        Assert.Equal(["compose:patroni/haproxy"], findings.Where(f => f.RuleId == "SPOF7001" && !f.Modes.SequenceEqual([Mode.Start])).Select(f => f.NodeId));
+        Assert.Equal(
+            ["compose:patroni/haproxy"],
+            findings.Where(f => f.RuleId == "SPOF7001" && !f.Modes.SequenceEqual([Mode.Start])).Select(f => f.NodeId)
+        );
         Assert.Equal(["domain:host/patroni"], findings.Where(f => f.RuleId == "SPOF7003").Select(f => f.NodeId));
     }
 }

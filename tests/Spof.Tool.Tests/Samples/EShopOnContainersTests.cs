@@ -20,11 +20,22 @@ public sealed class EShopOnContainersTests
 
         Assert.Equal("compose:src", Assert.Single(assessment.System.Targets, t => t.Role == TargetRole.Judged).Id);
         var cluster = assessment.System.Targets.Single(t => t.Id == "k8s");
-        Assert.Equal("nginx-ingress-controller", Assert.Single(cluster.Components, c => c is { CanFail: true, Cloud: null }).Name);
+        Assert.Equal(
+            "nginx-ingress-controller",
+            Assert.Single(cluster.Components, c => c is { CanFail: true, Cloud: null }).Name
+        );
         Assert.Equal(["identity", "webmvc"], cluster.Unlinked.Select(u => u.Text));
-        Assert.Equal(["k8s:default/Service/rabbitmq-admin", "k8s:default/Service/sql-service"], cluster.Unknowns.Select(u => u.What).Order(StringComparer.Ordinal));
-        Assert.Contains(assessment.System.Gaps, g => g is { Deploys: "Helm", Reason: "Helm: no template \"apigwms.fullname\" is defined." });
-        Assert.Equal(["SPOF7001"], assessment.Findings.Where(f => f.TargetId == cluster.Id && f.Level > FindingLevel.Note).Select(f => f.RuleId));
+        Assert.Equal(
+            ["k8s:default/Service/rabbitmq-admin", "k8s:default/Service/sql-service"],
+            cluster.Unknowns.Select(u => u.What).Order(StringComparer.Ordinal)
+        );
+        Assert.Contains(assessment.System.Gaps, g =>
+            g is { Deploys: "Helm", Reason: "Helm: no template \"apigwms.fullname\" is defined." }
+        );
+        Assert.Equal(
+            ["SPOF7001"],
+            assessment.Findings.Where(f => f.TargetId == cluster.Id && f.Level > FindingLevel.Note).Select(f => f.RuleId)
+        );
     }
 
     [Fact]
@@ -34,7 +45,10 @@ public sealed class EShopOnContainersTests
 
         Assert.Equal(
             ["src/docker-compose-windows.prod.yml", "src/docker-compose.override.windows.yml", "src/docker-compose.prod.yml"],
-            gaps.Where(g => g.Reason.Contains("not used", StringComparison.Ordinal)).Select(g => g.At.Path).Order(StringComparer.Ordinal));
+            gaps.Where(g => g.Reason.Contains("not used", StringComparison.Ordinal))
+                .Select(g => g.At.Path)
+                .Order(StringComparer.Ordinal)
+        );
     }
 
     [Fact]
@@ -43,8 +57,14 @@ public sealed class EShopOnContainersTests
         var target = await ComposeAsync();
 
         string[] Needs(string from, Strength strength) =>
-            [.. target.Dependencies.Where(d => d.From == Id + from && d.Phase != Phase.Startup && d.Strength == strength)
-                .SelectMany(d => d.Targets).Select(t => t[Id.Length..]).Distinct().Order(StringComparer.Ordinal)];
+            [
+                .. target
+                    .Dependencies.Where(d => d.From == Id + from && d.Phase != Phase.Startup && d.Strength == strength)
+                    .SelectMany(d => d.Targets)
+                    .Select(t => t[Id.Length..])
+                    .Distinct()
+                    .Order(StringComparer.Ordinal),
+            ];
 
         // Its C# is not here, so that nothing shows whether it goes on without them.
         Assert.Equal(["basket-api", "catalog-api", "identity-api", "ordering-api"], Needs("webshoppingagg", Strength.Unknown));
@@ -63,11 +83,21 @@ public sealed class EShopOnContainersTests
 
         Assert.Equal(
             [
-                ("/", aggregator), ("/b/", "basket-api"), ("/basket-api/", "basket-api"), ("/c/", "catalog-api"), ("/catalog-api/", "catalog-api"),
-                ("/hub/notificationhub", "ordering-signalrhub"), ("/o/", "ordering-api"), ("/ordering-api/", "ordering-api"),
+                ("/", aggregator),
+                ("/b/", "basket-api"),
+                ("/basket-api/", "basket-api"),
+                ("/c/", "catalog-api"),
+                ("/catalog-api/", "catalog-api"),
+                ("/hub/notificationhub", "ordering-signalrhub"),
+                ("/o/", "ordering-api"),
+                ("/ordering-api/", "ordering-api"),
             ],
-            target.Dependencies.Where(d => d.From.StartsWith(Id + gateway + "#", StringComparison.Ordinal) && !d.Targets.Contains(Id + gateway))
-                .Select(d => (d.From[(Id + gateway + "#").Length..], d.Targets[0][Id.Length..])));
+            target
+                .Dependencies.Where(d =>
+                    d.From.StartsWith(Id + gateway + "#", StringComparison.Ordinal) && !d.Targets.Contains(Id + gateway)
+                )
+                .Select(d => (d.From[(Id + gateway + "#").Length..], d.Targets[0][Id.Length..]))
+        );
         Assert.Equal(9, target.EntryPoints.Count(e => e.Id.StartsWith(Id + gateway + "#", StringComparison.Ordinal)));
     }
 
@@ -86,8 +116,15 @@ public sealed class EShopOnContainersTests
 
         var database = Assert.Single(findings, f => f.NodeName == "sqldata");
         Assert.Equal(
-            [Id + "mobileshoppingapigw#:15200", Id + "payment-api#:5108", Id + "seq#:5340", Id + "webshoppingapigw#:15202", Id + "webstatus#:5107"],
-            database.Survives.Order(StringComparer.Ordinal));
+            [
+                Id + "mobileshoppingapigw#:15200",
+                Id + "payment-api#:5108",
+                Id + "seq#:5340",
+                Id + "webshoppingapigw#:15202",
+                Id + "webstatus#:5107",
+            ],
+            database.Survives.Order(StringComparer.Ordinal)
+        );
 
         // Both call an identity service whose address only the shell knows.
         Assert.All([Id + "webmvc#:5100", Id + "webspa#:5104"], id => Assert.Contains(id, database.NotKnown));
@@ -100,8 +137,17 @@ public sealed class EShopOnContainersTests
         var target = await ComposeAsync();
 
         Assert.Equal(
-            ["catalog-api PicBaseUrl", "webhooks-client IdentityUrl", "webmvc IdentityUrl", "webmvc SignalrHubUrl", "webspa IdentityUrl", "webspa PurchaseUrl", "webspa SignalrHubUrl"],
-            target.Unlinked.Select(u => $"{u.From[Id.Length..]} {u.Text}"));
+            [
+                "catalog-api PicBaseUrl",
+                "webhooks-client IdentityUrl",
+                "webmvc IdentityUrl",
+                "webmvc SignalrHubUrl",
+                "webspa IdentityUrl",
+                "webspa PurchaseUrl",
+                "webspa SignalrHubUrl",
+            ],
+            target.Unlinked.Select(u => $"{u.From[Id.Length..]} {u.Text}")
+        );
     }
 
     [Fact]

@@ -11,11 +11,21 @@ public sealed class KubernetesExamplesTests
         var target = await ClusterAsync();
         Assert.Equal(
             [
-                "Deployment/frontend", "Deployment/redis-master", "Pod/mysql", "ReplicationController/es", "ReplicationController/es-client",
-                "ReplicationController/es-data", "ReplicationController/es-master", "ReplicationController/guestbook",
-                "ReplicationController/redis-replica", "Service/elasticsearch", "StatefulSet/cassandra", "StatefulSet/cockroachdb",
+                "Deployment/frontend",
+                "Deployment/redis-master",
+                "Pod/mysql",
+                "ReplicationController/es",
+                "ReplicationController/es-client",
+                "ReplicationController/es-data",
+                "ReplicationController/es-master",
+                "ReplicationController/guestbook",
+                "ReplicationController/redis-replica",
+                "Service/elasticsearch",
+                "StatefulSet/cassandra",
+                "StatefulSet/cockroachdb",
             ],
-            target.Components.Select(c => c.Id["k8s:default/".Length..]));
+            target.Components.Select(c => c.Id["k8s:default/".Length..])
+        );
         Assert.Equal(ReplicationStyle.Quorum, target.Components.Single(c => c.Name == "cockroachdb").Replication);
         Assert.Equal(ReplicationStyle.Unknown, target.Components.Single(c => c.Name == "redis-replica").Replication);
     }
@@ -32,14 +42,19 @@ public sealed class KubernetesExamplesTests
     public async Task Stores_are_no_entry_points_and_nothing_is_certain_where_every_door_has_three_instances()
     {
         var assessment = await Scanned.CorpusAsync("kubernetes-examples");
-        Assert.Equal(["k8s:default/Service/frontend", "k8s:default/Service/guestbook"], Assert.Single(assessment.System.Targets).EntryPoints.Select(e => e.Id));
+        Assert.Equal(
+            ["k8s:default/Service/frontend", "k8s:default/Service/guestbook"],
+            Assert.Single(assessment.System.Targets).EntryPoints.Select(e => e.Id)
+        );
 
         // Kubernetes rounds "minAvailable: 67%" of three up to three.
         Assert.Equal(
             ["SPOF7003 Note Possible frontend", "SPOF7003 Note Possible guestbook", "SPOF7008 Note Certain cockroachdb"],
-            assessment.Findings.Select(f => $"{f.RuleId} {f.Level} {f.Verdict} {f.NodeName}").Order(StringComparer.Ordinal));
+            assessment.Findings.Select(f => $"{f.RuleId} {f.Level} {f.Verdict} {f.NodeName}").Order(StringComparer.Ordinal)
+        );
         Assert.Empty(assessment.System.Gaps);
     }
 
-    private static async Task<DeploymentTarget> ClusterAsync() => Assert.Single((await Scanned.CorpusAsync("kubernetes-examples")).System.Targets);
+    private static async Task<DeploymentTarget> ClusterAsync() =>
+        Assert.Single((await Scanned.CorpusAsync("kubernetes-examples")).System.Targets);
 }

@@ -14,10 +14,12 @@ public sealed class PatroniTests
 
         Assert.Equal(
             ["HAProxy", "PostgreSQL (Patroni)", "PostgreSQL (Patroni)", "PostgreSQL (Patroni)", "etcd", "etcd", "etcd"],
-            target.Components.Where(c => c.CanFail).Select(c => c.Technology).Order(StringComparer.Ordinal));
+            target.Components.Where(c => c.CanFail).Select(c => c.Technology).Order(StringComparer.Ordinal)
+        );
         Assert.Equal(
             [("compose:patroni/cluster/demo", "PostgreSQL (Patroni)"), ("compose:patroni/cluster/tutorial", "etcd")],
-            target.Components.Where(c => c.Id.Contains("/cluster/", StringComparison.Ordinal)).Select(c => (c.Id, c.Technology)));
+            target.Components.Where(c => c.Id.Contains("/cluster/", StringComparison.Ordinal)).Select(c => (c.Id, c.Technology))
+        );
     }
 
     [Fact]
@@ -36,7 +38,8 @@ public sealed class PatroniTests
                 ("haproxy#:5001", "cluster/demo", 1, Access.Both),
                 ("haproxy#:5001", "haproxy", 1, Access.Both),
             ],
-            target.Dependencies.Select(d => (Short(d.From), string.Join(' ', d.Targets.Select(Short)), d.Needed, d.Access)));
+            target.Dependencies.Select(d => (Short(d.From), string.Join(' ', d.Targets.Select(Short)), d.Needed, d.Access))
+        );
         Assert.Equal(["haproxy :5000", "haproxy :5001"], target.EntryPoints.Select(e => e.Name));
         Assert.Empty(target.Unlinked);
 
@@ -56,7 +59,8 @@ public sealed class PatroniTests
         Assert.Equal("domain:host/" + id["compose:".Length..], Assert.Single(findings, f => f.RuleId == "SPOF7003").NodeId);
         Assert.Equal(
             EtcdPairs.Select(p => id + "/" + p.Replace("+", "+" + id + "/", StringComparison.Ordinal)),
-            findings.Where(f => f.RuleId == "SPOF7002").Select(f => f.NodeId));
+            findings.Where(f => f.RuleId == "SPOF7002").Select(f => f.NodeId)
+        );
         Assert.Equal(5, findings.Length);
     }
 
@@ -68,7 +72,10 @@ public sealed class PatroniTests
         var door = Assert.Single(target.EntryPoints);
         Assert.Equal(("compose:patroni@citus/haproxy#:5000", 2), (door.Id, door.Evidence.Length));
         Assert.Contains("configuration of haproxy", Assert.Single(target.Unknowns).Reason, StringComparison.Ordinal);
-        Assert.Equal(["coord1", "coord2", "coord3", "work1-1", "work1-2", "work2-1", "work2-2"], target.Unreached.Select(id => id[(id.LastIndexOf('/') + 1)..]));
+        Assert.Equal(
+            ["coord1", "coord2", "coord3", "work1-1", "work1-2", "work2-1", "work2-2"],
+            target.Unreached.Select(id => id[(id.LastIndexOf('/') + 1)..])
+        );
         Assert.Equal((11, 19), (target.Coverage.ValuesKnown, target.Coverage.Values));
     }
 
@@ -87,7 +94,8 @@ public sealed class PatroniTests
                 ("SPOF7003", "k8s:default/StatefulSet/citusdemo-0", Verdict.Possible, FindingLevel.Note),
                 ("SPOF7003", "k8s:default/StatefulSet/patronidemo", Verdict.Possible, FindingLevel.Note),
             ],
-            (await FindingsAsync("k8s")).Select(f => (f.RuleId, f.NodeId, f.Verdict, f.Level)));
+            (await FindingsAsync("k8s")).Select(f => (f.RuleId, f.NodeId, f.Verdict, f.Level))
+        );
     }
 
     [Fact]
@@ -96,8 +104,16 @@ public sealed class PatroniTests
         var assessment = await Scanned.CorpusAsync("patroni");
 
         Assert.Equal(
-            ["docker-compose-citus.yml:47", "docker-compose.yml:45", "haproxy.cfg:1", "kubernetes/openshift-example/templates/template_patroni_ephemeral.yml:2"],
-            assessment.System.Gaps.Where(g => !g.Reason.StartsWith("routes of", StringComparison.Ordinal)).Select(g => g.At.ToString()));
+            [
+                "docker-compose-citus.yml:47",
+                "docker-compose.yml:45",
+                "haproxy.cfg:1",
+                "kubernetes/openshift-example/templates/template_patroni_ephemeral.yml:2",
+            ],
+            assessment
+                .System.Gaps.Where(g => !g.Reason.StartsWith("routes of", StringComparison.Ordinal))
+                .Select(g => g.At.ToString())
+        );
     }
 
     private static async Task<DeploymentTarget> TargetAsync(string id) =>

@@ -8,7 +8,9 @@ public sealed class PracticalCleanArchitectureTests
     [Fact]
     public async Task The_three_systems_are_assessed_apart()
     {
-        var targets = (await Scanned.CorpusAsync("practical-clean-architecture")).System.Targets.Where(t => t is { Role: TargetRole.Judged, Kind: TargetKind.Kubernetes }).ToArray();
+        var targets = (await Scanned.CorpusAsync("practical-clean-architecture"))
+            .System.Targets.Where(t => t is { Role: TargetRole.Judged, Kind: TargetKind.Kubernetes })
+            .ToArray();
 
         Assert.Equal(["k8s:src/Microservices", "k8s:src/ModularMonolith", "k8s:src/Monolith"], targets.Select(t => t.Id));
         Assert.Equal([1, 1, 1], targets.Select(t => t.Components.Count(c => c.Name.EndsWith("-db", StringComparison.Ordinal))));
@@ -18,7 +20,9 @@ public sealed class PracticalCleanArchitectureTests
     [Fact]
     public async Task A_service_that_only_another_system_has_is_not_taken_for_an_answer()
     {
-        var modular = (await Scanned.CorpusAsync("practical-clean-architecture")).System.Targets.Single(t => t.Id == "k8s:src/ModularMonolith");
+        var modular = (await Scanned.CorpusAsync("practical-clean-architecture")).System.Targets.Single(t =>
+            t.Id == "k8s:src/ModularMonolith"
+        );
 
         Assert.Contains(modular.Unlinked, u => u.Text == "modularmonolith-notificationserver");
     }

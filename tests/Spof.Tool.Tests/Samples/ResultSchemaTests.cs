@@ -12,18 +12,23 @@ public sealed class ResultSchemaTests
     {
         using var stream = new MemoryStream();
         SpofJson.Write(stream, assessment);
-        var schema = await JsonSchema.FromFileAsync(Path.Combine(Repository.Root, "schema", "spof-result.schema.json"), TestContext.Current.CancellationToken);
+        var schema = await JsonSchema.FromFileAsync(
+            Path.Combine(Repository.Root, "schema", "spof-result.schema.json"),
+            TestContext.Current.CancellationToken
+        );
         Assert.Empty(schema.Validate(Encoding.UTF8.GetString(stream.ToArray())).Select(e => e.ToString()));
     }
 
     [Theory]
     [InlineData("FragileShop")]
     [InlineData("ResilientShop")]
-    public async Task The_result_of_a_sample_follows_the_schema(string sample) => await FollowsTheSchema(await Scanned.SampleAsync(sample));
+    public async Task The_result_of_a_sample_follows_the_schema(string sample) =>
+        await FollowsTheSchema(await Scanned.SampleAsync(sample));
 
     [Theory]
     [InlineData("patroni")]
     [InlineData("eshoponcontainers")]
     [InlineData("run-aspnetcore-microservices")]
-    public async Task The_result_of_a_real_tree_follows_the_schema(string tree) => await FollowsTheSchema(await Scanned.CorpusAsync(tree));
+    public async Task The_result_of_a_real_tree_follows_the_schema(string tree) =>
+        await FollowsTheSchema(await Scanned.CorpusAsync(tree));
 }

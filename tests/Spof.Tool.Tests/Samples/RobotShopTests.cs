@@ -13,10 +13,13 @@ public sealed class RobotShopTests
         Assert.Equal(12, target.Components.Length);
         Assert.Equal(
             [
-                ("mongodb", ComponentKind.Database, "MongoDB"), ("mysql", ComponentKind.Database, "MySQL"),
-                ("rabbitmq", ComponentKind.Broker, "RabbitMQ"), ("redis", ComponentKind.Cache, "Redis"),
+                ("mongodb", ComponentKind.Database, "MongoDB"),
+                ("mysql", ComponentKind.Database, "MySQL"),
+                ("rabbitmq", ComponentKind.Broker, "RabbitMQ"),
+                ("redis", ComponentKind.Cache, "Redis"),
             ],
-            target.Components.Where(c => c.Kind != ComponentKind.Workload).Select(c => (c.Name, c.Kind, c.Technology!)));
+            target.Components.Where(c => c.Kind != ComponentKind.Workload).Select(c => (c.Name, c.Kind, c.Technology!))
+        );
         Assert.Equal("compose:robot-shop/web#:8080", Assert.Single(target.EntryPoints).Id);
     }
 
@@ -30,10 +33,16 @@ public sealed class RobotShopTests
         Assert.All(target.Dependencies, d => Assert.Equal((Phase.Startup, Strength.Unknown), (d.Phase, d.Strength)));
         var findings = assessment.Findings.Where(f => f.TargetId == target.Id).ToArray();
         Assert.Equal("compose:robot-shop/web", Assert.Single(findings, f => f.Verdict == Verdict.Certain).NodeId);
-        Assert.All(findings.Where(f => f.Verdict != Verdict.Certain), f => Assert.Equal((FindingLevel.Note, Mode.Start), (f.Level, Assert.Single(f.Modes))));
+        Assert.All(findings.Where(f => f.Verdict != Verdict.Certain), f =>
+            Assert.Equal((FindingLevel.Note, Mode.Start), (f.Level, Assert.Single(f.Modes)))
+        );
         Assert.Equal(
             ["catalogue", "mongodb", "mysql", "payment", "rabbitmq", "redis", "shipping", "user"],
-            findings.Where(f => f.Verdict != Verdict.Certain).Select(f => f.NodeId["compose:robot-shop/".Length..]).Order(StringComparer.Ordinal));
+            findings
+                .Where(f => f.Verdict != Verdict.Certain)
+                .Select(f => f.NodeId["compose:robot-shop/".Length..])
+                .Order(StringComparer.Ordinal)
+        );
     }
 
     [Fact]
@@ -42,8 +51,11 @@ public sealed class RobotShopTests
         var target = await TargetAsync("compose:robot-shop@load");
 
         Assert.Contains(target.Dependencies, d =>
-            d.From == "compose:robot-shop@load/load" && d.Targets.SequenceEqual(["compose:robot-shop@load/web"])
-            && d.Strength == Strength.Hard && d.Evidence[^1] is { Text: "HOST", How: Certainty.Inferred });
+            d.From == "compose:robot-shop@load/load"
+            && d.Targets.SequenceEqual(["compose:robot-shop@load/web"])
+            && d.Strength == Strength.Hard
+            && d.Evidence[^1] is { Text: "HOST", How: Certainty.Inferred }
+        );
     }
 
     [Fact]
@@ -61,9 +73,17 @@ public sealed class RobotShopTests
         var gaps = (await Scanned.CorpusAsync("robot-shop")).System.Gaps;
 
         Assert.Equal(
-            ["dispatch/docker-compose.yaml:12", "docker-compose-load.yaml:6", "docker-compose.yaml:5", "payment/docker-compose.yaml:10"],
-            gaps.Where(g => g.Reason.Contains("Dockerfile", StringComparison.Ordinal)).Select(g => g.At.ToString()));
-        Assert.Contains(gaps, g => g.At.Path == "web/default.conf.template" && g.Reason.Contains("nginx", StringComparison.Ordinal));
+            [
+                "dispatch/docker-compose.yaml:12",
+                "docker-compose-load.yaml:6",
+                "docker-compose.yaml:5",
+                "payment/docker-compose.yaml:10",
+            ],
+            gaps.Where(g => g.Reason.Contains("Dockerfile", StringComparison.Ordinal)).Select(g => g.At.ToString())
+        );
+        Assert.Contains(gaps, g =>
+            g.At.Path == "web/default.conf.template" && g.Reason.Contains("nginx", StringComparison.Ordinal)
+        );
         Assert.DoesNotContain(gaps, g => g.At.Path.StartsWith("K8s/helm", StringComparison.Ordinal));
     }
 

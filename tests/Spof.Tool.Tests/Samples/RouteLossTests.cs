@@ -23,9 +23,15 @@ public sealed class RouteLossTests
         app.Run();
         """;
 
-    private static async Task<DeploymentTarget> ScanAsync(string routes = "", string compose = Compose, params (string Path, string Text)[] files)
+    private static async Task<DeploymentTarget> ScanAsync(
+        string routes = "",
+        string compose = Compose,
+        params (string Path, string Text)[] files
+    )
     {
-        using var shop = new Shop().With("compose.yaml", compose).With("src/Checkout/Program.cs", Program.Replace("ROUTES", routes, StringComparison.Ordinal));
+        using var shop = new Shop()
+            .With("compose.yaml", compose)
+            .With("src/Checkout/Program.cs", Program.Replace("ROUTES", routes, StringComparison.Ordinal));
         foreach (var (path, text) in files)
         {
             shop.With(path, text);
@@ -37,17 +43,23 @@ public sealed class RouteLossTests
     /// <summary>Names of the entry points that fail without a component, for certain.</summary>
     private static string[] StoppedBy(DeploymentTarget target, string name)
     {
-        var needs = target.Dependencies.Where(d => d.Strength == Strength.Hard && (d.Phase & Phase.Request) != 0).ToLookup(d => d.From, d => d.Targets[0], StringComparer.Ordinal);
+        var needs = target
+            .Dependencies.Where(d => d.Strength == Strength.Hard && (d.Phase & Phase.Request) != 0)
+            .ToLookup(d => d.From, d => d.Targets[0], StringComparer.Ordinal);
         return [.. target.EntryPoints.Where(e => Reaches(e.ComponentId, [])).Select(e => e.Name).Order(StringComparer.Ordinal)];
 
-        bool Reaches(string id, HashSet<string> seen) => target.Components.Single(c => c.Id == id).Name == name || (seen.Add(id) && needs[id].Any(t => Reaches(t, seen)));
+        bool Reaches(string id, HashSet<string> seen) =>
+            target.Components.Single(c => c.Id == id).Name == name || (seen.Add(id) && needs[id].Any(t => Reaches(t, seen)));
     }
 
     [Fact]
     public async Task Each_group_of_routes_with_the_same_needs_is_an_entry_point()
     {
         var target = await ScanAsync("app.MapPost(\"/order\", () => 1);");
-        Assert.Equal(["checkout GET /popular", "checkout GET /price/{id}, POST /order"], target.EntryPoints.Select(e => e.Name).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["checkout GET /popular", "checkout GET /price/{id}, POST /order"],
+            target.EntryPoints.Select(e => e.Name).Order(StringComparer.Ordinal)
+        );
         Assert.Equal(["checkout GET /popular"], StoppedBy(target, "ranks"));
         Assert.Equal(2, StoppedBy(target, "checkout").Length);
     }
@@ -56,10 +68,12 @@ public sealed class RouteLossTests
     [Fact]
     public async Task Routes_with_the_same_name_are_told_apart()
     {
-        var target = await ScanAsync("""
+        var target = await ScanAsync(
+            """
             app.MapGet("/reports/q4-export2024", async (IConnectionMultiplexer ranks) => (await ranks.GetDatabase().StringGetAsync("q4")).ToString());
             app.MapGet("/reports/q3-export2023", () => 3);
-            """);
+            """
+        );
         Assert.Equal(2, target.EntryPoints.Select(e => e.Id).Distinct().Count());
         Assert.Single(StoppedBy(target, "ranks"));
     }
@@ -69,7 +83,8 @@ public sealed class RouteLossTests
     {
         var target = await ScanAsync(
             "app.MapGet(\"/rare\", (IConnectionMultiplexer ranks) => ranks.GetDatabase().StringGetAsync(\"rare\"));",
-            files: ("spof.yml", "entryPoints:\n  - { name: rarities, match: { node: checkout, path: /rare } }\n"));
+            files: ("spof.yml", "entryPoints:\n  - { name: rarities, match: { node: checkout, path: /rare } }\n")
+        );
         var rare = target.EntryPoints.Single(e => e.Name == "rarities");
 
         Assert.Equal(7, target.Dependencies.Single(d => d.From == rare.ComponentId && !d.Code.IsEmpty).Evidence[0].At.Line);
@@ -78,7 +93,9 @@ public sealed class RouteLossTests
     [Fact]
     public async Task Routes_that_all_need_the_same_stay_one()
     {
-        var target = await ScanAsync("app.Use(async (context, next) => { await context.RequestServices.GetRequiredService<IConnectionMultiplexer>().GetDatabase().StringIncrementAsync(\"asked\"); await next(); });");
+        var target = await ScanAsync(
+            "app.Use(async (context, next) => { await context.RequestServices.GetRequiredService<IConnectionMultiplexer>().GetDatabase().StringIncrementAsync(\"asked\"); await next(); });"
+        );
         Assert.Equal(["checkout"], StoppedBy(target, "ranks"));
     }
 
@@ -88,21 +105,33 @@ public sealed class RouteLossTests
         var target = await ScanAsync(
             "",
             Compose + "\n  web: { image: acme/web:1, ports: ['81:8080'] }\n",
-            ("src/Web/Web.csproj", "<Project Sdk=\"Microsoft.NET.Sdk.Web\"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"),
-            ("src/Web/Program.cs", """
+            (
+                "src/Web/Web.csproj",
+                "<Project Sdk=\"Microsoft.NET.Sdk.Web\"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"
+            ),
+            (
+                "src/Web/Program.cs",
+                """
                 var app = WebApplication.CreateBuilder(args).Build();
                 app.MapGet("/", () => new HttpClient().GetStringAsync("http://checkout:8080/popular"));
                 app.Run();
-                """));
+                """
+            )
+        );
         Assert.Equal(["checkout GET /popular", "web"], StoppedBy(target, "ranks"));
     }
 
     [Fact]
     public async Task A_third_party_that_no_entry_leads_to_stops_nothing()
     {
-        var target = await ScanAsync(files: ("src/Checkout/Mail.cs", """
-            public class Mail { public Task SendAsync() => new HttpClient().PostAsync("https://api.sendgrid.com/v3/mail/send", null); }
-            """));
+        var target = await ScanAsync(
+            files: (
+                "src/Checkout/Mail.cs",
+                """
+                public class Mail { public Task SendAsync() => new HttpClient().PostAsync("https://api.sendgrid.com/v3/mail/send", null); }
+                """
+            )
+        );
         Assert.Empty(StoppedBy(target, "api.sendgrid.com"));
     }
 }

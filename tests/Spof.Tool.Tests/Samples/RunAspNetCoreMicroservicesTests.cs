@@ -20,13 +20,20 @@ public sealed class RunAspNetCoreMicroservicesTests
 
         Assert.Equal(
             [
-                ("basket.api", ComponentKind.Workload, null), ("basketdb", ComponentKind.Database, "PostgreSQL"),
-                ("catalog.api", ComponentKind.Workload, null), ("catalogdb", ComponentKind.Database, "PostgreSQL"),
-                ("discount.grpc", ComponentKind.Workload, null), ("distributedcache", ComponentKind.Cache, "Redis"),
-                ("messagebroker", ComponentKind.Broker, "RabbitMQ"), ("orderdb", ComponentKind.Database, "SQL Server"),
-                ("ordering.api", ComponentKind.Workload, null), ("shopping.web", ComponentKind.Workload, null), ("yarpapigateway", ComponentKind.Workload, null),
+                ("basket.api", ComponentKind.Workload, null),
+                ("basketdb", ComponentKind.Database, "PostgreSQL"),
+                ("catalog.api", ComponentKind.Workload, null),
+                ("catalogdb", ComponentKind.Database, "PostgreSQL"),
+                ("discount.grpc", ComponentKind.Workload, null),
+                ("distributedcache", ComponentKind.Cache, "Redis"),
+                ("messagebroker", ComponentKind.Broker, "RabbitMQ"),
+                ("orderdb", ComponentKind.Database, "SQL Server"),
+                ("ordering.api", ComponentKind.Workload, null),
+                ("shopping.web", ComponentKind.Workload, null),
+                ("yarpapigateway", ComponentKind.Workload, null),
             ],
-            target.Components.Where(c => c.CanFail).Select(c => (c.Name, c.Kind, c.Technology)));
+            target.Components.Where(c => c.CanFail).Select(c => (c.Name, c.Kind, c.Technology))
+        );
         Assert.All(target.Components.Where(c => c.CanFail), c => Assert.Equal(Count.Exactly(1), c.Instances));
     }
 
@@ -37,15 +44,32 @@ public sealed class RunAspNetCoreMicroservicesTests
 
         Assert.Equal(
             [
-                "basket.api basketdb", "basket.api discount.grpc", "basket.api distributedcache", "basket.api messagebroker",
-                "catalog.api catalogdb", "ordering.api messagebroker", "ordering.api orderdb", "shopping.web yarpapigateway",
-                "yarpapigateway#/basket-service/{**catch-all} basket.api", "yarpapigateway#/basket-service/{**catch-all} yarpapigateway",
-                "yarpapigateway#/catalog-service/{**catch-all} catalog.api", "yarpapigateway#/catalog-service/{**catch-all} yarpapigateway",
-                "yarpapigateway#/ordering-service/{**catch-all} ordering.api", "yarpapigateway#/ordering-service/{**catch-all} yarpapigateway",
+                "basket.api basketdb",
+                "basket.api discount.grpc",
+                "basket.api distributedcache",
+                "basket.api messagebroker",
+                "catalog.api catalogdb",
+                "ordering.api messagebroker",
+                "ordering.api orderdb",
+                "shopping.web yarpapigateway",
+                "yarpapigateway#/basket-service/{**catch-all} basket.api",
+                "yarpapigateway#/basket-service/{**catch-all} yarpapigateway",
+                "yarpapigateway#/catalog-service/{**catch-all} catalog.api",
+                "yarpapigateway#/catalog-service/{**catch-all} yarpapigateway",
+                "yarpapigateway#/ordering-service/{**catch-all} ordering.api",
+                "yarpapigateway#/ordering-service/{**catch-all} yarpapigateway",
             ],
-            target.Dependencies.Where(d => d.Strength == Strength.Hard)
-                .Select(d => $"{d.From[Id.Length..]} {Assert.Single(d.Targets)[Id.Length..]}").Order(StringComparer.Ordinal));
-        Assert.Equal(3, target.Dependencies.Count(d => d is { From: Id + "shopping.web", Strength: Strength.Unknown, Phase: not Phase.Startup }));
+            target
+                .Dependencies.Where(d => d.Strength == Strength.Hard)
+                .Select(d => $"{d.From[Id.Length..]} {Assert.Single(d.Targets)[Id.Length..]}")
+                .Order(StringComparer.Ordinal)
+        );
+        Assert.Equal(
+            3,
+            target.Dependencies.Count(d =>
+                d is { From: Id + "shopping.web", Strength: Strength.Unknown, Phase: not Phase.Startup }
+            )
+        );
         Assert.Equal(11, target.Dependencies.Count(d => d.Phase == Phase.Startup));
         Assert.Empty(target.Unlinked);
     }
@@ -55,7 +79,9 @@ public sealed class RunAspNetCoreMicroservicesTests
     {
         var (target, _) = await ScanAsync();
 
-        var edge = Assert.Single(target.Dependencies, d => d.From == Id + "ordering.api" && d.Targets.Contains(Id + "messagebroker") && d.Phase != Phase.Startup);
+        var edge = Assert.Single(target.Dependencies, d =>
+            d.From == Id + "ordering.api" && d.Targets.Contains(Id + "messagebroker") && d.Phase != Phase.Startup
+        );
         Assert.Equal("src/docker-compose.override.yml:111", edge.Evidence[0].At.Path + ":" + edge.Evidence[0].At.Line);
     }
 
@@ -66,10 +92,17 @@ public sealed class RunAspNetCoreMicroservicesTests
 
         Assert.Equal(
             [
-                "basket.api", "catalog.api", "discount.grpc", "ordering.api", "shopping.web", "yarpapigateway /basket-service/{**catch-all}",
-                "yarpapigateway /catalog-service/{**catch-all}", "yarpapigateway /ordering-service/{**catch-all}",
+                "basket.api",
+                "catalog.api",
+                "discount.grpc",
+                "ordering.api",
+                "shopping.web",
+                "yarpapigateway /basket-service/{**catch-all}",
+                "yarpapigateway /catalog-service/{**catch-all}",
+                "yarpapigateway /ordering-service/{**catch-all}",
             ],
-            target.EntryPoints.Select(e => e.Name));
+            target.EntryPoints.Select(e => e.Name)
+        );
     }
 
     [Fact]
@@ -78,12 +111,22 @@ public sealed class RunAspNetCoreMicroservicesTests
         var (target, findings) = await ScanAsync();
 
         Assert.All(findings, f => Assert.Equal(("SPOF7001", Verdict.Certain), (f.RuleId, f.Verdict)));
-        Assert.Equal(target.Components.Where(c => c.CanFail).Select(c => c.Id), findings.Select(f => f.NodeId).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            target.Components.Where(c => c.CanFail).Select(c => c.Id),
+            findings.Select(f => f.NodeId).Order(StringComparer.Ordinal)
+        );
         Assert.Equal(
             ["basketdb", "catalogdb", "distributedcache", "messagebroker", "orderdb"],
-            findings.Where(f => f.Level == FindingLevel.Warning).Select(f => f.NodeName).Order(StringComparer.Ordinal));
+            findings.Where(f => f.Level == FindingLevel.Warning).Select(f => f.NodeName).Order(StringComparer.Ordinal)
+        );
         var discount = Assert.Single(findings, f => f.NodeName == "discount.grpc");
-        Assert.Equal(["src/docker-compose.override.yml:99", "src/docker-compose.yml:31"], discount.Chain.Select(e => e.At.Path + ":" + e.At.Line));
-        Assert.Equal([Id + "basket.api#:6001", Id + "discount.grpc#:6002", Id + "yarpapigateway#/basket-service/{**catch-all}"], discount.Stops);
+        Assert.Equal(
+            ["src/docker-compose.override.yml:99", "src/docker-compose.yml:31"],
+            discount.Chain.Select(e => e.At.Path + ":" + e.At.Line)
+        );
+        Assert.Equal(
+            [Id + "basket.api#:6001", Id + "discount.grpc#:6002", Id + "yarpapigateway#/basket-service/{**catch-all}"],
+            discount.Stops
+        );
     }
 }

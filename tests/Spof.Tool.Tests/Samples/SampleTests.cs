@@ -26,13 +26,20 @@ public sealed class SampleTests
     [Fact]
     public async Task FragileShop_has_exactly_its_intended_single_points_of_failure()
     {
-        var points = (await Scanned.SampleAsync("FragileShop")).Findings
-            .Where(f => f is { RuleId: "SPOF7001", TargetRole: TargetRole.Judged, Verdict: Verdict.Certain })
+        var points = (await Scanned.SampleAsync("FragileShop"))
+            .Findings.Where(f => f is { RuleId: "SPOF7001", TargetRole: TargetRole.Judged, Verdict: Verdict.Certain })
             .Select(f => (f.NodeName, Modes: string.Join(' ', f.Modes)))
             .Order();
         Assert.Equal(
-            [("api.stripe.com", "Read Write"), ("edge", "Read Write"), ("inventory", "Read Write"), ("orders-db", "Read Write"), ("session-cache", "Start")],
-            points);
+            [
+                ("api.stripe.com", "Read Write"),
+                ("edge", "Read Write"),
+                ("inventory", "Read Write"),
+                ("orders-db", "Read Write"),
+                ("session-cache", "Start"),
+            ],
+            points
+        );
     }
 
     [Fact]
@@ -51,7 +58,10 @@ public sealed class SampleTests
     {
         var (_, answer, _) = await Commands.Shop.RunAsync("fail", lost, "--path", Repository.Sample("FragileShop"));
 
-        Assert.Equal(isMissed, answer.Split('\n').Any(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [_, "degraded", "home", ..]));
+        Assert.Equal(
+            isMissed,
+            answer.Split('\n').Any(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [_, "degraded", "home", ..])
+        );
     }
 
     [Fact]
@@ -64,16 +74,29 @@ public sealed class SampleTests
     [Fact]
     public async Task Every_chain_of_a_dependency_in_code_runs_from_code_to_manifest()
     {
-        var orders = (await Scanned.SampleAsync("FragileShop")).Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "orders-db", TargetRole: TargetRole.Judged });
-        Assert.Equal([EvidenceLayer.Code, EvidenceLayer.Config, EvidenceLayer.Manifest], orders.Chain.Select(e => e.Layer).Distinct());
-        Assert.All(orders.Chain, e => Assert.True(File.Exists(Path.Combine(Repository.Sample("FragileShop"), e.At.Path)), e.At.Path));
+        var orders = (await Scanned.SampleAsync("FragileShop")).Findings.Single(f =>
+            f is { RuleId: "SPOF7001", NodeName: "orders-db", TargetRole: TargetRole.Judged }
+        );
+        Assert.Equal(
+            [EvidenceLayer.Code, EvidenceLayer.Config, EvidenceLayer.Manifest],
+            orders.Chain.Select(e => e.Layer).Distinct()
+        );
+        Assert.All(orders.Chain, e =>
+            Assert.True(File.Exists(Path.Combine(Repository.Sample("FragileShop"), e.At.Path)), e.At.Path)
+        );
     }
 
     [Fact]
     public async Task The_SDK_and_the_reading_of_project_files_lead_to_the_same_findings()
     {
         var folder = Repository.Sample("FragileShop");
-        var request = new ScanRequest { Folder = folder, Root = folder, Settings = SettingsFile.Load(null, folder, folder), IsExact = true };
+        var request = new ScanRequest
+        {
+            Folder = folder,
+            Root = folder,
+            Settings = SettingsFile.Load(null, folder, folder),
+            IsExact = true,
+        };
 
         var exact = await Scan.RunAsync(request, null, TestContext.Current.CancellationToken);
 

@@ -25,18 +25,46 @@ public sealed class SarifValidatorTests
             var output = Path.Combine(folder, "validation.sarif");
             await using (var stream = File.Create(input))
             {
-                SarifReport.Write(stream, await Scanned.SampleAsync(sample), new SarifOptions("0.1.0", 1, ReadFile: p => File.ReadAllText(Path.Combine(Repository.Sample(sample), p))) { TitlesByFinding = titlesByFinding });
+                SarifReport.Write(
+                    stream,
+                    await Scanned.SampleAsync(sample),
+                    new SarifOptions("0.1.0", 1, ReadFile: p => File.ReadAllText(Path.Combine(Repository.Sample(sample), p)))
+                    {
+                        TitlesByFinding = titlesByFinding,
+                    }
+                );
             }
 
-            var start = new ProcessStartInfo(program!, ["validate", input, "-o", output, "--log", "ForceOverwrite", "--rule-kind", "Sarif;Gh", "--level", "Error;Warning"])
+            var start = new ProcessStartInfo(
+                program!,
+                [
+                    "validate",
+                    input,
+                    "-o",
+                    output,
+                    "--log",
+                    "ForceOverwrite",
+                    "--rule-kind",
+                    "Sarif;Gh",
+                    "--level",
+                    "Error;Warning",
+                ]
+            )
             {
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
             };
             using var validator = Process.Start(start)!;
-            await Task.WhenAll(validator.StandardOutput.ReadToEndAsync(), validator.StandardError.ReadToEndAsync(), validator.WaitForExitAsync());
+            await Task.WhenAll(
+                validator.StandardOutput.ReadToEndAsync(),
+                validator.StandardError.ReadToEndAsync(),
+                validator.WaitForExitAsync()
+            );
             using var result = JsonDocument.Parse(await File.ReadAllTextAsync(output, TestContext.Current.CancellationToken));
-            var errors = result.RootElement.GetProperty("runs")[0].GetProperty("results").EnumerateArray()
+            var errors = result
+                .RootElement.GetProperty("runs")[0]
+                .GetProperty("results")
+                .EnumerateArray()
                 .Where(r => !r.TryGetProperty("kind", out var kind) || kind.GetString() == "fail")
                 .Where(r => !r.TryGetProperty("level", out var level) || level.GetString() is "error" or "warning")
                 .Select(r => r.GetProperty("ruleId").GetString() + " " + r.GetProperty("message").GetRawText());

@@ -26,8 +26,18 @@ internal static class Scanned
         {
             if (!Scans.TryGetValue(folder, out var scan))
             {
-                scan = new Lazy<Task<Assessment>>(() => Scan.RunAsync(
-                    new ScanRequest { Folder = folder, Root = folder, Settings = SettingsFile.Load(null, folder, folder) }, null, CancellationToken.None));
+                scan = new Lazy<Task<Assessment>>(() =>
+                    Scan.RunAsync(
+                        new ScanRequest
+                        {
+                            Folder = folder,
+                            Root = folder,
+                            Settings = SettingsFile.Load(null, folder, folder),
+                        },
+                        null,
+                        CancellationToken.None
+                    )
+                );
                 Scans.Add(folder, scan);
             }
 

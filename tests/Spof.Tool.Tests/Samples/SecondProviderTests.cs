@@ -43,7 +43,9 @@ public sealed class SecondProviderTests
         using var shop = new Shop().With("src/Checkout/Program.cs", program);
         var assessment = await shop.ScanAsync();
 
-        Assert.DoesNotContain(assessment.Findings, f => f.RuleId is "SPOF7001" or "SPOF3001" && f.NodeId.StartsWith("host:", StringComparison.Ordinal));
+        Assert.DoesNotContain(assessment.Findings, f =>
+            f.RuleId is "SPOF7001" or "SPOF3001" && f.NodeId.StartsWith("host:", StringComparison.Ordinal)
+        );
         var sets = assessment.Targets.SelectMany(t => t.EntryPoints).SelectMany(a => a.CutSets).ToArray();
         Assert.DoesNotContain(sets, s => IsAbout(s, "api.stripe.com") || IsAbout(s, "api.adyen.com"));
         Assert.Contains(sets, s => IsAbout(s, "api.stripe.com", "api.adyen.com") && s.Verdict == Verdict.Certain);
@@ -52,11 +54,19 @@ public sealed class SecondProviderTests
     [Fact]
     public async Task A_provider_that_is_also_called_on_its_own_stays_a_single_point_of_failure()
     {
-        using var shop = new Shop().With("src/Checkout/Program.cs", Typed.Replace(
-            "app.Run();", "app.MapPost(\"/refund\", async (Adyen adyen) => await adyen.Charge());\napp.Run();", StringComparison.Ordinal));
+        using var shop = new Shop().With(
+            "src/Checkout/Program.cs",
+            Typed.Replace(
+                "app.Run();",
+                "app.MapPost(\"/refund\", async (Adyen adyen) => await adyen.Charge());\napp.Run();",
+                StringComparison.Ordinal
+            )
+        );
         var assessment = await shop.ScanAsync();
 
-        Assert.Contains(assessment.Findings, f => f is { RuleId: "SPOF7001", NodeId: "host:api.adyen.com", Level: FindingLevel.Error });
+        Assert.Contains(assessment.Findings, f =>
+            f is { RuleId: "SPOF7001", NodeId: "host:api.adyen.com", Level: FindingLevel.Error }
+        );
         Assert.DoesNotContain(assessment.Findings, f => f is { RuleId: "SPOF7001", NodeId: "host:api.stripe.com" });
     }
 }

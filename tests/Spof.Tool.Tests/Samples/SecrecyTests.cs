@@ -15,8 +15,11 @@ public sealed partial class SecrecyTests
     public async Task No_password_of_a_sample_reaches_an_output(string sample, int least)
     {
         var folder = Repository.Sample(sample);
-        var secrets = Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)
-            .Where(f => Path.GetExtension(f) is ".yml" or ".yaml" or ".json" or ".env" && !f.Contains("obj", StringComparison.Ordinal))
+        var secrets = Directory
+            .EnumerateFiles(folder, "*", SearchOption.AllDirectories)
+            .Where(f =>
+                Path.GetExtension(f) is ".yml" or ".yaml" or ".json" or ".env" && !f.Contains("obj", StringComparison.Ordinal)
+            )
             .SelectMany(f => Password().Matches(File.ReadAllText(f)).Select(m => m.Groups["value"].Value))
             .Where(v => v.Length > 3 && v != "name")
             .Distinct()
@@ -36,11 +39,30 @@ public sealed partial class SecrecyTests
         var outputs = Outputs(assessment);
 
         // What holds the markers was read and is shown.
-        Assert.Equal(["compose:shop", "compose:stack", "k8s"], assessment.System.Targets.Select(t => t.Id).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["compose:shop", "compose:stack", "k8s"],
+            assessment.System.Targets.Select(t => t.Id).Order(StringComparer.Ordinal)
+        );
         Assert.All(
-            ["host:api.telegram.org", "host:hooks.slack.com", "host:discord.com", "db01.acme.io", "cache.acme.io", "mq.acme.io", "mongo.acme.io", "pg1.acme.io", "pg7.acme.io", "mq1.acme.io", "shop.documents.azure.com", "k8s:default/Ingress/web#/x~2"],
-            shown => Assert.Contains(shown, outputs, StringComparison.Ordinal));
-        Assert.Empty(SecretTree.Markers.Where(m => outputs.Contains(m, StringComparison.Ordinal)).Select(m => Around(outputs, m)));
+            [
+                "host:api.telegram.org",
+                "host:hooks.slack.com",
+                "host:discord.com",
+                "db01.acme.io",
+                "cache.acme.io",
+                "mq.acme.io",
+                "mongo.acme.io",
+                "pg1.acme.io",
+                "pg7.acme.io",
+                "mq1.acme.io",
+                "shop.documents.azure.com",
+                "k8s:default/Ingress/web#/x~2",
+            ],
+            shown => Assert.Contains(shown, outputs, StringComparison.Ordinal)
+        );
+        Assert.Empty(
+            SecretTree.Markers.Where(m => outputs.Contains(m, StringComparison.Ordinal)).Select(m => Around(outputs, m))
+        );
     }
 
     private static string Around(string text, string marker)

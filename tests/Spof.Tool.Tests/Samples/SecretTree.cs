@@ -15,7 +15,9 @@ internal sealed partial class SecretTree : IDisposable
 
     private static readonly (string Path, string Text)[] Files =
     [
-        ("Web/Web.csproj", """
+        (
+            "Web/Web.csproj",
+            """
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
               <ItemGroup>
@@ -24,8 +26,11 @@ internal sealed partial class SecretTree : IDisposable
                 <PackageReference Include="RabbitMQ.Client" Version="7.0.0" />
               </ItemGroup>
             </Project>
-            """),
-        ("Web/Program.cs", """
+            """
+        ),
+        (
+            "Web/Program.cs",
+            """
             using System.Net;
             using System.Net.Http.Headers;
             using Npgsql;
@@ -59,8 +64,11 @@ internal sealed partial class SecretTree : IDisposable
                     using var connection = new NpgsqlConnection("Server=db02.acme.io;User ID=joe14;Pwd=hunter14"); await connection.OpenAsync();
                 }
             }
-            """),
-        ("Web/appsettings.json", $$"""
+            """
+        ),
+        (
+            "Web/appsettings.json",
+            $$"""
             {
               "ConnectionStrings": {
                 "Sql": "Data Source=sql.acme.io;User ID=joe15;Password=hunter15;Initial Catalog=o",
@@ -77,8 +85,11 @@ internal sealed partial class SecretTree : IDisposable
                 "Clusters": { "c": { "Destinations": { "d": { "Address": "http://joe26:hunter26@api:8080/Zq7Hidden27Kp4Wm9Xt2Rb" } } } }
               }
             }
-            """),
-        ("Web/Dockerfile", """
+            """
+        ),
+        (
+            "Web/Dockerfile",
+            """
             FROM joe28:hunter28@registry.acme.io/aspnet:10.0
             ARG TOKEN=hunter29
             ENV DB_PASSWORD=hunter30 DB_URL=postgres://joe30:hunter30@pg.acme.io/o
@@ -86,9 +97,15 @@ internal sealed partial class SecretTree : IDisposable
             RUN curl -H "Authorization: Bearer hunter32" https://api.acme.io
             HEALTHCHECK CMD curl -u joe33:hunter33 http://localhost/
             ENTRYPOINT ["dotnet", "Web.dll", "--api-key", "hunter34", "--user=joe34"]
-            """),
-        (".env", "REDIS_PASSWORD=hunter35\nPG=Host=pg2.acme.io;Username=joe35;Password=hunter35\nHOOK=https://discord.com/api/webhooks/5/hunter36\n"),
-        ("docker-compose.yml", """
+            """
+        ),
+        (
+            ".env",
+            "REDIS_PASSWORD=hunter35\nPG=Host=pg2.acme.io;Username=joe35;Password=hunter35\nHOOK=https://discord.com/api/webhooks/5/hunter36\n"
+        ),
+        (
+            "docker-compose.yml",
+            """
             name: shop
             services:
               web:
@@ -129,16 +146,22 @@ internal sealed partial class SecretTree : IDisposable
                 volumes: [ "./envoy.yaml:/etc/envoy/envoy.yaml" ]
               remote: { build: "https://joe50:hunter50@git.acme.io/x.git" }
               file: { image: a, env_file: "https://joe51:hunter51@git.acme.io/x.env" }
-            """),
-        ("edge.conf", """
+            """
+        ),
+        (
+            "edge.conf",
+            """
             server {
               listen 80;
               location / { proxy_pass http://joe52:hunter52@web:8080; }
               location /in/Zq7Hidden53Kp4Wm9Xt2Rb { proxy_pass http://web:8080/Zq7Hidden54Kp4Wm9Xt2Rb; proxy_set_header Authorization "Basic hunter55"; }
               location /x?token=hunter56 { proxy_pass http://web:8080; }
             }
-            """),
-        ("haproxy.cfg", """
+            """
+        ),
+        (
+            "haproxy.cfg",
+            """
             userlist people
               user joe57 insecure-password hunter57
             frontend web
@@ -149,9 +172,15 @@ internal sealed partial class SecretTree : IDisposable
             backend app
               http-request set-header Authorization "Basic hunter59"
               server one web:8080 check
-            """),
-        ("Caddyfile", ":82 {\n  basic_auth { joe60 hunter60 }\n  reverse_proxy /in/Zq7Hidden61Kp4Wm9Xt2Rb http://joe62:hunter62@web:8080\n}\n"),
-        ("envoy.yaml", """
+            """
+        ),
+        (
+            "Caddyfile",
+            ":82 {\n  basic_auth { joe60 hunter60 }\n  reverse_proxy /in/Zq7Hidden61Kp4Wm9Xt2Rb http://joe62:hunter62@web:8080\n}\n"
+        ),
+        (
+            "envoy.yaml",
+            """
             static_resources:
               listeners:
                 - address: { socket_address: { address: 0.0.0.0, port_value: 83 } }
@@ -162,8 +191,11 @@ internal sealed partial class SecretTree : IDisposable
               clusters:
                 - name: web
                   load_assignment: { endpoints: [ { lb_endpoints: [ { endpoint: { address: { socket_address: { address: web, port_value: 8080 } } } } ] } ] }
-            """),
-        ("k8s/web.yaml", $$"""
+            """
+        ),
+        (
+            "k8s/web.yaml",
+            $$"""
             apiVersion: apps/v1
             kind: Deployment
             metadata: { name: web, annotations: { token: hunter64, note: "user=joe64;password=hunter64" } }
@@ -244,9 +276,12 @@ internal sealed partial class SecretTree : IDisposable
               parentRefs: [ { name: gw } ]
               rules:
                 - { matches: [ { path: { value: "/in/Zq7Hidden88Kp4Wm9Xt2Rb" } }, { path: { value: "/in/Zq7Hidden89Kp4Wm9Xt2Rb" } } ], backendRefs: [ { name: web, port: 80 } ] }
-            """),
+            """
+        ),
         // Places that no key stands beside: comments, arguments by position, texts in pieces, paths.
-        ("Api/Api.csproj", """
+        (
+            "Api/Api.csproj",
+            """
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <!-- the key is Winter2026!a1 -->
               <PropertyGroup><TargetFramework>net10.0</TargetFramework><DeployKey>Winter2026!a2</DeployKey></PropertyGroup>
@@ -259,8 +294,11 @@ internal sealed partial class SecretTree : IDisposable
                 <Compile Include="@(Others->'Winter2026!a5')" />
               </ItemGroup>
             </Project>
-            """),
-        ("Api/Program.cs", """"
+            """
+        ),
+        (
+            "Api/Program.cs",
+            """"
             using Amazon; using Amazon.SQS; using Azure; using Azure.Messaging.ServiceBus; using MassTransit; using Microsoft.Azure.Cosmos; using Npgsql; using RestSharp; using StackExchange.Redis;
 
             // Winter2026!b1
@@ -322,8 +360,11 @@ internal sealed partial class SecretTree : IDisposable
 
                 public static void Add(string key, string value) => Carts[key] = value;
             }
-            """"),
-        ("Api/appsettings.json", """
+            """"
+        ),
+        (
+            "Api/appsettings.json",
+            """
             {
               // Winter2026!e1
               "Db": { "Host": "pg8.acme.io", "Account": "boss", "Word": "Winter2026!e2" },
@@ -332,8 +373,11 @@ internal sealed partial class SecretTree : IDisposable
               "Partner": { "Url": "https://pay11.acme.io/hook/Winter2026!e5", "Header": "X-Pw: Winter2026!e6" },
               "Backup": "ftp://boss:Winter2026!e7@ftp1.acme.io/Winter2026!e8"
             }
-            """),
-        ("Api/Dockerfile", """
+            """
+        ),
+        (
+            "Api/Dockerfile",
+            """
             # Winter2026!f1
             FROM mcr.microsoft.com/dotnet/aspnet:10.0
             RUN echo "Winter2026!f2" | docker login -u boss --password-stdin
@@ -342,8 +386,11 @@ internal sealed partial class SecretTree : IDisposable
             EOF
             HEALTHCHECK CMD wget --header "X-Pw: Winter2026!f4" http://localhost/
             ENTRYPOINT ["dotnet", "Api.dll", "Winter2026!f5"]
-            """),
-        ("stack/compose.yml", """
+            """
+        ),
+        (
+            "stack/compose.yml",
+            """
             # Winter2026!g1
             services:
               api:
@@ -360,8 +407,11 @@ internal sealed partial class SecretTree : IDisposable
                 entrypoint: [ "sh", "-c", "echo Winter2026!g9 > /run/x; exec postgres" ]
               proxy: { image: nginx, ports: [ "91:80" ], volumes: [ "./x.conf:/etc/nginx/nginx.conf" ] }
               gate: { image: haproxy, ports: [ "92:80" ], volumes: [ "./h.cfg:/usr/local/etc/haproxy/haproxy.cfg" ] }
-            """),
-        ("stack/x.conf", """
+            """
+        ),
+        (
+            "stack/x.conf",
+            """
             # Winter2026!h1
             events {}
             http {
@@ -372,8 +422,11 @@ internal sealed partial class SecretTree : IDisposable
                 location ~ ^/in/(Winter2026!h5|b)/x$ { proxy_pass http://api:80; }
               }
             }
-            """),
-        ("stack/h.cfg", """
+            """
+        ),
+        (
+            "stack/h.cfg",
+            """
             frontend web # Winter2026!i1
               bind *:80
               acl in path_beg /hook/Winter2026!i2
@@ -383,9 +436,13 @@ internal sealed partial class SecretTree : IDisposable
             backend app
               option httpchk GET /health/Winter2026!i4
               server one api:80 check
-            """),
+            """
+        ),
         ("k8s/broken.yaml", "apiVersion: v1\nkind: Secret\ndata: { password: hunter90\n  [\n"),
-        ("Broken/Web.csproj", "<Project Sdk=\"Microsoft.NET.Sdk.Web\"><PropertyGroup><Password>hunter91</Pass></PropertyGroup></Project>"),
+        (
+            "Broken/Web.csproj",
+            "<Project Sdk=\"Microsoft.NET.Sdk.Web\"><PropertyGroup><Password>hunter91</Pass></PropertyGroup></Project>"
+        ),
     ];
 
     public SecretTree()
@@ -403,8 +460,15 @@ internal sealed partial class SecretTree : IDisposable
     /// <summary>Every marker that a file holds, and the markers in Base64 as the file holds them.</summary>
     public static IReadOnlyList<string> Markers { get; } =
     [
-        .. Files.SelectMany(f => Marker().Matches(f.Text)).Select(m => m.Value).Append("joe76").Append("hunter76").Append("hunter77")
-            .Append(Base64("hunter77")).Append(Base64("mongodb://joe76:hunter76@mongo.acme.io/x")).Distinct(StringComparer.Ordinal),
+        .. Files
+            .SelectMany(f => Marker().Matches(f.Text))
+            .Select(m => m.Value)
+            .Append("joe76")
+            .Append("hunter76")
+            .Append("hunter77")
+            .Append(Base64("hunter77"))
+            .Append(Base64("mongodb://joe76:hunter76@mongo.acme.io/x"))
+            .Distinct(StringComparer.Ordinal),
     ];
 
     public void Dispose() => _folder.Delete(recursive: true);

@@ -9,17 +9,24 @@ internal sealed class Shop : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("spof-shop-").FullName;
 
-    public Shop() => With("compose.yaml", """
-        name: shop
-        services:
-          checkout:
-            image: acme/checkout:1
-            ports: ["80:8080"]
-            deploy: { replicas: 2 }
-        """)
-        .With("src/Checkout/Checkout.csproj", """
-        <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>
-        """);
+    public Shop() =>
+        With(
+                "compose.yaml",
+                """
+                name: shop
+                services:
+                  checkout:
+                    image: acme/checkout:1
+                    ports: ["80:8080"]
+                    deploy: { replicas: 2 }
+                """
+            )
+            .With(
+                "src/Checkout/Checkout.csproj",
+                """
+                <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>
+                """
+            );
 
     public Shop With(string path, string text)
     {
@@ -29,8 +36,17 @@ internal sealed class Shop : IDisposable
         return this;
     }
 
-    public Task<Assessment> ScanAsync() => Scan.RunAsync(
-        new ScanRequest { Folder = _folder, Root = _folder, Settings = SettingsFile.Load(null, _folder, _folder) }, null, TestContext.Current.CancellationToken);
+    public Task<Assessment> ScanAsync() =>
+        Scan.RunAsync(
+            new ScanRequest
+            {
+                Folder = _folder,
+                Root = _folder,
+                Settings = SettingsFile.Load(null, _folder, _folder),
+            },
+            null,
+            TestContext.Current.CancellationToken
+        );
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 }

@@ -11,12 +11,15 @@ public sealed class SiblingTests
         foreach (var sample in new[] { "FragileShop", "ResilientShop" })
         {
             var alone = await Scanned.SampleAsync(sample);
-            var target = together.System.Targets.Single(t => t.Role == TargetRole.Judged && t.Id.Contains(sample, StringComparison.Ordinal));
+            var target = together.System.Targets.Single(t =>
+                t.Role == TargetRole.Judged && t.Id.Contains(sample, StringComparison.Ordinal)
+            );
             Assert.Empty(target.Unlinked);
             Assert.Equal(alone.System.Targets.Single(t => t.Role == TargetRole.Judged).Coverage, target.Coverage);
             Assert.Equal(
                 alone.Findings.Where(f => f.TargetRole == TargetRole.Judged && f.Class is not null).Select(Told).Order(),
-                together.Findings.Where(f => f.TargetId == target.Id && f.Class is not null).Select(Told).Order());
+                together.Findings.Where(f => f.TargetId == target.Id && f.Class is not null).Select(Told).Order()
+            );
         }
 
         static string Told(Finding finding) => $"{finding.RuleId} {finding.Level} {finding.NodeName}";

@@ -19,25 +19,47 @@ public sealed class SockShopTests
     }
 
     [Fact]
-    public async Task Policies_show_ten_possible_dependencies_variables_two_and_nothing_else_is_made_up() => Assert.Equal(
-        [
-            "catalogue>catalogue-db Unknown", "front-end>catalogue Unknown", "front-end>orders Unknown", "front-end>user Unknown",
-            "orders>orders-db Unknown", "orders>payment Unknown", "orders>shipping Unknown", "orders>user Unknown",
-            "queue-master>rabbitmq Unknown", "shipping>jaeger-deployment Soft", "shipping>rabbitmq Unknown", "user>user-db Hard",
-        ],
-        (await ClusterAsync()).Dependencies
-            .Select(d => $"{NameOf(d.From)}>{NameOf(Assert.Single(d.Targets))} {d.Strength}").Order(StringComparer.Ordinal));
+    public async Task Policies_show_ten_possible_dependencies_variables_two_and_nothing_else_is_made_up() =>
+        Assert.Equal(
+            [
+                "catalogue>catalogue-db Unknown",
+                "front-end>catalogue Unknown",
+                "front-end>orders Unknown",
+                "front-end>user Unknown",
+                "orders>orders-db Unknown",
+                "orders>payment Unknown",
+                "orders>shipping Unknown",
+                "orders>user Unknown",
+                "queue-master>rabbitmq Unknown",
+                "shipping>jaeger-deployment Soft",
+                "shipping>rabbitmq Unknown",
+                "user>user-db Hard",
+            ],
+            (await ClusterAsync())
+                .Dependencies.Select(d => $"{NameOf(d.From)}>{NameOf(Assert.Single(d.Targets))} {d.Strength}")
+                .Order(StringComparer.Ordinal)
+        );
 
     [Fact]
     public async Task The_four_open_Services_are_entry_points_and_each_stops_with_its_own_workload()
     {
         var target = await ClusterAsync();
         Assert.Equal(
-            ["k8s:jaeger/Service/jaeger-query", "k8s:kube-system/Service/kibana", "k8s:monitoring/Service/prometheus", "k8s:sock-shop/Service/front-end"],
-            target.EntryPoints.Select(e => e.Id).Order(StringComparer.Ordinal));
+            [
+                "k8s:jaeger/Service/jaeger-query",
+                "k8s:kube-system/Service/kibana",
+                "k8s:monitoring/Service/prometheus",
+                "k8s:sock-shop/Service/front-end",
+            ],
+            target.EntryPoints.Select(e => e.Id).Order(StringComparer.Ordinal)
+        );
         Assert.Equal(
             ["front-end", "jaeger-deployment", "kibana", "prometheus-deployment"],
-            (await FindingsAsync()).Where(f => f.Verdict == Verdict.Certain).Select(f => NameOf(f.NodeId)).Order(StringComparer.Ordinal));
+            (await FindingsAsync())
+                .Where(f => f.Verdict == Verdict.Certain)
+                .Select(f => NameOf(f.NodeId))
+                .Order(StringComparer.Ordinal)
+        );
     }
 
     [Fact]
@@ -46,7 +68,8 @@ public sealed class SockShopTests
         var possible = (await FindingsAsync()).Where(f => f.Verdict == Verdict.Possible).ToArray();
         Assert.Equal(
             ["catalogue", "catalogue-db", "orders", "orders-db", "payment", "rabbitmq", "shipping", "user", "user-db"],
-            possible.Select(f => NameOf(f.NodeId)).Order(StringComparer.Ordinal));
+            possible.Select(f => NameOf(f.NodeId)).Order(StringComparer.Ordinal)
+        );
         Assert.All(possible, f => Assert.Equal(("SPOF7001", FindingLevel.Note), (f.RuleId, f.Level)));
         Assert.All(possible, f => Assert.Contains(f.Unknowns, u => u.Reason.Contains("NetworkPolicy", StringComparison.Ordinal)));
     }
@@ -58,9 +81,11 @@ public sealed class SockShopTests
         Assert.Equal(
             [
                 "deploy/kubernetes/autoscaling/cart-hsc.yaml",
-                "deploy/kubernetes/manifests-policy/netpol-cart-access.yaml", "deploy/kubernetes/manifests-policy/netpol-cart-db-access.yaml",
+                "deploy/kubernetes/manifests-policy/netpol-cart-access.yaml",
+                "deploy/kubernetes/manifests-policy/netpol-cart-db-access.yaml",
             ],
-            gaps.Select(g => g.At.Path));
+            gaps.Select(g => g.At.Path)
+        );
     }
 
     [Fact]
@@ -68,14 +93,21 @@ public sealed class SockShopTests
     {
         var targets = (await Scanned.CorpusAsync("sock-shop")).System.Targets.Where(t => t.Kind == TargetKind.Compose).ToArray();
         Assert.Equal(
-            ["compose:deploy/docker-compose", "compose:deploy/docker-compose@logging", "compose:deploy/docker-compose@monitoring"], targets.Select(t => t.Id));
+            [
+                "compose:deploy/docker-compose",
+                "compose:deploy/docker-compose@logging",
+                "compose:deploy/docker-compose@monitoring",
+            ],
+            targets.Select(t => t.Id)
+        );
         Assert.All(targets, t => Assert.Equal(TargetRole.Development, t.Role));
         Assert.Equal([15, 18, 5], targets.Select(t => t.Components.Length));
         Assert.All(targets[0].EntryPoints, e => Assert.Equal("compose:deploy/docker-compose/edge-router", e.ComponentId));
         Assert.Equal(["user>user-db"], targets[0].Dependencies.Select(d => $"{NameOf(d.From)}>{NameOf(d.Targets[0])}"));
     }
 
-    private static async Task<DeploymentTarget> ClusterAsync() => (await Scanned.CorpusAsync("sock-shop")).System.Targets.Single(t => t.Id == "k8s");
+    private static async Task<DeploymentTarget> ClusterAsync() =>
+        (await Scanned.CorpusAsync("sock-shop")).System.Targets.Single(t => t.Id == "k8s");
 
     private static async Task<IEnumerable<Finding>> FindingsAsync() =>
         (await Scanned.CorpusAsync("sock-shop")).Findings.Where(f => f.TargetId == "k8s");

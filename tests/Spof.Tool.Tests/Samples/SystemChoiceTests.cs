@@ -43,16 +43,23 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("Development", "ferry", "k8s")]
     [InlineData("Production", "ferry", "k8s tf:cloud")]
     [InlineData("Development", "something-unknown", "k8s tf:cloud")]
-    public async Task A_cloud_that_is_tagged_for_development_gives_way_to_the_cluster_that_runs_the_programs(string tag, string image, string judged)
+    public async Task A_cloud_that_is_tagged_for_development_gives_way_to_the_cluster_that_runs_the_programs(
+        string tag,
+        string image,
+        string judged
+    )
     {
         Project("src/Ferry");
         Deployment("k8s/all.yaml", image);
-        _folder.With("cloud/main.tf", $$"""
+        _folder.With(
+            "cloud/main.tf",
+            $$"""
             resource "azurerm_linux_web_app" "site" {
               name = "site"
               tags = { Environment = "{{tag}}" }
             }
-            """);
+            """
+        );
         Assert.Equal(judged, await JudgedAsync());
     }
 
@@ -141,7 +148,11 @@ public sealed class SystemChoiceTests : IDisposable
     public async Task The_program_that_deploys_the_rest_is_no_entry_point(string package, int entryPoints)
     {
         Project("src/Ferry");
-        Project("src/Setup", "Microsoft.NET.Sdk", $"""<PropertyGroup><OutputType>Exe</OutputType></PropertyGroup><ItemGroup><PackageReference Include="{package}" Version="1.0.0" /></ItemGroup>""");
+        Project(
+            "src/Setup",
+            "Microsoft.NET.Sdk",
+            $"""<PropertyGroup><OutputType>Exe</OutputType></PropertyGroup><ItemGroup><PackageReference Include="{package}" Version="1.0.0" /></ItemGroup>"""
+        );
         Assert.Equal(entryPoints, (await Scanned.FolderAsync(_folder.Root)).System.Targets.Single().EntryPoints.Length);
     }
 
@@ -151,16 +162,24 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("src", false, "ferry", "code")]
     [InlineData("samples", true, "other", "code:Ferry code:Kiosk")]
     [InlineData("samples", true, "ferry", "code")]
-    public async Task Programs_are_one_system_when_something_connects_them(string folder, bool oneSolution, string called, string judged)
+    public async Task Programs_are_one_system_when_something_connects_them(
+        string folder,
+        bool oneSolution,
+        string called,
+        string judged
+    )
     {
         string[] both = [folder + "/Ferry", folder + "/Kiosk"];
         Array.ForEach(both, p => Project(p));
         Solution("One.slnx", oneSolution ? both : both[..1]);
         Solution("Two.slnx", both[1..]);
-        _folder.With(both[1] + "/Program.cs", $"""
+        _folder.With(
+            both[1] + "/Program.cs",
+            $"""
             var app = WebApplication.Create(args);
             app.MapGet("/", () => new HttpClient().GetStringAsync("http://{called}/times"));
-            """);
+            """
+        );
         Assert.Equal(judged, await JudgedAsync());
     }
 
@@ -170,7 +189,9 @@ public sealed class SystemChoiceTests : IDisposable
     public async Task What_one_form_builds_for_a_service_runs_in_the_other(string image, bool runs)
     {
         Project("src/Ferry");
-        _folder.With("src/Ferry/Dockerfile", "FROM runtime\nENTRYPOINT [\"dotnet\", \"Ferry.dll\"]").With("compose.yaml", "services: { boats: { build: src/Ferry } }");
+        _folder
+            .With("src/Ferry/Dockerfile", "FROM runtime\nENTRYPOINT [\"dotnet\", \"Ferry.dll\"]")
+            .With("compose.yaml", "services: { boats: { build: src/Ferry } }");
         Deployment("k8s/all.yaml", "boats-deployment", image);
         Assert.Equal(runs, (await Scanned.FolderAsync(_folder.Root)).System.Targets[0].Components.Any(c => c.Id == "code:Ferry"));
     }
@@ -182,7 +203,8 @@ public sealed class SystemChoiceTests : IDisposable
     {
         Deployment("base/all.yaml", "ferry");
         Deployment("extra/all.yaml", "radar");
-        _folder.With("base/kustomization.yaml", "resources: [all.yaml]")
+        _folder
+            .With("base/kustomization.yaml", "resources: [all.yaml]")
             .With("extra/kustomization.yaml", "kind: Component\nresources: [all.yaml]\nreplicas: [{ name: ferry, count: 4 }]")
             .With(overlay + "/kustomization.yaml", "resources: [../../base]\ncomponents: [../../extra]");
         var target = (await Scanned.FolderAsync(_folder.Root)).System.Targets.Single(t => t.Role == TargetRole.Judged);
@@ -196,7 +218,9 @@ public sealed class SystemChoiceTests : IDisposable
     {
         Deployment("ship/all.yaml", "ferry");
         Deployment("shore/all.yaml", "ferry");
-        _folder.With("ship/kustomization.yaml", "resources: [all.yaml]").With("shore/kustomization.yaml", "resources: " + resources);
+        _folder
+            .With("ship/kustomization.yaml", "resources: [all.yaml]")
+            .With("shore/kustomization.yaml", "resources: " + resources);
         Assert.Equal(judged, await JudgedAsync());
     }
 
@@ -205,11 +229,21 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("infra/terragrunt.hcl", "Development", 4)]
     [InlineData("infra/terragrunt.hcl", "Production", 1)]
     [InlineData("examples/Chart.yaml", "Development", 1)]
-    public async Task Compose_of_a_developer_gives_no_verdict_on_a_production_that_is_not_read(string unread, string environment, int code)
+    public async Task Compose_of_a_developer_gives_no_verdict_on_a_production_that_is_not_read(
+        string unread,
+        string environment,
+        int code
+    )
     {
         Project("src/Ferry");
-        _folder.With(unread, "name: ferry").With(Path.GetDirectoryName(unread) + "/templates/all.tpl", Unrenderable).With("spof.yml", "gate: { coverage: 1 }")
-            .With("run/compose.yaml", $"services: {{ ferry: {{ image: ferry, ports: ['80:80'], environment: [DOTNET_ENVIRONMENT={environment}] }} }}");
+        _folder
+            .With(unread, "name: ferry")
+            .With(Path.GetDirectoryName(unread) + "/templates/all.tpl", Unrenderable)
+            .With("spof.yml", "gate: { coverage: 1 }")
+            .With(
+                "run/compose.yaml",
+                $"services: {{ ferry: {{ image: ferry, ports: ['80:80'], environment: [DOTNET_ENVIRONMENT={environment}] }} }}"
+            );
         Assert.Equal(code, (await Commands.Shop.RunAsync("scan", _folder.Root)).Code);
         Assert.Equal(code == 1 ? FindingLevel.Error : FindingLevel.Note, await LevelAsync("ferry"));
         Assert.Equal(1, (await Commands.Shop.RunAsync("scan", _folder.Root, "--target", "compose:run")).Code);
@@ -231,11 +265,14 @@ public sealed class SystemChoiceTests : IDisposable
     public async Task A_tool_of_the_operators_stays_one_behind_an_ingress(string name, FindingLevel level)
     {
         Deployment("k8s/all.yaml", name);
-        _folder.With("k8s/door.yaml", """
+        _folder.With(
+            "k8s/door.yaml",
+            """
             { apiVersion: v1, kind: Service, metadata: { name: mail }, spec: { selector: { app: main }, ports: [{ port: 80 }] } }
             ---
             { apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: { name: door }, spec: { defaultBackend: { service: { name: mail, port: { number: 80 } } } } }
-            """);
+            """
+        );
         Assert.Equal(level, await LevelAsync(name));
     }
 
@@ -255,15 +292,24 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData(true, "readinessProbe: { httpGet: { path: /well } }", FindingLevel.Warning)]
     [InlineData(true, "", FindingLevel.Note)]
     [InlineData(false, "", FindingLevel.Note)]
-    public async Task Health_in_development_only_is_a_note_while_no_probe_is_seen_to_ask(bool isRead, string probe, FindingLevel level)
+    public async Task Health_in_development_only_is_a_note_while_no_probe_is_seen_to_ask(
+        bool isRead,
+        string probe,
+        FindingLevel level
+    )
     {
         Project("src/Ferry");
         _folder.With("chart/templates/all.yaml", Unrenderable);
         Deployment(isRead ? "chart/templates/all.yaml" : "chart/templates/_unused.yaml", "ferry", more: probe);
-        _folder.With("chart/Chart.yaml", "name: ferry").With("src/Ferry/Program.cs", """
-            var app = WebApplication.Create(args);
-            if (app.Environment.IsDevelopment()) app.MapHealthChecks("/well");
-            """);
+        _folder
+            .With("chart/Chart.yaml", "name: ferry")
+            .With(
+                "src/Ferry/Program.cs",
+                """
+                var app = WebApplication.Create(args);
+                if (app.Environment.IsDevelopment()) app.MapHealthChecks("/well");
+                """
+            );
         Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF5002").Level);
     }
 
@@ -274,7 +320,9 @@ public sealed class SystemChoiceTests : IDisposable
     {
         Project("src/Ferry");
         Deployment("k8s/all.yaml", "ferry");
-        _folder.With("src/Ferry/Program.cs", $$"""
+        _folder.With(
+            "src/Ferry/Program.cs",
+            $$"""
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddHostedService<Tides>();
             var app = builder.Build();
@@ -285,7 +333,8 @@ public sealed class SystemChoiceTests : IDisposable
                 public static Task<string> AskAsync() => Client.GetStringAsync("http://tides/today");
                 protected override async Task ExecuteAsync(CancellationToken stop) => await AskAsync();
             }
-            """);
+            """
+        );
         Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF3006").Level);
     }
 
@@ -294,12 +343,18 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("samples/Ferry", FindingLevel.Note)]
     public async Task A_sample_may_keep_its_data_in_memory(string folder, FindingLevel level)
     {
-        Project(folder, more: """<ItemGroup><PackageReference Include="Microsoft.EntityFrameworkCore.InMemory" Version="10.0.0" /></ItemGroup>""");
-        _folder.With(folder + "/Program.cs", """
+        Project(
+            folder,
+            more: """<ItemGroup><PackageReference Include="Microsoft.EntityFrameworkCore.InMemory" Version="10.0.0" /></ItemGroup>"""
+        );
+        _folder.With(
+            folder + "/Program.cs",
+            """
             using Microsoft.EntityFrameworkCore;
             WebApplication.CreateBuilder(args).Services.AddDbContext<Tickets>(o => o.UseInMemoryDatabase("tickets"));
             class Tickets : DbContext;
-            """);
+            """
+        );
         Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF2006").Level);
     }
 
@@ -308,18 +363,26 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("replicas: 2", "k8s k8s@south-door")]
     public async Task Values_that_change_only_an_Ingress_are_a_variant(string changed, string judged)
     {
-        _folder.With("deploy.sh", "helm install ferry chart -f $FILE-door.yaml").With("north-door.yaml", "class: 1").With("south-door.yaml", changed)
-            .With("chart/Chart.yaml", "apiVersion: v2\nname: ferry\nversion: 1.0.0").With("chart/values.yaml", "replicas: 1\nclass: 0").With("chart/templates/all.yaml", """
-            apiVersion: apps/v1
-            kind: Deployment
-            metadata: { name: ferry }
-            spec: { replicas: {{ .Values.replicas }}, template: { spec: { containers: [{ name: main, image: ferry }] } } }
-            ---
-            apiVersion: networking.k8s.io/v1
-            kind: Ingress
-            metadata: { name: ferry }
-            spec: { ingressClassName: "door{{ .Values.class }}" }
-            """);
+        _folder
+            .With("deploy.sh", "helm install ferry chart -f $FILE-door.yaml")
+            .With("north-door.yaml", "class: 1")
+            .With("south-door.yaml", changed)
+            .With("chart/Chart.yaml", "apiVersion: v2\nname: ferry\nversion: 1.0.0")
+            .With("chart/values.yaml", "replicas: 1\nclass: 0")
+            .With(
+                "chart/templates/all.yaml",
+                """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: { name: ferry }
+                spec: { replicas: {{ .Values.replicas }}, template: { spec: { containers: [{ name: main, image: ferry }] } } }
+                ---
+                apiVersion: networking.k8s.io/v1
+                kind: Ingress
+                metadata: { name: ferry }
+                spec: { ingressClassName: "door{{ .Values.class }}" }
+                """
+            );
         Assert.Equal(judged, await JudgedAsync());
     }
 
@@ -327,17 +390,24 @@ public sealed class SystemChoiceTests : IDisposable
     [InlineData("infra", 1, "k8s")]
     [InlineData("infra", 2, "arm:infra k8s")]
     [InlineData("production", 1, "arm:production k8s")]
-    public async Task A_cloud_that_runs_the_programs_of_a_cluster_as_often_is_not_judged_again(string folder, int replicas, string judged)
+    public async Task A_cloud_that_runs_the_programs_of_a_cluster_as_often_is_not_judged_again(
+        string folder,
+        int replicas,
+        string judged
+    )
     {
         Project("src/Ferry");
         Deployment("k8s/all.yaml", "ferry");
-        _folder.With(folder + "/main.bicep", $$"""
+        _folder.With(
+            folder + "/main.bicep",
+            $$"""
             resource ferry 'Microsoft.App/containerApps@2024-03-01' = {
               name: 'ferry'
               location: 'westeurope'
               properties: { template: { containers: [{ name: 'main', image: 'ferry' }], scale: { minReplicas: {{replicas}} } } }
             }
-            """);
+            """
+        );
         Assert.Equal(judged, await JudgedAsync());
     }
 
@@ -345,25 +415,39 @@ public sealed class SystemChoiceTests : IDisposable
         (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF7001" && f.NodeName == node).Level;
 
     private async Task<string> JudgedAsync() =>
-        string.Join(' ', (await Scanned.FolderAsync(_folder.Root)).System.Targets.Where(t => t.Role == TargetRole.Judged).Select(t => t.Id));
+        string.Join(
+            ' ',
+            (await Scanned.FolderAsync(_folder.Root)).System.Targets.Where(t => t.Role == TargetRole.Judged).Select(t => t.Id)
+        );
 
     private static string FileOf(string project) => $"{project}/{Path.GetFileName(project)}.csproj";
 
-    private void Project(string folder, string sdk = "Microsoft.NET.Sdk.Web", string more = "") => _folder.With(
-        FileOf(folder), $"""<Project Sdk="{sdk}"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>{more}</Project>""");
+    private void Project(string folder, string sdk = "Microsoft.NET.Sdk.Web", string more = "") =>
+        _folder.With(
+            FileOf(folder),
+            $"""<Project Sdk="{sdk}"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>{more}</Project>"""
+        );
 
     private void Solution(string path, string[] projects) =>
         _folder.With(path, $"<Solution>{string.Concat(projects.Select(p => $"<Project Path=\"{FileOf(p)}\" />"))}</Solution>");
 
     private void Compose(string path, params string[] images) =>
-        _folder.With(path, "services:\n" + string.Concat(images.Select((image, i) => $"  {image}: {{ image: {image}, ports: ['808{i}:80'] }}\n")));
+        _folder.With(
+            path,
+            "services:\n" + string.Concat(images.Select((image, i) => $"  {image}: {{ image: {image}, ports: ['808{i}:80'] }}\n"))
+        );
 
-    private void Deployment(string path, string name, string? image = null, string more = "") => _folder.With(path, $$"""
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata: { name: {{name}} }
-        spec: { template: { metadata: { labels: { app: main } }, spec: { containers: [{ name: main, image: {{image ?? name}}, {{more}} }] } } }
-        """);
+    private void Deployment(string path, string name, string? image = null, string more = "") =>
+        _folder.With(
+            path,
+            $$"""
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: {{name}} }
+            spec: { template: { metadata: { labels: { app: main } }, spec: { containers: [{ name: main, image: {{image
+                ?? name}}, {{more}} }] } } }
+            """
+        );
 
     [Theory]
     [InlineData("harbour.boats", true)]
@@ -371,8 +455,15 @@ public sealed class SystemChoiceTests : IDisposable
     public async Task An_image_is_the_same_with_a_registry_before_its_name(string built, bool runs)
     {
         Project("src/Ferry");
-        _folder.With("src/Ferry/Dockerfile", "FROM runtime").With("compose.yaml", $"services: {{ main: {{ build: src/Ferry, image: {built} }} }}");
+        _folder
+            .With("src/Ferry/Dockerfile", "FROM runtime")
+            .With("compose.yaml", $"services: {{ main: {{ build: src/Ferry, image: {built} }} }}");
         Deployment("k8s/all.yaml", "release-one", "hub/harbour.boats");
-        Assert.Equal(runs, (await Scanned.FolderAsync(_folder.Root)).System.Targets.Single(t => t.Id == "k8s").Components.Any(c => c.Id == "code:Ferry"));
+        Assert.Equal(
+            runs,
+            (await Scanned.FolderAsync(_folder.Root))
+                .System.Targets.Single(t => t.Id == "k8s")
+                .Components.Any(c => c.Id == "code:Ferry")
+        );
     }
 }

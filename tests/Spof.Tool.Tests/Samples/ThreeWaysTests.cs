@@ -35,31 +35,49 @@ public sealed class ThreeWaysTests
 
     private static async Task<JsonElement> ScanAsync(string[] arguments, Dictionary<string, string>? environment = null)
     {
-        var (code, output, error) = await SpofProcess.RunAsync(["scan", .. arguments, "--format", "json", "--fail-on", "none"], environment);
+        var (code, output, error) = await SpofProcess.RunAsync(
+            ["scan", .. arguments, "--format", "json", "--fail-on", "none"],
+            environment
+        );
         Assert.True(code == 0, error);
         return JsonDocument.Parse(output).RootElement;
     }
 
     private static string[] FindingsIn(JsonElement result) =>
-    [
-        .. result.GetProperty("findings").EnumerateArray()
-            .Select(f => $"{f.GetProperty("fingerprint")} {f.GetProperty("ruleId")} {f.GetProperty("level")} {f.GetProperty("nodeId")} {f.GetProperty("message")}"),
-    ];
+        [
+            .. result
+                .GetProperty("findings")
+                .EnumerateArray()
+                .Select(f =>
+                    $"{f.GetProperty("fingerprint")} {f.GetProperty("ruleId")} {f.GetProperty("level")} {f.GetProperty("nodeId")} {f.GetProperty("message")}"
+                ),
+        ];
 
     private static int PackagesIn(JsonElement result) =>
-        result.GetProperty("projects").EnumerateArray().Sum(p => p.GetProperty("load").TryGetProperty("packagesResolved", out var number) ? number.GetInt32() : 0);
+        result
+            .GetProperty("projects")
+            .EnumerateArray()
+            .Sum(p => p.GetProperty("load").TryGetProperty("packagesResolved", out var number) ? number.GetInt32() : 0);
 
     private static string[] LoadersIn(JsonElement result) =>
-        [.. result.GetProperty("projects").EnumerateArray().Select(p => p.GetProperty("load").GetProperty("loader").GetString()!).Distinct()];
+        [
+            .. result
+                .GetProperty("projects")
+                .EnumerateArray()
+                .Select(p => p.GetProperty("load").GetProperty("loader").GetString()!)
+                .Distinct(),
+        ];
 
     /// <summary>From what this machine has: no network. A project whose packages are not all here stays as it was.</summary>
     private static async Task RestoreAsync(TemporaryFolder folder)
     {
-        using var restore = Process.Start(new ProcessStartInfo("dotnet", ["restore", folder["FragileShop.slnx"], "--source", Packages, "-v", "q"])
-        {
-            WorkingDirectory = folder.Root,
-            RedirectStandardOutput = true,
-        })!;
+        using var restore = Process.Start(
+            new ProcessStartInfo("dotnet", ["restore", folder["FragileShop.slnx"], "--source", Packages, "-v", "q"])
+            {
+                WorkingDirectory = folder.Root,
+                RedirectStandardOutput = true,
+            }
+        )!;
         await restore.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
         await restore.WaitForExitAsync(TestContext.Current.CancellationToken);
         Assert.NotEmpty(Directory.GetFiles(folder.Root, "project.assets.json", SearchOption.AllDirectories));

@@ -17,8 +17,14 @@ public sealed class TwinTests
             [
                 new("edge", "nginx:1.27")
                 {
-                    Replicas = 2, Port = 80, Folder = "/etc/nginx/conf.d",
-                    Files = new() { ["a.conf"] = "server { listen 80; location / { proxy_pass http://backend; } }", ["b.conf"] = "upstream backend { server api:8080; }" },
+                    Replicas = 2,
+                    Port = 80,
+                    Folder = "/etc/nginx/conf.d",
+                    Files = new()
+                    {
+                        ["a.conf"] = "server { listen 80; location / { proxy_pass http://backend; } }",
+                        ["b.conf"] = "upstream backend { server api:8080; }",
+                    },
                 },
                 new("api", "acme/api:1") { Inner = 8080 },
             ],
@@ -29,10 +35,13 @@ public sealed class TwinTests
             [
                 new("lb", "haproxy:3")
                 {
-                    Replicas = 2, Port = 80, Folder = "/usr/local/etc/haproxy",
+                    Replicas = 2,
+                    Port = 80,
+                    Folder = "/usr/local/etc/haproxy",
                     Files = new()
                     {
-                        ["haproxy.cfg"] = "frontend web\n    bind *:80\n    use_backend api if { path_beg /api }\n    default_backend site\nbackend api\n    server a api:8080\nbackend site\n    server s site:8080\n",
+                        ["haproxy.cfg"] =
+                            "frontend web\n    bind *:80\n    use_backend api if { path_beg /api }\n    default_backend site\nbackend api\n    server a api:8080\nbackend site\n    server s site:8080\n",
                     },
                 },
                 new("api", "acme/api:1") { Inner = 8080 },
@@ -45,8 +54,14 @@ public sealed class TwinTests
             [
                 new("edge", "nginx:1.27")
                 {
-                    Replicas = 2, Port = 80, Folder = "/etc/nginx/templates", Variables = new() { ["API"] = "api:8080" },
-                    Files = new() { ["default.conf.template"] = "server { listen 80; location / { proxy_pass http://${API}; } }" },
+                    Replicas = 2,
+                    Port = 80,
+                    Folder = "/etc/nginx/templates",
+                    Variables = new() { ["API"] = "api:8080" },
+                    Files = new()
+                    {
+                        ["default.conf.template"] = "server { listen 80; location / { proxy_pass http://${API}; } }",
+                    },
                 },
                 new("api", "acme/api:1") { Inner = 8080 },
             ],
@@ -57,8 +72,14 @@ public sealed class TwinTests
             [
                 new("lb", "haproxy:3")
                 {
-                    Replicas = 2, Port = 80, Folder = "/usr/local/etc/haproxy",
-                    Files = new() { ["a.cfg"] = "frontend web\n    bind *:80\n    default_backend api\n", ["b.cfg"] = "backend api\n    server a api:8080\n" },
+                    Replicas = 2,
+                    Port = 80,
+                    Folder = "/usr/local/etc/haproxy",
+                    Files = new()
+                    {
+                        ["a.cfg"] = "frontend web\n    bind *:80\n    default_backend api\n",
+                        ["b.cfg"] = "backend api\n    server a api:8080\n",
+                    },
                 },
                 new("api", "acme/api:1") { Inner = 8080 },
             ],
@@ -69,7 +90,9 @@ public sealed class TwinTests
             [
                 new("edge", "caddy:2")
                 {
-                    Replicas = 2, Port = 80, Folder = "/etc/caddy",
+                    Replicas = 2,
+                    Port = 80,
+                    Folder = "/etc/caddy",
                     Files = new() { ["Caddyfile"] = ":80 {\n    reverse_proxy /api/* api:8080\n}\n" },
                 },
                 new("api", "acme/api:1") { Inner = 8080 },
@@ -77,13 +100,25 @@ public sealed class TwinTests
         },
         ["Redis Cluster with replicas"] = new("web > web")
         {
-            Containers = [new("web", "acme/web:1") { Port = 80, Variables = new() { ["CACHE"] = "r0:6379,r1:6379,r2:6379" } }, .. Members("r", 6, "bitnami/redis-cluster:7", "REDIS_NODES", " ")],
+            Containers =
+            [
+                new("web", "acme/web:1")
+                {
+                    Port = 80,
+                    Variables = new() { ["CACHE"] = "r0:6379,r1:6379,r2:6379" },
+                },
+                .. Members("r", 6, "bitnami/redis-cluster:7", "REDIS_NODES", " "),
+            ],
         },
         ["Elasticsearch by Bitnami's variables"] = new("web > web")
         {
             Containers =
             [
-                new("web", "acme/web:1") { Port = 80, Variables = new() { ["SEARCH"] = "http://es0:9200,http://es1:9200,http://es2:9200" } },
+                new("web", "acme/web:1")
+                {
+                    Port = 80,
+                    Variables = new() { ["SEARCH"] = "http://es0:9200,http://es1:9200,http://es2:9200" },
+                },
                 .. Members("es", 3, "bitnami/elasticsearch:8", "ELASTICSEARCH_CLUSTER_HOSTS", ","),
             ],
         },
@@ -91,7 +126,11 @@ public sealed class TwinTests
         {
             Containers =
             [
-                new("web", "acme/web:1") { Port = 80, Variables = new() { ["ETCD_URL"] = "http://e0:2379,http://e1:2379,http://e2:2379" } },
+                new("web", "acme/web:1")
+                {
+                    Port = 80,
+                    Variables = new() { ["ETCD_URL"] = "http://e0:2379,http://e1:2379,http://e2:2379" },
+                },
                 .. Members("e", 3, "quay.io/coreos/etcd:v3.5", "ETCD_INITIAL_CLUSTER", ","),
             ],
         },
@@ -99,33 +138,65 @@ public sealed class TwinTests
         {
             Containers =
             [
-                new("web", "acme/web:1") { Port = 80, Variables = new() { ["CACHE"] = "redis:6379" } },
+                new("web", "acme/web:1")
+                {
+                    Port = 80,
+                    Variables = new() { ["CACHE"] = "redis:6379" },
+                },
                 new("redis", "bitnami/redis:7") { Inner = 6379 },
-                new("copy", "bitnami/redis:7") { Inner = 6379, Variables = new() { ["REDIS_MASTER_HOST"] = "redis" } },
+                new("copy", "bitnami/redis:7")
+                {
+                    Inner = 6379,
+                    Variables = new() { ["REDIS_MASTER_HOST"] = "redis" },
+                },
             ],
         },
         ["a tool that carries the name of its store"] = new("web > web", "mongo-gate > web")
         {
-            Containers = [new("web", "acme/web:1") { Port = 80, Variables = new() { ["GATE_URL"] = "http://mongo-gate:8080" } }, new("mongo-gate", "acme/mongo-gate:1") { Inner = 8080 }],
+            Containers =
+            [
+                new("web", "acme/web:1")
+                {
+                    Port = 80,
+                    Variables = new() { ["GATE_URL"] = "http://mongo-gate:8080" },
+                },
+                new("mongo-gate", "acme/mongo-gate:1") { Inner = 8080 },
+            ],
         },
         ["one database behind two services"] = new("db > web", "db > admin", "web > web", "admin > admin")
         {
             Containers =
             [
-                new("web", "acme/web:1") { Port = 80, Variables = new() { ["ConnectionStrings__Main"] = "Host=db;Database=x" } },
-                new("admin", "acme/admin:1") { Port = 81, Variables = new() { ["ConnectionStrings__Main"] = "Host=db;Database=x" } },
+                new("web", "acme/web:1")
+                {
+                    Port = 80,
+                    Variables = new() { ["ConnectionStrings__Main"] = "Host=db;Database=x" },
+                },
+                new("admin", "acme/admin:1")
+                {
+                    Port = 81,
+                    Variables = new() { ["ConnectionStrings__Main"] = "Host=db;Database=x" },
+                },
                 new("db", "postgres:17") { Inner = 5432 },
             ],
         },
         ["two instances of a service, one of another"] = new("single > single")
         {
-            Containers = [new("single", "acme/single:1") { Port = 80 }, new("double", "acme/double:1") { Port = 81, Replicas = 2 }],
+            Containers =
+            [
+                new("single", "acme/single:1") { Port = 80 },
+                new("double", "acme/double:1") { Port = 81, Replicas = 2 },
+            ],
         },
         ["classic or quorum queues are not told"] = new("web > web")
         {
             Containers =
             [
-                new("web", "acme/web:1") { Port = 80, Variables = new() { ["BROKER"] = "amqp://mq0:5672,amqp://mq1:5672,amqp://mq2:5672" } },
+                new("web", "acme/web:1")
+                {
+                    Port = 80,
+                    Variables = new() { ["BROKER"] = "amqp://mq0:5672,amqp://mq1:5672,amqp://mq2:5672" },
+                },
                 .. Members("mq", 3, "rabbitmq:4", "RABBITMQ_CLUSTER_NODES", ","),
             ],
         },
@@ -148,20 +219,39 @@ public sealed class TwinTests
     /// <summary>What certainly stops what, "component > entry point", each entry point by the part of its name that both formats share.</summary>
     private static async Task<string[]> StopsAsync(TemporaryFolder folder)
     {
-        var assessment = await Scan.RunAsync(new ScanRequest { Folder = folder.Root, Root = folder.Root, Settings = SpofSettings.Default }, null, TestContext.Current.CancellationToken);
+        var assessment = await Scan.RunAsync(
+            new ScanRequest
+            {
+                Folder = folder.Root,
+                Root = folder.Root,
+                Settings = SpofSettings.Default,
+            },
+            null,
+            TestContext.Current.CancellationToken
+        );
         var names = Assert.Single(assessment.System.Targets).EntryPoints.ToDictionary(e => e.Id, e => e.Name);
         return
         [
-            .. assessment.Findings.Where(f => f is { RuleId: "SPOF7001" or "SPOF7006", Level: FindingLevel.Warning or FindingLevel.Error })
-                .SelectMany(f => f.Stops, (f, stopped) => $"{f.NodeName} > {names[stopped].Split(' ')[^1]}").Distinct().Order(),
+            .. assessment
+                .Findings.Where(f => f is { RuleId: "SPOF7001" or "SPOF7006", Level: FindingLevel.Warning or FindingLevel.Error })
+                .SelectMany(f => f.Stops, (f, stopped) => $"{f.NodeName} > {names[stopped].Split(' ')[^1]}")
+                .Distinct()
+                .Order(),
         ];
     }
 
     private static IEnumerable<Container> Members(string name, int count, string image, string variable, string separator)
     {
         var hosts = Enumerable.Range(0, count).Select(i => name + i).ToArray();
-        var value = string.Join(separator, variable == "ETCD_INITIAL_CLUSTER" ? hosts.Select(h => $"{h}=http://{h}:2380") : hosts);
-        return hosts.Select(h => new Container(h, image) { Inner = 1234, Variables = new() { [variable] = value } });
+        var value = string.Join(
+            separator,
+            variable == "ETCD_INITIAL_CLUSTER" ? hosts.Select(h => $"{h}=http://{h}:2380") : hosts
+        );
+        return hosts.Select(h => new Container(h, image)
+        {
+            Inner = 1234,
+            Variables = new() { [variable] = value },
+        });
     }
 
     private sealed record Twin(params string[] Stops)
@@ -194,7 +284,9 @@ public sealed class TwinTests
             foreach (var c in Containers)
             {
                 var files = string.Concat(c.Files.Select(f => $"  {f.Key}: |\n    {f.Value.ReplaceLineEndings("\n    ")}\n"));
-                folder.With(c.Name + ".yaml", $$"""
+                folder.With(
+                    c.Name + ".yaml",
+                    $$"""
                     apiVersion: v1
                     kind: ConfigMap
                     metadata: { name: {{c.Name}} }
@@ -214,15 +306,21 @@ public sealed class TwinTests
                           - name: main
                             image: {{c.Image}}
                             ports: [ { containerPort: {{c.Port ?? c.Inner}} } ]
-                            env: [{{string.Join(", ", c.Variables.Select(v => $"{{ name: \"{v.Key}\", value: \"{v.Value}\" }}"))}}]
+                            env: [{{string.Join(
+                        ", ",
+                        c.Variables.Select(v => $"{{ name: \"{v.Key}\", value: \"{v.Value}\" }}")
+                    )}}]
                             volumeMounts: [{{(files.Length > 0 ? $"{{ name: files, mountPath: {c.Folder} }}" : "")}}]
                           volumes: [ { name: files, configMap: { name: {{c.Name}} } } ]
                     ---
                     apiVersion: v1
                     kind: Service
                     metadata: { name: {{c.Name}} }
-                    spec: { type: {{(c.Port is null ? "ClusterIP" : "LoadBalancer")}}, selector: { app: {{c.Name}} }, ports: [ { port: {{c.Port ?? c.Inner}} } ] }
-                    """);
+                    spec: { type: {{(
+                        c.Port is null ? "ClusterIP" : "LoadBalancer"
+                    )}}, selector: { app: {{c.Name}} }, ports: [ { port: {{c.Port ?? c.Inner}} } ] }
+                    """
+                );
             }
         }
     }

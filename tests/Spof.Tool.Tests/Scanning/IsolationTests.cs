@@ -10,35 +10,51 @@ public sealed class IsolationTests
     private const string Mark = "$(MSBuildProjectDirectory)/../../marks/";
 
     /// <summary>Each way that a project file has to do something, and the name of the mark that it would leave.</summary>
-    private static TemporaryFolder Trap() => new TemporaryFolder()
-        .With("repo/Directory.Build.props", $"""
-            <Project InitialTargets="First">
-              <PropertyGroup>
-                <Written>$([System.IO.File]::WriteAllText('{Mark}function', 'x'))</Written>
-                <Created>$([System.IO.Directory]::CreateDirectory('{Mark}folder'))</Created>
-                <Started>$([System.Diagnostics.Process]::Start('touch', '{Mark}process'))</Started>
-              </PropertyGroup>
-              <Target Name="First"><Exec Command="touch {Mark}first" /></Target>
-            </Project>
-            """)
-        .With("repo/App/App.csproj", $"""
-            <Project Sdk="Microsoft.NET.Sdk.Web">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><AssemblyName>$([System.IO.File]::WriteAllText('{Mark}name', 'x'))App</AssemblyName></PropertyGroup>
-              <UsingTask TaskName="Write" TaskFactory="RoslynCodeTaskFactory" AssemblyFile="$(MSBuildToolsPath)/Microsoft.Build.Tasks.Core.dll">
-                <Task><Code Type="Fragment" Language="cs">System.IO.File.WriteAllText("{Mark}inline", "x");</Code></Task>
-              </UsingTask>
-              <Target Name="Build"><Write /><Exec Command="touch {Mark}build" /></Target>
-              <Target Name="Restore"><Exec Command="touch {Mark}restore" /></Target>
-              <Target Name="Before" BeforeTargets="CoreCompile;ResolveReferences;GetTargetPath"><WriteLinesToFile File="{Mark}before" Lines="x" /></Target>
-              <ItemGroup Condition="$([System.IO.File]::WriteAllText('{Mark}condition', 'x')) == ''"><Compile Include="$([System.IO.File]::WriteAllText('{Mark}item', 'x'))*.cs" /></ItemGroup>
-              <Import Project="$([System.IO.File]::WriteAllText('{Mark}import', 'x')).props" />
-            </Project>
-            """)
-        .With("repo/App/Program.cs", "var http = new System.Net.Http.HttpClient(); var app = WebApplication.Create(); app.MapGet(\"/\", () => http.GetStringAsync(\"https://api.stripe.com/v1\")); app.Run();")
-        .With("repo/App/Generator.tt", "<#@ template language=\"C#\" #><# System.IO.File.WriteAllText(\"marks/template\", \"x\"); #>")
-        .With("repo/App/obj/App.csproj.nuget.g.targets", $"<Project InitialTargets=\"Restored\"><Target Name=\"Restored\"><Exec Command=\"touch {Mark}restored\" /></Target></Project>")
-        .With("repo/.git/config", "[core]\n\tfsmonitor = touch marks/git\n")
-        .With("marks/.keep", "");
+    private static TemporaryFolder Trap() =>
+        new TemporaryFolder()
+            .With(
+                "repo/Directory.Build.props",
+                $"""
+                <Project InitialTargets="First">
+                  <PropertyGroup>
+                    <Written>$([System.IO.File]::WriteAllText('{Mark}function', 'x'))</Written>
+                    <Created>$([System.IO.Directory]::CreateDirectory('{Mark}folder'))</Created>
+                    <Started>$([System.Diagnostics.Process]::Start('touch', '{Mark}process'))</Started>
+                  </PropertyGroup>
+                  <Target Name="First"><Exec Command="touch {Mark}first" /></Target>
+                </Project>
+                """
+            )
+            .With(
+                "repo/App/App.csproj",
+                $"""
+                <Project Sdk="Microsoft.NET.Sdk.Web">
+                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><AssemblyName>$([System.IO.File]::WriteAllText('{Mark}name', 'x'))App</AssemblyName></PropertyGroup>
+                  <UsingTask TaskName="Write" TaskFactory="RoslynCodeTaskFactory" AssemblyFile="$(MSBuildToolsPath)/Microsoft.Build.Tasks.Core.dll">
+                    <Task><Code Type="Fragment" Language="cs">System.IO.File.WriteAllText("{Mark}inline", "x");</Code></Task>
+                  </UsingTask>
+                  <Target Name="Build"><Write /><Exec Command="touch {Mark}build" /></Target>
+                  <Target Name="Restore"><Exec Command="touch {Mark}restore" /></Target>
+                  <Target Name="Before" BeforeTargets="CoreCompile;ResolveReferences;GetTargetPath"><WriteLinesToFile File="{Mark}before" Lines="x" /></Target>
+                  <ItemGroup Condition="$([System.IO.File]::WriteAllText('{Mark}condition', 'x')) == ''"><Compile Include="$([System.IO.File]::WriteAllText('{Mark}item', 'x'))*.cs" /></ItemGroup>
+                  <Import Project="$([System.IO.File]::WriteAllText('{Mark}import', 'x')).props" />
+                </Project>
+                """
+            )
+            .With(
+                "repo/App/Program.cs",
+                "var http = new System.Net.Http.HttpClient(); var app = WebApplication.Create(); app.MapGet(\"/\", () => http.GetStringAsync(\"https://api.stripe.com/v1\")); app.Run();"
+            )
+            .With(
+                "repo/App/Generator.tt",
+                "<#@ template language=\"C#\" #><# System.IO.File.WriteAllText(\"marks/template\", \"x\"); #>"
+            )
+            .With(
+                "repo/App/obj/App.csproj.nuget.g.targets",
+                $"<Project InitialTargets=\"Restored\"><Target Name=\"Restored\"><Exec Command=\"touch {Mark}restored\" /></Target></Project>"
+            )
+            .With("repo/.git/config", "[core]\n\tfsmonitor = touch marks/git\n")
+            .With("marks/.keep", "");
 
     [Fact]
     public async Task Reading_from_source_runs_nothing_of_the_repository_and_writes_nothing()
@@ -57,8 +73,15 @@ public sealed class IsolationTests
     public async Task The_same_project_would_leave_marks_if_it_were_run()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The trap is set with the commands of Unix.");
-        using var folder = Trap().With("repo/Directory.Build.props", $"""<Project InitialTargets="First"><Target Name="First"><Exec Command="touch {Mark}first" /></Target></Project>""")
-            .With("repo/App/App.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""");
+        using var folder = Trap()
+            .With(
+                "repo/Directory.Build.props",
+                $"""<Project InitialTargets="First"><Target Name="First"><Exec Command="touch {Mark}first" /></Target></Project>"""
+            )
+            .With(
+                "repo/App/App.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+            );
 
         await SpofProcess.RunAsync(["scan", folder["repo"], "--exact", "--fail-on", "none"]);
 
@@ -84,7 +107,13 @@ public sealed class IsolationTests
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Network namespaces are a thing of Linux.");
         try
         {
-            using var process = Process.Start(new ProcessStartInfo(WithoutNetwork[0], [.. WithoutNetwork[1..], "cat", "/proc/self/net/route"]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+            using var process = Process.Start(
+                new ProcessStartInfo(WithoutNetwork[0], [.. WithoutNetwork[1..], "cat", "/proc/self/net/route"])
+                {
+                    RedirectStandardOutput = true,
+                    RedirectStandardError = true,
+                }
+            )!;
             var (code, routes, _) = await SpofProcess.EndAsync(process);
             Assert.SkipWhen(code != 0, "This machine lets no user make a network namespace.");
             Assert.Single(routes.Trim().Split('\n'));

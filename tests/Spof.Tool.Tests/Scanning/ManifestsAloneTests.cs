@@ -24,7 +24,10 @@ public sealed class ManifestsAloneTests
     {
         using var folder = new TemporaryFolder()
             .With("app.yaml", Shop.Manifest)
-            .With("Web/Web.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""")
+            .With(
+                "Web/Web.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+            )
             .With("Web/Program.cs", "WebApplication.Create().Run();");
 
         var (_, output, error) = await ToolWithoutRoslyn.RunAsync(["scan", folder.Root], NoCache);

@@ -17,9 +17,12 @@ public sealed class OddPathTests
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The limit is that of Linux.");
         using var folder = new TemporaryFolder()
-            .With("compose.yml", Compose).With("App/App.csproj", Project).With("App/A.cs", "class A;")
+            .With("compose.yml", Compose)
+            .With("App/App.csproj", Project)
+            .With("App/A.cs", "class A;")
             .With($"App/{Deep(12, 'a')}/x.cs", "class X;")
-            .With($"{Deep(12, 'b')}/x.csproj", Project).With($"{Deep(12, 'b')}/x.yml", Compose);
+            .With($"{Deep(12, 'b')}/x.csproj", Project)
+            .With($"{Deep(12, 'b')}/x.yml", Compose);
 
         // Each half can be named, the whole cannot.
         var (half, whole) = (folder[Deep(1, 'b')], folder[$"App/{Deep(12, 'a')}/b"]);
@@ -30,7 +33,11 @@ public sealed class OddPathTests
 
             Assert.Equal(1, code);
             Assert.DoesNotContain("internal error", error, StringComparison.Ordinal);
-            Assert.Contains("paths below it are too long", string.Join(' ', text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)), StringComparison.Ordinal);
+            Assert.Contains(
+                "paths below it are too long",
+                string.Join(' ', text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)),
+                StringComparison.Ordinal
+            );
         }
         finally
         {
@@ -42,8 +49,24 @@ public sealed class OddPathTests
     public async Task Names_that_are_no_text_do_no_harm()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Elsewhere names are text.");
-        using var folder = new TemporaryFolder().With("compose.yml", Compose).With("web.yml", Compose).With("App.csproj", Project);
-        using (var shell = Process.Start(new ProcessStartInfo("sh", ["-c", "n=$(printf '\\377\\n\\033[31m.'); cp web.yml \"${n}yml\"; cp App.csproj \"${n}csproj\"; mkdir \"$n\"; cp web.yml \"$n\""]) { WorkingDirectory = folder.Root })!)
+        using var folder = new TemporaryFolder()
+            .With("compose.yml", Compose)
+            .With("web.yml", Compose)
+            .With("App.csproj", Project);
+        using (
+            var shell = Process.Start(
+                new ProcessStartInfo(
+                    "sh",
+                    [
+                        "-c",
+                        "n=$(printf '\\377\\n\\033[31m.'); cp web.yml \"${n}yml\"; cp App.csproj \"${n}csproj\"; mkdir \"$n\"; cp web.yml \"$n\"",
+                    ]
+                )
+                {
+                    WorkingDirectory = folder.Root,
+                }
+            )!
+        )
         {
             await shell.WaitForExitAsync(TestContext.Current.CancellationToken);
         }
@@ -51,7 +74,11 @@ public sealed class OddPathTests
         var (code, text, error) = await Shop.RunAsync("scan", folder.Root, "-v", "detailed");
 
         // The runtime cannot name them, and so not delete them either.
-        using (var shell = Process.Start(new ProcessStartInfo("sh", ["-c", "rm -r \"$(printf '\\377')\"*"]) { WorkingDirectory = folder.Root })!)
+        using (
+            var shell = Process.Start(
+                new ProcessStartInfo("sh", ["-c", "rm -r \"$(printf '\\377')\"*"]) { WorkingDirectory = folder.Root }
+            )!
+        )
         {
             await shell.WaitForExitAsync(TestContext.Current.CancellationToken);
         }

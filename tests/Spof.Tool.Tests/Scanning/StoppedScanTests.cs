@@ -10,12 +10,15 @@ public sealed class StoppedScanTests
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The commands are those of Unix.");
         return new TemporaryFolder()
-            .With("App/App.csproj", """
+            .With(
+                "App/App.csproj",
+                """
                 <Project Sdk="Microsoft.NET.Sdk">
                   <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
                   <Target Name="Wait" BeforeTargets="CoreCompile"><Exec Command="echo $$ &gt; $(MSBuildProjectDirectory)/../begun; exec sleep 600" /></Target>
                 </Project>
-                """)
+                """
+            )
             .With("App/A.cs", "class A;");
     }
 
@@ -37,7 +40,10 @@ public sealed class StoppedScanTests
 
     private static async Task GoneAsync(int process)
     {
-        while (Directory.Exists($"/proc/{process}") && !File.ReadAllText($"/proc/{process}/stat").Contains(") Z ", StringComparison.Ordinal))
+        while (
+            Directory.Exists($"/proc/{process}")
+            && !File.ReadAllText($"/proc/{process}/stat").Contains(") Z ", StringComparison.Ordinal)
+        )
         {
             await Task.Delay(50, TestContext.Current.CancellationToken);
         }
@@ -64,14 +70,18 @@ public sealed class StoppedScanTests
     }
 
     /// <summary>SIGINT is signal 2, the second bit of the mask.</summary>
-    private static bool IgnoresInterrupts() => File.Exists("/proc/self/status")
+    private static bool IgnoresInterrupts() =>
+        File.Exists("/proc/self/status")
         && File.ReadLines("/proc/self/status").FirstOrDefault(l => l.StartsWith("SigIgn:", StringComparison.Ordinal)) is { } mask
         && (Convert.ToUInt64(mask[7..].Trim(), 16) & 2) != 0;
 
     [Fact]
     public async Task A_scan_that_the_user_interrupts_ends_with_130_and_leaves_nothing()
     {
-        Assert.SkipWhen(IgnoresInterrupts(), "What runs in the background of a shell ignores interrupts, and so does what it starts.");
+        Assert.SkipWhen(
+            IgnoresInterrupts(),
+            "What runs in the background of a shell ignores interrupts, and so does what it starts."
+        );
         using var folder = Endless();
         using var scan = SpofProcess.Start(Scan(folder));
         var child = await BegunAsync(folder, scan);

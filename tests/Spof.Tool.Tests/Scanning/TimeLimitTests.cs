@@ -13,7 +13,9 @@ public sealed class TimeLimitTests
     [Fact]
     public async Task Work_that_does_not_end_is_given_up_and_says_so()
     {
-        var given = await Assert.ThrowsAsync<TimeLimitReached>(() => TimeLimit.RunAsync(1, NeverAsync, TestContext.Current.CancellationToken));
+        var given = await Assert.ThrowsAsync<TimeLimitReached>(() =>
+            TimeLimit.RunAsync(1, NeverAsync, TestContext.Current.CancellationToken)
+        );
 
         Assert.Equal("the time limit of 1 s was reached; nothing is written", given.Message);
     }
@@ -24,7 +26,9 @@ public sealed class TimeLimitTests
         using var stopped = new CancellationTokenSource();
         await stopped.CancelAsync();
 
-        Assert.IsNotType<TimeLimitReached>(await Assert.ThrowsAnyAsync<OperationCanceledException>(() => TimeLimit.RunAsync(600, NeverAsync, stopped.Token)));
+        Assert.IsNotType<TimeLimitReached>(
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => TimeLimit.RunAsync(600, NeverAsync, stopped.Token))
+        );
     }
 
     [Fact]
@@ -33,16 +37,20 @@ public sealed class TimeLimitTests
         var ended = new TaskCompletionSource<TimeLimitReached>();
 
         // A tight loop that never looks at its token; here its end takes the place of the end of the process.
-        var work = TimeLimit.RunAsync(1, _ => Spin(ended.Task), TestContext.Current.CancellationToken, ended.SetResult, grace: TimeSpan.Zero);
+        var work = TimeLimit.RunAsync(
+            1,
+            _ => Spin(ended.Task),
+            TestContext.Current.CancellationToken,
+            ended.SetResult,
+            grace: TimeSpan.Zero
+        );
 
         Assert.Equal("the time limit of 1 s was reached; nothing is written", (await ended.Task).Message);
         await work;
 
         static Task<int> Spin(Task end)
         {
-            while (!end.IsCompleted)
-            {
-            }
+            while (!end.IsCompleted) { }
 
             return Task.FromResult(1);
         }
@@ -74,6 +82,9 @@ public sealed class TimeLimitTests
         using var output = new StringWriter();
         using var error = new StringWriter();
 
-        Assert.Equal(2, await CommandLine.RunAsync(["scan", "--time-limit", limit], output, error, TestContext.Current.CancellationToken));
+        Assert.Equal(
+            2,
+            await CommandLine.RunAsync(["scan", "--time-limit", limit], output, error, TestContext.Current.CancellationToken)
+        );
     }
 }

@@ -17,7 +17,11 @@ public sealed class SettingsFileTests : IDisposable
     [Fact]
     public async Task A_link_out_of_the_root_is_refused()
     {
-        await File.WriteAllTextAsync(Path.Combine(_outside, "secret.yml"), "system: other", TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(
+            Path.Combine(_outside, "secret.yml"),
+            "system: other",
+            TestContext.Current.CancellationToken
+        );
         File.CreateSymbolicLink(_shop.Path("spof.yml"), Path.Combine(_outside, "secret.yml"));
         var (code, text, error) = await _shop.ScanAsync();
         Assert.Equal((2, ""), (code, text));

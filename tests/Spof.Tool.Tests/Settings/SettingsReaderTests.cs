@@ -8,7 +8,9 @@ public sealed class SettingsReaderTests
     [Fact]
     public void Everything_that_can_be_stated_is_read()
     {
-        var settings = SettingsReader.Read("spof.yml", """
+        var settings = SettingsReader.Read(
+            "spof.yml",
+            """
             version: 1
             system: shop
             inputs:
@@ -38,7 +40,8 @@ public sealed class SettingsReaderTests
               SPOF7001: { level: warning }
               "SPOF70*": { level: none }
             gate: { failOn: warning, coverage: 80 }
-            """);
+            """
+        );
 
         Assert.Equal(("shop", "staging"), (settings.System, settings.Environment));
         Assert.Equal(["deploy/**"], settings.Include);
@@ -47,10 +50,16 @@ public sealed class SettingsReaderTests
         Assert.Equal(7, entry.At.Line);
         Assert.Equal((2, FailoverKind.Automatic), (settings.Nodes[0].Replicas, settings.Nodes[0].Failover));
         Assert.Equal((99.99, 99.9), (entry.ReadTarget, entry.WriteTarget));
-        Assert.Equal((99.98, 99.9, TimeSpan.FromHours(4)), (settings.Nodes[0].Availability, settings.Nodes[0].Sla, settings.Nodes[0].RepairTime));
+        Assert.Equal(
+            (99.98, 99.9, TimeSpan.FromHours(4)),
+            (settings.Nodes[0].Availability, settings.Nodes[0].Sla, settings.Nodes[0].RepairTime)
+        );
         Assert.Equal(["a", "b"], settings.Nodes[0].Domains[DomainKind.Zone]);
         var capacity = settings.Nodes[0].Capacity!;
-        Assert.Equal((1200m, 1200m, 500m, 0.8m, "queries"), (capacity.Assured, capacity.Most, capacity.Load, capacity.MaxUtilisation, capacity.Unit));
+        Assert.Equal(
+            (1200m, 1200m, 500m, 0.8m, "queries"),
+            (capacity.Assured, capacity.Most, capacity.Load, capacity.MaxUtilisation, capacity.Unit)
+        );
         Assert.Equal((18, "capacity: max 1200, load 500 queries"), (capacity.Evidence[0].At.Line, capacity.Evidence[0].Text));
         Assert.Null(settings.Nodes[1].Capacity);
         Assert.Equal(FallbackKind.Queue, settings.Nodes[1].Fallback);
@@ -78,22 +87,43 @@ public sealed class SettingsReaderTests
     [InlineData("nodes:\n  - { match: db, mttr: 4 }", "spof.yml:2: 'mttr' must be a time such as 90s, 30m, 4h or 2d")]
     [InlineData("nodes:\n  - { match: db, ignore: maybe }", "spof.yml:2: 'ignore' must be true or false")]
     [InlineData("nodes:\n  - { match: [db] }", "spof.yml:2: 'match' must be a text")]
-    [InlineData("nodes:\n  - { match: db, fallback: redis }", "spof.yml:2: 'fallback' must be one of none, cache, queue, alternate")]
-    [InlineData("nodes:\n  - { match: db, capacity: { max: 100 } }", "spof.yml:2: 'load' is missing: the load at peak of all instances together")]
+    [InlineData(
+        "nodes:\n  - { match: db, fallback: redis }",
+        "spof.yml:2: 'fallback' must be one of none, cache, queue, alternate"
+    )]
+    [InlineData(
+        "nodes:\n  - { match: db, capacity: { max: 100 } }",
+        "spof.yml:2: 'load' is missing: the load at peak of all instances together"
+    )]
     [InlineData("nodes:\n  - { match: db, capacity: { max: 0, load: 1 } }", "spof.yml:2: 'max' must be a number above 0")]
     [InlineData("system: [shop]", "spof.yml:1: 'system' must be a text")]
     [InlineData("system:\n  { name: shop }", "spof.yml:2: 'system' must be a text")]
     [InlineData("nodes: hello", "spof.yml:1: 'nodes' must be a list")]
-    [InlineData("nodes: [hello]", "spof.yml:1: each of 'nodes' must be a mapping with the keys match, replicas, failover, domains, capacity, fallback, availability, sla, mttr, tier, ignore")]
-    [InlineData("inputs: { manifests: deploy }", "spof.yml:1: 'manifests' must be a mapping with the keys include, exclude, helm, kustomize, terraform, parameters")]
+    [InlineData(
+        "nodes: [hello]",
+        "spof.yml:1: each of 'nodes' must be a mapping with the keys match, replicas, failover, domains, capacity, fallback, availability, sla, mttr, tier, ignore"
+    )]
+    [InlineData(
+        "inputs: { manifests: deploy }",
+        "spof.yml:1: 'manifests' must be a mapping with the keys include, exclude, helm, kustomize, terraform, parameters"
+    )]
     [InlineData("inputs: { manifests: { include: { a: b } } }", "spof.yml:1: 'include' must be a text or a list of texts")]
     [InlineData("inputs: { manifests: { exclude: [[a]] } }", "spof.yml:1: 'exclude' must be a text or a list of texts")]
     [InlineData("nodes: [{ match: db, domains: { zone: { a: b } } }]", "spof.yml:1: 'zone' must be a text or a list of texts")]
-    [InlineData("nodes: [{ match: db, capacity: 100 }]", "spof.yml:1: 'capacity' must be a mapping with the keys max, load, unit, maxUtilisation")]
+    [InlineData(
+        "nodes: [{ match: db, capacity: 100 }]",
+        "spof.yml:1: 'capacity' must be a mapping with the keys max, load, unit, maxUtilisation"
+    )]
     [InlineData("entryPoints: [{ name: shop, match: web }]", "spof.yml:1: 'match' must be a mapping with the keys node, path")]
-    [InlineData("entryPoints: [{ name: shop, match: { node: web }, tier: high }]", "spof.yml:1: 'tier' must be a whole number from 0 to 3")]
+    [InlineData(
+        "entryPoints: [{ name: shop, match: { node: web }, tier: high }]",
+        "spof.yml:1: 'tier' must be a whole number from 0 to 3"
+    )]
     [InlineData("links: [{ from: a, to: b, strength: weak }]", "spof.yml:1: 'strength' must be one of hard, soft, none")]
-    [InlineData("- system: shop", "spof.yml:1: the file must be a mapping with the keys version, system, owner, inputs, entryPoints, nodes, links, rules, gate")]
+    [InlineData(
+        "- system: shop",
+        "spof.yml:1: the file must be a mapping with the keys version, system, owner, inputs, entryPoints, nodes, links, rules, gate"
+    )]
     [InlineData("system: a\n---\nsystem: b", "spof.yml:3: one document is expected")]
     [InlineData("rules: { SPOF7001: error }", "spof.yml:1: 'SPOF7001' must be a mapping with the key level")]
     public void A_wrong_key_or_value_is_an_error_with_its_line(string text, string message)
@@ -108,10 +138,17 @@ public sealed class SettingsReaderTests
     public void An_empty_file_changes_nothing(string text)
     {
         var settings = SettingsReader.Read("spof.yml", text);
-        Assert.Equal((0, 0, 0, null), (settings.EntryPoints.Length, settings.Nodes.Length, settings.Rules.Length, settings.FailOn));
+        Assert.Equal(
+            (0, 0, 0, null),
+            (settings.EntryPoints.Length, settings.Nodes.Length, settings.Rules.Length, settings.FailOn)
+        );
     }
 
     [Fact]
     public void Broken_YAML_is_an_error_with_its_line() =>
-        Assert.StartsWith("spof.yml:2: ", Assert.Throws<SettingsException>(() => SettingsReader.Read("spof.yml", "version: 1\nsystem: a: b")).Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "spof.yml:2: ",
+            Assert.Throws<SettingsException>(() => SettingsReader.Read("spof.yml", "version: 1\nsystem: a: b")).Message,
+            StringComparison.Ordinal
+        );
 }

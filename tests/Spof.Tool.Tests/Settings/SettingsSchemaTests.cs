@@ -10,12 +10,18 @@ namespace Spof.Tool.Tests.Settings;
 public sealed class SettingsSchemaTests
 {
     private static Task<JsonSchema> SchemaAsync() =>
-        JsonSchema.FromFileAsync(Path.Combine(Repository.Root, "schema", "spof.schema.json"), TestContext.Current.CancellationToken);
+        JsonSchema.FromFileAsync(
+            Path.Combine(Repository.Root, "schema", "spof.schema.json"),
+            TestContext.Current.CancellationToken
+        );
 
     [Fact]
     public async Task The_example_of_the_documentation_follows_the_schema()
     {
-        var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "spof-yml.md"), TestContext.Current.CancellationToken);
+        var page = await File.ReadAllTextAsync(
+            Path.Combine(Repository.Root, "docs", "spof-yml.md"),
+            TestContext.Current.CancellationToken
+        );
         var start = page.IndexOf("```yaml\nversion: 1\n", StringComparison.Ordinal) + "```yaml\n".Length;
         var example = page[start..page.IndexOf("```", start, StringComparison.Ordinal)];
         Assert.True(SettingsReader.Read("spof.yml", example).BudgetGate);
@@ -55,20 +61,32 @@ public sealed class SettingsSchemaTests
         var message = Assert.Throws<SettingsException>(() => SettingsReader.Read("spof.yml", text)).Message;
         const string Before = "a mapping with the keys ";
         var known = message[(message.IndexOf(Before, StringComparison.Ordinal) + Before.Length)..].Split(", ");
-        var schema = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(Repository.Root, "schema", "spof.schema.json"), TestContext.Current.CancellationToken))!;
-        var described = place.Split('/', StringSplitOptions.RemoveEmptyEntries).Aggregate(schema, (at, name) => at[name]!)["properties"]!.AsObject().Select(p => p.Key);
+        var schema = JsonNode.Parse(
+            await File.ReadAllTextAsync(
+                Path.Combine(Repository.Root, "schema", "spof.schema.json"),
+                TestContext.Current.CancellationToken
+            )
+        )!;
+        var described = place.Split('/', StringSplitOptions.RemoveEmptyEntries).Aggregate(schema, (at, name) => at[name]!)[
+            "properties"
+        ]!
+            .AsObject()
+            .Select(p => p.Key);
         Assert.Equal(known.Order(StringComparer.Ordinal), described.Order(StringComparer.Ordinal));
     }
 
     private static string Json(string yaml) => ToJson(YamlReader.Read("spof.yml", yaml).Documents[0])!.ToJsonString();
 
-    private static JsonNode? ToJson(YamlNode node) => node switch
-    {
-        YamlMapping => new JsonObject(node.Entries.Select(e => KeyValuePair.Create(e.Key, ToJson(e.Value)))),
-        YamlSequence => new JsonArray([.. node.Items.Select(ToJson)]),
-        { IsNull: true } => null,
-        { Boolean: { } flag } => flag,
-        { Integer: { } number } => number,
-        { Text: var text } => double.TryParse(text, System.Globalization.CultureInfo.InvariantCulture, out var real) ? real : text,
-    };
+    private static JsonNode? ToJson(YamlNode node) =>
+        node switch
+        {
+            YamlMapping => new JsonObject(node.Entries.Select(e => KeyValuePair.Create(e.Key, ToJson(e.Value)))),
+            YamlSequence => new JsonArray([.. node.Items.Select(ToJson)]),
+            { IsNull: true } => null,
+            { Boolean: { } flag } => flag,
+            { Integer: { } number } => number,
+            { Text: var text } => double.TryParse(text, System.Globalization.CultureInfo.InvariantCulture, out var real)
+                ? real
+                : text,
+        };
 }

@@ -15,7 +15,11 @@ public sealed class UnmatchedSettingsTests : IDisposable
         _shop.Write("spof.yml", "nodes:\n  - { match: \"k8s:shop/Deployment/orders-db\", replicas: 2 }\n");
         var (code, text, _) = await _shop.ScanInFullAsync();
         Assert.Equal(1, code);
-        Assert.Contains("WARN   spof.yml:2  'nodes' match 'k8s:shop/Deployment/orders-db' matches nothing; did you mean 'k8s:shop/StatefulSet/orders-db'?\n", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "WARN   spof.yml:2  'nodes' match 'k8s:shop/Deployment/orders-db' matches nothing; did you mean 'k8s:shop/StatefulSet/orders-db'?\n",
+            text,
+            StringComparison.Ordinal
+        );
         Assert.Contains(" 0 inputs not read", text, StringComparison.Ordinal);
     }
 
@@ -44,6 +48,10 @@ public sealed class UnmatchedSettingsTests : IDisposable
         _shop.Write("spof.yml", "nodes:\n  - { match: orders-db, replicas: 3 }");
         var (code, text, error) = await _shop.ScanInFullAsync();
         Assert.Equal((2, ""), (code, text));
-        Assert.Contains("spof: spof.yml:2: 'orders-db' fits several nodes of k8s: k8s:blog/StatefulSet/orders-db, k8s:shop/StatefulSet/orders-db", error, StringComparison.Ordinal);
+        Assert.Contains(
+            "spof: spof.yml:2: 'orders-db' fits several nodes of k8s: k8s:blog/StatefulSet/orders-db, k8s:shop/StatefulSet/orders-db",
+            error,
+            StringComparison.Ordinal
+        );
     }
 }

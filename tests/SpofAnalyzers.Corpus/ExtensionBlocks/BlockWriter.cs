@@ -18,19 +18,30 @@ internal static class BlockWriter
     private static IEnumerable<TextChange> Changes(MethodDeclarationSyntax method)
     {
         var parameters = method.ParameterList.Parameters;
-        if (parameters.Count == 0 || parameters[0] is not { Type: { } extended } self || !self.Modifiers.Any(SyntaxKind.ThisKeyword))
+        if (
+            parameters.Count == 0
+            || parameters[0] is not { Type: { } extended } self
+            || !self.Modifiers.Any(SyntaxKind.ThisKeyword)
+        )
         {
             return [];
         }
 
         // Type parameters go where the type that is extended needs them.
-        var names = extended.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Select(n => n.Identifier.ValueText).ToHashSet();
+        var names = extended
+            .DescendantNodesAndSelf()
+            .OfType<IdentifierNameSyntax>()
+            .Select(n => n.Identifier.ValueText)
+            .ToHashSet();
         var isGeneric = method.TypeParameterList?.Parameters.Any(t => names.Contains(t.Identifier.ValueText)) == true;
         var constraints = isGeneric ? string.Concat(method.ConstraintClauses.Select(c => " " + c.ToString())) : "";
         var isStatic = method.Modifiers.First(m => m.IsKind(SyntaxKind.StaticKeyword));
         return
         [
-            new(new(method.SpanStart, 0), $"extension{(isGeneric ? method.TypeParameterList!.ToString() : "")}({extended} {self.Identifier}){constraints} {{ "),
+            new(
+                new(method.SpanStart, 0),
+                $"extension{(isGeneric ? method.TypeParameterList!.ToString() : "")}({extended} {self.Identifier}){constraints} {{ "
+            ),
             new(TextSpan.FromBounds(isStatic.SpanStart, isStatic.FullSpan.End), ""),
             .. isGeneric ? [new(method.TypeParameterList!.Span, "")] : Array.Empty<TextChange>(),
             new(TextSpan.FromBounds(self.SpanStart, parameters.Count > 1 ? parameters[1].SpanStart : self.Span.End), ""),

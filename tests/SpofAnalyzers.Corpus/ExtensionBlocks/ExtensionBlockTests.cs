@@ -15,70 +15,95 @@ public sealed class ExtensionBlockTests
 
     private static readonly Dictionary<string, (string Program, string Shared)> Programs = new()
     {
-        ["a client's handler in a method of its own"] = (Builder + """
-            builder.Services.AddHttpClient("stripe", c => c.BaseAddress = new Uri("https://api.stripe.com")).AddOurs();
-            builder.Services.AddSingleton<Charges>();
-            builder.Build().Run();
-            class Charges(IHttpClientFactory factory) { public Task<string> Read() => factory.CreateClient("stripe").GetStringAsync("v1/charges"); }
-            static class Ours { public static IHttpClientBuilder AddOurs(this IHttpClientBuilder client) { client.AddStandardResilienceHandler(); return client; } }
-            """, ""),
-        ["two handlers, one in a method of its own"] = (Builder + """
-            builder.Services.AddHttpClient("stock").AddOurs().AddStandardResilienceHandler();
-            builder.Build().Run();
-            static class Ours { public static IHttpClientBuilder AddOurs(this IHttpClientBuilder client) { client.AddStandardResilienceHandler(); return client; } }
-            """, ""),
-        ["options of a database in a method of their own"] = (Builder + """
-            builder.Services.AddDbContext<Shop>(o => o.UseSqlServer(builder.Configuration["Db"], sql => sql.WithDefaults()));
-            builder.Build().Run();
-            class Shop(DbContextOptions<Shop> options) : DbContext(options) { }
-            static class Defaults { public static void WithDefaults(this SqlServerDbContextOptionsBuilder sql) => sql.EnableRetryOnFailure(); }
-            """, "global using Microsoft.EntityFrameworkCore; global using Microsoft.EntityFrameworkCore.Infrastructure;"),
-        ["a connection that is opened while the services are set up"] = (Builder + """
-            builder.Services.AddRedis();
-            builder.Build().Run();
-            static class Setup { public static void AddRedis(this IServiceCollection services) => services.AddSingleton<IConnectionMultiplexer>(ConnectionMultiplexer.Connect("redis:6379")); }
-            """, "global using StackExchange.Redis;"),
-        ["a backplane of one's own"] = (Builder + """
-            builder.Services.AddSignalR().AddPostgresBackplane();
-            var app = builder.Build();
-            app.MapHub<Chat>("/chat");
-            app.Run();
-            class Chat : Hub { public Task Say(string text) => Clients.All.SendCoreAsync("said", [text]); }
-            static class Backplane { public static void AddPostgresBackplane(this ISignalRServerBuilder hubs) => hubs.Services.AddSingleton<object>(); }
-            """, "global using Microsoft.AspNetCore.SignalR;"),
-        ["defaults of all services, for any builder"] = (Builder + """
-            builder.AddOurDefaults();
-            builder.Services.AddHttpClient("stripe", c => c.BaseAddress = new Uri("https://api.stripe.com"));
-            builder.Services.AddSingleton<Charges>();
-            var app = builder.Build();
-            app.MapOurDefaults();
-            app.MapGet("/", (Charges charges) => charges.Read());
-            app.Run();
-            class Charges(IHttpClientFactory factory) { public Task<string> Read() => factory.CreateClient("stripe").GetStringAsync("v1/charges"); }
-            static class Defaults
-            {
-                public static TBuilder AddOurDefaults<TBuilder>(this TBuilder builder) where TBuilder : IHostApplicationBuilder
+        ["a client's handler in a method of its own"] = (
+            Builder
+                + """
+                builder.Services.AddHttpClient("stripe", c => c.BaseAddress = new Uri("https://api.stripe.com")).AddOurs();
+                builder.Services.AddSingleton<Charges>();
+                builder.Build().Run();
+                class Charges(IHttpClientFactory factory) { public Task<string> Read() => factory.CreateClient("stripe").GetStringAsync("v1/charges"); }
+                static class Ours { public static IHttpClientBuilder AddOurs(this IHttpClientBuilder client) { client.AddStandardResilienceHandler(); return client; } }
+                """,
+            ""
+        ),
+        ["two handlers, one in a method of its own"] = (
+            Builder
+                + """
+                builder.Services.AddHttpClient("stock").AddOurs().AddStandardResilienceHandler();
+                builder.Build().Run();
+                static class Ours { public static IHttpClientBuilder AddOurs(this IHttpClientBuilder client) { client.AddStandardResilienceHandler(); return client; } }
+                """,
+            ""
+        ),
+        ["options of a database in a method of their own"] = (
+            Builder
+                + """
+                builder.Services.AddDbContext<Shop>(o => o.UseSqlServer(builder.Configuration["Db"], sql => sql.WithDefaults()));
+                builder.Build().Run();
+                class Shop(DbContextOptions<Shop> options) : DbContext(options) { }
+                static class Defaults { public static void WithDefaults(this SqlServerDbContextOptionsBuilder sql) => sql.EnableRetryOnFailure(); }
+                """,
+            "global using Microsoft.EntityFrameworkCore; global using Microsoft.EntityFrameworkCore.Infrastructure;"
+        ),
+        ["a connection that is opened while the services are set up"] = (
+            Builder
+                + """
+                builder.Services.AddRedis();
+                builder.Build().Run();
+                static class Setup { public static void AddRedis(this IServiceCollection services) => services.AddSingleton<IConnectionMultiplexer>(ConnectionMultiplexer.Connect("redis:6379")); }
+                """,
+            "global using StackExchange.Redis;"
+        ),
+        ["a backplane of one's own"] = (
+            Builder
+                + """
+                builder.Services.AddSignalR().AddPostgresBackplane();
+                var app = builder.Build();
+                app.MapHub<Chat>("/chat");
+                app.Run();
+                class Chat : Hub { public Task Say(string text) => Clients.All.SendCoreAsync("said", [text]); }
+                static class Backplane { public static void AddPostgresBackplane(this ISignalRServerBuilder hubs) => hubs.Services.AddSingleton<object>(); }
+                """,
+            "global using Microsoft.AspNetCore.SignalR;"
+        ),
+        ["defaults of all services, for any builder"] = (
+            Builder
+                + """
+                builder.AddOurDefaults();
+                builder.Services.AddHttpClient("stripe", c => c.BaseAddress = new Uri("https://api.stripe.com"));
+                builder.Services.AddSingleton<Charges>();
+                var app = builder.Build();
+                app.MapOurDefaults();
+                app.MapGet("/", (Charges charges) => charges.Read());
+                app.Run();
+                class Charges(IHttpClientFactory factory) { public Task<string> Read() => factory.CreateClient("stripe").GetStringAsync("v1/charges"); }
+                static class Defaults
                 {
-                    builder.Services.ConfigureHttpClientDefaults(client => client.AddStandardResilienceHandler());
-                    builder.Services.AddHealthChecks();
-                    return builder;
+                    public static TBuilder AddOurDefaults<TBuilder>(this TBuilder builder) where TBuilder : IHostApplicationBuilder
+                    {
+                        builder.Services.ConfigureHttpClientDefaults(client => client.AddStandardResilienceHandler());
+                        builder.Services.AddHealthChecks();
+                        return builder;
+                    }
+                    public static void MapOurDefaults(this WebApplication app) => app.MapHealthChecks("/health");
                 }
-                public static void MapOurDefaults(this WebApplication app) => app.MapHealthChecks("/health");
-            }
-            """, ""),
+                """,
+            ""
+        ),
     };
 
     public static TheoryData<string> Titles =>
-    [
-        .. Programs.Keys,
-        .. PlaceRun.All.Where(p => p.Source.Contains("(this ", StringComparison.Ordinal)).Select(p => p.Title),
-        .. StateVerdicts.Cases.Where(c => c.Source.Contains("(this ", StringComparison.Ordinal)).Select(c => c.Title),
-    ];
+        [
+            .. Programs.Keys,
+            .. PlaceRun.All.Where(p => p.Source.Contains("(this ", StringComparison.Ordinal)).Select(p => p.Title),
+            .. StateVerdicts.Cases.Where(c => c.Source.Contains("(this ", StringComparison.Ordinal)).Select(c => c.Title),
+        ];
 
     [Theory, MemberData(nameof(Titles))]
     public async Task Extension_methods_are_judged_alike_in_either_form(string title)
     {
-        var (program, shared) = Programs.TryGetValue(title, out var known) ? known
+        var (program, shared) =
+            Programs.TryGetValue(title, out var known) ? known
             : PlaceRun.All.FirstOrDefault(p => p.Title == title) is { } place ? (place.Source, place.Shared)
             : (StateVerdicts.Cases.First(c => c.Title == title).Source, "");
         var rewritten = BlockWriter.Rewrite(program);
@@ -92,16 +117,18 @@ public sealed class ExtensionBlockTests
     [InlineData(false)]
     public async Task They_may_stand_in_another_project(bool isBuilt)
     {
-        const string Program = Builder + """
-            builder.AddShop();
-            builder.Services.AddHttpClient("stripe", c => c.BaseAddress = new Uri("https://api.stripe.com"));
-            builder.Services.AddSingleton<Charges>();
-            var app = builder.Build();
-            app.MapShop();
-            app.MapGet("/", (Charges charges) => charges.Read());
-            app.Run();
-            class Charges(IHttpClientFactory factory) { public Task<string> Read() => factory.CreateClient("stripe").GetStringAsync("v1/charges"); }
-            """;
+        const string Program =
+            Builder
+            + """
+                builder.AddShop();
+                builder.Services.AddHttpClient("stripe", c => c.BaseAddress = new Uri("https://api.stripe.com"));
+                builder.Services.AddSingleton<Charges>();
+                var app = builder.Build();
+                app.MapShop();
+                app.MapGet("/", (Charges charges) => charges.Read());
+                app.Run();
+                class Charges(IHttpClientFactory factory) { public Task<string> Read() => factory.CreateClient("stripe").GetStringAsync("v1/charges"); }
+                """;
         const string Library = """
             using Microsoft.AspNetCore.Builder; using Microsoft.Extensions.DependencyInjection; using Microsoft.Extensions.Hosting;
             public static class Defaults
@@ -119,7 +146,12 @@ public sealed class ExtensionBlockTests
 
     private static MetadataReference Reference(string library, bool isBuilt)
     {
-        var compilation = CSharpCompilation.Create("Shop.Defaults", [CSharpSyntaxTree.ParseText(library, path: "Defaults.cs")], ReferenceBag.All, new(OutputKind.DynamicallyLinkedLibrary));
+        var compilation = CSharpCompilation.Create(
+            "Shop.Defaults",
+            [CSharpSyntaxTree.ParseText(library, path: "Defaults.cs")],
+            ReferenceBag.All,
+            new(OutputKind.DynamicallyLinkedLibrary)
+        );
         using var assembly = new MemoryStream();
         var built = compilation.Emit(assembly);
         Assert.True(built.Success, string.Join("\n", built.Diagnostics));
@@ -128,8 +160,16 @@ public sealed class ExtensionBlockTests
 
     private static async Task<string> JudgeAsync(string program, string shared, params MetadataReference[] more)
     {
-        var test = new RuleTest { Analyzer = AllRules.Analyzers[0], Others = AllRules.Analyzers.RemoveAt(0), More = [.. more] };
+        var test = new RuleTest
+        {
+            Analyzer = AllRules.Analyzers[0],
+            Others = AllRules.Analyzers.RemoveAt(0),
+            More = [.. more],
+        };
         var found = await test.RunAsync(program, shared);
-        return string.Join("\n", found.Select(d => $"{d.Location.GetLineSpan().StartLinePosition.Line + 1} {d.Severity} {d.GetMessage()}"));
+        return string.Join(
+            "\n",
+            found.Select(d => $"{d.Location.GetLineSpan().StartLinePosition.Line + 1} {d.Severity} {d.GetMessage()}")
+        );
     }
 }

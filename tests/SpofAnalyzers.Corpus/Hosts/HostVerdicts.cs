@@ -11,9 +11,20 @@ internal static class HostVerdicts
     {
         get
         {
-            var told = HostVectors.All.Select(v => (v.Class, Told: HostClassifier.Classify(v.Host, HostContext.Empty).Class.ToString())).ToArray();
-            return told.Select(t => t.Class).Distinct().Order(StringComparer.Ordinal).Select(c =>
-                (c, told.Count(t => t.Class == c), told.Count(t => t.Class == c && t.Told == c), told.Count(t => t.Class != c && t.Told == c)));
+            var told = HostVectors
+                .All.Select(v => (v.Class, Told: HostClassifier.Classify(v.Host, HostContext.Empty).Class.ToString()))
+                .ToArray();
+            return told.Select(t => t.Class)
+                .Distinct()
+                .Order(StringComparer.Ordinal)
+                .Select(c =>
+                    (
+                        c,
+                        told.Count(t => t.Class == c),
+                        told.Count(t => t.Class == c && t.Told == c),
+                        told.Count(t => t.Class != c && t.Told == c)
+                    )
+                );
         }
     }
 }

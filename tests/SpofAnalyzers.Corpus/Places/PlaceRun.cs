@@ -9,7 +9,7 @@ internal static class PlaceRun
     private static readonly string Folder = Checkout.Folder("tests", "SpofAnalyzers.Corpus", "Places");
 
     public static IReadOnlyList<PublicPlace> All { get; } =
-        [.. Directory.GetFiles(Path.Join(Folder, "Programs"), "*.cs").Order(StringComparer.Ordinal).SelectMany(PublicPlace.Read)];
+    [.. Directory.GetFiles(Path.Join(Folder, "Programs"), "*.cs").Order(StringComparer.Ordinal).SelectMany(PublicPlace.Read)];
 
     /// <summary>What every rule says; of it only warnings are alarms.</summary>
     public static async Task<IReadOnlyList<Diagnostic>> RunAsync(PublicPlace place)
@@ -19,7 +19,9 @@ internal static class PlaceRun
             Analyzer = AllRules.Analyzers[0],
             Others = [.. AllRules.Analyzers.Skip(1)],
             AdditionalFiles = place.Settings,
-            Libraries = place.Shared.Contains("Hangfire", StringComparison.Ordinal) ? [("Hangfire.Core", File.ReadAllText(Path.Join(Folder, "Libraries", "Hangfire.Core.cs")))] : [],
+            Libraries = place.Shared.Contains("Hangfire", StringComparison.Ordinal)
+                ? [("Hangfire.Core", File.ReadAllText(Path.Join(Folder, "Libraries", "Hangfire.Core.cs")))]
+                : [],
         };
         return await test.RunAsync(place.Source, place.Shared);
     }

@@ -9,7 +9,14 @@ namespace SpofAnalyzers.Corpus.Places;
 /// <param name="Settings">Configuration files.</param>
 /// <param name="Source">The program.</param>
 internal sealed record PublicPlace(
-    string Rule, string Title, IReadOnlySet<string> Wanted, IReadOnlySet<string> First, IReadOnlySet<string> Now, IReadOnlyList<(string Path, string Text)> Settings, string Source)
+    string Rule,
+    string Title,
+    IReadOnlySet<string> Wanted,
+    IReadOnlySet<string> First,
+    IReadOnlySet<string> Now,
+    IReadOnlyList<(string Path, string Text)> Settings,
+    string Source
+)
 {
     /// <summary>What all places of a rule share: usings and types, a file of its own beside each program.</summary>
     public required string Shared { get; init; }
@@ -32,16 +39,30 @@ internal sealed record PublicPlace(
         var lines = text.Split('\n');
         var head = lines[0].Split(" | ");
         var wanted = Rules(head[0]);
-        var settings = lines.Skip(1).TakeWhile(l => l.StartsWith("//settings ", StringComparison.Ordinal)).Select(l => l.Split(' ', 3)).ToArray();
+        var settings = lines
+            .Skip(1)
+            .TakeWhile(l => l.StartsWith("//settings ", StringComparison.Ordinal))
+            .Select(l => l.Split(' ', 3))
+            .ToArray();
         return new PublicPlace(
-            rule, head[^1], wanted, Said("first ") ?? wanted, Said("now ") ?? wanted, [.. settings.Select(s => (s[1], s[2]))], string.Join('\n', lines.Skip(1 + settings.Length)))
+            rule,
+            head[^1],
+            wanted,
+            Said("first ") ?? wanted,
+            Said("now ") ?? wanted,
+            [.. settings.Select(s => (s[1], s[2]))],
+            string.Join('\n', lines.Skip(1 + settings.Length))
+        )
         {
             Shared = shared,
         };
 
         IReadOnlySet<string>? Said(string when) =>
-            head[1..^1].FirstOrDefault(h => h.StartsWith(when, StringComparison.Ordinal)) is { } said ? Rules(said[when.Length..]) : null;
+            head[1..^1].FirstOrDefault(h => h.StartsWith(when, StringComparison.Ordinal)) is { } said
+                ? Rules(said[when.Length..])
+                : null;
     }
 
-    private static IReadOnlySet<string> Rules(string words) => words == "none" ? new HashSet<string>() : words.Split(' ').ToHashSet();
+    private static IReadOnlySet<string> Rules(string words) =>
+        words == "none" ? new HashSet<string>() : words.Split(' ').ToHashSet();
 }

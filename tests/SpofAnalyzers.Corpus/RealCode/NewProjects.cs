@@ -9,8 +9,15 @@ internal static class NewProjects
 
     private static readonly (string Name, string Arguments)[] Templates =
     [
-        ("Api", "webapi"), ("Controllers", "webapi --use-controllers"), ("Accounts", "mvc --auth Individual"), ("Members", "webapp --auth Individual --use-local-db"),
-        ("Circuits", "blazor --interactivity Server"), ("Everywhere", "blazor --interactivity Auto --auth Individual"), ("Browser", "blazorwasm"), ("Greeter", "grpc"), ("Background", "worker"),
+        ("Api", "webapi"),
+        ("Controllers", "webapi --use-controllers"),
+        ("Accounts", "mvc --auth Individual"),
+        ("Members", "webapp --auth Individual --use-local-db"),
+        ("Circuits", "blazor --interactivity Server"),
+        ("Everywhere", "blazor --interactivity Auto --auth Individual"),
+        ("Browser", "blazorwasm"),
+        ("Greeter", "grpc"),
+        ("Background", "worker"),
     ];
 
     public static async Task<RealTree> CreateAsync(CancellationToken cancellationToken)
@@ -18,9 +25,23 @@ internal static class NewProjects
         var tree = RealTree.Empty(Tree);
         foreach (var (name, arguments) in Templates)
         {
-            var start = new ProcessStartInfo("dotnet", ["new", .. arguments.Split(' '), "-n", name, "-o", Path.Combine(tree.Folder, name), "--no-restore", "--no-update-check"])
+            var start = new ProcessStartInfo(
+                "dotnet",
+                [
+                    "new",
+                    .. arguments.Split(' '),
+                    "-n",
+                    name,
+                    "-o",
+                    Path.Combine(tree.Folder, name),
+                    "--no-restore",
+                    "--no-update-check",
+                ]
+            )
             {
-                RedirectStandardOutput = true, RedirectStandardError = true, WorkingDirectory = tree.Folder,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+                WorkingDirectory = tree.Folder,
             };
             start.Environment["DOTNET_CLI_TELEMETRY_OPTOUT"] = "1";
             using var process = Process.Start(start)!;

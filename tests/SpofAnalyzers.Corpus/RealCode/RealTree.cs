@@ -8,7 +8,18 @@ internal sealed class RealTree : IDisposable
 {
     private static readonly HashSet<string> Read = new(StringComparer.OrdinalIgnoreCase)
     {
-        ".cs", ".csproj", ".sln", ".slnx", ".slnf", ".props", ".targets", ".json", ".razor", ".cshtml", ".editorconfig", ".globalconfig",
+        ".cs",
+        ".csproj",
+        ".sln",
+        ".slnx",
+        ".slnf",
+        ".props",
+        ".targets",
+        ".json",
+        ".razor",
+        ".cshtml",
+        ".editorconfig",
+        ".globalconfig",
     };
 
     private readonly string _copy = Directory.CreateTempSubdirectory("spof-corpus-").FullName;
@@ -26,7 +37,13 @@ internal sealed class RealTree : IDisposable
     public static RealTree CopyOf(string folder)
     {
         var tree = new RealTree(Path.GetFileName(folder));
-        foreach (var file in Directory.EnumerateFiles(folder, "*", new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.ReparsePoint }))
+        foreach (
+            var file in Directory.EnumerateFiles(
+                folder,
+                "*",
+                new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.ReparsePoint }
+            )
+        )
         {
             if (Read.Contains(Path.GetExtension(file)))
             {
@@ -42,9 +59,19 @@ internal sealed class RealTree : IDisposable
     public async Task<RealScan> ScanAsync(CancellationToken cancellationToken)
     {
         // A rule that is off by default counts where the configuration of the tree switches it on.
-        var lines = AllRules.ById.Values.Where(d => !d.IsEnabledByDefault).Select(d => $"dotnet_diagnostic.{d.Id}.severity = suggestion");
-        await File.WriteAllTextAsync(Path.Combine(Folder, ".globalconfig"), "is_global = true\nglobal_level = 200\n" + string.Join("\n", lines) + "\n", cancellationToken);
-        var model = await new CodeReader().ReadAsync(new CodeReaderOptions { RootPath = Folder, PackageFolders = [] }, progress: null, cancellationToken);
+        var lines = AllRules
+            .ById.Values.Where(d => !d.IsEnabledByDefault)
+            .Select(d => $"dotnet_diagnostic.{d.Id}.severity = suggestion");
+        await File.WriteAllTextAsync(
+            Path.Combine(Folder, ".globalconfig"),
+            "is_global = true\nglobal_level = 200\n" + string.Join("\n", lines) + "\n",
+            cancellationToken
+        );
+        var model = await new CodeReader().ReadAsync(
+            new CodeReaderOptions { RootPath = Folder, PackageFolders = [] },
+            progress: null,
+            cancellationToken
+        );
         return new RealScan(this, model, [.. model.Findings.Select(f => (f.RuleId, Place(f)))]);
     }
 

@@ -22,10 +22,13 @@ public sealed class ShapeTests
     [Fact]
     public void Every_folder_is_in_the_table_and_every_row_has_its_programs() =>
         Assert.Equal(
-            Directory.GetDirectories(Checkout.Folder("tests", "SpofAnalyzers.Corpus", "Shapes"))
+            Directory
+                .GetDirectories(Checkout.Folder("tests", "SpofAnalyzers.Corpus", "Shapes"))
                 .Where(d => File.Exists(Path.Combine(d, "Weak.cs")) && File.Exists(Path.Combine(d, "Twin.cs")))
-                .Select(Path.GetFileName).Order(StringComparer.Ordinal),
-            ShapeTable.All.Select(s => s.Folder));
+                .Select(Path.GetFileName)
+                .Order(StringComparer.Ordinal),
+            ShapeTable.All.Select(s => s.Folder)
+        );
 
     private static string Text(IEnumerable<Diagnostic> found) => string.Join("\n", found);
 }

@@ -8,8 +8,22 @@ internal static class ShapeVerdicts
         var verdicts = new List<Verdict>();
         foreach (var shape in ShapeTable.All)
         {
-            verdicts.Add(new Verdict(shape.Folder + "/Weak", null, shape.Rules.ToHashSet(), (await shape.WeakAsync()).Select(d => d.Id).ToHashSet()));
-            verdicts.Add(new Verdict(shape.Folder + "/Twin", null, new HashSet<string>(), (await shape.TwinAsync()).Select(d => d.Id).ToHashSet()));
+            verdicts.Add(
+                new Verdict(
+                    shape.Folder + "/Weak",
+                    null,
+                    shape.Rules.ToHashSet(),
+                    (await shape.WeakAsync()).Select(d => d.Id).ToHashSet()
+                )
+            );
+            verdicts.Add(
+                new Verdict(
+                    shape.Folder + "/Twin",
+                    null,
+                    new HashSet<string>(),
+                    (await shape.TwinAsync()).Select(d => d.Id).ToHashSet()
+                )
+            );
         }
 
         return verdicts;

@@ -11,7 +11,8 @@ internal static class StateVerdicts
     public static IEnumerable<Spof4001Case> Cases => [.. Spof4001CriticalCases.All, .. Spof4001BenignCases.All];
 
     /// <summary>An example that is critical and that no rule reports, with the reason.</summary>
-    public static IEnumerable<Spof4001Case> KnownMisses => Cases.Where(c => c.Expected.StartsWith("known miss:", StringComparison.Ordinal));
+    public static IEnumerable<Spof4001Case> KnownMisses =>
+        Cases.Where(c => c.Expected.StartsWith("known miss:", StringComparison.Ordinal));
 
     /// <summary>An example that counts as benign and is reported all the same.</summary>
     public static IEnumerable<Spof4001Case> KnownFalseAlarms => Spof4001BenignCases.All.Where(c => Owner(c) is not null);

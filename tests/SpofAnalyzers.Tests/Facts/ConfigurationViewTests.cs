@@ -6,18 +6,27 @@ namespace SpofAnalyzers.Tests.Facts;
 public sealed class ConfigurationViewTests
 {
     private static ConfigurationView View(params (string Path, string Text)[] files) =>
-        ConfigurationView.FromFiles(files.Select(f => (f.Path, SourceText.From(f.Text))), FactOptions.Default.IgnoredEnvironments);
+        ConfigurationView.FromFiles(
+            files.Select(f => (f.Path, SourceText.From(f.Text))),
+            FactOptions.Default.IgnoredEnvironments
+        );
 
     private static string Show(ConfigurationView view, string key) =>
         string.Join(" ", view.Lookup(key).Select(v => $"{v.Environment ?? "base"}={v.Value}"));
 
     [Fact]
     public void A_loopback_host_in_the_base_is_a_placeholder() =>
-        Assert.Empty(View(("appsettings.json", """{"ConnectionStrings":{"A":"Host=localhost;Database=x"}}""")).Lookup("ConnectionStrings:A"));
+        Assert.Empty(
+            View(("appsettings.json", """{"ConnectionStrings":{"A":"Host=localhost;Database=x"}}"""))
+                .Lookup("ConnectionStrings:A")
+        );
 
     [Fact]
     public void Anything_else_in_the_base_is_evidence() =>
-        Assert.Equal("base=Host=db01.corp", Show(View(("appsettings.json", """{"ConnectionStrings":{"A":"Host=db01.corp"}}""")), "connectionstrings:a"));
+        Assert.Equal(
+            "base=Host=db01.corp",
+            Show(View(("appsettings.json", """{"ConnectionStrings":{"A":"Host=db01.corp"}}""")), "connectionstrings:a")
+        );
 
     [Theory]
     [InlineData("Development")]
@@ -32,18 +41,34 @@ public sealed class ConfigurationViewTests
         var view = View(
             ("appsettings.json", """{"A":"http://base.corp","B":"http://b.corp"}"""),
             ("appsettings.Production.json", """{"A":"http://prod.corp"}"""),
-            ("appsettings.Staging.json", """{"A":"http://stage.corp"}"""));
+            ("appsettings.Staging.json", """{"A":"http://stage.corp"}""")
+        );
         Assert.Equal("Production=http://prod.corp Staging=http://stage.corp", Show(view, "A"));
         Assert.Equal("base=http://b.corp", Show(view, "B"));
     }
 
     [Fact]
-    public void Files_of_the_app_win_over_appsettings() => Assert.Equal("base=http://app.corp", Show(View(
-        ("appsettings.json", """{"A":"http://a.corp"}"""), ("Shop.settings.json", """{"A":"http://app.corp"}""")), "A"));
+    public void Files_of_the_app_win_over_appsettings() =>
+        Assert.Equal(
+            "base=http://app.corp",
+            Show(
+                View(("appsettings.json", """{"A":"http://a.corp"}"""), ("Shop.settings.json", """{"A":"http://app.corp"}""")),
+                "A"
+            )
+        );
 
     [Fact]
-    public void An_overlay_of_appsettings_does_not_win_over_the_file_of_the_app() => Assert.Equal("base=http://app.corp", Show(View(
-        ("appsettings.Production.json", """{"A":"http://a.corp"}"""), ("Shop.settings.json", """{"A":"http://app.corp"}""")), "A"));
+    public void An_overlay_of_appsettings_does_not_win_over_the_file_of_the_app() =>
+        Assert.Equal(
+            "base=http://app.corp",
+            Show(
+                View(
+                    ("appsettings.Production.json", """{"A":"http://a.corp"}"""),
+                    ("Shop.settings.json", """{"A":"http://app.corp"}""")
+                ),
+                "A"
+            )
+        );
 
     [Fact]
     public void An_empty_value_comes_from_elsewhere() => Assert.Empty(View(("appsettings.json", """{"A":""}""")).Lookup("A"));
@@ -53,16 +78,31 @@ public sealed class ConfigurationViewTests
     {
         var value = Assert.Single(View(("src/appsettings.json", "{\n  \"A\": \"http://db01.corp\"\n}")).Lookup("A"));
         Assert.Equal("src/appsettings.json", value.Path);
-        Assert.Equal((1, 7), (value.Location.GetLineSpan().StartLinePosition.Line, value.Location.GetLineSpan().StartLinePosition.Character));
+        Assert.Equal(
+            (1, 7),
+            (value.Location.GetLineSpan().StartLinePosition.Line, value.Location.GetLineSpan().StartLinePosition.Character)
+        );
     }
 
     [Fact]
-    public void Folders_are_kept_apart() => Assert.Equal("base=http://a.corp Production=http://b.corp", Show(View(
-        ("a/appsettings.json", """{"A":"http://a.corp"}"""), ("b/appsettings.Production.json", """{"A":"http://b.corp"}""")), "A"));
+    public void Folders_are_kept_apart() =>
+        Assert.Equal(
+            "base=http://a.corp Production=http://b.corp",
+            Show(
+                View(
+                    ("a/appsettings.json", """{"A":"http://a.corp"}"""),
+                    ("b/appsettings.Production.json", """{"A":"http://b.corp"}""")
+                ),
+                "A"
+            )
+        );
 
     [Fact]
     public void Broken_and_other_files_are_left_out() =>
-        Assert.Empty(View(("package.json", """{"A":"x"}"""), ("launchSettings.json", """{"A":"x"}"""), ("appsettings.json", "{")).Lookup("A"));
+        Assert.Empty(
+            View(("package.json", """{"A":"x"}"""), ("launchSettings.json", """{"A":"x"}"""), ("appsettings.json", "{"))
+                .Lookup("A")
+        );
 
     [Theory]
     [InlineData("appsettings.json", null, false)]

@@ -27,35 +27,84 @@ public sealed class ConnectionFactsTests
     private static string Show(ConnectionFact f) => $"{f.Server} {f.Name} {f.Address.Key ?? f.Address.Text ?? "?"}";
 
     [Theory]
-    [InlineData("builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql(builder.Configuration.GetConnectionString(\"Orders\")));", "PostgreSql OrdersDb ConnectionStrings:Orders")]
-    [InlineData("builder.Services.AddDbContextPool<OrdersDb>((sp, o) => o.UseSqlServer(sp.GetRequiredService<IConfiguration>()[\"Db\"]));", "SqlServer OrdersDb Db")]
+    [InlineData(
+        "builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql(builder.Configuration.GetConnectionString(\"Orders\")));",
+        "PostgreSql OrdersDb ConnectionStrings:Orders"
+    )]
+    [InlineData(
+        "builder.Services.AddDbContextPool<OrdersDb>((sp, o) => o.UseSqlServer(sp.GetRequiredService<IConfiguration>()[\"Db\"]));",
+        "SqlServer OrdersDb Db"
+    )]
     [InlineData("builder.Services.AddSqlServer<OrdersDb>(builder.Configuration[\"Db\"]);", "SqlServer OrdersDb Db")]
     [InlineData("builder.Services.AddNpgsql<OrdersDb>(\"Host=pg\");", "PostgreSql OrdersDb Host=pg")]
-    [InlineData("builder.Services.AddNpgsqlDataSource(builder.Configuration.GetConnectionString(\"Orders\")!);", "PostgreSql Orders ConnectionStrings:Orders")]
+    [InlineData(
+        "builder.Services.AddNpgsqlDataSource(builder.Configuration.GetConnectionString(\"Orders\")!);",
+        "PostgreSql Orders ConnectionStrings:Orders"
+    )]
     [InlineData("var s = Npgsql.NpgsqlDataSource.Create(\"Host=pg\");", "PostgreSql PostgreSql Host=pg")]
     [InlineData("var s = new Npgsql.NpgsqlDataSourceBuilder(\"Host=pg\").Build();", "PostgreSql PostgreSql Host=pg")]
-    [InlineData("using var c = new Microsoft.Data.SqlClient.SqlConnection(builder.Configuration[\"Sql:Main\"]);", "SqlServer Sql Sql:Main")]
-    [InlineData("var c = new Microsoft.Data.SqlClient.SqlConnection(); c.ConnectionString = \"Server=a\";", "SqlServer SqlServer Server=a")]
-    [InlineData("var b = new Microsoft.Data.SqlClient.SqlConnectionStringBuilder { DataSource = \"db01.corp\" }; using var c = new Microsoft.Data.SqlClient.SqlConnection(b.ConnectionString);", "SqlServer SqlServer db01.corp")]
-    [InlineData("var b = new Npgsql.NpgsqlConnectionStringBuilder(); b.Host = \"pg\"; var s = Npgsql.NpgsqlDataSource.Create(b);", "PostgreSql PostgreSql pg")]
+    [InlineData(
+        "using var c = new Microsoft.Data.SqlClient.SqlConnection(builder.Configuration[\"Sql:Main\"]);",
+        "SqlServer Sql Sql:Main"
+    )]
+    [InlineData(
+        "var c = new Microsoft.Data.SqlClient.SqlConnection(); c.ConnectionString = \"Server=a\";",
+        "SqlServer SqlServer Server=a"
+    )]
+    [InlineData(
+        "var b = new Microsoft.Data.SqlClient.SqlConnectionStringBuilder { DataSource = \"db01.corp\" }; using var c = new Microsoft.Data.SqlClient.SqlConnection(b.ConnectionString);",
+        "SqlServer SqlServer db01.corp"
+    )]
+    [InlineData(
+        "var b = new Npgsql.NpgsqlConnectionStringBuilder(); b.Host = \"pg\"; var s = Npgsql.NpgsqlDataSource.Create(b);",
+        "PostgreSql PostgreSql pg"
+    )]
     [InlineData("using var c = new MySqlConnector.MySqlConnection(\"Server=m\");", "MySql MySql Server=m")]
-    [InlineData("var m = ConnectionMultiplexer.Connect(builder.Configuration[\"Redis:Endpoint\"]!);", "Redis Redis Redis:Endpoint")]
+    [InlineData(
+        "var m = ConnectionMultiplexer.Connect(builder.Configuration[\"Redis:Endpoint\"]!);",
+        "Redis Redis Redis:Endpoint"
+    )]
     [InlineData("var m = await ConnectionMultiplexer.ConnectAsync(\"cache:6379\");", "Redis Redis cache:6379")]
-    [InlineData("builder.Services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration.GetConnectionString(\"Cache\"));", "Redis Cache ConnectionStrings:Cache")]
-    [InlineData("builder.Services.AddStackExchangeRedisCache(o => { o.ConfigurationOptions = ConfigurationOptions.Parse(\"cache:6379\"); });", "Redis Redis cache:6379")]
-    [InlineData("var o = new ConfigurationOptions { EndPoints = { \"a:6379\", { \"b\", 6380 } } }; var m = ConnectionMultiplexer.Connect(o);", "Redis Redis a:6379,b:6380")]
-    [InlineData("var f = new ConnectionFactory { HostName = builder.Configuration[\"Rabbit:Host\"]! };", "RabbitMq Rabbit Rabbit:Host")]
+    [InlineData(
+        "builder.Services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration.GetConnectionString(\"Cache\"));",
+        "Redis Cache ConnectionStrings:Cache"
+    )]
+    [InlineData(
+        "builder.Services.AddStackExchangeRedisCache(o => { o.ConfigurationOptions = ConfigurationOptions.Parse(\"cache:6379\"); });",
+        "Redis Redis cache:6379"
+    )]
+    [InlineData(
+        "var o = new ConfigurationOptions { EndPoints = { \"a:6379\", { \"b\", 6380 } } }; var m = ConnectionMultiplexer.Connect(o);",
+        "Redis Redis a:6379,b:6380"
+    )]
+    [InlineData(
+        "var f = new ConnectionFactory { HostName = builder.Configuration[\"Rabbit:Host\"]! };",
+        "RabbitMq Rabbit Rabbit:Host"
+    )]
     [InlineData("var f = new ConnectionFactory(); f.Uri = new Uri(\"amqp://rabbit\");", "RabbitMq RabbitMq amqp://rabbit")]
-    [InlineData("var f = new ConnectionFactory { Endpoint = new AmqpTcpEndpoint(\"rabbit\", 5672) };", "RabbitMq RabbitMq rabbit")]
-    [InlineData("var f = new ConnectionFactory(); var c = await f.CreateConnectionAsync(new[] { \"r1\", \"r2\" });", "RabbitMq RabbitMq r1,r2")]
-    [InlineData("var f = new ConnectionFactory(); var c = await f.CreateConnectionAsync(AmqpTcpEndpoint.ParseMultiple(builder.Configuration[\"Rabbit:Hosts\"]!));", "RabbitMq Rabbit Rabbit:Hosts")]
+    [InlineData(
+        "var f = new ConnectionFactory { Endpoint = new AmqpTcpEndpoint(\"rabbit\", 5672) };",
+        "RabbitMq RabbitMq rabbit"
+    )]
+    [InlineData(
+        "var f = new ConnectionFactory(); var c = await f.CreateConnectionAsync(new[] { \"r1\", \"r2\" });",
+        "RabbitMq RabbitMq r1,r2"
+    )]
+    [InlineData(
+        "var f = new ConnectionFactory(); var c = await f.CreateConnectionAsync(AmqpTcpEndpoint.ParseMultiple(builder.Configuration[\"Rabbit:Hosts\"]!));",
+        "RabbitMq Rabbit Rabbit:Hosts"
+    )]
     public void Connections_know_technology_name_and_address(string body, string expected) =>
         Assert.Equal(expected, Show(Single(Builder + body + Types)));
 
     [Theory]
     [InlineData("o.UseNpgsql(\"Host=pg\")", null, null)]
     [InlineData("o.UseNpgsql(\"Host=pg\", p => p.EnableRetryOnFailure())", 6, null)]
-    [InlineData("o.UseNpgsql(\"Host=pg\", p => p.EnableRetryOnFailure(maxRetryCount: 2, maxRetryDelay: TimeSpan.FromSeconds(1), errorCodesToAdd: null))", 2, null)]
+    [InlineData(
+        "o.UseNpgsql(\"Host=pg\", p => p.EnableRetryOnFailure(maxRetryCount: 2, maxRetryDelay: TimeSpan.FromSeconds(1), errorCodesToAdd: null))",
+        2,
+        null
+    )]
     [InlineData("o.UseSqlServer(\"Server=db\", p => { p.EnableRetryOnFailure(3); p.CommandTimeout(5); })", 0, 5d)] // On Linux it repeats no lost connection.
     [InlineData("o.UseSqlServer(\"Server=db\", p => p.EnableRetryOnFailure(3, TimeSpan.FromSeconds(1), new[] { 0 }))", 3, null)]
     public void Retries_and_time_of_a_command_are_read_from_the_options(string use, int? retries, double? seconds)
@@ -65,47 +114,83 @@ public sealed class ConnectionFactsTests
     }
 
     [Fact]
-    public void A_repository_that_is_created_once_takes_its_argument() => Assert.Equal("SqlServer Repository ConnectionStrings:Orders", Show(Single(Builder + """
-        builder.Services.AddScoped(_ => new Repository(builder.Configuration.GetConnectionString("Orders")!));
-        class Repository(string connection)
-        {
-            public void M() { using Microsoft.Data.SqlClient.SqlConnection c = new(connection); }
-        }
-        """)));
+    public void A_repository_that_is_created_once_takes_its_argument() =>
+        Assert.Equal(
+            "SqlServer Repository ConnectionStrings:Orders",
+            Show(
+                Single(
+                    Builder
+                        + """
+                        builder.Services.AddScoped(_ => new Repository(builder.Configuration.GetConnectionString("Orders")!));
+                        class Repository(string connection)
+                        {
+                            public void M() { using Microsoft.Data.SqlClient.SqlConnection c = new(connection); }
+                        }
+                        """
+                )
+            )
+        );
 
     [Fact]
-    public void A_repository_that_is_created_twice_connects_to_both() => Assert.Equal(["SqlServer Repository Server=a", "SqlServer Repository Server=b"], new FactProbe(Builder + """
-        var a = new Repository("Server=a"); Repository b = new("Server=b");
-        class Repository(string connection) { public void M() { using var c = new Microsoft.Data.SqlClient.SqlConnection(connection); } }
-        """).Connections.Select(Show));
+    public void A_repository_that_is_created_twice_connects_to_both() =>
+        Assert.Equal(
+            ["SqlServer Repository Server=a", "SqlServer Repository Server=b"],
+            new FactProbe(
+                Builder
+                    + """
+                    var a = new Repository("Server=a"); Repository b = new("Server=b");
+                    class Repository(string connection) { public void M() { using var c = new Microsoft.Data.SqlClient.SqlConnection(connection); } }
+                    """
+            ).Connections.Select(Show)
+        );
 
     [Fact]
-    public void A_reader_of_settings_that_is_given_sections_reads_each() => Assert.Equal(["RabbitMq In In:Host", "RabbitMq Out Out:Host"], new FactProbe(Builder + """
-        Open("In"); Open("Out");
-        RabbitMQ.Client.ConnectionFactory Open(string section) => Make(builder.Configuration.GetSection(section));
-        static RabbitMQ.Client.ConnectionFactory Make(IConfigurationSection section) => new() { HostName = section["Host"]! };
-        """).Connections.Select(Show));
+    public void A_reader_of_settings_that_is_given_sections_reads_each() =>
+        Assert.Equal(
+            ["RabbitMq In In:Host", "RabbitMq Out Out:Host"],
+            new FactProbe(
+                Builder
+                    + """
+                    Open("In"); Open("Out");
+                    RabbitMQ.Client.ConnectionFactory Open(string section) => Make(builder.Configuration.GetSection(section));
+                    static RabbitMQ.Client.ConnectionFactory Make(IConfigurationSection section) => new() { HostName = section["Host"]! };
+                    """
+            ).Connections.Select(Show)
+        );
 
     [Theory]
     [InlineData("new List<string> { builder.Configuration[\"Bus:Host\"]! }", "RabbitMq Bus Bus:Host")]
     [InlineData("[\"a\", \"b\"]", "RabbitMq RabbitMq a,b")]
     [InlineData("new Bus(\"a\").Hosts", "RabbitMq RabbitMq a")]
-    public void Hosts_that_a_broker_is_given_in_a_list_are_followed(string hosts, string expected) => Assert.Equal(expected, Show(Single(Builder + $$"""
-        var connection = await new RabbitMQ.Client.ConnectionFactory().CreateConnectionAsync({{hosts}});
-        class Bus
-        {
-            public Bus(string host) : this([host]) { }
-            public Bus(IEnumerable<string> hosts) => Hosts = [.. hosts];
-            public List<string> Hosts { get; }
-        }
-        """)));
+    public void Hosts_that_a_broker_is_given_in_a_list_are_followed(string hosts, string expected) =>
+        Assert.Equal(
+            expected,
+            Show(
+                Single(
+                    Builder
+                        + $$"""
+                        var connection = await new RabbitMQ.Client.ConnectionFactory().CreateConnectionAsync({{hosts}});
+                        class Bus
+                        {
+                            public Bus(string host) : this([host]) { }
+                            public Bus(IEnumerable<string> hosts) => Hosts = [.. hosts];
+                            public List<string> Hosts { get; }
+                        }
+                        """
+                )
+            )
+        );
 
     [Theory]
     [InlineData("builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql());")]
-    [InlineData("var m = Mine.Connect(\"x\"); static class Mine { public static object Connect(string configuration) => configuration; }")]
+    [InlineData(
+        "var m = Mine.Connect(\"x\"); static class Mine { public static object Connect(string configuration) => configuration; }"
+    )]
     [InlineData("var f = new Other.ConnectionFactory(); namespace Other { class ConnectionFactory { } }")]
     [InlineData("builder.Services.AddStackExchangeRedisCache(o => o.InstanceName = \"x\");")]
-    [InlineData("var text = System.IO.File.ReadAllText(\"data.json\"); System.IO.File.Delete(@\"\\\\.\\pipe\\a\"); System.IO.File.ReadAllText(builder.Configuration[\"File\"]!);")]
+    [InlineData(
+        "var text = System.IO.File.ReadAllText(\"data.json\"); System.IO.File.Delete(@\"\\\\.\\pipe\\a\"); System.IO.File.ReadAllText(builder.Configuration[\"File\"]!);"
+    )]
     [InlineData("var listener = new System.Net.Sockets.UdpClient(53); var accepted = new System.Net.Sockets.TcpClient();")]
     public void Look_alikes_and_lazy_ones_are_no_connection(string body)
     {
@@ -114,79 +199,169 @@ public sealed class ConnectionFactsTests
     }
 
     [Fact]
-    public void A_data_source_that_a_context_uses_is_one_connection() => Assert.Equal("PostgreSql PostgreSql Host=pg", Show(Single(
-        Builder + "var s = Npgsql.NpgsqlDataSource.Create(\"Host=pg\"); builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql(s));" + Types)));
+    public void A_data_source_that_a_context_uses_is_one_connection() =>
+        Assert.Equal(
+            "PostgreSql PostgreSql Host=pg",
+            Show(
+                Single(
+                    Builder
+                        + "var s = Npgsql.NpgsqlDataSource.Create(\"Host=pg\"); builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql(s));"
+                        + Types
+                )
+            )
+        );
 
     [Fact]
-    public void A_multiplexer_factory_of_the_cache_is_one_connection() => Assert.Equal("Redis Redis cache", Show(Single(
-        Builder + "builder.Services.AddStackExchangeRedisCache(o => o.ConnectionMultiplexerFactory = async () => await ConnectionMultiplexer.ConnectAsync(\"cache\"));")));
+    public void A_multiplexer_factory_of_the_cache_is_one_connection() =>
+        Assert.Equal(
+            "Redis Redis cache",
+            Show(
+                Single(
+                    Builder
+                        + "builder.Services.AddStackExchangeRedisCache(o => o.ConnectionMultiplexerFactory = async () => await ConnectionMultiplexer.ConnectAsync(\"cache\"));"
+                )
+            )
+        );
 
     [Fact]
     public void Aspire_integrations_read_the_connection_string_of_their_name()
     {
-        var fact = Assert.Single(new FactProbe(Builder + "builder.AddNpgsqlDbContext<OrdersDb>(\"ordersdb\");" + Types, libraries: DeclaredLibrary.Of("Aspire.Npgsql", """
-            namespace Microsoft.Extensions.Hosting;
-            public static class AspireEFPostgreSqlExtensions
-            {
-                public static void AddNpgsqlDbContext<T>(this IHostApplicationBuilder builder, string connectionName) { }
-            }
-            """)).Connections);
+        var fact = Assert.Single(
+            new FactProbe(
+                Builder + "builder.AddNpgsqlDbContext<OrdersDb>(\"ordersdb\");" + Types,
+                libraries: DeclaredLibrary.Of(
+                    "Aspire.Npgsql",
+                    """
+                    namespace Microsoft.Extensions.Hosting;
+                    public static class AspireEFPostgreSqlExtensions
+                    {
+                        public static void AddNpgsqlDbContext<T>(this IHostApplicationBuilder builder, string connectionName) { }
+                    }
+                    """
+                )
+            ).Connections
+        );
         Assert.Equal("PostgreSql OrdersDb ConnectionStrings:ordersdb", Show(fact));
         Assert.Equal(["aspire", "retryOnFailure"], fact.Options);
     }
 
     [Fact]
-    public void MassTransit_hosts_are_connections() => Assert.Equal("RabbitMq Rabbit Rabbit:Host", Show(Single("using MassTransit;\n" + Builder + """
-        builder.Services.AddMassTransit(x => x.UsingRabbitMq((_, bus) => bus.Host(builder.Configuration["Rabbit:Host"]!, "/")));
-        """)));
+    public void MassTransit_hosts_are_connections() =>
+        Assert.Equal(
+            "RabbitMq Rabbit Rabbit:Host",
+            Show(
+                Single(
+                    "using MassTransit;\n"
+                        + Builder
+                        + """
+                        builder.Services.AddMassTransit(x => x.UsingRabbitMq((_, bus) => bus.Host(builder.Configuration["Rabbit:Host"]!, "/")));
+                        """
+                )
+            )
+        );
 
     [Fact]
-    public void An_own_method_of_the_name_is_no_member_of_a_library() => Assert.Empty(new FactProbe("""
-        WebApplication.CreateBuilder(args).Services.AddNpgsqlDataSource("Host=pg");
-        static class Setup { public static void AddNpgsqlDataSource(this IServiceCollection services, string connectionString) { } }
-        """).Connections);
+    public void An_own_method_of_the_name_is_no_member_of_a_library() =>
+        Assert.Empty(
+            new FactProbe(
+                """
+                WebApplication.CreateBuilder(args).Services.AddNpgsqlDataSource("Host=pg");
+                static class Setup { public static void AddNpgsqlDataSource(this IServiceCollection services, string connectionString) { } }
+                """
+            ).Connections
+        );
 
     [Theory]
-    [InlineData("builder.Services.AddDbContext<OrdersDb>(o => o.UseSqlServer(\"Server=a\", s => s.EnableRetryOnFailure(3)));", "retryOnFailure")]
+    [InlineData(
+        "builder.Services.AddDbContext<OrdersDb>(o => o.UseSqlServer(\"Server=a\", s => s.EnableRetryOnFailure(3)));",
+        "retryOnFailure"
+    )]
     [InlineData("builder.Services.AddDbContext<OrdersDb>(o => o.UseAzureSql(\"Server=a\"));", "retryOnFailure managed")]
     [InlineData("builder.Services.AddMultiHostNpgsqlDataSource(\"Host=a,b\");", "multiHost")]
-    [InlineData("var m = ConnectionMultiplexer.Connect(new ConfigurationOptions { EndPoints = { \"a\" }, AbortOnConnectFail = false });", "abortConnect=false")]
+    [InlineData(
+        "var m = ConnectionMultiplexer.Connect(new ConfigurationOptions { EndPoints = { \"a\" }, AbortOnConnectFail = false });",
+        "abortConnect=false"
+    )]
     [InlineData("var m = ConnectionMultiplexer.Connect(\"a\", o => o.AbortOnConnectFail = false);", "abortConnect=false")]
-    [InlineData("var f = new ConnectionFactory { HostName = \"a\", AutomaticRecoveryEnabled = false };", "automaticRecovery=false")]
-    [InlineData("var b = new Microsoft.Data.SqlClient.SqlConnectionStringBuilder { DataSource = \"a\", MultiSubnetFailover = true }; var c = new Microsoft.Data.SqlClient.SqlConnection(b.ConnectionString);", "multiSubnetFailover")]
+    [InlineData(
+        "var f = new ConnectionFactory { HostName = \"a\", AutomaticRecoveryEnabled = false };",
+        "automaticRecovery=false"
+    )]
+    [InlineData(
+        "var b = new Microsoft.Data.SqlClient.SqlConnectionStringBuilder { DataSource = \"a\", MultiSubnetFailover = true }; var c = new Microsoft.Data.SqlClient.SqlConnection(b.ConnectionString);",
+        "multiSubnetFailover"
+    )]
     [InlineData("var s = new Npgsql.NpgsqlDataSourceBuilder(\"Host=a,b\"); var d = s.BuildMultiHost();", "multiHost")]
     public void Failover_settings_in_code_are_options(string body, string expected) =>
         Assert.Equal(expected, string.Join(" ", Single(Builder + body + Types).Options));
 
     [Theory]
     [InlineData("var m = ConnectionMultiplexer.Connect(\"a\");", "Startup, Request")]
-    [InlineData("builder.Services.AddSingleton<IConnectionMultiplexer>(ConnectionMultiplexer.Connect(\"a\"));", "Startup, Request")]
+    [InlineData(
+        "builder.Services.AddSingleton<IConnectionMultiplexer>(ConnectionMultiplexer.Connect(\"a\"));",
+        "Startup, Request"
+    )]
     [InlineData("builder.Services.AddSingleton<IConnectionMultiplexer>(sp => ConnectionMultiplexer.Connect(\"a\"));", "Request")]
-    [InlineData("builder.Services.AddSingleton<IConnectionMultiplexer>(sp => ConnectionMultiplexer.Connect(\"a\")); var app = builder.Build(); var m = app.Services.GetRequiredService<IConnectionMultiplexer>();", "Startup, Request")]
-    [InlineData("var m = ConnectionMultiplexer.Connect(new ConfigurationOptions { EndPoints = { \"a\" }, AbortOnConnectFail = false });", "Request")]
+    [InlineData(
+        "builder.Services.AddSingleton<IConnectionMultiplexer>(sp => ConnectionMultiplexer.Connect(\"a\")); var app = builder.Build(); var m = app.Services.GetRequiredService<IConnectionMultiplexer>();",
+        "Startup, Request"
+    )]
+    [InlineData(
+        "var m = ConnectionMultiplexer.Connect(new ConfigurationOptions { EndPoints = { \"a\" }, AbortOnConnectFail = false });",
+        "Request"
+    )]
     [InlineData("var l = new Lazy<ConnectionMultiplexer>(() => ConnectionMultiplexer.Connect(\"a\"));", "Request")]
-    [InlineData("builder.Services.AddRedis(); static class E { public static void AddRedis(this IServiceCollection s) => s.AddSingleton(ConnectionMultiplexer.Connect(\"a\")); }", "Startup, Request")]
-    [InlineData("static class R { public static readonly ConnectionMultiplexer M = ConnectionMultiplexer.Connect(\"a\"); }", "Startup, Request")]
+    [InlineData(
+        "builder.Services.AddRedis(); static class E { public static void AddRedis(this IServiceCollection s) => s.AddSingleton(ConnectionMultiplexer.Connect(\"a\")); }",
+        "Startup, Request"
+    )]
+    [InlineData(
+        "static class R { public static readonly ConnectionMultiplexer M = ConnectionMultiplexer.Connect(\"a\"); }",
+        "Startup, Request"
+    )]
     [InlineData("using var c = new Microsoft.Data.SqlClient.SqlConnection(\"Server=a\");", "Startup")]
     [InlineData("class R { void M() { using var c = new Microsoft.Data.SqlClient.SqlConnection(\"Server=a\"); } }", "Request")]
-    [InlineData("class W : BackgroundService { protected override Task ExecuteAsync(CancellationToken t) { using var c = new Microsoft.Data.SqlClient.SqlConnection(\"Server=a\"); return Task.CompletedTask; } }", "Background")]
-    [InlineData("builder.Services.AddSingleton(new Store(\"a\")); class Store { readonly ConnectionMultiplexer _m; public Store(string host) { _m = ConnectionMultiplexer.Connect(host); } }", "Startup, Request")]
+    [InlineData(
+        "class W : BackgroundService { protected override Task ExecuteAsync(CancellationToken t) { using var c = new Microsoft.Data.SqlClient.SqlConnection(\"Server=a\"); return Task.CompletedTask; } }",
+        "Background"
+    )]
+    [InlineData(
+        "builder.Services.AddSingleton(new Store(\"a\")); class Store { readonly ConnectionMultiplexer _m; public Store(string host) { _m = ConnectionMultiplexer.Connect(host); } }",
+        "Startup, Request"
+    )]
     [InlineData("var f = new ConnectionFactory { HostName = \"r\" }; builder.Services.AddSingleton(f);", "Request")]
-    [InlineData("var f = new ConnectionFactory { HostName = \"r\" }; var c = await f.CreateConnectionAsync();", "Startup, Request")]
+    [InlineData(
+        "var f = new ConnectionFactory { HostName = \"r\" }; var c = await f.CreateConnectionAsync();",
+        "Startup, Request"
+    )]
     public void The_phase_is_when_the_connection_is_needed(string body, string expected)
     {
-        var isTypeOnly = body.StartsWith("static", StringComparison.Ordinal) || body.StartsWith("class", StringComparison.Ordinal);
+        var isTypeOnly =
+            body.StartsWith("static", StringComparison.Ordinal) || body.StartsWith("class", StringComparison.Ordinal);
         Assert.Equal(expected, Single("using System.Threading;\n" + (isTypeOnly ? Head : Builder) + body).Phase.ToString());
     }
 
     [Theory]
     [InlineData("app.Services.GetRequiredService<OrdersDb>().Database.Migrate();", "Startup, Request")]
-    [InlineData("if (app.Environment.IsDevelopment()) app.Services.GetRequiredService<OrdersDb>().Database.Migrate();", "Request")]
+    [InlineData(
+        "if (app.Environment.IsDevelopment()) app.Services.GetRequiredService<OrdersDb>().Database.Migrate();",
+        "Request"
+    )]
     [InlineData("app.MapGet(\"/migrate\", (OrdersDb db) => db.Database.Migrate());", "Request")]
-    public void A_migration_at_the_start_needs_the_database_then(string body, string expected) => Assert.Equal(expected, Single(
-        Builder + "builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql(\"Host=pg\")); var app = builder.Build();" + body + Types).Phase.ToString());
+    public void A_migration_at_the_start_needs_the_database_then(string body, string expected) =>
+        Assert.Equal(
+            expected,
+            Single(
+                Builder
+                    + "builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql(\"Host=pg\")); var app = builder.Build();"
+                    + body
+                    + Types
+            )
+                .Phase.ToString()
+        );
 
-    private const string Sweeper = "class Sweeper(IServiceScopeFactory scopes) : BackgroundService { protected override async Task ExecuteAsync(System.Threading.CancellationToken t) "
+    private const string Sweeper =
+        "class Sweeper(IServiceScopeFactory scopes) : BackgroundService { protected override async Task ExecuteAsync(System.Threading.CancellationToken t) "
         + "{ using var s = scopes.CreateScope(); await s.ServiceProvider.GetRequiredService<OrdersDb>().SaveChangesAsync(t); } }";
 
     [Theory]
@@ -195,40 +370,73 @@ public sealed class ConnectionFactsTests
     [InlineData("app.MapGet(\"/\", (OrdersDb db) => db.SaveChanges());", Sweeper, "Request")]
     [InlineData("", Sweeper + "class Orders(OrdersDb db) { public int M() => db.SaveChanges(); }", "Request")]
     [InlineData("", "", "Request")]
-    public void A_database_that_only_hosted_services_use_is_background_work(string body, string more, string expected) => Assert.Equal(expected, Single(
-        Builder + "builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql(\"Host=pg\")); var app = builder.Build();" + body + Types + more).Phase.ToString());
+    public void A_database_that_only_hosted_services_use_is_background_work(string body, string more, string expected) =>
+        Assert.Equal(
+            expected,
+            Single(
+                Builder
+                    + "builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql(\"Host=pg\")); var app = builder.Build();"
+                    + body
+                    + Types
+                    + more
+            )
+                .Phase.ToString()
+        );
 
     [Theory]
     [InlineData("", "Background")]
     [InlineData("builder.Services.AddSession();", "Request")]
     [InlineData("builder.Build().MapGet(\"/\", (IDistributedCache c) => c.GetString(\"a\"));", "Request")]
-    public void A_cache_that_only_hosted_services_use_is_background_work(string body, string expected) => Assert.Equal(expected, Single(Builder + $$"""
-        builder.Services.AddStackExchangeRedisCache(o => o.Configuration = "cache:6379");
-        {{body}}
-        class Warmer(IDistributedCache cache) : BackgroundService
-        {
-            protected override async Task ExecuteAsync(System.Threading.CancellationToken t) => await cache.SetStringAsync("a", "b", t);
-        }
-        """).Phase.ToString());
+    public void A_cache_that_only_hosted_services_use_is_background_work(string body, string expected) =>
+        Assert.Equal(
+            expected,
+            Single(
+                Builder
+                    + $$"""
+                    builder.Services.AddStackExchangeRedisCache(o => o.Configuration = "cache:6379");
+                    {{body}}
+                    class Warmer(IDistributedCache cache) : BackgroundService
+                    {
+                        protected override async Task ExecuteAsync(System.Threading.CancellationToken t) => await cache.SetStringAsync("a", "b", t);
+                    }
+                    """
+            )
+                .Phase.ToString()
+        );
 
     [Fact]
-    public void In_a_library_other_programs_may_use_the_context_too() => Assert.Equal("Request", Single(Head + """
-        static class Registrations { public static void Add(IServiceCollection s) => s.AddDbContext<OrdersDb>(o => o.UseNpgsql("Host=pg")); }
-        """ + Types + Sweeper).Phase.ToString());
+    public void In_a_library_other_programs_may_use_the_context_too() =>
+        Assert.Equal(
+            "Request",
+            Single(
+                Head
+                    + """
+                    static class Registrations { public static void Add(IServiceCollection s) => s.AddDbContext<OrdersDb>(o => o.UseNpgsql("Host=pg")); }
+                    """
+                    + Types
+                    + Sweeper
+            )
+                .Phase.ToString()
+        );
 
-    private const string Cached = Builder + """
-        builder.Services.AddStackExchangeRedisCache(o => o.Configuration = "cache:6379");
-        class Prices(IDistributedCache cache)
-        {
-            public string? Read() { BODY }
-        }
-        """;
+    private const string Cached =
+        Builder
+        + """
+            builder.Services.AddStackExchangeRedisCache(o => o.Configuration = "cache:6379");
+            class Prices(IDistributedCache cache)
+            {
+                public string? Read() { BODY }
+            }
+            """;
 
     [Theory]
     [InlineData("try { return cache.GetString(\"a\"); } catch (Exception) { return null; }", false)]
     [InlineData("try { return cache.GetString(\"a\"); } catch (RedisException) { return null; }", false)]
     [InlineData("try { return cache.GetString(\"a\"); } catch { throw; }", true)]
-    [InlineData("string? a = null; try { a = cache.GetString(\"a\"); } catch { } return a ?? throw new InvalidOperationException();", true)]
+    [InlineData(
+        "string? a = null; try { a = cache.GetString(\"a\"); } catch { } return a ?? throw new InvalidOperationException();",
+        true
+    )]
     [InlineData("string? a = null; try { a = cache.GetString(\"a\"); } catch { } return a ?? \"none\";", false)]
     [InlineData("try { return cache.GetString(\"a\"); } catch (OperationCanceledException) { return null; }", true)]
     [InlineData("return cache.GetString(\"a\");", true)]
@@ -240,39 +448,74 @@ public sealed class ConnectionFactsTests
     [Theory]
     [InlineData("Microsoft.AspNetCore.Http.ISession it", "it.SetString(\"a\", \"b\")", false)]
     [InlineData("Microsoft.AspNetCore.Http.ISession it", "it.LoadAsync()", true)]
-    [InlineData("Microsoft.Extensions.Caching.Hybrid.HybridCache it", "it.GetOrCreateAsync(\"a\", _ => System.Threading.Tasks.ValueTask.FromResult(1))", false)]
+    [InlineData(
+        "Microsoft.Extensions.Caching.Hybrid.HybridCache it",
+        "it.GetOrCreateAsync(\"a\", _ => System.Threading.Tasks.ValueTask.FromResult(1))",
+        false
+    )]
     [InlineData("Microsoft.Extensions.Caching.Hybrid.HybridCache it", "it.RemoveAsync(\"a\")", true)]
-    public void Some_calls_on_what_a_cache_keeps_go_on_without_it(string client, string call, bool expected) => Assert.Equal(expected, Single("using Microsoft.AspNetCore.Http;\n" + Builder + $$"""
-        builder.Services.AddStackExchangeRedisCache(o => o.Configuration = "cache:6379");
-        class Prices({{client}}) { public object? Use() { {{call}}; return null; } }
-        """).FailsCaller);
+    public void Some_calls_on_what_a_cache_keeps_go_on_without_it(string client, string call, bool expected) =>
+        Assert.Equal(
+            expected,
+            Single(
+                "using Microsoft.AspNetCore.Http;\n"
+                    + Builder
+                    + $$"""
+                    builder.Services.AddStackExchangeRedisCache(o => o.Configuration = "cache:6379");
+                    class Prices({{client}}) { public object? Use() { {{call}}; return null; } }
+                    """
+            ).FailsCaller
+        );
 
     [Fact]
-    public void A_message_to_a_hub_fails_without_its_backplane() => Assert.True(Single("using Microsoft.AspNetCore.SignalR;\n" + Builder + """
-        builder.Services.AddSignalR().AddStackExchangeRedis("cache:6379");
-        class Prices(IHubContext<Hub> hub) { public System.Threading.Tasks.Task Tell() => hub.Clients.All.SendAsync("new"); }
-        """).FailsCaller);
+    public void A_message_to_a_hub_fails_without_its_backplane() =>
+        Assert.True(
+            Single(
+                "using Microsoft.AspNetCore.SignalR;\n"
+                    + Builder
+                    + """
+                    builder.Services.AddSignalR().AddStackExchangeRedis("cache:6379");
+                    class Prices(IHubContext<Hub> hub) { public System.Threading.Tasks.Task Tell() => hub.Clients.All.SendAsync("new"); }
+                    """
+            ).FailsCaller
+        );
 
     [Theory]
     [InlineData("db.StringSet(\"a\", 1, flags: CommandFlags.FireAndForget);", false)]
     [InlineData("db.StringSet(\"a\", 1, flags: CommandFlags.FireAndForget | CommandFlags.DemandMaster);", false)]
     [InlineData("db.StringSet(\"a\", 1, flags: CommandFlags.DemandMaster);", true)]
     [InlineData("db.StringSet(\"a\", 1);", true)]
-    public void Nobody_waits_for_a_command_that_is_fired_and_forgotten(string body, bool expected) => Assert.Equal(expected, Single(Builder + $$"""
-        var multiplexer = ConnectionMultiplexer.Connect("cache:6379,abortConnect=false");
-        class Prices(IDatabase db) { public void Write() { {{body}} } }
-        """).FailsCaller);
+    public void Nobody_waits_for_a_command_that_is_fired_and_forgotten(string body, bool expected) =>
+        Assert.Equal(
+            expected,
+            Single(
+                Builder
+                    + $$"""
+                    var multiplexer = ConnectionMultiplexer.Connect("cache:6379,abortConnect=false");
+                    class Prices(IDatabase db) { public void Write() { {{body}} } }
+                    """
+            ).FailsCaller
+        );
 
     [Theory]
     [InlineData("db.SaveChanges(); return 1;", true)]
     [InlineData("return db.Set<Order>().Where(o => o.Id > 1).ToList().Count;", true)]
     [InlineData("try { db.SaveChanges(); return 1; } catch (Exception) { return 0; }", false)]
     [InlineData("return new System.Collections.Generic.List<int>().ToList().Count;", null)]
-    public void A_context_fails_its_caller_when_one_use_has_no_handler(string body, bool? expected) => Assert.Equal(expected, Single("using System.Linq;\n" + Builder + $$"""
-        builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql("Host=pg"));
-        class Order { public int Id { get; set; } }
-        class Orders(OrdersDb db) { public int M() { {{body}} } }
-        """ + Types).FailsCaller);
+    public void A_context_fails_its_caller_when_one_use_has_no_handler(string body, bool? expected) =>
+        Assert.Equal(
+            expected,
+            Single(
+                "using System.Linq;\n"
+                    + Builder
+                    + $$"""
+                    builder.Services.AddDbContext<OrdersDb>(o => o.UseNpgsql("Host=pg"));
+                    class Order { public int Id { get; set; } }
+                    class Orders(OrdersDb db) { public int M() { {{body}} } }
+                    """
+                    + Types
+            ).FailsCaller
+        );
 
     [Theory]
     [InlineData("using var c = new Microsoft.Data.SqlClient.SqlConnection(\"Server=a\");", true)]
@@ -282,58 +525,88 @@ public sealed class ConnectionFactsTests
         Assert.Equal(expected, Single(Head + "class R { void M() { " + body + " } }").FailsCaller);
 
     [Fact]
-    public void Settings_in_a_method_passed_by_name_are_options() => Assert.Equal(["retryOnFailure"], Single(Builder + """
-        builder.Services.AddDbContext<OrdersDb>(o => o.UseSqlServer(builder.Configuration["Db"], Configure));
-        static void Configure(Microsoft.EntityFrameworkCore.Infrastructure.SqlServerDbContextOptionsBuilder options) => options.EnableRetryOnFailure(15);
-        """ + Types).Options);
+    public void Settings_in_a_method_passed_by_name_are_options() =>
+        Assert.Equal(
+            ["retryOnFailure"],
+            Single(
+                Builder
+                    + """
+                    builder.Services.AddDbContext<OrdersDb>(o => o.UseSqlServer(builder.Configuration["Db"], Configure));
+                    static void Configure(Microsoft.EntityFrameworkCore.Infrastructure.SqlServerDbContextOptionsBuilder options) => options.EnableRetryOnFailure(15);
+                    """
+                    + Types
+            ).Options
+        );
 
     [Fact]
     public void Shapes_of_the_reference_applications_are_read()
     {
-        var facts = new FactProbe(Head + """
-            class Startup(IConfiguration configuration)
-            {
-                public IConfiguration Configuration { get; } = configuration;
-                public void ConfigureServices(IServiceCollection services)
+        var facts = new FactProbe(
+            Head
+                + """
+                class Startup(IConfiguration configuration)
                 {
-                    services.Configure<BasketSettings>(Configuration);
-                    services.AddSingleton(sp =>
+                    public IConfiguration Configuration { get; } = configuration;
+                    public void ConfigureServices(IServiceCollection services)
                     {
-                        var settings = sp.GetRequiredService<IOptions<BasketSettings>>().Value;
-                        var options = ConfigurationOptions.Parse(settings.ConnectionString, true);
-                        options.ResolveDns = true;
-                        return ConnectionMultiplexer.Connect(options);
-                    });
-                    services.AddSingleton(sp =>
-                    {
-                        var factory = new ConnectionFactory() { HostName = Configuration["EventBusConnection"] };
-                        if (!string.IsNullOrEmpty(Configuration["EventBusUserName"])) { factory.UserName = Configuration["EventBusUserName"]; }
-                        return new Persistent(factory, 5);
-                    });
+                        services.Configure<BasketSettings>(Configuration);
+                        services.AddSingleton(sp =>
+                        {
+                            var settings = sp.GetRequiredService<IOptions<BasketSettings>>().Value;
+                            var options = ConfigurationOptions.Parse(settings.ConnectionString, true);
+                            options.ResolveDns = true;
+                            return ConnectionMultiplexer.Connect(options);
+                        });
+                        services.AddSingleton(sp =>
+                        {
+                            var factory = new ConnectionFactory() { HostName = Configuration["EventBusConnection"] };
+                            if (!string.IsNullOrEmpty(Configuration["EventBusUserName"])) { factory.UserName = Configuration["EventBusUserName"]; }
+                            return new Persistent(factory, 5);
+                        });
+                    }
                 }
-            }
-            class BasketSettings { public string ConnectionString { get; set; } = ""; }
-            class Persistent(IConnectionFactory factory, int retries) { public object M() => (factory, retries); }
-            """).Connections;
-        Assert.Equal(["Redis ConnectionString ConnectionString", "RabbitMq EventBusConnection EventBusConnection"], facts.Select(Show));
+                class BasketSettings { public string ConnectionString { get; set; } = ""; }
+                class Persistent(IConnectionFactory factory, int retries) { public object M() => (factory, retries); }
+                """
+        ).Connections;
+        Assert.Equal(
+            ["Redis ConnectionString ConnectionString", "RabbitMq EventBusConnection EventBusConnection"],
+            facts.Select(Show)
+        );
         Assert.All(facts, f => Assert.Equal(UsePhase.Request, f.Phase));
     }
 
     [Theory]
-    [InlineData("if (builder.Environment.IsDevelopment()) { builder.Services.AddDbContext<OrdersDb>(o => o.UseSqlServer(\"Server=a\")); }", true)]
-    [InlineData("builder.Services.AddDbContext<OrdersDb>(o => { if (!builder.Environment.IsDevelopment()) o.UseSqlServer(\"Server=a\"); });", false)]
-    [InlineData("builder.Services.AddDbContext<OrdersDb>(o => { if (builder.Environment.IsDevelopment()) o.UseSqlServer(\"Server=a\"); });", true)]
-    public void Development_branches_are_known(string body, bool expected) => Assert.Equal(expected, Single(Builder + body + Types).IsDevelopmentOnly);
+    [InlineData(
+        "if (builder.Environment.IsDevelopment()) { builder.Services.AddDbContext<OrdersDb>(o => o.UseSqlServer(\"Server=a\")); }",
+        true
+    )]
+    [InlineData(
+        "builder.Services.AddDbContext<OrdersDb>(o => { if (!builder.Environment.IsDevelopment()) o.UseSqlServer(\"Server=a\"); });",
+        false
+    )]
+    [InlineData(
+        "builder.Services.AddDbContext<OrdersDb>(o => { if (builder.Environment.IsDevelopment()) o.UseSqlServer(\"Server=a\"); });",
+        true
+    )]
+    public void Development_branches_are_known(string body, bool expected) =>
+        Assert.Equal(expected, Single(Builder + body + Types).IsDevelopmentOnly);
 
     [Fact]
-    public void Design_time_factories_never_run_in_production() => Assert.True(Single(Head + """
-        using Microsoft.EntityFrameworkCore.Design;
-        class OrdersDb(DbContextOptions<OrdersDb> options) : DbContext(options);
-        class Factory : IDesignTimeDbContextFactory<OrdersDb>
-        {
-            public OrdersDb CreateDbContext(string[] args) => new(new DbContextOptionsBuilder<OrdersDb>().UseNpgsql("Host=db01.corp").Options);
-        }
-        """).IsDevelopmentOnly);
+    public void Design_time_factories_never_run_in_production() =>
+        Assert.True(
+            Single(
+                Head
+                    + """
+                    using Microsoft.EntityFrameworkCore.Design;
+                    class OrdersDb(DbContextOptions<OrdersDb> options) : DbContext(options);
+                    class Factory : IDesignTimeDbContextFactory<OrdersDb>
+                    {
+                        public OrdersDb CreateDbContext(string[] args) => new(new DbContextOptionsBuilder<OrdersDb>().UseNpgsql("Host=db01.corp").Options);
+                    }
+                    """
+            ).IsDevelopmentOnly
+        );
 
     [Fact]
     public void Counts_say_how_many_candidates_were_bound()
@@ -350,9 +623,17 @@ public sealed class ConnectionFactsTests
         var tree = CSharpSyntaxTree.ParseText(
             "using RabbitMQ.Client; class Made { object factory = new ConnectionFactory(1, 2, 3) { HostName = \"rabbit\" }; }",
             (CSharpParseOptions)probe.Tree.Options,
-            cancellationToken: TestContext.Current.CancellationToken);
-        var compiler = new FactContext(probe.Context.Compilation.AddSyntaxTrees(tree), ConfigurationView.Empty, FactOptions.Default);
-        var tool = new FactContext(compiler.Compilation, ConfigurationView.Empty, FactOptions.Default) { PackagesReferenced = [] };
+            cancellationToken: TestContext.Current.CancellationToken
+        );
+        var compiler = new FactContext(
+            probe.Context.Compilation.AddSyntaxTrees(tree),
+            ConfigurationView.Empty,
+            FactOptions.Default
+        );
+        var tool = new FactContext(compiler.Compilation, ConfigurationView.Empty, FactOptions.Default)
+        {
+            PackagesReferenced = [],
+        };
 
         var silent = ConnectionFacts.Extract(compiler, [tree], TestContext.Current.CancellationToken);
         var told = ConnectionFacts.Extract(tool, [tree], TestContext.Current.CancellationToken);

@@ -1,12 +1,19 @@
 using SpofAnalyzers.Code;
 
-
 namespace SpofAnalyzers.Tests.Facts;
 
 public sealed class DevelopmentOnlyTests
 {
-    private static bool Covers(string body, params string[] symbols) => DevelopmentOnly.Covers(Assert.Single(new FactProbe(
-        "var builder = WebApplication.CreateBuilder(args); var env = builder.Environment; var flag = args.Length > 0;\n" + body, symbols).Used));
+    private static bool Covers(string body, params string[] symbols) =>
+        DevelopmentOnly.Covers(
+            Assert.Single(
+                new FactProbe(
+                    "var builder = WebApplication.CreateBuilder(args); var env = builder.Environment; var flag = args.Length > 0;\n"
+                        + body,
+                    symbols
+                ).Used
+            )
+        );
 
     [Theory]
     [InlineData("if (env.IsDevelopment()) { Sink.Use(1); }")]

@@ -25,14 +25,25 @@ internal sealed class FactProbe
         internal static class Sink { public static void Use(object? value) { } }
         """;
 
-    public FactProbe(string source, string[]? symbols = null, FactOptions? options = null, ConfigurationView? configuration = null, params MetadataReference[] libraries)
+    public FactProbe(
+        string source,
+        string[]? symbols = null,
+        FactOptions? options = null,
+        ConfigurationView? configuration = null,
+        params MetadataReference[] libraries
+    )
     {
         var parse = new CSharpParseOptions(LanguageVersion.Latest, DocumentationMode.None, preprocessorSymbols: symbols);
         var main = CSharpSyntaxTree.ParseText(source, parse, path: "Program.cs");
         var kind = main.GetCompilationUnitRoot().Members.OfType<GlobalStatementSyntax>().Any()
-            ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary;
-        var compilation = CSharpCompilation.Create("Shop", [main, CSharpSyntaxTree.ParseText(Prelude, parse, path: "Prelude.g.cs")], [.. ReferenceBag.All, .. libraries],
-            new CSharpCompilationOptions(kind, nullableContextOptions: NullableContextOptions.Enable, concurrentBuild: false));
+            ? OutputKind.ConsoleApplication
+            : OutputKind.DynamicallyLinkedLibrary;
+        var compilation = CSharpCompilation.Create(
+            "Shop",
+            [main, CSharpSyntaxTree.ParseText(Prelude, parse, path: "Prelude.g.cs")],
+            [.. ReferenceBag.All, .. libraries],
+            new CSharpCompilationOptions(kind, nullableContextOptions: NullableContextOptions.Enable, concurrentBuild: false)
+        );
         var errors = compilation.GetDiagnostics().Where(d => d.Severity == DiagnosticSeverity.Error).ToArray();
         Assert.True(errors.Length == 0, string.Join("\n", errors.Take(10)));
         Context = new FactContext(compilation, configuration ?? ConfigurationView.Empty, options ?? FactOptions.Default);
@@ -45,18 +56,31 @@ internal sealed class FactProbe
 
     /// <summary>The operations passed to <c>Sink.Use</c>, in order.</summary>
     public IReadOnlyList<IOperation> Used =>
-        [.. TreeNames.NamesInFile(Tree, TestContext.Current.CancellationToken).Calls("Use")
-            .Select(c => ((IInvocationOperation)Context.Model(Tree).GetOperation(c)!).Arguments[0].Value)];
+        [
+            .. TreeNames
+                .NamesInFile(Tree, TestContext.Current.CancellationToken)
+                .Calls("Use")
+                .Select(c => ((IInvocationOperation)Context.Model(Tree).GetOperation(c)!).Arguments[0].Value),
+        ];
 
-    public IReadOnlyList<ConnectionFact> Connections => ConnectionFacts.Extract(Context, [Tree], TestContext.Current.CancellationToken).Facts;
+    public IReadOnlyList<ConnectionFact> Connections =>
+        ConnectionFacts.Extract(Context, [Tree], TestContext.Current.CancellationToken).Facts;
 
     /// <summary>The rows of the table that the program connects by.</summary>
-    public IEnumerable<Library> Libraries => Tree.GetRoot().DescendantNodes().Select(n => Context.Model(Tree).GetOperation(n)).Select(o => o switch
-    {
-        IInvocationOperation call => ClientApis.Connection(call.TargetMethod),
-        IObjectCreationOperation { Constructor: { } constructor } => ClientApis.Connection(constructor),
-        _ => null,
-    }).OfType<ClientApi>().Select(a => a.Library);
+    public IEnumerable<Library> Libraries =>
+        Tree.GetRoot()
+            .DescendantNodes()
+            .Select(n => Context.Model(Tree).GetOperation(n))
+            .Select(o =>
+                o switch
+                {
+                    IInvocationOperation call => ClientApis.Connection(call.TargetMethod),
+                    IObjectCreationOperation { Constructor: { } constructor } => ClientApis.Connection(constructor),
+                    _ => null,
+                }
+            )
+            .OfType<ClientApi>()
+            .Select(a => a.Library);
 
     public static AddressFact Address(string source)
     {

@@ -64,34 +64,64 @@ public sealed class PrefilterTests
         """;
 
     public static TheoryData<string> Samples =>
-        [.. Directory.EnumerateFiles(Checkout.Folder("samples"), "*.csproj", SearchOption.AllDirectories)
-            .Select(p => Path.GetRelativePath(Checkout.Folder("samples"), Path.GetDirectoryName(p)!)).Order(StringComparer.Ordinal)];
+        [
+            .. Directory
+                .EnumerateFiles(Checkout.Folder("samples"), "*.csproj", SearchOption.AllDirectories)
+                .Select(p => Path.GetRelativePath(Checkout.Folder("samples"), Path.GetDirectoryName(p)!))
+                .Order(StringComparer.Ordinal),
+        ];
 
     [Theory]
     [MemberData(nameof(Samples))]
     public void Names_leave_nothing_out_of_a_sample(string project) =>
-        Compare([.. Directory.EnumerateFiles(Path.Combine(Checkout.Folder("samples"), project), "*.cs", SearchOption.AllDirectories)
-            .Where(f => !f.Contains(Path.DirectorySeparatorChar + "obj" + Path.DirectorySeparatorChar, StringComparison.Ordinal))
-            .Order(StringComparer.Ordinal).Select(File.ReadAllText)], isWhole: false);
+        Compare(
+            [
+                .. Directory
+                    .EnumerateFiles(Path.Combine(Checkout.Folder("samples"), project), "*.cs", SearchOption.AllDirectories)
+                    .Where(f =>
+                        !f.Contains(Path.DirectorySeparatorChar + "obj" + Path.DirectorySeparatorChar, StringComparison.Ordinal)
+                    )
+                    .Order(StringComparer.Ordinal)
+                    .Select(File.ReadAllText),
+            ],
+            isWhole: false
+        );
 
     [Fact]
     public void Names_leave_nothing_out_of_awkward_code() => Compare([Awkward], isWhole: true);
 
     [Theory]
-    [InlineData("global using Web = System.Net.Http.HttpClient;", "class Alias { public Web Make() => new Web { BaseAddress = new Uri(\"http://a/\") }; public Task<string> Get() => Make().GetStringAsync(\"http://b/\"); }")]
-    [InlineData("public class Base : HttpClient { } public class Middle : Base { }", "class Derived : Middle { public Derived() { BaseAddress = new Uri(\"http://a/\"); } public Task<HttpResponseMessage> Get() => GetAsync(\"http://b/\"); }")]
-    [InlineData("public class Base : HttpClient { } static class Make { public static Base One() => new(); }", "class User { public Task<HttpResponseMessage> Get() => Make.One().DeleteAsync(\"http://b/\"); }")]
-    public void Names_leave_nothing_out_where_another_file_gives_a_client_its_name(string one, string other) => Compare([one, other], isWhole: true);
+    [InlineData(
+        "global using Web = System.Net.Http.HttpClient;",
+        "class Alias { public Web Make() => new Web { BaseAddress = new Uri(\"http://a/\") }; public Task<string> Get() => Make().GetStringAsync(\"http://b/\"); }"
+    )]
+    [InlineData(
+        "public class Base : HttpClient { } public class Middle : Base { }",
+        "class Derived : Middle { public Derived() { BaseAddress = new Uri(\"http://a/\"); } public Task<HttpResponseMessage> Get() => GetAsync(\"http://b/\"); }"
+    )]
+    [InlineData(
+        "public class Base : HttpClient { } static class Make { public static Base One() => new(); }",
+        "class User { public Task<HttpResponseMessage> Get() => Make.One().DeleteAsync(\"http://b/\"); }"
+    )]
+    public void Names_leave_nothing_out_where_another_file_gives_a_client_its_name(string one, string other) =>
+        Compare([one, other], isWhole: true);
 
     private static void Compare(string[] sources, bool isWhole)
     {
         var cancellation = TestContext.Current.CancellationToken;
         var parse = new CSharpParseOptions(LanguageVersion.Latest, DocumentationMode.None);
-        var trees = sources.Select((s, i) => CSharpSyntaxTree.ParseText(s, parse, path: $"{i}.cs", cancellationToken: cancellation)).ToArray();
+        var trees = sources
+            .Select((s, i) => CSharpSyntaxTree.ParseText(s, parse, path: $"{i}.cs", cancellationToken: cancellation))
+            .ToArray();
         var kind = trees.Any(t => t.GetCompilationUnitRoot(cancellation).Members.OfType<GlobalStatementSyntax>().Any())
-            ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary;
-        var compilation = CSharpCompilation.Create("Shop", [.. trees, CSharpSyntaxTree.ParseText(Prelude, parse, path: "Prelude.g.cs", cancellationToken: cancellation)],
-            ReferenceBag.All, new CSharpCompilationOptions(kind, nullableContextOptions: NullableContextOptions.Enable, concurrentBuild: false));
+            ? OutputKind.ConsoleApplication
+            : OutputKind.DynamicallyLinkedLibrary;
+        var compilation = CSharpCompilation.Create(
+            "Shop",
+            [.. trees, CSharpSyntaxTree.ParseText(Prelude, parse, path: "Prelude.g.cs", cancellationToken: cancellation)],
+            ReferenceBag.All,
+            new CSharpCompilationOptions(kind, nullableContextOptions: NullableContextOptions.Enable, concurrentBuild: false)
+        );
         if (isWhole)
         {
             Assert.DoesNotContain(compilation.GetDiagnostics(cancellation), d => d.Severity == DiagnosticSeverity.Error);
@@ -103,11 +133,16 @@ public sealed class PrefilterTests
 
         Assert.Equal(
             Places(operations.Select(o => ConnectionFacts.From(o, context, cancellation)?.Location)),
-            Places(ConnectionFacts.Extract(context, trees, cancellation).Facts.Select(f => f.Location)));
+            Places(ConnectionFacts.Extract(context, trees, cancellation).Facts.Select(f => f.Location))
+        );
         Assert.Equal(
             Places(operations.Select(o => EndpointSinks.SinkOfOperation(o, context, cancellation)?.Location)),
-            Places(EndpointSinks.Extract(context, trees, cancellation).Select(s => s.Location)));
-        Assert.Equal([], operations.Where(o => IsHttp(o, context) && !IsMentioned(o, context, cancellation)).Select(o => o.Syntax.ToString()));
+            Places(EndpointSinks.Extract(context, trees, cancellation).Select(s => s.Location))
+        );
+        Assert.Equal(
+            [],
+            operations.Where(o => IsHttp(o, context) && !IsMentioned(o, context, cancellation)).Select(o => o.Syntax.ToString())
+        );
     }
 
     /// <summary>Every operation of a file, bound.</summary>
@@ -116,8 +151,11 @@ public sealed class PrefilterTests
         var seen = new HashSet<IOperation>();
         foreach (var node in tree.GetRoot().DescendantNodes())
         {
-            if (node is InvocationExpressionSyntax or BaseObjectCreationExpressionSyntax or AssignmentExpressionSyntax
-                && context.Model(tree).GetOperation(node) is { } operation && seen.Add(operation))
+            if (
+                node is InvocationExpressionSyntax or BaseObjectCreationExpressionSyntax or AssignmentExpressionSyntax
+                && context.Model(tree).GetOperation(node) is { } operation
+                && seen.Add(operation)
+            )
             {
                 yield return operation;
             }
@@ -125,24 +163,46 @@ public sealed class PrefilterTests
     }
 
     private static string[] Places(IEnumerable<Location?> locations) =>
-        [.. locations.OfType<Location>().Select(l => l.SourceTree!.FilePath + l.SourceSpan).Distinct().Order(StringComparer.Ordinal)];
+        [
+            .. locations
+                .OfType<Location>()
+                .Select(l => l.SourceTree!.FilePath + l.SourceSpan)
+                .Distinct()
+                .Order(StringComparer.Ordinal),
+        ];
 
-    private static bool IsHttp(IOperation operation, FactContext context) => operation switch
-    {
-        IObjectCreationOperation creation => context.Is(creation.Type, HttpMethods.HttpClient),
-        IInvocationOperation { TargetMethod: var method } call => HttpMethods.IsCall(call, context)
-            || (method.Name == "AddHttpClient" && method.ContainingType.Name == "HttpClientFactoryServiceCollectionExtensions")
-            || (method.Name == "CreateClient" && method.ContainingType.Name is "IHttpClientFactory" or "HttpClientFactoryExtensions")
-            || (method.Name == "ConfigureHttpClientDefaults"),
-        ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Property: { Name: "BaseAddress" or "Timeout" } property } } =>
-            context.Is(property.ContainingType, HttpMethods.HttpClient),
-        _ => false,
-    };
+    private static bool IsHttp(IOperation operation, FactContext context) =>
+        operation switch
+        {
+            IObjectCreationOperation creation => context.Is(creation.Type, HttpMethods.HttpClient),
+            IInvocationOperation { TargetMethod: var method } call => HttpMethods.IsCall(call, context)
+                || (
+                    method.Name == "AddHttpClient" && method.ContainingType.Name == "HttpClientFactoryServiceCollectionExtensions"
+                )
+                || (
+                    method.Name == "CreateClient"
+                    && method.ContainingType.Name is "IHttpClientFactory" or "HttpClientFactoryExtensions"
+                )
+                || (method.Name == "ConfigureHttpClientDefaults"),
+            ISimpleAssignmentOperation
+            {
+                Target: IPropertyReferenceOperation { Property: { Name: "BaseAddress" or "Timeout" } property }
+            } => context.Is(property.ContainingType, HttpMethods.HttpClient),
+            _ => false,
+        };
 
     private static bool IsMentioned(IOperation operation, FactContext context, CancellationToken cancellation)
     {
-        var mentions = HttpMentions.MentionsInFile(operation.Syntax.SyntaxTree, ClientTypeNames.NamesInCompilation(context, cancellation), cancellation);
-        return mentions.Registrations.Concat(mentions.Constructions).Concat(mentions.Calls).Concat(mentions.Settings).Concat(mentions.Wrappers)
+        var mentions = HttpMentions.MentionsInFile(
+            operation.Syntax.SyntaxTree,
+            ClientTypeNames.NamesInCompilation(context, cancellation),
+            cancellation
+        );
+        return mentions
+            .Registrations.Concat(mentions.Constructions)
+            .Concat(mentions.Calls)
+            .Concat(mentions.Settings)
+            .Concat(mentions.Wrappers)
             .Any(operation.Syntax.Span.Contains);
     }
 }

@@ -46,7 +46,9 @@ public sealed class WrittenTypeTests
     [InlineData("class C { Near x = new(); int M(Far[] all) { foreach (var x in all) { return x.Go(); } return 0; } }")]
     [InlineData("class C { Near x = new(); int M(Far f) { for (Far x = f; ;) { return x.Go(); } } }")]
     [InlineData("class C { Near x = new(); object M(Many all) => from x in all select x.Go(); }")]
-    [InlineData("class C { Near x = new(); int M(int n) { switch (n) { case 1: Far x = new(); return x.Go(); default: return 0; } } }")]
+    [InlineData(
+        "class C { Near x = new(); int M(int n) { switch (n) { case 1: Far x = new(); return x.Go(); default: return 0; } } }"
+    )]
     [InlineData("class C<Near> where Near : Far { int M(Near x) => x.Go(); }")]
     [InlineData("class C { int M<Near>(Near x) where Near : Far => x.Go(); }")]
     [InlineData("class C { Near value = new(); Far P { set { value.Go(); } } }")]
@@ -68,14 +70,37 @@ public sealed class WrittenTypeTests
     /// <summary>What the syntax says of the last <c>….Go()</c>, and the type whose method the compiler calls there.</summary>
     private static (string? Written, string? Bound) Read(string source, string usings = "")
     {
-        var tree = CSharpSyntaxTree.ParseText(usings + source, new CSharpParseOptions(LanguageVersion.Latest), cancellationToken: TestContext.Current.CancellationToken);
+        var tree = CSharpSyntaxTree.ParseText(
+            usings + source,
+            new CSharpParseOptions(LanguageVersion.Latest),
+            cancellationToken: TestContext.Current.CancellationToken
+        );
         var types = CSharpSyntaxTree.ParseText(Types, cancellationToken: TestContext.Current.CancellationToken);
-        var compilation = CSharpCompilation.Create("Test", [tree, types], ReferenceBag.All,
-            new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable));
-        Assert.DoesNotContain(compilation.GetDiagnostics(TestContext.Current.CancellationToken), d => d.Severity == DiagnosticSeverity.Error);
-        var call = tree.GetRoot(TestContext.Current.CancellationToken).DescendantNodes().OfType<InvocationExpressionSyntax>()
-            .Last(c => c.Expression is MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax, Name.Identifier.ValueText: "Go" });
-        var operation = Assert.IsType<IInvocationOperation>(compilation.GetSemanticModel(tree).GetOperation(call, TestContext.Current.CancellationToken), exactMatch: false);
-        return (WrittenType.TypeOfName((IdentifierNameSyntax)((MemberAccessExpressionSyntax)call.Expression).Expression), operation.TargetMethod.ContainingType.Name);
+        var compilation = CSharpCompilation.Create(
+            "Test",
+            [tree, types],
+            ReferenceBag.All,
+            new CSharpCompilationOptions(
+                OutputKind.DynamicallyLinkedLibrary,
+                nullableContextOptions: NullableContextOptions.Enable
+            )
+        );
+        Assert.DoesNotContain(compilation.GetDiagnostics(TestContext.Current.CancellationToken), d =>
+            d.Severity == DiagnosticSeverity.Error
+        );
+        var call = tree.GetRoot(TestContext.Current.CancellationToken)
+            .DescendantNodes()
+            .OfType<InvocationExpressionSyntax>()
+            .Last(c =>
+                c.Expression is MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax, Name.Identifier.ValueText: "Go" }
+            );
+        var operation = Assert.IsType<IInvocationOperation>(
+            compilation.GetSemanticModel(tree).GetOperation(call, TestContext.Current.CancellationToken),
+            exactMatch: false
+        );
+        return (
+            WrittenType.TypeOfName((IdentifierNameSyntax)((MemberAccessExpressionSyntax)call.Expression).Expression),
+            operation.TargetMethod.ContainingType.Name
+        );
     }
 }

@@ -9,11 +9,19 @@ internal static class DeclaredLibrary
 {
     private static readonly ConcurrentDictionary<(string, string), MetadataReference> Made = new();
 
-    public static MetadataReference Of(string assembly, string declarations) => Made.GetOrAdd((assembly, declarations), static library =>
-    {
-        var compilation = CSharpCompilation.Create(library.Item1, [CSharpSyntaxTree.ParseText(library.Item2)], ReferenceBag.All,
-            new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Annotations));
-        Assert.DoesNotContain(compilation.GetDiagnostics(), d => d.Severity == DiagnosticSeverity.Error);
-        return compilation.ToMetadataReference();
-    });
+    public static MetadataReference Of(string assembly, string declarations) =>
+        Made.GetOrAdd((assembly, declarations), static library =>
+        {
+            var compilation = CSharpCompilation.Create(
+                library.Item1,
+                [CSharpSyntaxTree.ParseText(library.Item2)],
+                ReferenceBag.All,
+                new CSharpCompilationOptions(
+                    OutputKind.DynamicallyLinkedLibrary,
+                    nullableContextOptions: NullableContextOptions.Annotations
+                )
+            );
+            Assert.DoesNotContain(compilation.GetDiagnostics(), d => d.Severity == DiagnosticSeverity.Error);
+            return compilation.ToMetadataReference();
+        });
 }

@@ -59,12 +59,16 @@ internal sealed class FixTest<TAnalyzer, TFix>(string rule) : CSharpCodeFixTest<
 
         DisabledDiagnostics.AddRange(new TAnalyzer().SupportedDiagnostics.Select(d => d.Id).Where(id => id != rule));
         TestState.OutputKind = before.Contains("CreateBuilder(args)", StringComparison.Ordinal)
-            ? Microsoft.CodeAnalysis.OutputKind.ConsoleApplication : Microsoft.CodeAnalysis.OutputKind.DynamicallyLinkedLibrary;
+            ? Microsoft.CodeAnalysis.OutputKind.ConsoleApplication
+            : Microsoft.CodeAnalysis.OutputKind.DynamicallyLinkedLibrary;
         TestState.AnalyzerConfigFiles.Add(("/.globalconfig", "is_global = true\nspof.application_kind = server\n"));
-        SolutionTransforms.Add((solution, id) => solution.WithProjectParseOptions(id, new CSharpParseOptions(LanguageVersion.CSharp11)));
+        SolutionTransforms.Add(
+            (solution, id) => solution.WithProjectParseOptions(id, new CSharpParseOptions(LanguageVersion.CSharp11))
+        );
         await RunAsync(TestContext.Current.CancellationToken);
     }
 
     /// <summary>The analyzer knows many rules: every mark names the one that is meant.</summary>
-    private string Marked(string source) => source.Replace("[|", "{|" + rule + ":", StringComparison.Ordinal).Replace("|]", "|}", StringComparison.Ordinal);
+    private string Marked(string source) =>
+        source.Replace("[|", "{|" + rule + ":", StringComparison.Ordinal).Replace("|]", "|}", StringComparison.Ordinal);
 }

@@ -70,44 +70,92 @@ internal sealed class RuleTest
         var sources = markedSources.Select(MarkedSource.Parse).ToArray();
         var parse = new CSharpParseOptions(LanguageVersion.Latest, DocumentationMode.None);
         var trees = sources.Select((s, i) => CSharpSyntaxTree.ParseText(s.Text, parse, path: $"File{i}.cs")).ToList();
-        var hasTopLevel = trees.Any(t => t.GetCompilationUnitRoot().Members.OfType<Microsoft.CodeAnalysis.CSharp.Syntax.GlobalStatementSyntax>().Any());
+        var hasTopLevel = trees.Any(t =>
+            t.GetCompilationUnitRoot().Members.OfType<Microsoft.CodeAnalysis.CSharp.Syntax.GlobalStatementSyntax>().Any()
+        );
         var hasMain = sources.Any(s => s.Text.Contains(" Main(", StringComparison.Ordinal));
-        var kind = OutputKind == OutputKind.ConsoleApplication && !hasTopLevel && !hasMain ? OutputKind.DynamicallyLinkedLibrary : OutputKind;
+        var kind =
+            OutputKind == OutputKind.ConsoleApplication && !hasTopLevel && !hasMain
+                ? OutputKind.DynamicallyLinkedLibrary
+                : OutputKind;
         var isWeb = References.Length == ReferenceBag.All.Length;
         var allTrees = isWeb ? trees.Append(CSharpSyntaxTree.ParseText(Usings, parse, path: "Usings.g.cs")) : trees;
-        var compilation = CSharpCompilation.Create(AssemblyName, allTrees, [.. References, .. More, .. Libraries.Select(l => DeclaredLibrary.Of(l.Assembly, l.Declarations))],
-            new CSharpCompilationOptions(kind, nullableContextOptions: NullableContextOptions.Enable, concurrentBuild: false, specificDiagnosticOptions: SwitchedOn()));
+        var compilation = CSharpCompilation.Create(
+            AssemblyName,
+            allTrees,
+            [.. References, .. More, .. Libraries.Select(l => DeclaredLibrary.Of(l.Assembly, l.Declarations))],
+            new CSharpCompilationOptions(
+                kind,
+                nullableContextOptions: NullableContextOptions.Enable,
+                concurrentBuild: false,
+                specificDiagnosticOptions: SwitchedOn()
+            )
+        );
         var errors = compilation.GetDiagnostics().Where(d => d.Severity == DiagnosticSeverity.Error).ToArray();
-        Assert.True(errors.Length == 0 != LacksLibrary, (LacksLibrary ? "The program of the case lacks nothing." : "The program of the case does not compile:\n") + string.Join("\n", errors.Take(10)));
+        Assert.True(
+            errors.Length == 0 != LacksLibrary,
+            (LacksLibrary ? "The program of the case lacks nothing." : "The program of the case does not compile:\n")
+                + string.Join("\n", errors.Take(10))
+        );
 
         var options = new AnalyzerOptions(
             [.. AdditionalFiles.Select(f => (AdditionalText)new InMemoryText(f.Path, f.Text))],
-            new BuildOptions(Options, kind));
+            new BuildOptions(Options, kind)
+        );
         var exceptions = new List<Exception>();
-        var run = new CompilationWithAnalyzers(compilation, Suppressor is null ? [Analyzer, .. Others] : [Analyzer, .. Others, Suppressor], new CompilationWithAnalyzersOptions(
-            options, (e, _, _) => exceptions.Add(e), concurrentAnalysis: false, logAnalyzerExecutionTime: false, reportSuppressedDiagnostics: false));
+        var run = new CompilationWithAnalyzers(
+            compilation,
+            Suppressor is null ? [Analyzer, .. Others] : [Analyzer, .. Others, Suppressor],
+            new CompilationWithAnalyzersOptions(
+                options,
+                (e, _, _) => exceptions.Add(e),
+                concurrentAnalysis: false,
+                logAnalyzerExecutionTime: false,
+                reportSuppressedDiagnostics: false
+            )
+        );
         var found = await run.GetAnalyzerDiagnosticsAsync();
         Assert.True(exceptions.Count == 0, "The analyzer threw:\n" + string.Join("\n", exceptions));
-        return [.. found.Where(d => Rule is null || d.Id == Rule).OrderBy(d => d.Location.SourceTree?.FilePath, StringComparer.Ordinal).ThenBy(d => d.Location.SourceSpan)];
+        return
+        [
+            .. found
+                .Where(d => Rule is null || d.Id == Rule)
+                .OrderBy(d => d.Location.SourceTree?.FilePath, StringComparer.Ordinal)
+                .ThenBy(d => d.Location.SourceSpan),
+        ];
     }
 
     /// <summary>Runs the analyzer and compares the reported spans with the marked ones.</summary>
     public async Task VerifyAsync(params string[] markedSources)
     {
         var found = await RunAsync(markedSources);
-        var expected = markedSources.SelectMany((m, i) => MarkedSource.Parse(m).Spans.Select(s => Show($"File{i}.cs", MarkedSource.Parse(m).Text, s.Span, s.Id)));
-        var actual = found.Select(d => d.Location.IsInSource
-            ? Show(d.Location.SourceTree!.FilePath, d.Location.SourceTree.ToString(), d.Location.SourceSpan, ExpectsId(markedSources) ? d.Id : null)
-            : $"{d.Location.GetLineSpan()} {d.Id}");
+        var expected = markedSources.SelectMany(
+            (m, i) => MarkedSource.Parse(m).Spans.Select(s => Show($"File{i}.cs", MarkedSource.Parse(m).Text, s.Span, s.Id))
+        );
+        var actual = found.Select(d =>
+            d.Location.IsInSource
+                ? Show(
+                    d.Location.SourceTree!.FilePath,
+                    d.Location.SourceTree.ToString(),
+                    d.Location.SourceSpan,
+                    ExpectsId(markedSources) ? d.Id : null
+                )
+                : $"{d.Location.GetLineSpan()} {d.Id}"
+        );
         Assert.Equal(string.Join("\n", expected), string.Join("\n", actual));
     }
 
     /// <summary>For a case and its near miss: the marks count only where it is to be reported.</summary>
-    public Task VerifyAsync(bool isReported, string markedSource) => VerifyAsync(isReported ? markedSource : MarkedSource.Parse(markedSource).Text);
+    public Task VerifyAsync(bool isReported, string markedSource) =>
+        VerifyAsync(isReported ? markedSource : MarkedSource.Parse(markedSource).Text);
 
     /// <summary>Rules that are off by default run as if a team had switched them on.</summary>
     private IEnumerable<KeyValuePair<string, ReportDiagnostic>> SwitchedOn() =>
-        Others.Append(Analyzer).SelectMany(a => a.SupportedDiagnostics).Where(d => !d.IsEnabledByDefault).Select(d => KeyValuePair.Create(d.Id, ReportDiagnostic.Info));
+        Others
+            .Append(Analyzer)
+            .SelectMany(a => a.SupportedDiagnostics)
+            .Where(d => !d.IsEnabledByDefault)
+            .Select(d => KeyValuePair.Create(d.Id, ReportDiagnostic.Info));
 
     private static bool ExpectsId(string[] sources) => sources.Any(s => s.Contains("{|SPOF", StringComparison.Ordinal));
 
@@ -126,11 +174,17 @@ internal sealed class RuleTest
 
     private sealed class BuildOptions(IReadOnlyList<string> lines, OutputKind kind) : AnalyzerConfigOptionsProvider
     {
-        private readonly Values _values = new(lines
-            .Append(kind == OutputKind.ConsoleApplication ? "build_property.OutputType = Exe" : "build_property.OutputType = Library")
-            .Select(l => l.Split('=', 2))
-            .GroupBy(p => p[0].Trim(), StringComparer.OrdinalIgnoreCase)
-            .ToDictionary(g => g.Key, g => g.First()[1].Trim(), StringComparer.OrdinalIgnoreCase));
+        private readonly Values _values = new(
+            lines
+                .Append(
+                    kind == OutputKind.ConsoleApplication
+                        ? "build_property.OutputType = Exe"
+                        : "build_property.OutputType = Library"
+                )
+                .Select(l => l.Split('=', 2))
+                .GroupBy(p => p[0].Trim(), StringComparer.OrdinalIgnoreCase)
+                .ToDictionary(g => g.Key, g => g.First()[1].Trim(), StringComparer.OrdinalIgnoreCase)
+        );
 
         public override AnalyzerConfigOptions GlobalOptions => _values;
 

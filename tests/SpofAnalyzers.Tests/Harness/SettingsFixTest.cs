@@ -20,7 +20,9 @@ internal sealed class SettingsFixTest(string rule, CodeFixProvider fix)
         var file = project.AddAdditionalDocument(Path, SourceText.From(before));
         var actions = new List<CodeAction>();
         var found = Assert.Single(await FindAsync(before));
-        await fix.RegisterCodeFixesAsync(new CodeFixContext(file, found, (action, _) => actions.Add(action), TestContext.Current.CancellationToken));
+        await fix.RegisterCodeFixesAsync(
+            new CodeFixContext(file, found, (action, _) => actions.Add(action), TestContext.Current.CancellationToken)
+        );
         if (after is null)
         {
             Assert.Empty(actions);
@@ -29,13 +31,18 @@ internal sealed class SettingsFixTest(string rule, CodeFixProvider fix)
 
         var operations = await Assert.Single(actions).GetOperationsAsync(TestContext.Current.CancellationToken);
         var solution = Assert.Single(operations.OfType<ApplyChangesOperation>()).ChangedSolution;
-        var text = (await solution.GetAdditionalDocument(file.Id)!.GetTextAsync(TestContext.Current.CancellationToken)).ToString();
+        var text = (
+            await solution.GetAdditionalDocument(file.Id)!.GetTextAsync(TestContext.Current.CancellationToken)
+        ).ToString();
         Assert.Equal(after, text);
         Assert.Empty(await FindAsync(text));
     }
 
-    private async Task<IReadOnlyList<Diagnostic>> FindAsync(string text) => await new RuleTest
-    {
-        Analyzer = new DefaultRulesAnalyzer(), Rule = rule, AdditionalFiles = [(Path, text)],
-    }.RunAsync("var builder = WebApplication.CreateBuilder(args);\nbuilder.Build().Run();");
+    private async Task<IReadOnlyList<Diagnostic>> FindAsync(string text) =>
+        await new RuleTest
+        {
+            Analyzer = new DefaultRulesAnalyzer(),
+            Rule = rule,
+            AdditionalFiles = [(Path, text)],
+        }.RunAsync("var builder = WebApplication.CreateBuilder(args);\nbuilder.Build().Run();");
 }

@@ -16,14 +16,25 @@ internal sealed class SettingsTest(string rule)
         var sources = files.Select(f => (f.Path, Source: MarkedSource.Parse(f.Marked))).ToArray();
         var test = new RuleTest
         {
-            Analyzer = new DefaultRulesAnalyzer(), Rule = rule, Options = Options, AdditionalFiles = [.. sources.Select(s => (s.Path, s.Source.Text))],
+            Analyzer = new DefaultRulesAnalyzer(),
+            Rule = rule,
+            Options = Options,
+            AdditionalFiles = [.. sources.Select(s => (s.Path, s.Source.Text))],
         };
-        var found = await test.RunAsync("var builder = WebApplication.CreateBuilder(args);\n" + Program + "\nbuilder.Build().Run();");
-        var expected = sources.SelectMany(s => s.Source.Spans.Select(p => s.Path + " " + s.Source.Text.Substring(p.Span.Start, p.Span.Length)));
+        var found = await test.RunAsync(
+            "var builder = WebApplication.CreateBuilder(args);\n" + Program + "\nbuilder.Build().Run();"
+        );
+        var expected = sources.SelectMany(s =>
+            s.Source.Spans.Select(p => s.Path + " " + s.Source.Text.Substring(p.Span.Start, p.Span.Length))
+        );
         var actual = found.Select(d =>
         {
             var path = d.Location.GetLineSpan().Path;
-            return path + " " + sources.Single(s => s.Path == path).Source.Text.Substring(d.Location.SourceSpan.Start, d.Location.SourceSpan.Length);
+            return path
+                + " "
+                + sources
+                    .Single(s => s.Path == path)
+                    .Source.Text.Substring(d.Location.SourceSpan.Start, d.Location.SourceSpan.Length);
         });
         Assert.Equal(expected.Order(StringComparer.Ordinal), actual.Order(StringComparer.Ordinal));
     }

@@ -40,13 +40,18 @@ internal static class ClientCode
     {
         var parse = new CSharpParseOptions(LanguageVersion.Latest);
         var trees = sources.Select((s, i) => CSharpSyntaxTree.ParseText(s, parse, path: $"File{i}.cs")).ToList();
-        var isProgram = trees.Any(t => t.GetCompilationUnitRoot().Members.OfType<Microsoft.CodeAnalysis.CSharp.Syntax.GlobalStatementSyntax>().Any());
+        var isProgram = trees.Any(t =>
+            t.GetCompilationUnitRoot().Members.OfType<Microsoft.CodeAnalysis.CSharp.Syntax.GlobalStatementSyntax>().Any()
+        );
         var compilation = CSharpCompilation.Create(
             name,
             trees.Append(CSharpSyntaxTree.ParseText(RuleTest.Usings, parse, path: "Usings.g.cs")),
             [.. ReferenceBag.All, .. more],
             new CSharpCompilationOptions(
-                isProgram ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable));
+                isProgram ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary,
+                nullableContextOptions: NullableContextOptions.Enable
+            )
+        );
         var errors = compilation.GetDiagnostics().Where(d => d.Severity == DiagnosticSeverity.Error).Take(5).ToArray();
         Assert.True(errors.Length == 0, "The program of the case does not compile:\n" + string.Join("\n", errors.AsEnumerable()));
         return compilation;

@@ -35,7 +35,10 @@ public sealed class EndpointSinksTests
     [InlineData("var c = new Renci.SshNet.SftpClient(\"files.shop.com\", \"app\");", "sftp")]
     [InlineData("var c = new Npgsql.NpgsqlConnection(\"Host=pg.shop.com\");", "postgresql")]
     [InlineData("var c = new MongoDB.Driver.MongoClient(\"mongodb://mongo.shop.com\");", "mongodb")]
-    [InlineData("var c = new Azure.Storage.Blobs.BlobServiceClient(new Uri(\"https://shop.blob.core.windows.net\"));", "azurestorage")]
+    [InlineData(
+        "var c = new Azure.Storage.Blobs.BlobServiceClient(new Uri(\"https://shop.blob.core.windows.net\"));",
+        "azurestorage"
+    )]
     [InlineData("System.Net.Sockets.TcpClient c = new(\"legacy.shop.com\", 1);", "tcp")]
     public void Every_API_is_found_by_name_and_symbol(string statement, string kind)
     {
@@ -44,21 +47,29 @@ public sealed class EndpointSinksTests
     }
 
     [Fact]
-    public void Names_without_the_type_are_no_sinks() => Assert.Empty(Of("""
-        Connect("https://orders.shop.com");
-        var request = new Request("https://orders.shop.com") { BaseAddress = "https://orders.shop.com" };
-        static void Connect(string host) { }
-        class Request(string requestUri) { public string BaseAddress { get; set; } = requestUri; }
-        """));
+    public void Names_without_the_type_are_no_sinks() =>
+        Assert.Empty(
+            Of(
+                """
+                Connect("https://orders.shop.com");
+                var request = new Request("https://orders.shop.com") { BaseAddress = "https://orders.shop.com" };
+                static void Connect(string host) { }
+                class Request(string requestUri) { public string BaseAddress { get; set; } = requestUri; }
+                """
+            )
+        );
 
     [Fact]
     public void A_constant_of_several_sinks_is_one_finding()
     {
-        var (context, trees) = ClientCode.Context(FactOptions.Default, """
+        var (context, trees) = ClientCode.Context(
+            FactOptions.Default,
+            """
             const string Orders = "https://orders.shop.com";
             var http = new HttpClient { BaseAddress = new Uri(Orders) };
             await http.GetAsync(Orders);
-            """);
+            """
+        );
         var sinks = EndpointSinks.Extract(context, trees, TestContext.Current.CancellationToken);
         Assert.Equal(2, sinks.Count);
         var finding = Assert.Single(new Spof1001().JudgeFacts(new CompilationFacts { Sinks = sinks }, context));
@@ -75,7 +86,10 @@ public sealed class EndpointSinksTests
             var configured = new System.Net.Mail.SmtpClient(args[0]);
             """;
         var (context, trees) = ClientCode.Context(FactOptions.Default, program);
-        var extracted = new Spof1001().JudgeFacts(FactExtractor.Extract(context, trees, TestContext.Current.CancellationToken), context);
+        var extracted = new Spof1001().JudgeFacts(
+            FactExtractor.Extract(context, trees, TestContext.Current.CancellationToken),
+            context
+        );
         var reported = await new RuleTest { Analyzer = new Spof1001Analyzer() }.RunAsync(program);
         Assert.Equal(reported.Select(d => d.Location.SourceSpan), extracted.Select(f => f.Location.SourceSpan));
         Assert.Equal(3, reported.Length);

@@ -1,54 +1,98 @@
 using SpofAnalyzers.Resilience;
 
-
 namespace SpofAnalyzers.Tests.Http;
 
 /// <summary>Who takes work and only notes that it failed has lost that piece of work; who asks again in the next round has not.</summary>
 public sealed class TakenWorkTests
 {
-    private static CallOutcome Outcome(string body) => Assert.Single(ClientCode.One($$"""
-        using System.Collections.Concurrent;
-        using System.Threading.Channels;
-        using MassTransit;
-        record Text(string Number);
-        interface IInbox { Task<Text> ReceiveAsync(CancellationToken stop); }
-        class Sender(ILogger log, ChannelReader<Text> texts, BlockingCollection<Text> old, IInbox inbox)
-        {
-            private static readonly HttpClient Http = new();
-            private string _last = "";
-            {{body}}
-        }
-        """).Calls).Outcome;
+    private static CallOutcome Outcome(string body) =>
+        Assert
+            .Single(
+                ClientCode
+                    .One(
+                        $$"""
+                        using System.Collections.Concurrent;
+                        using System.Threading.Channels;
+                        using MassTransit;
+                        record Text(string Number);
+                        interface IInbox { Task<Text> ReceiveAsync(CancellationToken stop); }
+                        class Sender(ILogger log, ChannelReader<Text> texts, BlockingCollection<Text> old, IInbox inbox)
+                        {
+                            private static readonly HttpClient Http = new();
+                            private string _last = "";
+                            {{body}}
+                        }
+                        """
+                    )
+                    .Calls
+            )
+            .Outcome;
 
     [Theory]
-    [InlineData("async Task Run() { await foreach (var t in texts.ReadAllAsync()) { try { await Http.GetStringAsync(t.Number); } catch (Exception e) { log.LogError(e, \"x\"); } } }")]
-    [InlineData("async Task Run() { while (await texts.WaitToReadAsync()) { while (texts.TryRead(out var t)) { try { await Http.GetStringAsync(t.Number); } catch { } } } }")]
-    [InlineData("async Task Run() { foreach (var t in old.GetConsumingEnumerable()) { try { var a = await Http.GetStringAsync(t.Number); log.LogInformation(a); } catch { continue; } } }")]
-    [InlineData("async Task Run(CancellationToken stop) { while (!stop.IsCancellationRequested) { try { var t = await inbox.ReceiveAsync(stop); await Http.GetStringAsync(t.Number); } catch (Exception e) { log.LogError(e, \"x\"); } await Task.Delay(10); } }")]
-    [InlineData("async Task Run() { await foreach (var t in texts.ReadAllAsync()) { try { await Send(t); } catch (Exception e) { log.LogError(e, \"x\"); } } } async Task Send(Text t) => await Http.GetStringAsync(t.Number);")]
-    public void A_loop_that_skips_the_work_it_took_leaves_open_what_is_lost(string body) => Assert.Equal(CallOutcome.Unknown, Outcome(body));
+    [InlineData(
+        "async Task Run() { await foreach (var t in texts.ReadAllAsync()) { try { await Http.GetStringAsync(t.Number); } catch (Exception e) { log.LogError(e, \"x\"); } } }"
+    )]
+    [InlineData(
+        "async Task Run() { while (await texts.WaitToReadAsync()) { while (texts.TryRead(out var t)) { try { await Http.GetStringAsync(t.Number); } catch { } } } }"
+    )]
+    [InlineData(
+        "async Task Run() { foreach (var t in old.GetConsumingEnumerable()) { try { var a = await Http.GetStringAsync(t.Number); log.LogInformation(a); } catch { continue; } } }"
+    )]
+    [InlineData(
+        "async Task Run(CancellationToken stop) { while (!stop.IsCancellationRequested) { try { var t = await inbox.ReceiveAsync(stop); await Http.GetStringAsync(t.Number); } catch (Exception e) { log.LogError(e, \"x\"); } await Task.Delay(10); } }"
+    )]
+    [InlineData(
+        "async Task Run() { await foreach (var t in texts.ReadAllAsync()) { try { await Send(t); } catch (Exception e) { log.LogError(e, \"x\"); } } } async Task Send(Text t) => await Http.GetStringAsync(t.Number);"
+    )]
+    public void A_loop_that_skips_the_work_it_took_leaves_open_what_is_lost(string body) =>
+        Assert.Equal(CallOutcome.Unknown, Outcome(body));
 
     [Theory]
-    [InlineData("async Task Run() { while (true) { try { await Http.GetStringAsync(\"x\"); } catch (Exception e) { log.LogError(e, \"x\"); } await Task.Delay(1000); } }")]
-    [InlineData("async Task Run() { await foreach (var t in texts.ReadAllAsync()) { try { _last = await Http.GetStringAsync(t.Number); } catch (Exception) { } log.LogInformation(_last); } }")]
-    [InlineData("async Task Run() { await foreach (var t in texts.ReadAllAsync()) { var name = \"\"; try { name = await Http.GetStringAsync(t.Number); } catch (Exception) { name = \"?\"; } log.LogInformation(name); } }")]
-    [InlineData("async Task Run() { await foreach (var t in texts.ReadAllAsync()) { try { await Http.GetStringAsync(t.Number); } catch (Exception) { } await Save(t); } } Task Save(Text t) => Task.CompletedTask;")]
-    [InlineData("async Task Run() { await foreach (var t in texts.ReadAllAsync()) { try { await Http.GetStringAsync(t.Number); } catch (Exception) { await Park(t); } } } Task Park(Text t) => Task.CompletedTask;")]
-    [InlineData("async Task Run(Text[] all) { foreach (var t in all) { try { await Http.GetStringAsync(t.Number); } catch (Exception e) { log.LogError(e, \"x\"); } } }")]
-    public void A_round_that_goes_on_with_something_else_has_a_substitute(string body) => Assert.Equal(CallOutcome.Substitutes, Outcome(body));
+    [InlineData(
+        "async Task Run() { while (true) { try { await Http.GetStringAsync(\"x\"); } catch (Exception e) { log.LogError(e, \"x\"); } await Task.Delay(1000); } }"
+    )]
+    [InlineData(
+        "async Task Run() { await foreach (var t in texts.ReadAllAsync()) { try { _last = await Http.GetStringAsync(t.Number); } catch (Exception) { } log.LogInformation(_last); } }"
+    )]
+    [InlineData(
+        "async Task Run() { await foreach (var t in texts.ReadAllAsync()) { var name = \"\"; try { name = await Http.GetStringAsync(t.Number); } catch (Exception) { name = \"?\"; } log.LogInformation(name); } }"
+    )]
+    [InlineData(
+        "async Task Run() { await foreach (var t in texts.ReadAllAsync()) { try { await Http.GetStringAsync(t.Number); } catch (Exception) { } await Save(t); } } Task Save(Text t) => Task.CompletedTask;"
+    )]
+    [InlineData(
+        "async Task Run() { await foreach (var t in texts.ReadAllAsync()) { try { await Http.GetStringAsync(t.Number); } catch (Exception) { await Park(t); } } } Task Park(Text t) => Task.CompletedTask;"
+    )]
+    [InlineData(
+        "async Task Run(Text[] all) { foreach (var t in all) { try { await Http.GetStringAsync(t.Number); } catch (Exception e) { log.LogError(e, \"x\"); } } }"
+    )]
+    public void A_round_that_goes_on_with_something_else_has_a_substitute(string body) =>
+        Assert.Equal(CallOutcome.Substitutes, Outcome(body));
 
     [Fact]
-    public void A_message_whose_handler_only_notes_the_failure_is_skipped() => Assert.Equal(CallOutcome.Unknown, Assert.Single(ClientCode.One("""
-        using MassTransit;
-        public record Text(string Number);
-        public class Texts(ILogger<Texts> log) : IConsumer<Text>
-        {
-            private static readonly HttpClient Http = new();
-            public async Task Consume(ConsumeContext<Text> message)
-            {
-                try { await Http.GetStringAsync(message.Message.Number); }
-                catch (Exception e) { log.LogError(e, "x"); }
-            }
-        }
-        """).Calls).Outcome);
+    public void A_message_whose_handler_only_notes_the_failure_is_skipped() =>
+        Assert.Equal(
+            CallOutcome.Unknown,
+            Assert
+                .Single(
+                    ClientCode
+                        .One(
+                            """
+                            using MassTransit;
+                            public record Text(string Number);
+                            public class Texts(ILogger<Texts> log) : IConsumer<Text>
+                            {
+                                private static readonly HttpClient Http = new();
+                                public async Task Consume(ConsumeContext<Text> message)
+                                {
+                                    try { await Http.GetStringAsync(message.Message.Number); }
+                                    catch (Exception e) { log.LogError(e, "x"); }
+                                }
+                            }
+                            """
+                        )
+                        .Calls
+                )
+                .Outcome
+        );
 }

@@ -11,232 +11,376 @@ public sealed class LibraryTableTests
     /// What is connected to and by which address; a statement; and, for a library that the tests do not reference, its assembly with the members
     /// that the statement uses, as the real package declares them.
     /// </summary>
-    public static TheoryData<string, string, string, string> Samples => new()
-    {
-        { "SqlServer Server=sql", "new Microsoft.Data.SqlClient.SqlConnection(\"Server=sql\")", "", "" },
-        { "PostgreSql Host=pg", "Npgsql.NpgsqlDataSource.Create(\"Host=pg\")", "", "" },
+    public static TheoryData<string, string, string, string> Samples =>
+        new()
         {
-            "OpenId https://login", "WebApplication.CreateBuilder().Services.AddAuthentication().AddJwtBearer(o => o.Authority = \"https://login\")", "Microsoft.AspNetCore.Authentication.JwtBearer", """
-                namespace Microsoft.Extensions.DependencyInjection;
-                public class JwtBearerOptions { public string Authority { get; set; } = ""; }
-                public static class Setup { public static object AddJwtBearer(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<JwtBearerOptions> configureOptions) => builder; }
+            { "SqlServer Server=sql", "new Microsoft.Data.SqlClient.SqlConnection(\"Server=sql\")", "", "" },
+            { "PostgreSql Host=pg", "Npgsql.NpgsqlDataSource.Create(\"Host=pg\")", "", "" },
+            {
+                "OpenId https://login",
+                "WebApplication.CreateBuilder().Services.AddAuthentication().AddJwtBearer(o => o.Authority = \"https://login\")",
+                "Microsoft.AspNetCore.Authentication.JwtBearer",
                 """
-        },
-        {
-            "OpenId https://login", "WebApplication.CreateBuilder().Services.AddAuthentication().AddOpenIdConnect(o => o.Authority = \"https://login\")", "Microsoft.AspNetCore.Authentication.OpenIdConnect", """
-                namespace Microsoft.Extensions.DependencyInjection;
-                public class OpenIdConnectOptions { public string Authority { get; set; } = ""; }
-                public static class Setup { public static object AddOpenIdConnect(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<OpenIdConnectOptions> configureOptions) => builder; }
+                    namespace Microsoft.Extensions.DependencyInjection;
+                    public class JwtBearerOptions { public string Authority { get; set; } = ""; }
+                    public static class Setup { public static object AddJwtBearer(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<JwtBearerOptions> configureOptions) => builder; }
+                    """
+            },
+            {
+                "OpenId https://login",
+                "WebApplication.CreateBuilder().Services.AddAuthentication().AddOpenIdConnect(o => o.Authority = \"https://login\")",
+                "Microsoft.AspNetCore.Authentication.OpenIdConnect",
                 """
-        },
-        { "MySql Server=my", "new MySqlConnector.MySqlConnection { ConnectionString = \"Server=my\" }", "", "" },
-        { "MongoDb mongodb://m", "new MongoDB.Driver.MongoClient(\"mongodb://m\")", "", "" },
-        { "Cosmos https://a.documents.azure.com", "new Microsoft.Azure.Cosmos.CosmosClient(\"https://a.documents.azure.com\", \"\")", "", "" },
-        {
-            "DynamoDb dynamodb.eu-west-1.amazonaws.com", "new Amazon.DynamoDBv2.AmazonDynamoDBClient(Amazon.RegionEndpoint.EUWest1)", "AWSSDK.DynamoDBv2",
-            "namespace Amazon.DynamoDBv2; public class AmazonDynamoDBClient(Amazon.RegionEndpoint region) { public object At => region; }"
-        },
-        {
-            "Cassandra c1,c2", "Cassandra.Cluster.Builder().AddContactPoints(\"c1\", \"c2\").Build()", "Cassandra", """
-                namespace Cassandra;
-                public class Cluster { public static Builder Builder() => new(); }
-                public class Builder { public Builder AddContactPoints(params string[] addresses) => this; public Cluster Build() => new(); }
+                    namespace Microsoft.Extensions.DependencyInjection;
+                    public class OpenIdConnectOptions { public string Authority { get; set; } = ""; }
+                    public static class Setup { public static object AddOpenIdConnect(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<OpenIdConnectOptions> configureOptions) => builder; }
+                    """
+            },
+            { "MySql Server=my", "new MySqlConnector.MySqlConnection { ConnectionString = \"Server=my\" }", "", "" },
+            { "MongoDb mongodb://m", "new MongoDB.Driver.MongoClient(\"mongodb://m\")", "", "" },
+            {
+                "Cosmos https://a.documents.azure.com",
+                "new Microsoft.Azure.Cosmos.CosmosClient(\"https://a.documents.azure.com\", \"\")",
+                "",
+                ""
+            },
+            {
+                "DynamoDb dynamodb.eu-west-1.amazonaws.com",
+                "new Amazon.DynamoDBv2.AmazonDynamoDBClient(Amazon.RegionEndpoint.EUWest1)",
+                "AWSSDK.DynamoDBv2",
+                "namespace Amazon.DynamoDBv2; public class AmazonDynamoDBClient(Amazon.RegionEndpoint region) { public object At => region; }"
+            },
+            {
+                "Cassandra c1,c2",
+                "Cassandra.Cluster.Builder().AddContactPoints(\"c1\", \"c2\").Build()",
+                "Cassandra",
                 """
-        },
-        {
-            "Oracle Data Source=ora", "new Oracle.ManagedDataAccess.Client.OracleConnection(\"Data Source=ora\")", "Oracle.ManagedDataAccess",
-            "namespace Oracle.ManagedDataAccess.Client; public class OracleConnection(string connectionString) { public string Text => connectionString; }"
-        },
-        {
-            "Firebird DataSource=fb", "new FirebirdSql.Data.FirebirdClient.FbConnection(\"DataSource=fb\")", "FirebirdSql.Data.FirebirdClient",
-            "namespace FirebirdSql.Data.FirebirdClient; public class FbConnection(string connectionString) { public string Text => connectionString; }"
-        },
-        {
-            "ClickHouse Host=ch", "new ClickHouse.Client.ADO.ClickHouseConnection(\"Host=ch\")", "ClickHouse.Client",
-            "namespace ClickHouse.Client.ADO; public class ClickHouseConnection(string connectionString) { public string Text => connectionString; }"
-        },
-        {
-            "InfluxDb http://influx:8086", "new InfluxDB.Client.InfluxDBClient(\"http://influx:8086\", \"\")", "InfluxDB.Client",
-            "namespace InfluxDB.Client; public class InfluxDBClient(string url, string token) { public string Text => url + token; }"
-        },
-        {
-            "Neo4j bolt://neo:7687", "Neo4j.Driver.GraphDatabase.Driver(\"bolt://neo:7687\")", "Neo4j.Driver",
-            "namespace Neo4j.Driver; public static class GraphDatabase { public static object Driver(string uri) => uri; }"
-        },
-        {
-            "Qdrant qdrant", "new Qdrant.Client.QdrantClient(\"qdrant\")", "Qdrant.Client",
-            "namespace Qdrant.Client; public class QdrantClient(string host, int port = 6334) { public string Text => host + port; }"
-        },
-        {
-            "EventStore esdb://events:2113", "EventStore.Client.EventStoreClientSettings.Create(\"esdb://events:2113\")", "EventStore.Client",
-            "namespace EventStore.Client; public class EventStoreClientSettings { public static EventStoreClientSettings Create(string connectionString) => new(); }"
-        },
-        {
-            "PostgreSql Host=pg", "new Marten.StoreOptions().Connection(\"Host=pg\")", "Marten",
-            "namespace Marten; public class StoreOptions { public void Connection(string connectionString) { } }"
-        },
-        {
-            "MongoDb mongo", "MongoDB.Entities.DB.InitAsync(\"shop\", \"mongo\")", "MongoDB.Entities",
-            "namespace MongoDB.Entities; public static class DB { public static System.Threading.Tasks.Task InitAsync(string database, string host = \"127.0.0.1\") => null!; }"
-        },
-        {
-            "Database ?", "System.Data.Common.DbProviderFactories.GetFactory(args[0]).CreateConnection()", "", ""
-        },
-        { "SqlServer Server=sql", Hangfire("UseSqlServerStorage(\"Server=sql\")"), "Hangfire.SqlServer", HangfireStorage("UseSqlServerStorage", "nameOrConnectionString") },
-        { "PostgreSql Host=pg", Hangfire("UsePostgreSqlStorage(\"Host=pg\")"), "Hangfire.PostgreSql", HangfireStorage("UsePostgreSqlStorage", "connectionString") },
-        { "Redis redis:6379", Hangfire("UseRedisStorage(\"redis:6379\")"), "Hangfire.Redis.StackExchange", HangfireStorage("UseRedisStorage", "nameOrConnectionString") },
-        { "MongoDb mongodb://m", Hangfire("UseMongoStorage(\"mongodb://m\")"), "Hangfire.Mongo", HangfireStorage("UseMongoStorage", "connectionString") },
-        { "SqlServer Server=sql", Quartz("UseSqlServer(\"Server=sql\")"), "", "" },
-        { "PostgreSql Host=pg", Quartz("UsePostgres(o => o.ConnectionString = \"Host=pg\")"), "", "" },
-        {
-            "OpenId https://login", "WebApplication.CreateBuilder().Services.AddAuthentication().AddJwtBearer(o => o.Authority = \"https://login\")", "Microsoft.AspNetCore.Authentication.JwtBearer", """
-                namespace Microsoft.Extensions.DependencyInjection;
-                public class JwtBearerOptions { public string Authority { get; set; } = ""; }
-                public static class Setup { public static object AddJwtBearer(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<JwtBearerOptions> configureOptions) => builder; }
+                    namespace Cassandra;
+                    public class Cluster { public static Builder Builder() => new(); }
+                    public class Builder { public Builder AddContactPoints(params string[] addresses) => this; public Cluster Build() => new(); }
+                    """
+            },
+            {
+                "Oracle Data Source=ora",
+                "new Oracle.ManagedDataAccess.Client.OracleConnection(\"Data Source=ora\")",
+                "Oracle.ManagedDataAccess",
+                "namespace Oracle.ManagedDataAccess.Client; public class OracleConnection(string connectionString) { public string Text => connectionString; }"
+            },
+            {
+                "Firebird DataSource=fb",
+                "new FirebirdSql.Data.FirebirdClient.FbConnection(\"DataSource=fb\")",
+                "FirebirdSql.Data.FirebirdClient",
+                "namespace FirebirdSql.Data.FirebirdClient; public class FbConnection(string connectionString) { public string Text => connectionString; }"
+            },
+            {
+                "ClickHouse Host=ch",
+                "new ClickHouse.Client.ADO.ClickHouseConnection(\"Host=ch\")",
+                "ClickHouse.Client",
+                "namespace ClickHouse.Client.ADO; public class ClickHouseConnection(string connectionString) { public string Text => connectionString; }"
+            },
+            {
+                "InfluxDb http://influx:8086",
+                "new InfluxDB.Client.InfluxDBClient(\"http://influx:8086\", \"\")",
+                "InfluxDB.Client",
+                "namespace InfluxDB.Client; public class InfluxDBClient(string url, string token) { public string Text => url + token; }"
+            },
+            {
+                "Neo4j bolt://neo:7687",
+                "Neo4j.Driver.GraphDatabase.Driver(\"bolt://neo:7687\")",
+                "Neo4j.Driver",
+                "namespace Neo4j.Driver; public static class GraphDatabase { public static object Driver(string uri) => uri; }"
+            },
+            {
+                "Qdrant qdrant",
+                "new Qdrant.Client.QdrantClient(\"qdrant\")",
+                "Qdrant.Client",
+                "namespace Qdrant.Client; public class QdrantClient(string host, int port = 6334) { public string Text => host + port; }"
+            },
+            {
+                "EventStore esdb://events:2113",
+                "EventStore.Client.EventStoreClientSettings.Create(\"esdb://events:2113\")",
+                "EventStore.Client",
+                "namespace EventStore.Client; public class EventStoreClientSettings { public static EventStoreClientSettings Create(string connectionString) => new(); }"
+            },
+            {
+                "PostgreSql Host=pg",
+                "new Marten.StoreOptions().Connection(\"Host=pg\")",
+                "Marten",
+                "namespace Marten; public class StoreOptions { public void Connection(string connectionString) { } }"
+            },
+            {
+                "MongoDb mongo",
+                "MongoDB.Entities.DB.InitAsync(\"shop\", \"mongo\")",
+                "MongoDB.Entities",
+                "namespace MongoDB.Entities; public static class DB { public static System.Threading.Tasks.Task InitAsync(string database, string host = \"127.0.0.1\") => null!; }"
+            },
+            { "Database ?", "System.Data.Common.DbProviderFactories.GetFactory(args[0]).CreateConnection()", "", "" },
+            {
+                "SqlServer Server=sql",
+                Hangfire("UseSqlServerStorage(\"Server=sql\")"),
+                "Hangfire.SqlServer",
+                HangfireStorage("UseSqlServerStorage", "nameOrConnectionString")
+            },
+            {
+                "PostgreSql Host=pg",
+                Hangfire("UsePostgreSqlStorage(\"Host=pg\")"),
+                "Hangfire.PostgreSql",
+                HangfireStorage("UsePostgreSqlStorage", "connectionString")
+            },
+            {
+                "Redis redis:6379",
+                Hangfire("UseRedisStorage(\"redis:6379\")"),
+                "Hangfire.Redis.StackExchange",
+                HangfireStorage("UseRedisStorage", "nameOrConnectionString")
+            },
+            {
+                "MongoDb mongodb://m",
+                Hangfire("UseMongoStorage(\"mongodb://m\")"),
+                "Hangfire.Mongo",
+                HangfireStorage("UseMongoStorage", "connectionString")
+            },
+            { "SqlServer Server=sql", Quartz("UseSqlServer(\"Server=sql\")"), "", "" },
+            { "PostgreSql Host=pg", Quartz("UsePostgres(o => o.ConnectionString = \"Host=pg\")"), "", "" },
+            {
+                "OpenId https://login",
+                "WebApplication.CreateBuilder().Services.AddAuthentication().AddJwtBearer(o => o.Authority = \"https://login\")",
+                "Microsoft.AspNetCore.Authentication.JwtBearer",
                 """
-        },
-        {
-            "OpenId https://login", "WebApplication.CreateBuilder().Services.AddAuthentication().AddOpenIdConnect(o => o.Authority = \"https://login\")", "Microsoft.AspNetCore.Authentication.OpenIdConnect", """
-                namespace Microsoft.Extensions.DependencyInjection;
-                public class OpenIdConnectOptions { public string Authority { get; set; } = ""; }
-                public static class Setup { public static object AddOpenIdConnect(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<OpenIdConnectOptions> configureOptions) => builder; }
+                    namespace Microsoft.Extensions.DependencyInjection;
+                    public class JwtBearerOptions { public string Authority { get; set; } = ""; }
+                    public static class Setup { public static object AddJwtBearer(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<JwtBearerOptions> configureOptions) => builder; }
+                    """
+            },
+            {
+                "OpenId https://login",
+                "WebApplication.CreateBuilder().Services.AddAuthentication().AddOpenIdConnect(o => o.Authority = \"https://login\")",
+                "Microsoft.AspNetCore.Authentication.OpenIdConnect",
                 """
-        },
-        { "MySql Server=my", Quartz("UseMySqlConnector(o => o.ConnectionString = \"Server=my\")"), "", "" },
-        { "Oracle Data Source=ora", Quartz("UseOracle(\"Data Source=ora\")"), "", "" },
-        { "Database Server=a", Quartz("UseGenericDatabase(\"a\", o => o.ConnectionString = \"Server=a\")"), "", "" },
-        {
-            "Elasticsearch http://es:9200", "new Elastic.Clients.Elasticsearch.ElasticsearchClientSettings(new Uri(\"http://es:9200\"))", "Elastic.Clients.Elasticsearch",
-            "namespace Elastic.Clients.Elasticsearch; public class ElasticsearchClientSettings(System.Uri uri) { public object At => uri; }"
-        },
-        {
-            "OpenSearch http://os:9200", "new OpenSearch.Client.OpenSearchClient(new Uri(\"http://os:9200\"))", "OpenSearch.Client",
-            "namespace OpenSearch.Client; public class OpenSearchClient(System.Uri uri) { public object At => uri; }"
-        },
-        { "Redis redis:6379", "StackExchange.Redis.ConnectionMultiplexer.SentinelConnect(\"redis:6379\")", "", "" },
-        { "Redis redis:6379", "WebApplication.CreateBuilder().Services.AddStackExchangeRedisCache(o => o.Configuration = \"redis:6379\")", "", "" },
-        { "Redis redis:6379", "WebApplication.CreateBuilder().Services.AddStackExchangeRedisOutputCache(o => o.Configuration = \"redis:6379\")", "", "" },
-        { "Redis redis:6379", "WebApplication.CreateBuilder().Services.AddSignalR().AddStackExchangeRedis(\"redis:6379\")", "", "" },
-        {
-            "Memcached cache", "new Enyim.Caching.Configuration.MemcachedClientOptions().AddServer(\"cache\", 11211)", "EnyimMemcachedCore",
-            "namespace Enyim.Caching.Configuration; public class MemcachedClientOptions { public void AddServer(string address, int port) { } }"
-        },
-        { "RabbitMq rabbit", "new RabbitMQ.Client.ConnectionFactory { HostName = \"rabbit\" }", "", "" },
-        { "Kafka kafka:9092", "new Confluent.Kafka.ProducerConfig { BootstrapServers = \"kafka:9092\" }", "", "" },
-        { "Nats nats://n", "new NATS.Client.Core.NatsConnection(new NATS.Client.Core.NatsOpts { Url = \"nats://n\" })", "", "" },
-        {
-            "Mqtt broker", "new MQTTnet.MqttClientOptionsBuilder().WithTcpServer(\"broker\")", "MQTTnet",
-            "namespace MQTTnet; public class MqttClientOptionsBuilder { public MqttClientOptionsBuilder WithTcpServer(string host, int? port = null) => this; }"
-        },
-        {
-            "Pulsar pulsar://p:6650", "new DotPulsar.PulsarClientBuilder().ServiceUrl(new Uri(\"pulsar://p:6650\"))", "DotPulsar",
-            "namespace DotPulsar; public class PulsarClientBuilder { public PulsarClientBuilder ServiceUrl(System.Uri uri) => this; }"
-        },
-        {
-            "ServiceBus acme.servicebus.windows.net", "new Azure.Messaging.ServiceBus.ServiceBusClient(\"acme.servicebus.windows.net\")", "Azure.Messaging.ServiceBus",
-            "namespace Azure.Messaging.ServiceBus; public class ServiceBusClient(string connectionString) { public string Text => connectionString; }"
-        },
-        { "AzureStorage https://a.blob.core.windows.net", "new Azure.Storage.Blobs.BlobServiceClient(new Uri(\"https://a.blob.core.windows.net\"))", "", "" },
-        {
-            "AzureStorage https://a.queue.core.windows.net", "new Azure.Storage.Queues.QueueClient(new Uri(\"https://a.queue.core.windows.net\"))", "Azure.Storage.Queues",
-            "namespace Azure.Storage.Queues; public class QueueClient(System.Uri queueUri) { public object At => queueUri; }"
-        },
-        {
-            "AzureStorage https://a.table.core.windows.net", "new Azure.Data.Tables.TableServiceClient(new Uri(\"https://a.table.core.windows.net\"))", "Azure.Data.Tables",
-            "namespace Azure.Data.Tables; public class TableServiceClient(System.Uri endpoint) { public object At => endpoint; }"
-        },
-        {
-            "Minio minio:9000", "new MinioClient().WithEndpoint(\"minio:9000\")", "Minio", """
-                public interface IMinioClient { }
-                public class MinioClient : IMinioClient { }
-                public static class MinioClientExtensions { public static IMinioClient WithEndpoint(this IMinioClient minioClient, string endpoint) => minioClient; }
+                    namespace Microsoft.Extensions.DependencyInjection;
+                    public class OpenIdConnectOptions { public string Authority { get; set; } = ""; }
+                    public static class Setup { public static object AddOpenIdConnect(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<OpenIdConnectOptions> configureOptions) => builder; }
+                    """
+            },
+            { "MySql Server=my", Quartz("UseMySqlConnector(o => o.ConnectionString = \"Server=my\")"), "", "" },
+            { "Oracle Data Source=ora", Quartz("UseOracle(\"Data Source=ora\")"), "", "" },
+            { "Database Server=a", Quartz("UseGenericDatabase(\"a\", o => o.ConnectionString = \"Server=a\")"), "", "" },
+            {
+                "Elasticsearch http://es:9200",
+                "new Elastic.Clients.Elasticsearch.ElasticsearchClientSettings(new Uri(\"http://es:9200\"))",
+                "Elastic.Clients.Elasticsearch",
+                "namespace Elastic.Clients.Elasticsearch; public class ElasticsearchClientSettings(System.Uri uri) { public object At => uri; }"
+            },
+            {
+                "OpenSearch http://os:9200",
+                "new OpenSearch.Client.OpenSearchClient(new Uri(\"http://os:9200\"))",
+                "OpenSearch.Client",
+                "namespace OpenSearch.Client; public class OpenSearchClient(System.Uri uri) { public object At => uri; }"
+            },
+            { "Redis redis:6379", "StackExchange.Redis.ConnectionMultiplexer.SentinelConnect(\"redis:6379\")", "", "" },
+            {
+                "Redis redis:6379",
+                "WebApplication.CreateBuilder().Services.AddStackExchangeRedisCache(o => o.Configuration = \"redis:6379\")",
+                "",
+                ""
+            },
+            {
+                "Redis redis:6379",
+                "WebApplication.CreateBuilder().Services.AddStackExchangeRedisOutputCache(o => o.Configuration = \"redis:6379\")",
+                "",
+                ""
+            },
+            {
+                "Redis redis:6379",
+                "WebApplication.CreateBuilder().Services.AddSignalR().AddStackExchangeRedis(\"redis:6379\")",
+                "",
+                ""
+            },
+            {
+                "Memcached cache",
+                "new Enyim.Caching.Configuration.MemcachedClientOptions().AddServer(\"cache\", 11211)",
+                "EnyimMemcachedCore",
+                "namespace Enyim.Caching.Configuration; public class MemcachedClientOptions { public void AddServer(string address, int port) { } }"
+            },
+            { "RabbitMq rabbit", "new RabbitMQ.Client.ConnectionFactory { HostName = \"rabbit\" }", "", "" },
+            { "Kafka kafka:9092", "new Confluent.Kafka.ProducerConfig { BootstrapServers = \"kafka:9092\" }", "", "" },
+            {
+                "Nats nats://n",
+                "new NATS.Client.Core.NatsConnection(new NATS.Client.Core.NatsOpts { Url = \"nats://n\" })",
+                "",
+                ""
+            },
+            {
+                "Mqtt broker",
+                "new MQTTnet.MqttClientOptionsBuilder().WithTcpServer(\"broker\")",
+                "MQTTnet",
+                "namespace MQTTnet; public class MqttClientOptionsBuilder { public MqttClientOptionsBuilder WithTcpServer(string host, int? port = null) => this; }"
+            },
+            {
+                "Pulsar pulsar://p:6650",
+                "new DotPulsar.PulsarClientBuilder().ServiceUrl(new Uri(\"pulsar://p:6650\"))",
+                "DotPulsar",
+                "namespace DotPulsar; public class PulsarClientBuilder { public PulsarClientBuilder ServiceUrl(System.Uri uri) => this; }"
+            },
+            {
+                "ServiceBus acme.servicebus.windows.net",
+                "new Azure.Messaging.ServiceBus.ServiceBusClient(\"acme.servicebus.windows.net\")",
+                "Azure.Messaging.ServiceBus",
+                "namespace Azure.Messaging.ServiceBus; public class ServiceBusClient(string connectionString) { public string Text => connectionString; }"
+            },
+            {
+                "AzureStorage https://a.blob.core.windows.net",
+                "new Azure.Storage.Blobs.BlobServiceClient(new Uri(\"https://a.blob.core.windows.net\"))",
+                "",
+                ""
+            },
+            {
+                "AzureStorage https://a.queue.core.windows.net",
+                "new Azure.Storage.Queues.QueueClient(new Uri(\"https://a.queue.core.windows.net\"))",
+                "Azure.Storage.Queues",
+                "namespace Azure.Storage.Queues; public class QueueClient(System.Uri queueUri) { public object At => queueUri; }"
+            },
+            {
+                "AzureStorage https://a.table.core.windows.net",
+                "new Azure.Data.Tables.TableServiceClient(new Uri(\"https://a.table.core.windows.net\"))",
+                "Azure.Data.Tables",
+                "namespace Azure.Data.Tables; public class TableServiceClient(System.Uri endpoint) { public object At => endpoint; }"
+            },
+            {
+                "Minio minio:9000",
+                "new MinioClient().WithEndpoint(\"minio:9000\")",
+                "Minio",
                 """
-        },
-        { "S3 s3.eu-west-1.amazonaws.com", "new Amazon.S3.AmazonS3Client(Amazon.RegionEndpoint.EUWest1)", "", "" },
-        {
-            "Sqs sqs.eu-west-1.amazonaws.com", "new Amazon.SQS.AmazonSQSClient(Amazon.RegionEndpoint.EUWest1)", "AWSSDK.SQS",
-            "namespace Amazon.SQS; public class AmazonSQSClient(Amazon.RegionEndpoint region) { public object At => region; }"
-        },
-        {
-            "Sns sns.eu-west-1.amazonaws.com", "new Amazon.SimpleNotificationService.AmazonSimpleNotificationServiceClient(Amazon.RegionEndpoint.EUWest1)", "AWSSDK.SimpleNotificationService",
-            "namespace Amazon.SimpleNotificationService; public class AmazonSimpleNotificationServiceClient(Amazon.RegionEndpoint region) { public object At => region; }"
-        },
-        { "Http https://orders.example.org", "new RestSharp.RestClient(\"https://orders.example.org\")", "", "" },
-        {
-            "Http https://orders.example.org", "new Flurl.Http.FlurlClient(\"https://orders.example.org\")", "Flurl.Http",
-            "namespace Flurl.Http; public class FlurlClient(string baseUrl) { public string Text => baseUrl; }"
-        },
-        { "Http https://orders.example.org", "System.Net.WebRequest.Create(\"https://orders.example.org\")", "", "" },
-        { "WebSocket wss://feed.example.org", "new System.Net.WebSockets.ClientWebSocket().ConnectAsync(new Uri(\"wss://feed.example.org\"), default)", "", "" },
-        { "Smtp mail", "new System.Net.Mail.SmtpClient(\"mail\", 25)", "", "" },
-        {
-            "Smtp mail", "new MailKit.Net.Smtp.SmtpClient().ConnectAsync(\"mail\", 25)", "MailKit", """
-                namespace MailKit { public abstract class MailService { public object ConnectAsync(string host, int port) => host; } }
-                namespace MailKit.Net.Smtp { public class SmtpClient : MailService { } }
+                    public interface IMinioClient { }
+                    public class MinioClient : IMinioClient { }
+                    public static class MinioClientExtensions { public static IMinioClient WithEndpoint(this IMinioClient minioClient, string endpoint) => minioClient; }
+                    """
+            },
+            { "S3 s3.eu-west-1.amazonaws.com", "new Amazon.S3.AmazonS3Client(Amazon.RegionEndpoint.EUWest1)", "", "" },
+            {
+                "Sqs sqs.eu-west-1.amazonaws.com",
+                "new Amazon.SQS.AmazonSQSClient(Amazon.RegionEndpoint.EUWest1)",
+                "AWSSDK.SQS",
+                "namespace Amazon.SQS; public class AmazonSQSClient(Amazon.RegionEndpoint region) { public object At => region; }"
+            },
+            {
+                "Sns sns.eu-west-1.amazonaws.com",
+                "new Amazon.SimpleNotificationService.AmazonSimpleNotificationServiceClient(Amazon.RegionEndpoint.EUWest1)",
+                "AWSSDK.SimpleNotificationService",
+                "namespace Amazon.SimpleNotificationService; public class AmazonSimpleNotificationServiceClient(Amazon.RegionEndpoint region) { public object At => region; }"
+            },
+            { "Http https://orders.example.org", "new RestSharp.RestClient(\"https://orders.example.org\")", "", "" },
+            {
+                "Http https://orders.example.org",
+                "new Flurl.Http.FlurlClient(\"https://orders.example.org\")",
+                "Flurl.Http",
+                "namespace Flurl.Http; public class FlurlClient(string baseUrl) { public string Text => baseUrl; }"
+            },
+            { "Http https://orders.example.org", "System.Net.WebRequest.Create(\"https://orders.example.org\")", "", "" },
+            {
+                "WebSocket wss://feed.example.org",
+                "new System.Net.WebSockets.ClientWebSocket().ConnectAsync(new Uri(\"wss://feed.example.org\"), default)",
+                "",
+                ""
+            },
+            { "Smtp mail", "new System.Net.Mail.SmtpClient(\"mail\", 25)", "", "" },
+            {
+                "Smtp mail",
+                "new MailKit.Net.Smtp.SmtpClient().ConnectAsync(\"mail\", 25)",
+                "MailKit",
                 """
-        },
-        { "Tcp legacy", "new System.Net.Sockets.TcpClient().ConnectAsync(\"legacy\", 7000)", "", "" },
-        { "Ldap dc1", "new System.DirectoryServices.Protocols.LdapConnection(\"dc1\")", "", "" },
-        {
-            "Ldap dc1", "new Novell.Directory.Ldap.LdapConnection().ConnectAsync(\"dc1\", 389)", "Novell.Directory.Ldap",
-            "namespace Novell.Directory.Ldap; public class LdapConnection { public object ConnectAsync(string host, int port) => host; }"
-        },
-        {
-            "Sftp files", "new Renci.SshNet.SftpClient(\"files\", \"app\", \"\")", "Renci.SshNet",
-            "namespace Renci.SshNet; public class SftpClient(string host, string username, string password) { public string Text => host + username + password; }"
-        },
-        { "FileShare \\\\files\\reports\\a.csv", "System.IO.File.ReadAllText(\"\\\\\\\\files\\\\reports\\\\a.csv\")", "", "" },
-        { "Ftp files", "new FluentFTP.AsyncFtpClient(\"files\")", "FluentFTP", "namespace FluentFTP; public class AsyncFtpClient(string host) { public string Text => host; }" },
-    };
+                    namespace MailKit { public abstract class MailService { public object ConnectAsync(string host, int port) => host; } }
+                    namespace MailKit.Net.Smtp { public class SmtpClient : MailService { } }
+                    """
+            },
+            { "Tcp legacy", "new System.Net.Sockets.TcpClient().ConnectAsync(\"legacy\", 7000)", "", "" },
+            { "Ldap dc1", "new System.DirectoryServices.Protocols.LdapConnection(\"dc1\")", "", "" },
+            {
+                "Ldap dc1",
+                "new Novell.Directory.Ldap.LdapConnection().ConnectAsync(\"dc1\", 389)",
+                "Novell.Directory.Ldap",
+                "namespace Novell.Directory.Ldap; public class LdapConnection { public object ConnectAsync(string host, int port) => host; }"
+            },
+            {
+                "Sftp files",
+                "new Renci.SshNet.SftpClient(\"files\", \"app\", \"\")",
+                "Renci.SshNet",
+                "namespace Renci.SshNet; public class SftpClient(string host, string username, string password) { public string Text => host + username + password; }"
+            },
+            {
+                "FileShare \\\\files\\reports\\a.csv",
+                "System.IO.File.ReadAllText(\"\\\\\\\\files\\\\reports\\\\a.csv\")",
+                "",
+                ""
+            },
+            {
+                "Ftp files",
+                "new FluentFTP.AsyncFtpClient(\"files\")",
+                "FluentFTP",
+                "namespace FluentFTP; public class AsyncFtpClient(string host) { public string Text => host; }"
+            },
+        };
 
     /// <summary>Of the rows that only an integration of Aspire makes: what is connected to, the method, and its assembly.</summary>
-    public static TheoryData<string, string, string> Integrations => new()
-    {
-        { "EventHubs", "AddAzureEventHubProducerClient", "Aspire.Azure.Messaging.EventHubs" },
-        { "EventHubs", "AddAzureEventProcessorClient", "Aspire.Azure.Messaging.EventHubs" },
-        { "AzureSearch", "AddAzureSearchClient", "Aspire.Azure.Search.Documents" },
-        { "KeyVault", "AddAzureKeyVaultClient", "Aspire.Azure.Security.KeyVault" },
-        { "KeyVault", "AddAzureKeyVaultKeyClient", "Aspire.Azure.Security.KeyVault" },
-        { "KeyVault", "AddAzureKeyVaultSecrets", "Aspire.Azure.Security.KeyVault" },
-        { "LanguageModel", "AddAzureOpenAIClient", "Aspire.Azure.AI.OpenAI" },
-        { "LanguageModel", "AddAzureChatCompletionsClient", "Aspire.Azure.AI.Inference" },
-        { "LanguageModel", "AddOllamaApiClient", "CommunityToolkit.Aspire.OllamaSharp" },
-        { "Milvus", "AddMilvusClient", "Aspire.Milvus.Client" },
-        { "Meilisearch", "AddMeilisearchClient", "CommunityToolkit.Aspire.Meilisearch" },
-        { "RavenDb", "AddRavenDBClient", "CommunityToolkit.Aspire.RavenDB.Client" },
-        { "SurrealDb", "AddSurrealClient", "CommunityToolkit.Aspire.SurrealDb" },
-        { "EventStore", "AddKurrentDBClient", "CommunityToolkit.Aspire.KurrentDB" },
-        { "Minio", "AddMinioClient", "CommunityToolkit.Aspire.Minio.Client" },
-        { "RabbitMq", "AddMassTransitRabbitMq", "CommunityToolkit.Aspire.MassTransit.RabbitMQ" },
-        { "OpenId", "AddKeycloakJwtBearer", "Aspire.Keycloak.Authentication" },
-        { "OpenId", "AddKeycloakOpenIdConnect", "Aspire.Keycloak.Authentication" },
-    };
+    public static TheoryData<string, string, string> Integrations =>
+        new()
+        {
+            { "EventHubs", "AddAzureEventHubProducerClient", "Aspire.Azure.Messaging.EventHubs" },
+            { "EventHubs", "AddAzureEventProcessorClient", "Aspire.Azure.Messaging.EventHubs" },
+            { "AzureSearch", "AddAzureSearchClient", "Aspire.Azure.Search.Documents" },
+            { "KeyVault", "AddAzureKeyVaultClient", "Aspire.Azure.Security.KeyVault" },
+            { "KeyVault", "AddAzureKeyVaultKeyClient", "Aspire.Azure.Security.KeyVault" },
+            { "KeyVault", "AddAzureKeyVaultSecrets", "Aspire.Azure.Security.KeyVault" },
+            { "LanguageModel", "AddAzureOpenAIClient", "Aspire.Azure.AI.OpenAI" },
+            { "LanguageModel", "AddAzureChatCompletionsClient", "Aspire.Azure.AI.Inference" },
+            { "LanguageModel", "AddOllamaApiClient", "CommunityToolkit.Aspire.OllamaSharp" },
+            { "Milvus", "AddMilvusClient", "Aspire.Milvus.Client" },
+            { "Meilisearch", "AddMeilisearchClient", "CommunityToolkit.Aspire.Meilisearch" },
+            { "RavenDb", "AddRavenDBClient", "CommunityToolkit.Aspire.RavenDB.Client" },
+            { "SurrealDb", "AddSurrealClient", "CommunityToolkit.Aspire.SurrealDb" },
+            { "EventStore", "AddKurrentDBClient", "CommunityToolkit.Aspire.KurrentDB" },
+            { "Minio", "AddMinioClient", "CommunityToolkit.Aspire.Minio.Client" },
+            { "RabbitMq", "AddMassTransitRabbitMq", "CommunityToolkit.Aspire.MassTransit.RabbitMQ" },
+            { "OpenId", "AddKeycloakJwtBearer", "Aspire.Keycloak.Authentication" },
+            { "OpenId", "AddKeycloakOpenIdConnect", "Aspire.Keycloak.Authentication" },
+        };
 
     private static FactProbe ProbeOfIntegration(string method, string assembly)
     {
-        var (receiver, type, name) = method == "AddAzureKeyVaultSecrets" ? (".Configuration", "Configuration.IConfigurationManager", "connectionName")
-            : method.Contains("Keycloak", StringComparison.Ordinal) ? (".Services.AddAuthentication()", "AspNetCore.Authentication.AuthenticationBuilder", "serviceName")
+        var (receiver, type, name) =
+            method == "AddAzureKeyVaultSecrets" ? (".Configuration", "Configuration.IConfigurationManager", "connectionName")
+            : method.Contains("Keycloak", StringComparison.Ordinal)
+                ? (".Services.AddAuthentication()", "AspNetCore.Authentication.AuthenticationBuilder", "serviceName")
             : ("", "IHostApplicationBuilder", "connectionName");
-        return Probe($"WebApplication.CreateBuilder(){receiver}.{method}(\"one\")", assembly,
-            $"namespace Microsoft.Extensions.Hosting; public static class Setup {{ public static void {method}(this {type} builder, string {name}) {{ }} }}");
+        return Probe(
+            $"WebApplication.CreateBuilder(){receiver}.{method}(\"one\")",
+            assembly,
+            $"namespace Microsoft.Extensions.Hosting; public static class Setup {{ public static void {method}(this {type} builder, string {name}) {{ }} }}"
+        );
     }
 
     private static string Hangfire(string storage) => "new HangfireConfiguration()." + storage;
 
-    private static string HangfireStorage(string method, string parameter) => $$"""
-        public interface IGlobalConfiguration { }
-        public class HangfireConfiguration : IGlobalConfiguration { }
-        public static class StorageExtensions { public static IGlobalConfiguration {{method}}(this IGlobalConfiguration configuration, string {{parameter}}) => configuration; }
-        """;
+    private static string HangfireStorage(string method, string parameter) =>
+        $$"""
+            public interface IGlobalConfiguration { }
+            public class HangfireConfiguration : IGlobalConfiguration { }
+            public static class StorageExtensions { public static IGlobalConfiguration {{method}}(this IGlobalConfiguration configuration, string {{parameter}}) => configuration; }
+            """;
 
-    private static string Quartz(string storage) => $"WebApplication.CreateBuilder().Services.AddQuartz(q => q.UsePersistentStore(s => s.{storage}))";
+    private static string Quartz(string storage) =>
+        $"WebApplication.CreateBuilder().Services.AddQuartz(q => q.UsePersistentStore(s => s.{storage}))";
 
     private static FactProbe Probe(string statement, string assembly, string declarations) =>
         new($"using Quartz;\n{statement};", libraries: assembly.Length == 0 ? [] : [DeclaredLibrary.Of(assembly, declarations)]);
 
     [Theory]
     [MemberData(nameof(Samples))]
-    public void A_library_of_the_table_is_found_with_its_address(string expected, string statement, string assembly, string declarations)
+    public void A_library_of_the_table_is_found_with_its_address(
+        string expected,
+        string statement,
+        string assembly,
+        string declarations
+    )
     {
         var fact = Assert.Single(Probe(statement, assembly, declarations).Connections);
         Assert.Equal(expected, $"{fact.Server} {fact.Address.Text ?? "?"}");
@@ -247,14 +391,25 @@ public sealed class LibraryTableTests
     public void An_integration_is_found_with_its_name(string server, string method, string assembly)
     {
         var fact = Assert.Single(ProbeOfIntegration(method, assembly).Connections);
-        Assert.Equal((server, server == "OpenId" ? "https+http://one" : "ConnectionStrings:one"), (fact.Server.Name, fact.Address.Key ?? fact.Address.Text));
+        Assert.Equal(
+            (server, server == "OpenId" ? "https+http://one" : "ConnectionStrings:one"),
+            (fact.Server.Name, fact.Address.Key ?? fact.Address.Text)
+        );
     }
 
     [Fact]
     public void Every_row_that_makes_a_connection_has_a_sample()
     {
-        var sampled = Samples.Select(s => s.Data).SelectMany(s => Probe(s.Item2, s.Item3, s.Item4).Libraries)
-            .Concat(Integrations.Select(s => s.Data).SelectMany(s => ProbeOfIntegration(s.Item2, s.Item3).Libraries)).ToHashSet();
-        Assert.Equal([], LibraryTable.Rows.Where(l => l.Clients.Length > 0 && !sampled.Contains(l)).Select(l => $"{l.Server} through {string.Join(' ', l.Packages)}"));
+        var sampled = Samples
+            .Select(s => s.Data)
+            .SelectMany(s => Probe(s.Item2, s.Item3, s.Item4).Libraries)
+            .Concat(Integrations.Select(s => s.Data).SelectMany(s => ProbeOfIntegration(s.Item2, s.Item3).Libraries))
+            .ToHashSet();
+        Assert.Equal(
+            [],
+            LibraryTable
+                .Rows.Where(l => l.Clients.Length > 0 && !sampled.Contains(l))
+                .Select(l => $"{l.Server} through {string.Join(' ', l.Packages)}")
+        );
     }
 }

@@ -12,10 +12,18 @@ namespace SpofAnalyzers.Tests.Rules;
 public sealed partial class FactContextsTests
 {
     private static FactContext? Of(
-        string[] options, OutputKind kind = OutputKind.ConsoleApplication, string assembly = "Contoso.Shop", MetadataReference[]? references = null)
+        string[] options,
+        OutputKind kind = OutputKind.ConsoleApplication,
+        string assembly = "Contoso.Shop",
+        MetadataReference[]? references = null
+    )
     {
-        var compilation = CSharpCompilation.Create(assembly, [CSharpSyntaxTree.ParseText("class A;")], references ?? [.. ReferenceBag.All],
-            new CSharpCompilationOptions(kind));
+        var compilation = CSharpCompilation.Create(
+            assembly,
+            [CSharpSyntaxTree.ParseText("class A;")],
+            references ?? [.. ReferenceBag.All],
+            new CSharpCompilationOptions(kind)
+        );
         return FactContexts.ContextOfCompilation(compilation, new AnalyzerOptions([], new Provider(options)));
     }
 
@@ -25,7 +33,9 @@ public sealed partial class FactContextsTests
     private static byte[] Emit(string assembly)
     {
         using var stream = new MemoryStream();
-        var result = CSharpCompilation.Create(assembly, [], ReferenceBag.FrameworkOnly, new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary)).Emit(stream);
+        var result = CSharpCompilation
+            .Create(assembly, [], ReferenceBag.FrameworkOnly, new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary))
+            .Emit(stream);
         Assert.True(result.Success);
         return stream.ToArray();
     }
@@ -61,7 +71,8 @@ public sealed partial class FactContextsTests
     [InlineData("nunit.framework")]
     [InlineData("BenchmarkDotNet")]
     [InlineData("Microsoft.AspNetCore.Components.WebAssembly")]
-    public void Their_frameworks_are_known_by_reference(string assembly) => Assert.Null(Of([], references: [.. ReferenceBag.All, Fake(assembly)]));
+    public void Their_frameworks_are_known_by_reference(string assembly) =>
+        Assert.Null(Of([], references: [.. ReferenceBag.All, Fake(assembly)]));
 
     [Theory]
     [InlineData("Contoso.Shop.Tests")]
@@ -72,8 +83,14 @@ public sealed partial class FactContextsTests
     public void Own_domains_are_inferred_from_the_root_namespace_and_the_repository()
     {
         Assert.Equal(["contoso"], Of([])!.Options.Hosts.OwnDomains);
-        Assert.Equal(["fabrikam.com", "contoso"], Of(["build_property.RepositoryUrl = https://git.fabrikam.com/x"])!.Options.Hosts.OwnDomains);
-        Assert.Equal(["fabrikam.co.uk", "contoso"], Of(["build_property.PackageProjectUrl = https://www.fabrikam.co.uk/x"])!.Options.Hosts.OwnDomains);
+        Assert.Equal(
+            ["fabrikam.com", "contoso"],
+            Of(["build_property.RepositoryUrl = https://git.fabrikam.com/x"])!.Options.Hosts.OwnDomains
+        );
+        Assert.Equal(
+            ["fabrikam.co.uk", "contoso"],
+            Of(["build_property.PackageProjectUrl = https://www.fabrikam.co.uk/x"])!.Options.Hosts.OwnDomains
+        );
         Assert.Equal(["contoso"], Of(["build_property.RepositoryUrl = https://github.com/x/y"])!.Options.Hosts.OwnDomains);
         Assert.Empty(Of([], assembly: "Microsoft.Shop")!.Options.Hosts.OwnDomains);
     }
@@ -81,10 +98,13 @@ public sealed partial class FactContextsTests
     [Fact]
     public void Lists_pairs_and_choices_are_read()
     {
-        var options = Of(
-        [
-            "spof.internal_domains = corp.contoso.com; fabrikam.net", "spof.third_party_hosts = pay.bank.eu=payments, sms.eu",
-            "spof.ignored_environments = Demo", "SPOF4001.min_tier = a", "spof.application_kind = library", "spof.allowed_hosts = x.eu",
+        var options = Of([
+            "spof.internal_domains = corp.contoso.com; fabrikam.net",
+            "spof.third_party_hosts = pay.bank.eu=payments, sms.eu",
+            "spof.ignored_environments = Demo",
+            "SPOF4001.min_tier = a",
+            "spof.application_kind = library",
+            "spof.allowed_hosts = x.eu",
         ])!.Options;
         Assert.Equal(["corp.contoso.com", "fabrikam.net"], options.Hosts.OwnDomains);
         Assert.Equal([new("pay.bank.eu", "payments"), new("sms.eu", "third party")], options.Hosts.ThirdPartyHosts);
@@ -107,8 +127,12 @@ public sealed partial class FactContextsTests
     public void The_rule_pages_name_the_options_that_are_read_and_no_other()
     {
         var read = typeof(OptionKeys).GetFields().Select(f => (string)f.GetRawConstantValue()!).Order(StringComparer.Ordinal);
-        var named = Directory.GetFiles(Checkout.Folder("docs", "rules"), "*.md").SelectMany(p => OptionKey().Matches(File.ReadAllText(p)))
-            .Select(m => m.Groups["key"].Value).Distinct().Order(StringComparer.Ordinal);
+        var named = Directory
+            .GetFiles(Checkout.Folder("docs", "rules"), "*.md")
+            .SelectMany(p => OptionKey().Matches(File.ReadAllText(p)))
+            .Select(m => m.Groups["key"].Value)
+            .Distinct()
+            .Order(StringComparer.Ordinal);
         Assert.Equal(read, named);
     }
 
@@ -118,7 +142,9 @@ public sealed partial class FactContextsTests
 
     private sealed class Provider(string[] lines) : AnalyzerConfigOptionsProvider
     {
-        private readonly Values _values = new(lines.Select(l => l.Split('=', 2)).ToDictionary(p => p[0].Trim(), p => p[1].Trim(), StringComparer.OrdinalIgnoreCase));
+        private readonly Values _values = new(
+            lines.Select(l => l.Split('=', 2)).ToDictionary(p => p[0].Trim(), p => p[1].Trim(), StringComparer.OrdinalIgnoreCase)
+        );
 
         public override AnalyzerConfigOptions GlobalOptions => _values;
 
@@ -128,7 +154,8 @@ public sealed partial class FactContextsTests
 
         private sealed class Values(Dictionary<string, string> values) : AnalyzerConfigOptions
         {
-            public override bool TryGetValue(string key, [NotNullWhen(true)] out string? value) => values.TryGetValue(key, out value);
+            public override bool TryGetValue(string key, [NotNullWhen(true)] out string? value) =>
+                values.TryGetValue(key, out value);
         }
     }
 }

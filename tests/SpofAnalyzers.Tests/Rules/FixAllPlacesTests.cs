@@ -22,7 +22,15 @@ public sealed class FixAllPlacesTests
         foreach (var scope in new[] { FixAllScope.Document, FixAllScope.Project, FixAllScope.Solution })
         {
             var fix = new RenameFix();
-            var context = new FixAllContext(document, fix, scope, key!, fix.FixableDiagnosticIds, new EachClass(), TestContext.Current.CancellationToken);
+            var context = new FixAllContext(
+                document,
+                fix,
+                scope,
+                key!,
+                fix.FixableDiagnosticIds,
+                new EachClass(),
+                TestContext.Current.CancellationToken
+            );
             var action = await fix.GetFixAllProvider()!.GetFixAsync(context);
             Assert.Equal(after, action is null ? null : await TextAsync(action, document));
         }
@@ -44,8 +52,16 @@ public sealed class FixAllPlacesTests
             var name = type.Identifier.Text;
             if (name != "Broken")
             {
-                var renamed = SyntaxFactory.Identifier(name.Replace("Old", "New", StringComparison.Ordinal)).WithTriviaFrom(type.Identifier);
-                Offer(context, diagnostic, "Rename", () => root.ReplaceNode(type, type.WithIdentifier(renamed)), repeatable: name != "Alone");
+                var renamed = SyntaxFactory
+                    .Identifier(name.Replace("Old", "New", StringComparison.Ordinal))
+                    .WithTriviaFrom(type.Identifier);
+                Offer(
+                    context,
+                    diagnostic,
+                    "Rename",
+                    () => root.ReplaceNode(type, type.WithIdentifier(renamed)),
+                    repeatable: name != "Alone"
+                );
             }
 
             return Task.CompletedTask;
@@ -54,15 +70,27 @@ public sealed class FixAllPlacesTests
 
     private sealed class EachClass : FixAllContext.DiagnosticProvider
     {
-        private static readonly DiagnosticDescriptor Rule = new DefaultRulesAnalyzer().SupportedDiagnostics.Single(r => r.Id == "SPOF3006");
+        private static readonly DiagnosticDescriptor Rule = new DefaultRulesAnalyzer().SupportedDiagnostics.Single(r =>
+            r.Id == "SPOF3006"
+        );
 
-        public override async Task<IEnumerable<Diagnostic>> GetDocumentDiagnosticsAsync(Document document, CancellationToken cancellationToken) =>
-            (await document.GetSyntaxRootAsync(cancellationToken))!.DescendantNodes().OfType<ClassDeclarationSyntax>().Select(c => Diagnostic.Create(Rule, c.GetLocation()));
+        public override async Task<IEnumerable<Diagnostic>> GetDocumentDiagnosticsAsync(
+            Document document,
+            CancellationToken cancellationToken
+        ) =>
+            (await document.GetSyntaxRootAsync(cancellationToken))!
+                .DescendantNodes()
+                .OfType<ClassDeclarationSyntax>()
+                .Select(c => Diagnostic.Create(Rule, c.GetLocation()));
 
-        public override Task<IEnumerable<Diagnostic>> GetAllDiagnosticsAsync(Project project, CancellationToken cancellationToken) =>
-            GetDocumentDiagnosticsAsync(project.Documents.Single(), cancellationToken);
+        public override Task<IEnumerable<Diagnostic>> GetAllDiagnosticsAsync(
+            Project project,
+            CancellationToken cancellationToken
+        ) => GetDocumentDiagnosticsAsync(project.Documents.Single(), cancellationToken);
 
-        public override Task<IEnumerable<Diagnostic>> GetProjectDiagnosticsAsync(Project project, CancellationToken cancellationToken) =>
-            Task.FromResult<IEnumerable<Diagnostic>>([]);
+        public override Task<IEnumerable<Diagnostic>> GetProjectDiagnosticsAsync(
+            Project project,
+            CancellationToken cancellationToken
+        ) => Task.FromResult<IEnumerable<Diagnostic>>([]);
     }
 }

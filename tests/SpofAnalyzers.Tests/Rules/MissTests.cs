@@ -55,36 +55,53 @@ public sealed class MissTests
 
     [Fact]
     public async Task The_counter_sees_what_is_bound() =>
-        Assert.Equal(1, await BoundFilesAsync(Everyday + """
-            public sealed class Quotes
-            {
-                private static readonly HttpClient Http = new() { BaseAddress = new Uri(Where()) };
+        Assert.Equal(
+            1,
+            await BoundFilesAsync(
+                Everyday
+                    + """
+                    public sealed class Quotes
+                    {
+                        private static readonly HttpClient Http = new() { BaseAddress = new Uri(Where()) };
 
-                private static string Where() => "https://quotes.acme.com/";
+                        private static string Where() => "https://quotes.acme.com/";
 
-                public Task<string> NewestAsync() => Http.GetStringAsync("newest");
-            }
-            """));
+                        public Task<string> NewestAsync() => Http.GetStringAsync("newest");
+                    }
+                    """
+            )
+        );
 
     private static async Task<int> BoundFilesAsync(string source)
     {
         var parse = new CSharpParseOptions(LanguageVersion.Latest, DocumentationMode.None);
         var compilation = CSharpCompilation.Create(
             "Shop",
-            [CSharpSyntaxTree.ParseText(source, parse, "Program.cs"), CSharpSyntaxTree.ParseText(RuleTest.Usings, parse, "Usings.g.cs")],
+            [
+                CSharpSyntaxTree.ParseText(source, parse, "Program.cs"),
+                CSharpSyntaxTree.ParseText(RuleTest.Usings, parse, "Usings.g.cs"),
+            ],
             ReferenceBag.All,
-            new CSharpCompilationOptions(OutputKind.ConsoleApplication, nullableContextOptions: NullableContextOptions.Enable));
+            new CSharpCompilationOptions(OutputKind.ConsoleApplication, nullableContextOptions: NullableContextOptions.Enable)
+        );
         Assert.DoesNotContain(compilation.GetDiagnostics(), d => d.Severity == DiagnosticSeverity.Error);
         var probe = new ContextProbe();
         await new CompilationWithAnalyzers(
             compilation,
             [.. AllAnalyzers(), probe],
-            new CompilationWithAnalyzersOptions(new AnalyzerOptions([]), null, concurrentAnalysis: false, logAnalyzerExecutionTime: false)).GetAnalyzerDiagnosticsAsync();
+            new CompilationWithAnalyzersOptions(
+                new AnalyzerOptions([]),
+                null,
+                concurrentAnalysis: false,
+                logAnalyzerExecutionTime: false
+            )
+        ).GetAnalyzerDiagnosticsAsync();
         return Assert.IsType<FactContext>(probe.Context).BoundFiles;
     }
 
     private static IEnumerable<DiagnosticAnalyzer> AllAnalyzers() =>
-        typeof(SpofAnalyzer).Assembly.GetTypes()
+        typeof(SpofAnalyzer)
+            .Assembly.GetTypes()
             .Where(t => !t.IsAbstract && typeof(DiagnosticAnalyzer).IsAssignableFrom(t))
             .Select(t => (DiagnosticAnalyzer)Activator.CreateInstance(t)!);
 
@@ -94,7 +111,7 @@ public sealed class MissTests
     private sealed class ContextProbe : DiagnosticAnalyzer
     {
         public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
-            [new("PROBE", "Probe", "Probe", "Test", DiagnosticSeverity.Warning, isEnabledByDefault: true)];
+        [new("PROBE", "Probe", "Probe", "Test", DiagnosticSeverity.Warning, isEnabledByDefault: true)];
 
         public FactContext? Context { get; private set; }
 
@@ -102,7 +119,9 @@ public sealed class MissTests
         {
             context.EnableConcurrentExecution();
             context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
-            context.RegisterCompilationStartAction(start => Context = FactContexts.ContextOfCompilation(start.Compilation, start.Options));
+            context.RegisterCompilationStartAction(start =>
+                Context = FactContexts.ContextOfCompilation(start.Compilation, start.Options)
+            );
         }
     }
 }

@@ -10,26 +10,41 @@ namespace SpofAnalyzers.Tests.Rules;
 /// </summary>
 public sealed class MissingLibraryTests
 {
-    private static Task VerifyAsync(string rule, string services, string app = "") => VerifyAsync(new DefaultRulesAnalyzer(), rule, services, app);
+    private static Task VerifyAsync(string rule, string services, string app = "") =>
+        VerifyAsync(new DefaultRulesAnalyzer(), rule, services, app);
 
-    private static Task VerifyAsync(DiagnosticAnalyzer analyzer, string rule, string services, string app) => new RuleTest { Analyzer = analyzer, Rule = rule, LacksLibrary = true }.VerifyAsync($$"""
-        using Microsoft.AspNetCore.SignalR;
-        var builder = WebApplication.CreateBuilder(args);
-        {{services}}
-        var app = builder.Build();
-        {{app}}
-        class Chat : Hub { public Task Say(string words) => Clients.All.SendAsync("said", words); }
-        """);
+    private static Task VerifyAsync(DiagnosticAnalyzer analyzer, string rule, string services, string app) =>
+        new RuleTest
+        {
+            Analyzer = analyzer,
+            Rule = rule,
+            LacksLibrary = true,
+        }.VerifyAsync(
+            $$"""
+            using Microsoft.AspNetCore.SignalR;
+            var builder = WebApplication.CreateBuilder(args);
+            {{services}}
+            var app = builder.Build();
+            {{app}}
+            class Chat : Hub { public Task Say(string words) => Clients.All.SendAsync("said", words); }
+            """
+        );
 
     [Theory]
     [InlineData("builder.AddShopPlatform();")]
     [InlineData("builder.Services.AddShopPlatform();")]
     [InlineData("builder.Host.UseShopPlatform();")]
     [InlineData("builder.AddShopPlatform(platform => platform.Name = \"orders\");")]
-    public Task A_set_up_that_is_not_at_hand_may_register_a_cache_keys_or_a_backplane(string setup) => Task.WhenAll(
-        VerifyAsync("SPOF4003", setup + " builder.Services.AddControllersWithViews(); builder.Services.AddSession();", "app.UseSession();"),
-        VerifyAsync("SPOF4004", setup + " builder.Services.AddControllersWithViews();"),
-        VerifyAsync("SPOF4005", setup + " builder.Services.AddSignalR();", "app.MapHub<Chat>(\"/chat\");"));
+    public Task A_set_up_that_is_not_at_hand_may_register_a_cache_keys_or_a_backplane(string setup) =>
+        Task.WhenAll(
+            VerifyAsync(
+                "SPOF4003",
+                setup + " builder.Services.AddControllersWithViews(); builder.Services.AddSession();",
+                "app.UseSession();"
+            ),
+            VerifyAsync("SPOF4004", setup + " builder.Services.AddControllersWithViews();"),
+            VerifyAsync("SPOF4005", setup + " builder.Services.AddSignalR();", "app.MapHub<Chat>(\"/chat\");")
+        );
 
     [Theory]
     [InlineData("builder.Services.AddSwaggerGen();")]
@@ -37,10 +52,16 @@ public sealed class MissingLibraryTests
     [InlineData("if (builder.Environment.IsDevelopment()) { builder.AddShopPlatform(); }")]
     [InlineData("var settings = new Dictionary<string, string>(); settings.AddShopPlatform();")]
     [InlineData("builder.Services.AddControllers(1, 2, 3);")]
-    public Task What_a_well_known_library_or_nothing_of_the_host_is_called_hides_nothing(string setup) => Task.WhenAll(
-        VerifyAsync("SPOF4003", setup + " builder.Services.AddControllersWithViews(); builder.Services.[|AddSession|]();", "app.UseSession();"),
-        VerifyAsync("SPOF4004", setup + " builder.Services.[|AddControllersWithViews|]();"),
-        VerifyAsync("SPOF4005", setup + " builder.Services.[|AddSignalR|]();", "app.MapHub<Chat>(\"/chat\");"));
+    public Task What_a_well_known_library_or_nothing_of_the_host_is_called_hides_nothing(string setup) =>
+        Task.WhenAll(
+            VerifyAsync(
+                "SPOF4003",
+                setup + " builder.Services.AddControllersWithViews(); builder.Services.[|AddSession|]();",
+                "app.UseSession();"
+            ),
+            VerifyAsync("SPOF4004", setup + " builder.Services.[|AddControllersWithViews|]();"),
+            VerifyAsync("SPOF4005", setup + " builder.Services.[|AddSignalR|]();", "app.MapHub<Chat>(\"/chat\");")
+        );
 
     [Theory]
     [InlineData("app.MapShopEndpoints(); app.Run();")]
@@ -69,12 +90,18 @@ public sealed class MissingLibraryTests
     [InlineData("builder.AddServiceDefaults();")]
     [InlineData("builder.AddShopServiceDefaults();")]
     [InlineData("builder.Services.AddShopResilience();")]
-    public Task Defaults_that_are_not_at_hand_may_make_every_client_resilient(string setup) => VerifyAsync(new Spof3001Analyzer(), "SPOF3001", setup + Payments, Charge);
+    public Task Defaults_that_are_not_at_hand_may_make_every_client_resilient(string setup) =>
+        VerifyAsync(new Spof3001Analyzer(), "SPOF3001", setup + Payments, Charge);
 
     [Theory]
     [InlineData("builder.Services.AddSwaggerGen();")]
     [InlineData("builder.Services.AddShopPrices();")]
     [InlineData("if (builder.Environment.IsDevelopment()) { builder.AddServiceDefaults(); }")]
     public Task A_set_up_that_does_not_speak_of_it_makes_none_resilient(string setup) =>
-        VerifyAsync(new Spof3001Analyzer(), "SPOF3001", setup + Payments.Replace("AddHttpClient", "[|AddHttpClient|]", StringComparison.Ordinal), Charge);
+        VerifyAsync(
+            new Spof3001Analyzer(),
+            "SPOF3001",
+            setup + Payments.Replace("AddHttpClient", "[|AddHttpClient|]", StringComparison.Ordinal),
+            Charge
+        );
 }

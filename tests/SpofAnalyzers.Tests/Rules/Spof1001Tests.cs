@@ -8,20 +8,21 @@ public sealed class Spof1001Tests
     private static RuleTest Rule { get; } = new() { Analyzer = new Spof1001Analyzer() };
 
     /// <summary>A program whose class runs the statement.</summary>
-    private static string Program(string statement, string members = "") => $$"""
-        using System.Net;
-        using System.Net.Sockets;
-        class Program
-        {
-            static void Main() { }
-            {{members}}
-            public async Task Run(HttpClient http, IConfiguration configuration, string tenant)
+    private static string Program(string statement, string members = "") =>
+        $$"""
+            using System.Net;
+            using System.Net.Sockets;
+            class Program
             {
-                await Task.Yield();
-                {{statement}}
+                static void Main() { }
+                {{members}}
+                public async Task Run(HttpClient http, IConfiguration configuration, string tenant)
+                {
+                    await Task.Yield();
+                    {{statement}}
+                }
             }
-        }
-        """;
+            """;
 
     private static Task Fires(string statement, string members = "") => Rule.VerifyAsync(Program(statement, members));
 
@@ -40,7 +41,9 @@ public sealed class Spof1001Tests
     [InlineData("var m = new HttpRequestMessage { RequestUri = new Uri([|\"https://orders.shop.com/v1\"|]) };")]
     [InlineData("await http.GetAsync([|$\"https://orders.shop.com/{tenant}\"|]);")]
     [InlineData("await http.GetAsync([|\"https://orders.shop.com/\" + tenant|]);")]
-    [InlineData("await new System.Net.WebSockets.ClientWebSocket().ConnectAsync(new Uri([|\"wss://feed.warehouse-partner.de\"|]), default);")]
+    [InlineData(
+        "await new System.Net.WebSockets.ClientWebSocket().ConnectAsync(new Uri([|\"wss://feed.warehouse-partner.de\"|]), default);"
+    )]
     [InlineData("using var mail = new System.Net.Mail.SmtpClient([|\"smtp.shop.com\"|], 587);")]
     [InlineData("using var mail = new System.Net.Mail.SmtpClient { Host = [|\"smtp.shop.com\"|] };")]
     [InlineData("using var tcp = new TcpClient([|\"legacy.shop.com\"|], 9000);")]
@@ -55,8 +58,12 @@ public sealed class Spof1001Tests
     [InlineData("if (http.BaseAddress is null) { http.BaseAddress = new Uri(\"https://orders.shop.com\"); }")]
     [InlineData("if (http.BaseAddress is not null) { return; } http.BaseAddress = new Uri(\"https://orders.shop.com\");")]
     [InlineData("http.BaseAddress ??= new Uri(\"https://orders.shop.com\");")]
-    [InlineData("var o = new Microsoft.EntityFrameworkCore.DbContextOptionsBuilder(); if (!o.IsConfigured) { Microsoft.EntityFrameworkCore.SqlServerDbContextOptionsExtensions.UseSqlServer(o, \"Server=sql.shop.com\"); }")]
-    [InlineData("var o = new Microsoft.EntityFrameworkCore.DbContextOptionsBuilder(); if (o.IsConfigured) return; Microsoft.EntityFrameworkCore.SqlServerDbContextOptionsExtensions.UseSqlServer(o, \"Server=sql.shop.com\");")]
+    [InlineData(
+        "var o = new Microsoft.EntityFrameworkCore.DbContextOptionsBuilder(); if (!o.IsConfigured) { Microsoft.EntityFrameworkCore.SqlServerDbContextOptionsExtensions.UseSqlServer(o, \"Server=sql.shop.com\"); }"
+    )]
+    [InlineData(
+        "var o = new Microsoft.EntityFrameworkCore.DbContextOptionsBuilder(); if (o.IsConfigured) return; Microsoft.EntityFrameworkCore.SqlServerDbContextOptionsExtensions.UseSqlServer(o, \"Server=sql.shop.com\");"
+    )]
     public Task An_address_that_is_set_only_where_none_is(string statement) => Silent(statement);
 
     [Theory]
@@ -74,53 +81,80 @@ public sealed class Spof1001Tests
     [InlineData("new Npgsql.NpgsqlConnectionStringBuilder { Host = [|\"pg.shop.com\"|] }")]
     [InlineData("StackExchange.Redis.ConnectionMultiplexer.Connect([|\"redis.shop.com:6379,abortConnect=false\"|])")]
     [InlineData("new RabbitMQ.Client.ConnectionFactory { HostName = [|\"mq.shop.com\"|] }")]
-    [InlineData("new Microsoft.EntityFrameworkCore.DbContextOptionsBuilder().UseSqlServer([|\"Server=sql.shop.com;Database=orders\"|])")]
-    [InlineData("new Microsoft.EntityFrameworkCore.DbContextOptionsBuilder().UseNpgsql([|\"Host=pg.shop.com;Database=orders\"|])")]
+    [InlineData(
+        "new Microsoft.EntityFrameworkCore.DbContextOptionsBuilder().UseSqlServer([|\"Server=sql.shop.com;Database=orders\"|])"
+    )]
+    [InlineData(
+        "new Microsoft.EntityFrameworkCore.DbContextOptionsBuilder().UseNpgsql([|\"Host=pg.shop.com;Database=orders\"|])"
+    )]
     public Task Constants_that_reach_a_store_or_broker(string expression) =>
         Rule.VerifyAsync("using Microsoft.EntityFrameworkCore;\n" + Program($"var connection = {expression};"));
 
     [Fact]
-    public Task Registration_in_a_top_level_program() => Rule.VerifyAsync("""
-        var builder = WebApplication.CreateBuilder(args);
-        builder.Services.AddHttpClient("orders", c => c.BaseAddress = new Uri([|"https://orders.shop.com"|]));
-        """);
+    public Task Registration_in_a_top_level_program() =>
+        Rule.VerifyAsync(
+            """
+            var builder = WebApplication.CreateBuilder(args);
+            builder.Services.AddHttpClient("orders", c => c.BaseAddress = new Uri([|"https://orders.shop.com"|]));
+            """
+        );
 
     [Fact]
-    public Task A_constant_with_two_sinks_is_reported_once() => Rule.VerifyAsync("""
-        class Program { static void Main() { } }
-        static class Hosts { public const string Orders = [|"https://orders.shop.com"|]; }
-        class A(HttpClient http) { public Task Get() => http.GetAsync(Hosts.Orders); }
-        class B(HttpClient http) { public Task Get() => http.GetAsync(Hosts.Orders); }
-        """);
+    public Task A_constant_with_two_sinks_is_reported_once() =>
+        Rule.VerifyAsync(
+            """
+            class Program { static void Main() { } }
+            static class Hosts { public const string Orders = [|"https://orders.shop.com"|]; }
+            class A(HttpClient http) { public Task Get() => http.GetAsync(Hosts.Orders); }
+            class B(HttpClient http) { public Task Get() => http.GetAsync(Hosts.Orders); }
+            """
+        );
 
     [Fact]
-    public Task A_public_static_readonly_address_in_another_file() => Rule.VerifyAsync("""
-        await Orders.Get(new HttpClient());
-        """, """
-        public static class Hosts { public static readonly Uri Orders = new([|"https://orders.shop.com"|]); }
-        public static class Orders { public static Task Get(HttpClient http) => http.GetAsync(Hosts.Orders); }
-        """);
+    public Task A_public_static_readonly_address_in_another_file() =>
+        Rule.VerifyAsync(
+            """
+            await Orders.Get(new HttpClient());
+            """,
+            """
+            public static class Hosts { public static readonly Uri Orders = new([|"https://orders.shop.com"|]); }
+            public static class Orders { public static Task Get(HttpClient http) => http.GetAsync(Hosts.Orders); }
+            """
+        );
 
     [Fact]
-    public Task A_static_readonly_address() => Fires("await http.GetAsync(Orders);", "private static readonly Uri Orders = new([|\"https://orders.shop.com\"|]);");
+    public Task A_static_readonly_address() =>
+        Fires("await http.GetAsync(Orders);", "private static readonly Uri Orders = new([|\"https://orders.shop.com\"|]);");
 
     [Fact]
     public async Task The_finding_stands_at_the_constant_and_points_to_the_sink()
     {
-        var found = Assert.Single(await Rule.RunAsync(Program("await http.GetAsync(Orders);", "const string Orders = \"https://orders.shop.com/v1\";")));
+        var found = Assert.Single(
+            await Rule.RunAsync(Program("await http.GetAsync(Orders);", "const string Orders = \"https://orders.shop.com/v1\";"))
+        );
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
         Assert.Equal("\"https://orders.shop.com/v1\"", Text(found.Location));
         Assert.Equal("http.GetAsync(Orders)", Text(Assert.Single(found.AdditionalLocations)));
-        Assert.Equal(("http", "orders.shop.com", null), (found.Properties["dependencyKind"], found.Properties["host"], found.Properties["category"]));
+        Assert.Equal(
+            ("http", "orders.shop.com", null),
+            (found.Properties["dependencyKind"], found.Properties["host"], found.Properties["category"])
+        );
         Assert.StartsWith("Program depends on 'orders.shop.com'", found.GetMessage(null), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task No_part_of_a_connection_string_but_its_host_is_shown()
     {
-        var found = Assert.Single(await Rule.RunAsync(Program(
-            "var c = new Npgsql.NpgsqlConnection(\"Host=pg.shop.com;Username=app;Password=hunter2\");")));
-        Assert.DoesNotContain("hunter2", found.GetMessage(null) + string.Join(" ", found.Properties.Values), StringComparison.Ordinal);
+        var found = Assert.Single(
+            await Rule.RunAsync(
+                Program("var c = new Npgsql.NpgsqlConnection(\"Host=pg.shop.com;Username=app;Password=hunter2\");")
+            )
+        );
+        Assert.DoesNotContain(
+            "hunter2",
+            found.GetMessage(null) + string.Join(" ", found.Properties.Values),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -133,36 +167,61 @@ public sealed class Spof1001Tests
         Assert.Equal(severity, Assert.Single(await Rule.RunAsync(Program($"await http.GetAsync(\"{address}\");"))).Severity);
 
     [Theory]
-    [InlineData("builder.Services.AddCors(o => o.AddDefaultPolicy(p => p.WithOrigins(\"https://www.warehouse.de\")));", DiagnosticSeverity.Warning)]
-    [InlineData("builder.Services.AddCors(o => o.AddDefaultPolicy(p => p.WithOrigins(\"https://www.elsewhere.de\")));", DiagnosticSeverity.Info)]
+    [InlineData(
+        "builder.Services.AddCors(o => o.AddDefaultPolicy(p => p.WithOrigins(\"https://www.warehouse.de\")));",
+        DiagnosticSeverity.Warning
+    )]
+    [InlineData(
+        "builder.Services.AddCors(o => o.AddDefaultPolicy(p => p.WithOrigins(\"https://www.elsewhere.de\")));",
+        DiagnosticSeverity.Info
+    )]
     public async Task A_host_beside_the_front_end_is_the_owners(string cors, DiagnosticSeverity severity) =>
-        Assert.Equal(severity, Assert.Single(await Rule.RunAsync($"""
-            var builder = WebApplication.CreateBuilder(args);
-            {cors}
-            builder.Services.AddHttpClient("stock", c => c.BaseAddress = new Uri("https://api.warehouse.de"));
-            builder.Build().Run();
-            """)).Severity);
+        Assert.Equal(
+            severity,
+            Assert
+                .Single(
+                    await Rule.RunAsync(
+                        $"""
+                        var builder = WebApplication.CreateBuilder(args);
+                        {cors}
+                        builder.Services.AddHttpClient("stock", c => c.BaseAddress = new Uri("https://api.warehouse.de"));
+                        builder.Build().Run();
+                        """
+                    )
+                )
+                .Severity
+        );
 
     [Theory]
     [InlineData("Host=pg-01.prod.warehouse.de;Database=stock", DiagnosticSeverity.Warning)]
     [InlineData("Host=pg-01.prod.elsewhere.de;Database=stock", DiagnosticSeverity.Info)]
     public async Task A_host_beside_the_databases_is_the_owners(string database, DiagnosticSeverity severity)
     {
-        var test = new RuleTest { Analyzer = Rule.Analyzer, AdditionalFiles = [("appsettings.json", $$"""{ "ConnectionStrings": { "Stock": "{{database}}" } }""")] };
-        Assert.Equal(severity, Assert.Single(await test.RunAsync(Program("await http.GetAsync(\"https://api.warehouse.de/stock\");"))).Severity);
+        var test = new RuleTest
+        {
+            Analyzer = Rule.Analyzer,
+            AdditionalFiles = [("appsettings.json", $$"""{ "ConnectionStrings": { "Stock": "{{database}}" } }""")],
+        };
+        Assert.Equal(
+            severity,
+            Assert.Single(await test.RunAsync(Program("await http.GetAsync(\"https://api.warehouse.de/stock\");"))).Severity
+        );
     }
 
     [Fact]
-    public Task A_factory_for_the_tools_of_EF_Core_does_not_run_in_production() => Rule.VerifyAsync("""
-        using Microsoft.EntityFrameworkCore;
-        using Microsoft.EntityFrameworkCore.Design;
-        Console.WriteLine();
-        class Orders(DbContextOptions<Orders> options) : DbContext(options);
-        class OrdersForTools : IDesignTimeDbContextFactory<Orders>
-        {
-            public Orders CreateDbContext(string[] args) => new(new DbContextOptionsBuilder<Orders>().UseSqlServer("Server=sql.shop.com;Database=Orders").Options);
-        }
-        """);
+    public Task A_factory_for_the_tools_of_EF_Core_does_not_run_in_production() =>
+        Rule.VerifyAsync(
+            """
+            using Microsoft.EntityFrameworkCore;
+            using Microsoft.EntityFrameworkCore.Design;
+            Console.WriteLine();
+            class Orders(DbContextOptions<Orders> options) : DbContext(options);
+            class OrdersForTools : IDesignTimeDbContextFactory<Orders>
+            {
+                public Orders CreateDbContext(string[] args) => new(new DbContextOptionsBuilder<Orders>().UseSqlServer("Server=sql.shop.com;Database=Orders").Options);
+            }
+            """
+        );
 
     [Theory]
     [InlineData("http://localhost:5000")]
@@ -186,11 +245,15 @@ public sealed class Spof1001Tests
     [Theory]
     [InlineData("var ns = System.Xml.Linq.XNamespace.Get(\"https://orders.shop.com/schema\");")]
     [InlineData("var link = new Uri(\"https://docs.shop.com/help\"); Console.WriteLine(link);")]
-    [InlineData("if (tenant == \"https://orders.shop.com\") { throw new InvalidOperationException(\"see https://orders.shop.com\"); }")]
+    [InlineData(
+        "if (tenant == \"https://orders.shop.com\") { throw new InvalidOperationException(\"see https://orders.shop.com\"); }"
+    )]
     [InlineData("switch (tenant) { case \"https://orders.shop.com\": break; }")]
     [InlineData("var problem = Results.Problem(type: \"https://errors.shop.com/stock\");")]
     [InlineData("http.DefaultRequestHeaders.Add(\"Origin\", \"https://www.shop.com\");")]
-    [InlineData("var cors = new Microsoft.AspNetCore.Cors.Infrastructure.CorsPolicyBuilder().WithOrigins(\"https://www.shop.com\");")]
+    [InlineData(
+        "var cors = new Microsoft.AspNetCore.Cors.Infrastructure.CorsPolicyBuilder().WithOrigins(\"https://www.shop.com\");"
+    )]
     [InlineData("Console.WriteLine(\"<a href='https://www.shop.com'>\");")]
     [InlineData("var content = new StringContent(\"https://orders.shop.com\"); await http.PostAsync(\"orders\", content);")]
     [InlineData("var address = IPAddress.Parse(\"8.8.8.8\");")]
@@ -206,70 +269,103 @@ public sealed class Spof1001Tests
     public Task Addresses_that_the_code_does_not_fix(string statement) => Silent(statement);
 
     [Fact]
-    public Task Defaults_of_an_options_class() => Silent(
-        "await http.GetAsync(new OrdersOptions().Url);", "public class OrdersOptions { public string Url { get; set; } = \"https://orders.shop.com\"; }");
+    public Task Defaults_of_an_options_class() =>
+        Silent(
+            "await http.GetAsync(new OrdersOptions().Url);",
+            "public class OrdersOptions { public string Url { get; set; } = \"https://orders.shop.com\"; }"
+        );
 
     [Fact]
-    public Task Default_of_a_parameter() => Silent(
-        "await Get(http);", "static Task Get(HttpClient http, string url = \"https://orders.shop.com\") => http.GetAsync(url);");
+    public Task Default_of_a_parameter() =>
+        Silent(
+            "await Get(http);",
+            "static Task Get(HttpClient http, string url = \"https://orders.shop.com\") => http.GetAsync(url);"
+        );
 
     [Fact]
-    public Task A_list_of_alternatives_that_is_walked() => Silent("""
-        foreach (var url in new[] { "https://ip.shop.com", "https://ip.warehouse-partner.de" })
-        {
-            try { await http.GetStringAsync(url); return; } catch (HttpRequestException) { continue; }
-        }
-        """);
+    public Task A_list_of_alternatives_that_is_walked() =>
+        Silent(
+            """
+            foreach (var url in new[] { "https://ip.shop.com", "https://ip.warehouse-partner.de" })
+            {
+                try { await http.GetStringAsync(url); return; } catch (HttpRequestException) { continue; }
+            }
+            """
+        );
 
     [Fact]
-    public Task Several_hosts_in_one_connection_string() => Silent(
-        "var c = new Npgsql.NpgsqlConnection(\"Host=pg1.shop.com,pg2.shop.com;Database=orders\");");
+    public Task Several_hosts_in_one_connection_string() =>
+        Silent("var c = new Npgsql.NpgsqlConnection(\"Host=pg1.shop.com,pg2.shop.com;Database=orders\");");
 
     [Fact]
-    public Task An_address_handed_to_a_wrapper_of_this_code_is_followed_only_when_it_is_the_only_caller() => Silent(
-        "Use(http, \"https://orders.shop.com\"); Use(http, tenant);", "static void Use(HttpClient http, string url) { http.BaseAddress = new Uri(url); }");
+    public Task An_address_handed_to_a_wrapper_of_this_code_is_followed_only_when_it_is_the_only_caller() =>
+        Silent(
+            "Use(http, \"https://orders.shop.com\"); Use(http, tenant);",
+            "static void Use(HttpClient http, string url) { http.BaseAddress = new Uri(url); }"
+        );
 
     [Fact]
-    public Task Development_only() => Rule.VerifyAsync("""
-        var builder = WebApplication.CreateBuilder(args);
-        if (builder.Environment.IsDevelopment())
-        {
-            builder.Services.AddHttpClient("orders", c => c.BaseAddress = new Uri("https://orders.shop.com"));
-        }
-        """);
+    public Task Development_only() =>
+        Rule.VerifyAsync(
+            """
+            var builder = WebApplication.CreateBuilder(args);
+            if (builder.Environment.IsDevelopment())
+            {
+                builder.Services.AddHttpClient("orders", c => c.BaseAddress = new Uri("https://orders.shop.com"));
+            }
+            """
+        );
 
     [Fact]
-    public Task Hosts_allowed_by_the_options() => new RuleTest { Analyzer = new Spof1001Analyzer(), Options = ["spof.allowed_hosts = shop.com"] }
-        .VerifyAsync(Program("await http.GetAsync(\"https://orders.shop.com\");"));
+    public Task Hosts_allowed_by_the_options() =>
+        new RuleTest { Analyzer = new Spof1001Analyzer(), Options = ["spof.allowed_hosts = shop.com"] }.VerifyAsync(
+            Program("await http.GetAsync(\"https://orders.shop.com\");")
+        );
 
     [Fact]
     public Task A_library_that_is_packed_for_others_is_not_judged() =>
-        new RuleTest { Analyzer = new Spof1001Analyzer(), OutputKind = OutputKind.DynamicallyLinkedLibrary, Options = ["build_property.GeneratePackageOnBuild = true"] }
-        .VerifyAsync(Program("await http.GetAsync(\"https://orders.shop.com\");"));
+        new RuleTest
+        {
+            Analyzer = new Spof1001Analyzer(),
+            OutputKind = OutputKind.DynamicallyLinkedLibrary,
+            Options = ["build_property.GeneratePackageOnBuild = true"],
+        }.VerifyAsync(Program("await http.GetAsync(\"https://orders.shop.com\");"));
 
     [Fact]
-    public Task Test_projects() => new RuleTest { Analyzer = new Spof1001Analyzer(), Options = ["build_property.IsTestProject = true"] }
-        .VerifyAsync(Program("await http.GetAsync(\"https://orders.shop.com\");"));
+    public Task Test_projects() =>
+        new RuleTest { Analyzer = new Spof1001Analyzer(), Options = ["build_property.IsTestProject = true"] }.VerifyAsync(
+            Program("await http.GetAsync(\"https://orders.shop.com\");")
+        );
 
     [Fact]
-    public Task Generated_files() => Rule.VerifyAsync("// <auto-generated/>\n" + Program("await http.GetAsync(\"https://orders.shop.com\");").Replace("Task Run", "System.Threading.Tasks.Task Run"));
+    public Task Generated_files() =>
+        Rule.VerifyAsync(
+            "// <auto-generated/>\n"
+                + Program("await http.GetAsync(\"https://orders.shop.com\");")
+                    .Replace("Task Run", "System.Threading.Tasks.Task Run")
+        );
 
     [Fact]
-    public Task Types_of_the_same_name_without_the_library() => new RuleTest { Analyzer = new Spof1001Analyzer(), References = ReferenceBag.FrameworkOnly }
-        .VerifyAsync("""
+    public Task Types_of_the_same_name_without_the_library() =>
+        new RuleTest { Analyzer = new Spof1001Analyzer(), References = ReferenceBag.FrameworkOnly }.VerifyAsync(
+            """
             class Program { static void Main() { var c = new SqlConnection("Server=sql.shop.com"); } }
             class SqlConnection(string connectionString) { public string Text => connectionString; }
-            """);
+            """
+        );
 
     [Fact]
-    public Task Newest_syntax() => Rule.VerifyAsync("""
-        await Orders.Get(new HttpClient());
-        static class Orders
-        {
-            private const string Host = "orders.shop.com";
-            public static Task<string> Get(HttpClient http) => http.GetStringAsync([|$"https://{Host}/v1/{Random.Shared.Next()}"|]);
-        }
-        """);
+    public Task Newest_syntax() =>
+        Rule.VerifyAsync(
+            """
+            await Orders.Get(new HttpClient());
+            static class Orders
+            {
+                private const string Host = "orders.shop.com";
+                public static Task<string> Get(HttpClient http) => http.GetStringAsync([|$"https://{Host}/v1/{Random.Shared.Next()}"|]);
+            }
+            """
+        );
 
     private static string Text(Location location) => location.SourceTree!.GetText().ToString(location.SourceSpan);
 }

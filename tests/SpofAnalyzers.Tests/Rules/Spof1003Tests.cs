@@ -19,7 +19,8 @@ public sealed class Spof1003Tests
     [InlineData("Smtp:Host", "10.20.0.25")]
     [InlineData("Elastic:Nodes:0", "http://es01.lan:9200")]
     [InlineData("Sap:Server", "redis07")]
-    public Task A_value_that_means_one_machine_is_reported(string key, string value) => Rule.VerifyAsync(("appsettings.Production.json", Spof1002Tests.Json(key, value, true)));
+    public Task A_value_that_means_one_machine_is_reported(string key, string value) =>
+        Rule.VerifyAsync(("appsettings.Production.json", Spof1002Tests.Json(key, value, true)));
 
     [Theory]
     [InlineData("ConnectionStrings:Orders", "Host=orders-db;Database=orders")]
@@ -47,19 +48,29 @@ public sealed class Spof1003Tests
     [InlineData("App:Version", "10.20.0.5")]
     [InlineData("App:Name", "web01")]
     [InlineData("ReverseProxy:Clusters:orders:Destinations:a:Address", "http://web01")]
-    public Task Others_are_not(string key, string value) => Rule.VerifyAsync(("appsettings.Production.json", Spof1002Tests.Json(key, value, false)));
+    public Task Others_are_not(string key, string value) =>
+        Rule.VerifyAsync(("appsettings.Production.json", Spof1002Tests.Json(key, value, false)));
 
     [Fact]
-    public Task The_files_of_developers_and_tests_are_no_evidence() => Rule.VerifyAsync(
-        ("appsettings.Development.json", Spof1002Tests.Json("Erp:BaseUrl", "http://web01", false)), ("appsettings.Test.json", Spof1002Tests.Json("Erp:BaseUrl", "http://web02", false)));
+    public Task The_files_of_developers_and_tests_are_no_evidence() =>
+        Rule.VerifyAsync(
+            ("appsettings.Development.json", Spof1002Tests.Json("Erp:BaseUrl", "http://web01", false)),
+            ("appsettings.Test.json", Spof1002Tests.Json("Erp:BaseUrl", "http://web02", false))
+        );
 
     [Fact]
-    public Task A_base_value_that_every_deployment_replaces_does_not_count() => Rule.VerifyAsync(
-        ("appsettings.json", Spof1002Tests.Json("Erp:BaseUrl", "http://web01", false)), ("appsettings.Production.json", Spof1002Tests.Json("Erp:BaseUrl", "http://erp", false)));
+    public Task A_base_value_that_every_deployment_replaces_does_not_count() =>
+        Rule.VerifyAsync(
+            ("appsettings.json", Spof1002Tests.Json("Erp:BaseUrl", "http://web01", false)),
+            ("appsettings.Production.json", Spof1002Tests.Json("Erp:BaseUrl", "http://erp", false))
+        );
 
     [Fact]
-    public Task A_base_value_that_a_deployment_keeps_counts() => Rule.VerifyAsync(
-        ("appsettings.json", Spof1002Tests.Json("Erp:BaseUrl", "http://web01", true)), ("appsettings.Production.json", Spof1002Tests.Json("Mail:Host", "relay", false)));
+    public Task A_base_value_that_a_deployment_keeps_counts() =>
+        Rule.VerifyAsync(
+            ("appsettings.json", Spof1002Tests.Json("Erp:BaseUrl", "http://web01", true)),
+            ("appsettings.Production.json", Spof1002Tests.Json("Mail:Host", "relay", false))
+        );
 
     [Theory]
     [InlineData("""{ "Elastic": { "Nodes": [ "http://es01:9200", "http://es02:9200" ] } }""")]
@@ -69,17 +80,30 @@ public sealed class Spof1003Tests
     public Task Several_places_are_an_alternative(string json) => Rule.VerifyAsync(("appsettings.json", json));
 
     [Fact]
-    public Task Comments_and_trailing_commas_do_not_hide_it() => Rule.VerifyAsync(("appsettings.json", """
-        {
-          // the old machine
-          "Erp": { "BaseUrl": [|"http://web01/"|], },
-        }
-        """));
+    public Task Comments_and_trailing_commas_do_not_hide_it() =>
+        Rule.VerifyAsync(
+            (
+                "appsettings.json",
+                """
+                {
+                  // the old machine
+                  "Erp": { "BaseUrl": [|"http://web01/"|], },
+                }
+                """
+            )
+        );
 
     [Fact]
     public Task Allowed_hosts_and_ignored_connections_are_not_reported() =>
-        new SettingsTest("SPOF1003") { Options = ["spof.allowed_hosts = erp-vip1.corp", "spof.connection_names_ignored = Legacy"] }.VerifyAsync(
-            ("appsettings.json", """{ "Erp": { "Url": "http://erp-vip1.corp" }, "ConnectionStrings": { "Legacy": "Host=10.0.0.9" } }"""));
+        new SettingsTest("SPOF1003")
+        {
+            Options = ["spof.allowed_hosts = erp-vip1.corp", "spof.connection_names_ignored = Legacy"],
+        }.VerifyAsync(
+            (
+                "appsettings.json",
+                """{ "Erp": { "Url": "http://erp-vip1.corp" }, "ConnectionStrings": { "Legacy": "Host=10.0.0.9" } }"""
+            )
+        );
 
     /// <summary>SPOF2001 says it where the connection is made, with the remedy of the driver; what it leaves to the tool is still said here.</summary>
     [Theory]
@@ -87,10 +111,12 @@ public sealed class Spof1003Tests
     [InlineData("Orders", "Server=sql-2.corp.local;Database=orders", false)]
     [InlineData("Orders", "Server=sql-2;Database=orders", true)]
     [InlineData("Archive", "Server=10.20.0.5;Database=archive", true)]
-    public Task A_connection_that_code_makes_is_reported_once(string name, string value, bool isReported) => new SettingsTest("SPOF1003")
-    {
-        Program = "builder.Services.AddScoped(_ => new Microsoft.Data.SqlClient.SqlConnection(builder.Configuration.GetConnectionString(\"Orders\")));",
-    }.VerifyAsync(("appsettings.json", Spof1002Tests.Json("ConnectionStrings:" + name, value, isReported)));
+    public Task A_connection_that_code_makes_is_reported_once(string name, string value, bool isReported) =>
+        new SettingsTest("SPOF1003")
+        {
+            Program =
+                "builder.Services.AddScoped(_ => new Microsoft.Data.SqlClient.SqlConnection(builder.Configuration.GetConnectionString(\"Orders\")));",
+        }.VerifyAsync(("appsettings.json", Spof1002Tests.Json("ConnectionStrings:" + name, value, isReported)));
 
     [Theory]
     [InlineData("not json")]

@@ -7,14 +7,30 @@ public sealed class Spof1008Tests
 {
     private static readonly (string, string)[] Libraries =
     [
-        ("System.DirectoryServices", "namespace System.DirectoryServices { public class DirectoryEntry { public DirectoryEntry(string path) { } } }"),
-        ("Renci.SshNet", "namespace Renci.SshNet { public class SftpClient { public SftpClient(string host, string username, string password) { } } }"),
+        (
+            "System.DirectoryServices",
+            "namespace System.DirectoryServices { public class DirectoryEntry { public DirectoryEntry(string path) { } } }"
+        ),
+        (
+            "Renci.SshNet",
+            "namespace Renci.SshNet { public class SftpClient { public SftpClient(string host, string username, string password) { } } }"
+        ),
         ("FluentFTP", "namespace FluentFTP { public class FtpClient { public FtpClient(string host) { } } }"),
-        ("MailKit", "namespace MailKit { public abstract class MailService { public void Connect(string host, int port = 0) { } } } namespace MailKit.Net.Smtp { public class SmtpClient : MailKit.MailService { } }"),
+        (
+            "MailKit",
+            "namespace MailKit { public abstract class MailService { public void Connect(string host, int port = 0) { } } } namespace MailKit.Net.Smtp { public class SmtpClient : MailKit.MailService { } }"
+        ),
     ];
 
     private static Task VerifyAsync(string statement, params (string, string)[] files) =>
-        new RuleTest { Analyzer = new OptInRulesAnalyzer(), Rule = "SPOF1008", Libraries = Libraries, AdditionalFiles = files }.VerifyAsync($$"""
+        new RuleTest
+        {
+            Analyzer = new OptInRulesAnalyzer(),
+            Rule = "SPOF1008",
+            Libraries = Libraries,
+            AdditionalFiles = files,
+        }.VerifyAsync(
+            $$"""
             using System.DirectoryServices;
             using System.DirectoryServices.Protocols;
             class Program
@@ -25,7 +41,8 @@ public sealed class Spof1008Tests
                     {{statement}}
                 }
             }
-            """);
+            """
+        );
 
     [Theory]
     [InlineData("[|mail.Host = \"relay.corp\"|];")]
@@ -41,8 +58,11 @@ public sealed class Spof1008Tests
     public Task A_single_host_is_listed(string statement) => VerifyAsync(statement);
 
     [Fact]
-    public Task A_single_host_of_the_configuration_is_listed() => VerifyAsync(
-        "using var m = [|new System.Net.Mail.SmtpClient(configuration[\"Smtp:Host\"])|];", ("appsettings.json", """{ "Smtp": { "Host": "relay.corp" } }"""));
+    public Task A_single_host_of_the_configuration_is_listed() =>
+        VerifyAsync(
+            "using var m = [|new System.Net.Mail.SmtpClient(configuration[\"Smtp:Host\"])|];",
+            ("appsettings.json", """{ "Smtp": { "Host": "relay.corp" } }""")
+        );
 
     [Theory]
     [InlineData("mail.Host = \"localhost\";")]

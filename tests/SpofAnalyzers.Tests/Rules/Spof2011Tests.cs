@@ -8,7 +8,9 @@ public sealed class Spof2011Tests
 {
     private static readonly (string, string)[] Libraries =
     [
-        ("Elastic.Transport", """
+        (
+            "Elastic.Transport",
+            """
             namespace Elastic.Transport
             {
                 public class Node { public Node(System.Uri uri) { } }
@@ -31,8 +33,11 @@ public sealed class Spof2011Tests
                 }
                 public class ElasticsearchClient { public ElasticsearchClient() { } public ElasticsearchClient(System.Uri uri) { } public ElasticsearchClient(ElasticsearchClientSettings settings) { } }
             }
-            """),
-        ("OpenSearch.Net", """
+            """
+        ),
+        (
+            "OpenSearch.Net",
+            """
             namespace OpenSearch.Net
             {
                 public interface IConnectionPool { }
@@ -44,15 +49,21 @@ public sealed class Spof2011Tests
                 public class ConnectionSettings { public ConnectionSettings(System.Uri? uri = null) { } public ConnectionSettings(OpenSearch.Net.IConnectionPool connectionPool) { } }
                 public class OpenSearchClient { public OpenSearchClient(System.Uri uri) { } public OpenSearchClient(ConnectionSettings settings) { } }
             }
-            """),
-        ("Neo4j.Driver", """
+            """
+        ),
+        (
+            "Neo4j.Driver",
+            """
             namespace Neo4j.Driver
             {
                 public interface IDriver { }
                 public static class GraphDatabase { public static IDriver Driver(string uri, object? authToken = null) => null!; public static IDriver Driver(System.Uri uri) => null!; }
             }
-            """),
-        ("Cassandra", """
+            """
+        ),
+        (
+            "Cassandra",
+            """
             namespace Cassandra
             {
                 public class Cluster { public static Builder Builder() => new(); }
@@ -64,19 +75,30 @@ public sealed class Spof2011Tests
                     public Cluster Build() => null!;
                 }
             }
-            """),
-        ("Couchbase.NetClient", """
+            """
+        ),
+        (
+            "Couchbase.NetClient",
+            """
             namespace Couchbase
             {
                 public interface ICluster { }
                 public class ClusterOptions { public string? ConnectionString { get; set; } public ClusterOptions WithConnectionString(string connectionString) => this; }
                 public static class Cluster { public static System.Threading.Tasks.Task<ICluster> ConnectAsync(string connectionString, ClusterOptions? options = null) => null!; }
             }
-            """),
+            """
+        ),
     ];
 
     private static Task VerifyAsync(string statement, params (string, string)[] files) =>
-        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF2011", Libraries = Libraries, AdditionalFiles = files }.VerifyAsync($$"""
+        new RuleTest
+        {
+            Analyzer = new DefaultRulesAnalyzer(),
+            Rule = "SPOF2011",
+            Libraries = Libraries,
+            AdditionalFiles = files,
+        }.VerifyAsync(
+            $$"""
             using Elastic.Clients.Elasticsearch;
             using Elastic.Transport;
             using Neo4j.Driver;
@@ -89,7 +111,8 @@ public sealed class Spof2011Tests
                     await Task.Yield();
                 }
             }
-            """);
+            """
+        );
 
     [Theory]
     [InlineData("var p = [|new SingleNodePool(new Uri(\"https://es01.corp:9200\"))|];")]
@@ -97,7 +120,9 @@ public sealed class Spof2011Tests
     [InlineData("var s = [|new ElasticsearchClientSettings(new Uri(\"https://search.shop.com:9200\"))|];")]
     [InlineData("var s = new ElasticsearchClientSettings([|new SingleNodePool(new Uri(\"http://10.0.0.4:9200\"))|]);")]
     [InlineData("var node = new Uri(\"https://es01.corp:9200\"); var c = [|new ElasticsearchClient(node)|];")]
-    [InlineData("var s = new OpenSearch.Client.ConnectionSettings([|new OpenSearch.Net.SingleNodeConnectionPool(new Uri(\"https://os1.corp:9200\"))|]);")]
+    [InlineData(
+        "var s = new OpenSearch.Client.ConnectionSettings([|new OpenSearch.Net.SingleNodeConnectionPool(new Uri(\"https://os1.corp:9200\"))|]);"
+    )]
     [InlineData("var c = [|new OpenSearch.Client.OpenSearchClient(new Uri(\"https://os1.corp:9200\"))|];")]
     [InlineData("var d = GraphDatabase.[|Driver|](\"bolt://graph01.corp:7687\");")]
     [InlineData("var d = GraphDatabase.[|Driver|](new Uri(\"bolt+s://graph.shop.com\"));")]
@@ -109,11 +134,16 @@ public sealed class Spof2011Tests
     public Task One_node_is_reported(string statement) => VerifyAsync(statement);
 
     [Fact]
-    public Task One_node_that_the_configuration_gives_is_reported_at_the_client() => VerifyAsync(
-        "var c = [|new ElasticsearchClient(new Uri(configuration[\"Search:Url\"]!))|];", ("appsettings.json", """{ "Search": { "Url": "https://es01.corp:9200" } }"""));
+    public Task One_node_that_the_configuration_gives_is_reported_at_the_client() =>
+        VerifyAsync(
+            "var c = [|new ElasticsearchClient(new Uri(configuration[\"Search:Url\"]!))|];",
+            ("appsettings.json", """{ "Search": { "Url": "https://es01.corp:9200" } }""")
+        );
 
     [Theory]
-    [InlineData("var p = new StaticNodePool(new[] { new Uri(\"https://es01.corp:9200\"), new Uri(\"https://es02.corp:9200\") });")]
+    [InlineData(
+        "var p = new StaticNodePool(new[] { new Uri(\"https://es01.corp:9200\"), new Uri(\"https://es02.corp:9200\") });"
+    )]
     [InlineData("var p = new SniffingNodePool(new[] { new Uri(\"https://es01.corp:9200\") });")]
     [InlineData("var p = new CloudNodePool(\"shop:ZXUtd2VzdC0xLmF3cw==\");")]
     [InlineData("var p = new SingleNodePool(new Uri(\"http://elasticsearch:9200\"));")]
@@ -135,35 +165,46 @@ public sealed class Spof2011Tests
     public Task Others_are_not(string statement) => VerifyAsync(statement);
 
     [Fact]
-    public Task An_option_leaves_a_name_out() => new RuleTest
-    {
-        Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF2011", Libraries = Libraries, Options = ["spof.managed_suffixes = search.shop.com"],
-    }.VerifyAsync("""var s = new Elastic.Transport.SingleNodePool(new Uri("https://search.shop.com:9200"));""");
-
-    private static string Pools(string body) => $$"""
-        using System;
-        using Elastic.Clients.Elasticsearch;
-        using Elastic.Transport;
-        public class Search
+    public Task An_option_leaves_a_name_out() =>
+        new RuleTest
         {
-            {{body}}
-        }
-        """;
+            Analyzer = new DefaultRulesAnalyzer(),
+            Rule = "SPOF2011",
+            Libraries = Libraries,
+            Options = ["spof.managed_suffixes = search.shop.com"],
+        }.VerifyAsync("""var s = new Elastic.Transport.SingleNodePool(new Uri("https://search.shop.com:9200"));""");
+
+    private static string Pools(string body) =>
+        $$"""
+            using System;
+            using Elastic.Clients.Elasticsearch;
+            using Elastic.Transport;
+            public class Search
+            {
+                {{body}}
+            }
+            """;
 
     private static Task FixAsync(string before, string after, bool remains = true) =>
-        new FixTest<DefaultRulesAnalyzer, Spof2011CodeFix>("SPOF2011") { Libraries = Libraries, Remains = remains }.VerifyAsync(Pools(before), Pools(after));
+        new FixTest<DefaultRulesAnalyzer, Spof2011CodeFix>("SPOF2011") { Libraries = Libraries, Remains = remains }.VerifyAsync(
+            Pools(before),
+            Pools(after)
+        );
 
     /// <summary>The fix makes room for other nodes and invents none, so the rule still reports what it leaves.</summary>
     [Theory]
     [InlineData(
         "public ElasticsearchClientSettings A() => new([|new SingleNodePool(new Uri(\"https://es01.corp:9200\"))|]);",
-        "public ElasticsearchClientSettings A() => new([|new StaticNodePool(new[] { new Uri(\"https://es01.corp:9200\") })|]);")]
+        "public ElasticsearchClientSettings A() => new([|new StaticNodePool(new[] { new Uri(\"https://es01.corp:9200\") })|]);"
+    )]
     [InlineData(
         "public NodePool A() { var pool = [|new SingleNodePool(uri: new Uri(\"https://es01.corp:9200\"))|]; return pool; }",
-        "public NodePool A() { var pool = [|new StaticNodePool(new[] { new Uri(\"https://es01.corp:9200\") })|]; return pool; }")]
+        "public NodePool A() { var pool = [|new StaticNodePool(new[] { new Uri(\"https://es01.corp:9200\") })|]; return pool; }"
+    )]
     [InlineData(
         "public OpenSearch.Net.IConnectionPool A() => [|new OpenSearch.Net.SingleNodeConnectionPool(new Uri(\"https://os1.corp\"))|]; public NodePool B() => [|new SingleNodePool(new Uri(\"https://es01.corp\"))|];",
-        "public OpenSearch.Net.IConnectionPool A() => [|new OpenSearch.Net.StaticConnectionPool(new[] { new Uri(\"https://os1.corp\") })|]; public NodePool B() => [|new StaticNodePool(new[] { new Uri(\"https://es01.corp\") })|];")]
+        "public OpenSearch.Net.IConnectionPool A() => [|new OpenSearch.Net.StaticConnectionPool(new[] { new Uri(\"https://os1.corp\") })|]; public NodePool B() => [|new StaticNodePool(new[] { new Uri(\"https://es01.corp\") })|];"
+    )]
     public Task The_node_moves_into_a_pool_of_several(string before, string after) => FixAsync(before, after);
 
     [Theory]

@@ -5,7 +5,9 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof2017Tests
 {
-    private static readonly (string, string) NServiceBus = ("NServiceBus.Core", """
+    private static readonly (string, string) NServiceBus = (
+        "NServiceBus.Core",
+        """
         namespace NServiceBus
         {
             public abstract class TransportDefinition { }
@@ -21,9 +23,12 @@ public sealed class Spof2017Tests
                 public void UsePersistence<T>() { }
             }
         }
-        """);
+        """
+    );
 
-    private static readonly (string, string) Cap = ("DotNetCore.CAP", """
+    private static readonly (string, string) Cap = (
+        "DotNetCore.CAP",
+        """
         using System;
         namespace DotNetCore.CAP { public class CapOptions { } }
         namespace Microsoft.Extensions.DependencyInjection
@@ -36,10 +41,17 @@ public sealed class Spof2017Tests
                 public static DotNetCore.CAP.CapOptions UsePostgreSql(this DotNetCore.CAP.CapOptions options, string connection) => options;
             }
         }
-        """);
+        """
+    );
 
     private static Task VerifyAsync(string statements) =>
-        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF2017", Libraries = [NServiceBus, Cap] }.VerifyAsync($$"""
+        new RuleTest
+        {
+            Analyzer = new DefaultRulesAnalyzer(),
+            Rule = "SPOF2017",
+            Libraries = [NServiceBus, Cap],
+        }.VerifyAsync(
+            $$"""
             using MassTransit;
             using NServiceBus;
             var builder = WebApplication.CreateBuilder(args);
@@ -47,11 +59,14 @@ public sealed class Spof2017Tests
             {{statements}}
             builder.Build().Run();
             class Own { public void UsingInMemory() { } public void UseTransport(object transport) { } }
-            """);
+            """
+        );
 
     [Theory]
     [InlineData("builder.Services.AddMassTransit(x => x.[|UsingInMemory|]());")]
-    [InlineData("builder.Services.AddMassTransit(x => { x.[|UsingInMemory|]((context, bus) => bus.ConfigureEndpoints(context)); });")]
+    [InlineData(
+        "builder.Services.AddMassTransit(x => { x.[|UsingInMemory|]((context, bus) => bus.ConfigureEndpoints(context)); });"
+    )]
     [InlineData("var bus = Bus.Factory.[|CreateUsingInMemory|](c => { });")]
     [InlineData("if (!builder.Environment.IsDevelopment()) { } builder.Services.AddMassTransit(x => x.[|UsingInMemory|]());")]
     [InlineData("endpoint.[|UseTransport|](new LearningTransport());")]
@@ -67,7 +82,9 @@ public sealed class Spof2017Tests
     [InlineData("builder.Services.AddMassTransit(x => { if (builder.Environment.IsDevelopment()) { x.UsingInMemory(); } });")]
     [InlineData("builder.Services.AddMassTransit(x => { if (args.Length > 0) { x.UsingInMemory(); } });")]
     [InlineData("builder.Services.AddMassTransit(x => { switch (args[0]) { case \"memory\": x.UsingInMemory(); break; } });")]
-    [InlineData("builder.Services.AddMassTransit(x => x.UsingRabbitMq()); var inner = Bus.Factory.CreateUsingInMemory(c => { });")]
+    [InlineData(
+        "builder.Services.AddMassTransit(x => x.UsingRabbitMq()); var inner = Bus.Factory.CreateUsingInMemory(c => { });"
+    )]
     [InlineData("builder.Services.AddMassTransit(x => { x.UsingInMemory(); x.AddRider(r => { }); });")]
     [InlineData("builder.Services.AddMassTransit(x => x.AddConfigureEndpointsCallback((_, _, e) => e.UseInMemoryOutbox()));")]
     [InlineData("endpoint.UseTransport(new RealTransport()); endpoint.UsePersistence<RealPersistence>();")]

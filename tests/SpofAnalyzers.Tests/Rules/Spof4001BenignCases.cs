@@ -5,7 +5,11 @@ internal static class Spof4001BenignCases
 {
     public static IEnumerable<Spof4001Case> All { get; } =
     [
-        new("N01", "properties by type with GetOrAdd", "benign: metadata", """
+        new(
+            "N01",
+            "properties by type with GetOrAdd",
+            "benign: metadata",
+            """
             using System.Collections.Concurrent;
             using System.Reflection;
 
@@ -15,8 +19,13 @@ internal static class Spof4001BenignCases
 
                 public static PropertyInfo[] Of(Type type) => Properties.GetOrAdd(type, t => t.GetProperties());
             }
-            """),
-        new("N02", "static regular expression", "benign: no container", """
+            """
+        ),
+        new(
+            "N02",
+            "static regular expression",
+            "benign: no container",
+            """
             using System.Text.RegularExpressions;
 
             public static class Sku
@@ -25,8 +34,13 @@ internal static class Spof4001BenignCases
 
                 public static bool IsValid(string text) => Pattern.IsMatch(text);
             }
-            """),
-        new("N03", "generated regular expression", "benign: no container", """
+            """
+        ),
+        new(
+            "N03",
+            "generated regular expression",
+            "benign: no container",
+            """
             using System.Text.RegularExpressions;
 
             public static partial class Sku
@@ -42,8 +56,13 @@ internal static class Spof4001BenignCases
 
                 private static partial Regex Pattern() => Made;
             }
-            """),
-        new("N04", "frozen and immutable tables built in the static constructor", "benign: immutable", """
+            """
+        ),
+        new(
+            "N04",
+            "frozen and immutable tables built in the static constructor",
+            "benign: immutable",
+            """
             using System.Collections.Frozen;
             using System.Collections.Immutable;
 
@@ -63,8 +82,13 @@ internal static class Spof4001BenignCases
 
                 public static Country? Find(string text) => ByCode.TryGetValue(text, out var c) ? c : ByName.GetValueOrDefault(text);
             }
-            """),
-        new("N05", "table that is never written again", "benign: no runtime insertion", """
+            """
+        ),
+        new(
+            "N05",
+            "table that is never written again",
+            "benign: no runtime insertion",
+            """
             public sealed record Mime(string Type, bool IsText);
 
             public static class MimeTypes
@@ -77,8 +101,13 @@ internal static class Spof4001BenignCases
 
                 public static Mime? Find(string extension) => ByExtension.GetValueOrDefault(extension);
             }
-            """),
-        new("N06", "lazy schema", "benign: lazy", """
+            """
+        ),
+        new(
+            "N06",
+            "lazy schema",
+            "benign: lazy",
+            """
             public sealed record Schema(string Text);
 
             public static class Schemas
@@ -90,8 +119,13 @@ internal static class Spof4001BenignCases
 
                 public static Schema InvoiceSchema => _invoice ??= new Schema(File.ReadAllText("invoice.schema.json"));
             }
-            """),
-        new("N07", "static HTTP client", "benign: client", """
+            """
+        ),
+        new(
+            "N07",
+            "static HTTP client",
+            "benign: client",
+            """
             public static class Rates
             {
                 private static readonly HttpClient Client = new();
@@ -110,8 +144,13 @@ internal static class Spof4001BenignCases
                     }
                 }
             }
-            """),
-        new("N08", "singleton connections", "benign: clients", """
+            """
+        ),
+        new(
+            "N08",
+            "singleton connections",
+            "benign: clients",
+            """
             using Npgsql;
             using StackExchange.Redis;
 
@@ -134,8 +173,13 @@ internal static class Spof4001BenignCases
                     return source;
                 }
             }
-            """),
-        new("N09", "options with reload", "benign: configuration", """
+            """
+        ),
+        new(
+            "N09",
+            "options with reload",
+            "benign: configuration",
+            """
             using Microsoft.Extensions.Options;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -155,8 +199,13 @@ internal static class Spof4001BenignCases
 
                 public decimal Gross(decimal net) => net * (1 + _current.Vat);
             }
-            """),
-        new("N10", "loggers, activity sources and meters", "benign: telemetry", """
+            """
+        ),
+        new(
+            "N10",
+            "loggers, activity sources and meters",
+            "benign: telemetry",
+            """
             using System.Diagnostics;
             using System.Diagnostics.Metrics;
 
@@ -168,8 +217,13 @@ internal static class Spof4001BenignCases
 
                 public static void Placed(string country) => Orders.Add(1, new KeyValuePair<string, object?>("country", country));
             }
-            """),
-        new("N11", "memory cache with a loader", "benign: cache", """
+            """
+        ),
+        new(
+            "N11",
+            "memory cache with a loader",
+            "benign: cache",
+            """
             using Microsoft.Extensions.Caching.Memory;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -188,8 +242,13 @@ internal static class Spof4001BenignCases
             {
                 public Task<Product?> GetAsync(string sku) => cache.GetOrCreateAsync(sku, _ => repository.GetAsync(sku))!;
             }
-            """),
-        new("N12", "hand-written read-through cache", "benign: memo of a read", """
+            """
+        ),
+        new(
+            "N12",
+            "hand-written read-through cache",
+            "benign: memo of a read",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -221,8 +280,13 @@ internal static class Spof4001BenignCases
 
                 public void Forget(string sku) => _bySku.TryRemove(sku, out _);
             }
-            """),
-        new("N13", "lock striping", "benign: locks", """
+            """
+        ),
+        new(
+            "N13",
+            "lock striping",
+            "benign: locks",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -247,8 +311,13 @@ internal static class Spof4001BenignCases
 
                 public void Leave(string key) => _named.TryRemove(key, out _);
             }
-            """),
-        new("N14", "request coalescing", "benign: tasks", """
+            """
+        ),
+        new(
+            "N14",
+            "request coalescing",
+            "benign: tasks",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -278,8 +347,13 @@ internal static class Spof4001BenignCases
                     }
                 }
             }
-            """),
-        new("N15", "handler registry filled at start", "benign: start-up only", """
+            """
+        ),
+        new(
+            "N15",
+            "handler registry filled at start",
+            "benign: start-up only",
+            """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddShopModules();
             builder.Build().Run();
@@ -308,8 +382,13 @@ internal static class Spof4001BenignCases
 
                 private static void AddOrders(string queue) => HandlerRegistry.RegisterHandlerFor("OrderPlaced", queue);
             }
-            """),
-        new("N16", "types found by scanning", "benign: metadata", """
+            """
+        ),
+        new(
+            "N16",
+            "types found by scanning",
+            "benign: metadata",
+            """
             using System.Reflection;
 
             public static class Entities
@@ -318,8 +397,13 @@ internal static class Spof4001BenignCases
 
                 public static void Scan(Assembly assembly) => Types.AddRange(assembly.GetExportedTypes());
             }
-            """),
-        new("N17", "weak table", "benign: no owner of data", """
+            """
+        ),
+        new(
+            "N17",
+            "weak table",
+            "benign: no owner of data",
+            """
             using System.Runtime.CompilerServices;
 
             public sealed class Annotation(string text)
@@ -333,8 +417,13 @@ internal static class Spof4001BenignCases
 
                 public static void Annotate(object target, string text) => ByTarget.AddOrUpdate(target, new Annotation(text));
             }
-            """),
-        new("N18", "pools of buffers", "benign: pool", """
+            """
+        ),
+        new(
+            "N18",
+            "pools of buffers",
+            "benign: pool",
+            """
             using System.Buffers;
             using System.Collections.Concurrent;
 
@@ -347,8 +436,13 @@ internal static class Spof4001BenignCases
 
                 public static void Return(byte[] buffer) => Spare.Add(buffer);
             }
-            """),
-        new("N19", "ambient context", "benign: per flow or thread", """
+            """
+        ),
+        new(
+            "N19",
+            "ambient context",
+            "benign: per flow or thread",
+            """
             public sealed record Tenant(string Id);
 
             public static class Current
@@ -366,8 +460,13 @@ internal static class Spof4001BenignCases
                     (_stack ??= []).Add(tenant);
                 }
             }
-            """),
-        new("N20", "service locator", "benign: plumbing", """
+            """
+        ),
+        new(
+            "N20",
+            "service locator",
+            "benign: plumbing",
+            """
             public static class Services
             {
                 private static IServiceProvider? _provider;
@@ -380,8 +479,13 @@ internal static class Spof4001BenignCases
                     }
                 }
             }
-            """),
-        new("N21", "cancellation sources", "benign: handles", """
+            """
+        ),
+        new(
+            "N21",
+            "cancellation sources",
+            "benign: handles",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -407,8 +511,13 @@ internal static class Spof4001BenignCases
                     _jobs.TryRemove(id, out _);
                 }
             }
-            """),
-        new("N22", "debounce buffer of a notifier", "SPOF4001 B", """
+            """
+        ),
+        new(
+            "N22",
+            "debounce buffer of a notifier",
+            "SPOF4001 B",
+            """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<LibraryChangeNotifier>();
             builder.Build().Run();
@@ -440,8 +549,13 @@ internal static class Spof4001BenignCases
                     }
                 }
             }
-            """),
-        new("N23", "live connections", "benign: bound to the node by nature", """
+            """
+        ),
+        new(
+            "N23",
+            "live connections",
+            "benign: bound to the node by nature",
+            """
             using System.Collections.Concurrent;
             using System.Net.WebSockets;
             using Microsoft.AspNetCore.SignalR;
@@ -480,8 +594,13 @@ internal static class Spof4001BenignCases
                     return base.OnDisconnectedAsync(exception);
                 }
             }
-            """),
-        new("N24", "process handles and file watchers", "benign: handles", """
+            """
+        ),
+        new(
+            "N24",
+            "process handles and file watchers",
+            "benign: handles",
+            """
             using System.Collections.Concurrent;
             using System.Diagnostics;
 
@@ -507,8 +626,13 @@ internal static class Spof4001BenignCases
 
                 public void Stop(string id) => _running.TryRemove(id, out _);
             }
-            """),
-        new("N25", "names of enumeration values and cultures", "benign: metadata", """
+            """
+        ),
+        new(
+            "N25",
+            "names of enumeration values and cultures",
+            "benign: metadata",
+            """
             using System.Collections.Concurrent;
             using System.Globalization;
 
@@ -530,8 +654,13 @@ internal static class Spof4001BenignCases
 
                 public static CultureInfo Culture(string name) => Cultures.GetOrAdd(name, CultureInfo.GetCultureInfo);
             }
-            """),
-        new("N26", "compiled templates", "benign: memo", """
+            """
+        ),
+        new(
+            "N26",
+            "compiled templates",
+            "benign: memo",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -561,16 +690,26 @@ internal static class Spof4001BenignCases
                     return template;
                 }
             }
-            """),
-        new("N27", "counter for log text", "benign: number", """
+            """
+        ),
+        new(
+            "N27",
+            "counter for log text",
+            "benign: number",
+            """
             public static class Requests
             {
                 private static int _counter;
 
                 public static void Log(ILogger logger, string path) => logger.LogInformation("{Number}: {Path}", Interlocked.Increment(ref _counter), path);
             }
-            """),
-        new("N28", "warn-once set", "benign: strings", """
+            """
+        ),
+        new(
+            "N28",
+            "warn-once set",
+            "benign: strings",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -591,8 +730,13 @@ internal static class Spof4001BenignCases
                     return key;
                 }
             }
-            """),
-        new("N29", "circuit breaker inside a pipeline object", "benign: library state", """
+            """
+        ),
+        new(
+            "N29",
+            "circuit breaker inside a pipeline object",
+            "benign: library state",
+            """
             using System.Collections.Concurrent;
             using Polly;
 
@@ -606,8 +750,13 @@ internal static class Spof4001BenignCases
 
                 public ResiliencePipeline For(string host) => _byHost.GetOrAdd(host, _ => new ResiliencePipelineBuilder().AddTimeout(TimeSpan.FromSeconds(2)).Build());
             }
-            """),
-        new("N30", "entity cache written through", "benign: backed", """
+            """
+        ),
+        new(
+            "N30",
+            "entity cache written through",
+            "benign: backed",
+            """
             using System.Collections.Concurrent;
             using Microsoft.EntityFrameworkCore;
 
@@ -636,8 +785,13 @@ internal static class Spof4001BenignCases
 
                 public void Forget(string key) => _byKey.TryRemove(key, out _);
             }
-            """),
-        new("N31", "throttles by time", "benign: times", """
+            """
+        ),
+        new(
+            "N31",
+            "throttles by time",
+            "benign: times",
+            """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<Reminders>();
             builder.Build().Run();
@@ -664,8 +818,13 @@ internal static class Spof4001BenignCases
                     return true;
                 }
             }
-            """),
-        new("N32", "code that a generator wrote", "benign: exempt; exempt projects have tests of their own", """
+            """
+        ),
+        new(
+            "N32",
+            "code that a generator wrote",
+            "benign: exempt; exempt projects have tests of their own",
+            """
             using System.Collections.Concurrent;
 
             public sealed record Tile(int X, int Y);
@@ -679,8 +838,13 @@ internal static class Spof4001BenignCases
 
                 public void Remove(Guid id) => Tiles.TryRemove(id, out _);
             }
-            """),
-        new("N33", "channel inside one method", "benign: local", """
+            """
+        ),
+        new(
+            "N33",
+            "channel inside one method",
+            "benign: local",
+            """
             using System.Threading.Channels;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -712,8 +876,13 @@ internal static class Spof4001BenignCases
                     return count;
                 }
             }
-            """),
-        new("N34", "unit of work in a scoped service", "benign: scoped", """
+            """
+        ),
+        new(
+            "N34",
+            "unit of work in a scoped service",
+            "benign: scoped",
+            """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddScoped<UnitOfWork>();
             builder.Build().Run();
@@ -733,8 +902,13 @@ internal static class Spof4001BenignCases
 
                 public void Forget(Guid entity) => _byEntity.Remove(entity);
             }
-            """),
-        new("N35", "singleton that holds injected services", "benign: services", """
+            """
+        ),
+        new(
+            "N35",
+            "singleton that holds injected services",
+            "benign: services",
+            """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<Checkout>();
             builder.Build().Run();
@@ -755,6 +929,7 @@ internal static class Spof4001BenignCases
                     return _byName[name];
                 }
             }
-            """),
+            """
+        ),
     ];
 }

@@ -12,9 +12,7 @@ namespace SpofAnalyzers.Tests.Rules;
 public sealed record Spof4001Case(string Number, string Title, string Expected, string Source) : IXunitSerializable
 {
     public Spof4001Case()
-        : this("", "", "", "")
-    {
-    }
+        : this("", "", "", "") { }
 
     public string Number { get; private set; } = Number;
 

@@ -33,7 +33,12 @@ public sealed class Spof4001CaseTests
         };
         var marks = MarkedSource.Parse(row.Source).Spans.Select(s => s.Span);
         Assert.Equal(severity is null ? 0 : 1, marks.Count());
-        var found = await new RuleTest { Analyzer = new Spof4001Analyzer(), Others = [new DefaultRulesAnalyzer()], Rule = "SPOF4001" }.RunAsync(row.Source);
+        var found = await new RuleTest
+        {
+            Analyzer = new Spof4001Analyzer(),
+            Others = [new DefaultRulesAnalyzer()],
+            Rule = "SPOF4001",
+        }.RunAsync(row.Source);
         Assert.Equal(marks.Select(m => (severity!.Value, m)), found.Select(d => (d.Severity, d.Location.SourceSpan)));
         if (row.Expected.Split(':')[0] is var owner and ("SPOF4002" or "SPOF4008" or "SPOF4010"))
         {

@@ -5,7 +5,11 @@ internal static class Spof4001CriticalCases
 {
     public static IEnumerable<Spof4001Case> All { get; } =
     [
-        new("P01", "static map of orders, filled in a controller, removed on payment", "SPOF4001 A", """
+        new(
+            "P01",
+            "static map of orders, filled in a controller, removed on payment",
+            "SPOF4001 A",
+            """
             using System.Collections.Concurrent;
             using Microsoft.AspNetCore.Mvc;
 
@@ -26,8 +30,13 @@ internal static class Spof4001CriticalCases
                 [HttpPost("{id}/payment")]
                 public IActionResult Pay(Guid id) => Open.TryRemove(id, out var order) ? Ok(order) : NotFound();
             }
-            """),
-        new("P02", "singleton cart store updated per request", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P02",
+            "singleton cart store updated per request",
+            "SPOF4001 A",
+            """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<CartStore>();
             var app = builder.Build();
@@ -59,8 +68,13 @@ internal static class Spof4001CriticalCases
                     }
                 }
             }
-            """),
-        new("P03", "session registry keyed by token, filled at login", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P03",
+            "session registry keyed by token, filled at login",
+            "SPOF4001 A",
+            """
             using System.Collections.Concurrent;
             using System.Security.Cryptography;
 
@@ -90,8 +104,13 @@ internal static class Spof4001CriticalCases
 
                 public void Logout(string token) => _sessions.TryRemove(token, out _);
             }
-            """),
-        new("P04", "pending one-time codes", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P04",
+            "pending one-time codes",
+            "SPOF4001 A",
+            """
             using System.Security.Cryptography;
 
             public interface ISmsGateway
@@ -129,8 +148,13 @@ internal static class Spof4001CriticalCases
                     }
                 }
             }
-            """),
-        new("P05", "device pairing requests", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P05",
+            "device pairing requests",
+            "SPOF4001 A",
+            """
             using System.Collections.Concurrent;
 
             public sealed class PairingRequest(string code, string deviceId)
@@ -160,8 +184,13 @@ internal static class Spof4001CriticalCases
 
                 public PairingRequest? Finish(string code) => _requests.TryRemove(code, out var request) ? request : null;
             }
-            """),
-        new("P06", "audit channel drained by a hosted service", "SPOF4002: accepted work in a queue of memory", """
+            """
+        ),
+        new(
+            "P06",
+            "audit channel drained by a hosted service",
+            "SPOF4002: accepted work in a queue of memory",
+            """
             using System.Threading.Channels;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -196,8 +225,13 @@ internal static class Spof4001CriticalCases
                     }
                 }
             }
-            """),
-        new("P07", "mail queue emptied by a timer", "SPOF4001 B", """
+            """
+        ),
+        new(
+            "P07",
+            "mail queue emptied by a timer",
+            "SPOF4001 B",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -235,8 +269,13 @@ internal static class Spof4001CriticalCases
                     }
                 }
             }
-            """),
-        new("P08", "blocking collection between endpoint and worker", "SPOF4002: accepted work in a queue of memory", """
+            """
+        ),
+        new(
+            "P08",
+            "blocking collection between endpoint and worker",
+            "SPOF4002: accepted work in a queue of memory",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -277,8 +316,13 @@ internal static class Spof4001CriticalCases
                     },
                     stoppingToken);
             }
-            """),
-        new("P09", "in-memory outbox repository registered for production", "SPOF4008: saga or outbox state in memory", """
+            """
+        ),
+        new(
+            "P09",
+            "in-memory outbox repository registered for production",
+            "SPOF4008: saga or outbox state in memory",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -302,8 +346,13 @@ internal static class Spof4001CriticalCases
 
                 public void MarkSent(Guid id) => _messages.TryRemove(id, out _);
             }
-            """),
-        new("P10", "static list of webhook events, appended by an endpoint", "SPOF4001 B", """
+            """
+        ),
+        new(
+            "P10",
+            "static list of webhook events, appended by an endpoint",
+            "SPOF4001 B",
+            """
             var app = WebApplication.CreateBuilder(args).Build();
             app.MapPost("/webhooks", (WebhookEvent hook) =>
             {
@@ -319,8 +368,13 @@ internal static class Spof4001CriticalCases
             {
                 public static List<WebhookEvent> [|Events|] { get; } = new();
             }
-            """),
-        new("P11", "presence map counted up and down", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P11",
+            "presence map counted up and down",
+            "SPOF4001 A",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -335,8 +389,13 @@ internal static class Spof4001CriticalCases
 
                 public bool Disconnected(string user) => _connections.AddOrUpdate(user, 0, (_, n) => n - 1) == 0;
             }
-            """),
-        new("P12", "per-tenant quota that decides whether to reject", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P12",
+            "per-tenant quota that decides whether to reject",
+            "SPOF4001 A",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -361,8 +420,13 @@ internal static class Spof4001CriticalCases
                     await next(context);
                 }
             }
-            """),
-        new("P13", "static next invoice number", "SPOF4001 B", """
+            """
+        ),
+        new(
+            "P13",
+            "static next invoice number",
+            "SPOF4001 B",
+            """
             var app = WebApplication.CreateBuilder(args).Build();
             app.MapPost("/invoices", (InvoiceRequest request) => new Invoice(Invoices.Next(), request.Customer));
             app.Run();
@@ -377,8 +441,13 @@ internal static class Spof4001CriticalCases
 
                 public static long Next() => Interlocked.Increment(ref _last);
             }
-            """),
-        new("P14", "static flag that guards a job across requests", "SPOF4010: a lock of one process", """
+            """
+        ),
+        new(
+            "P14",
+            "static flag that guards a job across requests",
+            "SPOF4010: a lock of one process",
+            """
             using Microsoft.AspNetCore.Mvc;
 
             var app = WebApplication.CreateBuilder(args).Build();
@@ -409,8 +478,13 @@ internal static class Spof4001CriticalCases
                     }
                 }
             }
-            """),
-        new("P15", "seats held for ten minutes", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P15",
+            "seats held for ten minutes",
+            "SPOF4001 A",
+            """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.TryAddSeatHolds();
             builder.Build().Run();
@@ -450,8 +524,13 @@ internal static class Spof4001CriticalCases
                     }
                 }
             }
-            """),
-        new("P16", "highest bid of an auction", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P16",
+            "highest bid of an auction",
+            "SPOF4001 A",
+            """
             using Microsoft.AspNetCore.Mvc;
 
             public sealed record Bid(Guid Auction, string Bidder, decimal Amount);
@@ -476,8 +555,13 @@ internal static class Spof4001CriticalCases
                     }
                 }
             }
-            """),
-        new("P17", "game rooms", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P17",
+            "game rooms",
+            "SPOF4001 A",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -512,8 +596,13 @@ internal static class Spof4001CriticalCases
 
                 public void Close(Guid id) => _rooms.TryRemove(id, out _);
             }
-            """),
-        new("P18", "idempotency keys that reject duplicates", "SPOF4001 B", """
+            """
+        ),
+        new(
+            "P18",
+            "idempotency keys that reject duplicates",
+            "SPOF4001 B",
+            """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<IdempotencyKeys>();
             builder.Build().Run();
@@ -530,8 +619,13 @@ internal static class Spof4001CriticalCases
                     }
                 }
             }
-            """),
-        new("P19", "processed message ids of a consumer", "SPOF4001 B", """
+            """
+        ),
+        new(
+            "P19",
+            "processed message ids of a consumer",
+            "SPOF4001 B",
+            """
             using System.Collections.Concurrent;
 
             var builder = Host.CreateApplicationBuilder(args);
@@ -552,8 +646,13 @@ internal static class Spof4001CriticalCases
                     }
                 }
             }
-            """),
-        new("P20", "feature toggles changed by an admin endpoint", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P20",
+            "feature toggles changed by an admin endpoint",
+            "SPOF4001 A",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -577,8 +676,13 @@ internal static class Spof4001CriticalCases
 
                 public void Reset(string name) => _toggles.TryRemove(name, out _);
             }
-            """),
-        new("P20b", "feature toggles as bare flags", "SPOF4001 B", """
+            """
+        ),
+        new(
+            "P20b",
+            "feature toggles as bare flags",
+            "SPOF4001 B",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -591,8 +695,13 @@ internal static class Spof4001CriticalCases
 
                 public void Change(string name, bool isOn) => _toggles[name] = isOn;
             }
-            """),
-        new("P21", "scheduled reminders by due time", "SPOF4001 B", """
+            """
+        ),
+        new(
+            "P21",
+            "scheduled reminders by due time",
+            "SPOF4001 B",
+            """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<ReminderBook>();
             builder.Build().Run();
@@ -619,8 +728,13 @@ internal static class Spof4001CriticalCases
                     }
                 }
             }
-            """),
-        new("P22", "current leader set at start", "known miss: set while the host starts", """
+            """
+        ),
+        new(
+            "P22",
+            "current leader set at start",
+            "known miss: set while the host starts",
+            """
             var builder = Host.CreateApplicationBuilder(args);
             builder.Services.AddHostedService<LeaderElection>();
             builder.Build().Run();
@@ -649,8 +763,13 @@ internal static class Spof4001CriticalCases
                     return _current.Node == node;
                 }
             }
-            """),
-        new("P23", "usage counters flushed every minute", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P23",
+            "usage counters flushed every minute",
+            "SPOF4001 A",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -698,8 +817,13 @@ internal static class Spof4001CriticalCases
                     }
                 }
             }
-            """),
-        new("P24", "saga state in the bus library's memory repository", "SPOF4008: saga or outbox state in memory", """
+            """
+        ),
+        new(
+            "P24",
+            "saga state in the bus library's memory repository",
+            "SPOF4008: saga or outbox state in memory",
+            """
             using MassTransit;
 
             var builder = Host.CreateApplicationBuilder(args);
@@ -714,8 +838,13 @@ internal static class Spof4001CriticalCases
             }
 
             public sealed class OrderMachine : MassTransitStateMachine<OrderState>;
-            """),
-        new("P25", "chat history per conversation", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P25",
+            "chat history per conversation",
+            "SPOF4001 A",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -741,8 +870,13 @@ internal static class Spof4001CriticalCases
                     return history;
                 }
             }
-            """),
-        new("P26", "file chunks until the upload is complete", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P26",
+            "file chunks until the upload is complete",
+            "SPOF4001 A",
+            """
             using Microsoft.AspNetCore.Mvc;
 
             public sealed record Upload(string Name, List<byte[]> Chunks);
@@ -768,8 +902,13 @@ internal static class Spof4001CriticalCases
                 [HttpPost("uploads/{id}/complete")]
                 public IActionResult Complete(string id) => Uploads.Remove(id, out var upload) ? Ok(upload.Chunks.Count) : NotFound();
             }
-            """),
-        new("P27", "refresh tokens in a singleton", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P27",
+            "refresh tokens in a singleton",
+            "SPOF4001 A",
+            """
             using System.Collections.Concurrent;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -798,8 +937,13 @@ internal static class Spof4001CriticalCases
 
                 public string? Redeem(string value) => _tokens.TryRemove(value, out var token) ? token.User : null;
             }
-            """),
-        new("P28", "workflow instances", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P28",
+            "workflow instances",
+            "SPOF4001 A",
+            """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.Add(ServiceDescriptor.Singleton<IWorkflows, Workflows>());
             builder.Build().Run();
@@ -826,8 +970,13 @@ internal static class Spof4001CriticalCases
 
                 public void Advance(Guid id, string step) => _instances[id] = _instances[id] with { Step = step };
             }
-            """),
-        new("P29", "prices imported at night into a static list", "SPOF4001 B", """
+            """
+        ),
+        new(
+            "P29",
+            "prices imported at night into a static list",
+            "SPOF4001 B",
+            """
             var builder = Host.CreateApplicationBuilder(args);
             builder.Services.AddHttpClient();
             builder.Services.AddHostedService<PriceImport>();
@@ -852,8 +1001,13 @@ internal static class Spof4001CriticalCases
                     }
                 }
             }
-            """),
-        new("P30", "device states set by messages, read by the API", "SPOF4001 B", """
+            """
+        ),
+        new(
+            "P30",
+            "device states set by messages, read by the API",
+            "SPOF4001 B",
+            """
             public sealed record DeviceState(string Device, string Payload, DateTimeOffset At);
 
             public sealed class MqttMessage
@@ -880,8 +1034,13 @@ internal static class Spof4001CriticalCases
 
                 public static DeviceState? Find(string device) => States.GetValueOrDefault(device);
             }
-            """),
-        new("P31", "per-card limit that is the only fraud limit", "SPOF4001 A", """
+            """
+        ),
+        new(
+            "P31",
+            "per-card limit that is the only fraud limit",
+            "SPOF4001 A",
+            """
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddSingleton<FraudLimit>();
             builder.Build().Run();
@@ -905,8 +1064,13 @@ internal static class Spof4001CriticalCases
                     }
                 }
             }
-            """),
-        new("P32", "memory cache that is the only place of a value", "SPOF4001 B", """
+            """
+        ),
+        new(
+            "P32",
+            "memory cache that is the only place of a value",
+            "SPOF4001 B",
+            """
             using Microsoft.Extensions.Caching.Memory;
 
             var builder = WebApplication.CreateBuilder(args);
@@ -916,6 +1080,7 @@ internal static class Spof4001CriticalCases
             app.Run();
 
             public sealed record Draft(string Title, string Text);
-            """),
+            """
+        ),
     ];
 }

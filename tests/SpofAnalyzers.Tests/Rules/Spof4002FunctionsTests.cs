@@ -9,56 +9,68 @@ public sealed class Spof4002FunctionsTests
 {
     private static RuleTest Test => new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4002" };
 
-    private static string Program(string handler, string write = "[|WriteAsync|]", string creation = "CreateUnbounded<Func<CancellationToken, ValueTask>>()", string worker = "AddHostedService<QueueWorker>()") => $$"""
-        using System.Threading.Channels;
-        var builder = WebApplication.CreateBuilder(args);
-        builder.Services.AddSingleton<ITaskQueue, TaskQueue>();
-        builder.Services.{{worker}};
-        var app = builder.Build();
-        app.MapPost("/orders", async (Order order, ITaskQueue queue, IShop shop) => { {{handler}} });
-        app.Run();
+    private static string Program(
+        string handler,
+        string write = "[|WriteAsync|]",
+        string creation = "CreateUnbounded<Func<CancellationToken, ValueTask>>()",
+        string worker = "AddHostedService<QueueWorker>()"
+    ) =>
+        $$"""
+            using System.Threading.Channels;
+            var builder = WebApplication.CreateBuilder(args);
+            builder.Services.AddSingleton<ITaskQueue, TaskQueue>();
+            builder.Services.{{worker}};
+            var app = builder.Build();
+            app.MapPost("/orders", async (Order order, ITaskQueue queue, IShop shop) => { {{handler}} });
+            app.Run();
 
-        public sealed record Order(Guid Id, string Customer);
+            public sealed record Order(Guid Id, string Customer);
 
-        public interface IShop
-        {
-            ValueTask ShipAsync(Order order, CancellationToken token);
-            ValueTask SaveChangesAsync();
-            ValueTask WarmUpAsync(CancellationToken token);
-        }
-
-        public interface ITaskQueue
-        {
-            ValueTask QueueAsync(Func<CancellationToken, ValueTask> work);
-            ValueTask<Func<CancellationToken, ValueTask>> DequeueAsync(CancellationToken token);
-        }
-
-        public sealed class TaskQueue : ITaskQueue
-        {
-            private readonly Channel<Func<CancellationToken, ValueTask>> _work = Channel.{{creation}};
-            public async ValueTask QueueAsync(Func<CancellationToken, ValueTask> work) => await _work.Writer.{{write}}(work);
-            public ValueTask<Func<CancellationToken, ValueTask>> DequeueAsync(CancellationToken token) => _work.Reader.ReadAsync(token);
-        }
-
-        public sealed class QueueWorker(ITaskQueue queue) : BackgroundService
-        {
-            protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+            public interface IShop
             {
-                while (!stoppingToken.IsCancellationRequested) { await (await queue.DequeueAsync(stoppingToken))(stoppingToken); }
+                ValueTask ShipAsync(Order order, CancellationToken token);
+                ValueTask SaveChangesAsync();
+                ValueTask WarmUpAsync(CancellationToken token);
             }
-        }
-        """;
+
+            public interface ITaskQueue
+            {
+                ValueTask QueueAsync(Func<CancellationToken, ValueTask> work);
+                ValueTask<Func<CancellationToken, ValueTask>> DequeueAsync(CancellationToken token);
+            }
+
+            public sealed class TaskQueue : ITaskQueue
+            {
+                private readonly Channel<Func<CancellationToken, ValueTask>> _work = Channel.{{creation}};
+                public async ValueTask QueueAsync(Func<CancellationToken, ValueTask> work) => await _work.Writer.{{write}}(work);
+                public ValueTask<Func<CancellationToken, ValueTask>> DequeueAsync(CancellationToken token) => _work.Reader.ReadAsync(token);
+            }
+
+            public sealed class QueueWorker(ITaskQueue queue) : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+                {
+                    while (!stoppingToken.IsCancellationRequested) { await (await queue.DequeueAsync(stoppingToken))(stoppingToken); }
+                }
+            }
+            """;
 
     [Theory]
     [InlineData("await queue.QueueAsync(token => shop.ShipAsync(order, token));")]
     [InlineData("await queue.QueueAsync(async token => { await shop.ShipAsync(order, token); });")]
-    [InlineData("var customer = order.Customer; await queue.QueueAsync(token => shop.ShipAsync(new Order(Guid.NewGuid(), customer), token));")]
+    [InlineData(
+        "var customer = order.Customer; await queue.QueueAsync(token => shop.ShipAsync(new Order(Guid.NewGuid(), customer), token));"
+    )]
     public async Task Functions_that_work_on_an_accepted_item_are_reported_where_they_are_queued(string handler)
     {
         await Test.VerifyAsync(Program(handler));
         var found = Assert.Single(await Test.RunAsync(Program(handler)));
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
-        Assert.StartsWith("'TaskQueue._work' holds accepted Order in memory until a hosted service takes it", found.GetMessage(null), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "'TaskQueue._work' holds accepted Order in memory until a hosted service takes it",
+            found.GetMessage(null),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -69,12 +81,24 @@ public sealed class Spof4002FunctionsTests
     public Task Functions_that_can_run_again_are_not(string handler) => Test.VerifyAsync(Program(handler, "WriteAsync"));
 
     [Fact]
-    public Task A_queue_that_may_drop_is_not() => Test.VerifyAsync(Program(
-        "await queue.QueueAsync(token => shop.ShipAsync(order, token));", "WriteAsync",
-        "CreateBounded<Func<CancellationToken, ValueTask>>(new BoundedChannelOptions(10) { FullMode = BoundedChannelFullMode.DropOldest })"));
+    public Task A_queue_that_may_drop_is_not() =>
+        Test.VerifyAsync(
+            Program(
+                "await queue.QueueAsync(token => shop.ShipAsync(order, token));",
+                "WriteAsync",
+                "CreateBounded<Func<CancellationToken, ValueTask>>(new BoundedChannelOptions(10) { FullMode = BoundedChannelFullMode.DropOldest })"
+            )
+        );
 
     [Fact]
-    public Task A_queue_that_no_hosted_service_empties_is_not() => Test.VerifyAsync(Program(
-        "await queue.QueueAsync(token => shop.ShipAsync(order, token));", "WriteAsync", worker: "AddSingleton<QueueWorker>()")
-        .Replace("(ITaskQueue queue) : BackgroundService", "(ITaskQueue queue)").Replace("protected override async", "public async"));
+    public Task A_queue_that_no_hosted_service_empties_is_not() =>
+        Test.VerifyAsync(
+            Program(
+                    "await queue.QueueAsync(token => shop.ShipAsync(order, token));",
+                    "WriteAsync",
+                    worker: "AddSingleton<QueueWorker>()"
+                )
+                .Replace("(ITaskQueue queue) : BackgroundService", "(ITaskQueue queue)")
+                .Replace("protected override async", "public async")
+        );
 }

@@ -35,28 +35,32 @@ public sealed class Spof4007Tests
         }
         """;
 
-    private static string Program(string statements) => $$"""
-        using System.Net;
-        using Akka.Cluster.Hosting;
-        using Aspire.Hosting;
-        using Aspire.Hosting.Orleans;
-        using Orleans.Hosting;
-        var builder = WebApplication.CreateBuilder(args);
-        var aspire = new OrleansService();
-        {{statements}}
-        builder.Build().Run();
-        static class OwnProviders
-        {
-            public static ISiloBuilder Tidy(this ISiloBuilder silo) => silo;
-        }
-        """;
+    private static string Program(string statements) =>
+        $$"""
+            using System.Net;
+            using Akka.Cluster.Hosting;
+            using Aspire.Hosting;
+            using Aspire.Hosting.Orleans;
+            using Orleans.Hosting;
+            var builder = WebApplication.CreateBuilder(args);
+            var aspire = new OrleansService();
+            {{statements}}
+            builder.Build().Run();
+            static class OwnProviders
+            {
+                public static ISiloBuilder Tidy(this ISiloBuilder silo) => silo;
+            }
+            """;
 
     private static string Silo(string calls) => Program($"builder.Host.UseOrleans(silo => {{ {calls} }});");
 
-    private static RuleTest Test => new()
-    {
-        Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4007", Libraries = [("Akka.Cluster.Hosting", Akka), ("Aspire.Hosting.Orleans", Aspire)],
-    };
+    private static RuleTest Test =>
+        new()
+        {
+            Analyzer = new DefaultRulesAnalyzer(),
+            Rule = "SPOF4007",
+            Libraries = [("Akka.Cluster.Hosting", Akka), ("Aspire.Hosting.Orleans", Aspire)],
+        };
 
     [Theory]
     [InlineData("silo.[|UseLocalhostClustering|]();")]
@@ -72,9 +76,13 @@ public sealed class Spof4007Tests
 
     [Theory]
     [InlineData("builder.Host.UseOrleansClient(client => client.[|UseLocalhostClustering|]());")]
-    [InlineData("builder.Host.UseOrleansClient(client => client.[|UseStaticClustering|](new IPEndPoint(IPAddress.Parse(\"10.0.0.5\"), 30000)));")]
+    [InlineData(
+        "builder.Host.UseOrleansClient(client => client.[|UseStaticClustering|](new IPEndPoint(IPAddress.Parse(\"10.0.0.5\"), 30000)));"
+    )]
     [InlineData("aspire.[|WithDevelopmentClustering|]().[|WithMemoryReminders|]().[|WithMemoryGrainStorage|](\"carts\");")]
-    [InlineData("builder.Services.WithClustering(new ClusterOptions { SeedNodes = [|new[] { \"akka.tcp://shop@seed-1:4053\" }|] });")]
+    [InlineData(
+        "builder.Services.WithClustering(new ClusterOptions { SeedNodes = [|new[] { \"akka.tcp://shop@seed-1:4053\" }|] });"
+    )]
     [InlineData("var options = new ClusterOptions(); options.SeedNodes = [|[\"akka.tcp://shop@seed-1:4053\"]|];")]
     public Task One_gateway_one_seed_and_the_AppHost_are_reported(string statements) => Test.VerifyAsync(Program(statements));
 
@@ -87,7 +95,9 @@ public sealed class Spof4007Tests
 
     [Theory]
     [InlineData("silo.UseRedisClustering(\"cache\");")]
-    [InlineData("if (builder.Environment.IsDevelopment()) { silo.UseLocalhostClustering().AddMemoryGrainStorageAsDefault(); } else { silo.UseRedisClustering(\"cache\"); }")]
+    [InlineData(
+        "if (builder.Environment.IsDevelopment()) { silo.UseLocalhostClustering().AddMemoryGrainStorageAsDefault(); } else { silo.UseRedisClustering(\"cache\"); }"
+    )]
     [InlineData("silo.UseLocalhostClustering(); if (builder.Environment.IsProduction()) { silo.UseRedisClustering(\"cache\"); }")]
     [InlineData("if (args.Length > 0) { silo.UseLocalhostClustering(); } else { silo.UseRedisClustering(\"cache\"); }")]
     [InlineData("var useInMemory = args.Length > 0; if (useInMemory) { silo.AddMemoryGrainStorage(\"carts\"); }")]
@@ -95,28 +105,44 @@ public sealed class Spof4007Tests
     public Task Real_providers_and_choices_are_not(string calls) => Test.VerifyAsync(Silo(calls));
 
     [Fact]
-    public Task A_storage_that_is_registered_again_under_the_name_is_not() => Test.VerifyAsync(
-        Silo("silo.AddMemoryGrainStorage(\"carts\").AddTableGrainStorage(\"carts\").[|AddMemoryGrainStorage|](\"orders\");"),
-        """
-        static class Storages
-        {
-            public static Orleans.Hosting.ISiloBuilder AddTableGrainStorage(this Orleans.Hosting.ISiloBuilder silo, string name) => silo;
-        }
-        """);
+    public Task A_storage_that_is_registered_again_under_the_name_is_not() =>
+        Test.VerifyAsync(
+            Silo("silo.AddMemoryGrainStorage(\"carts\").AddTableGrainStorage(\"carts\").[|AddMemoryGrainStorage|](\"orders\");"),
+            """
+            static class Storages
+            {
+                public static Orleans.Hosting.ISiloBuilder AddTableGrainStorage(this Orleans.Hosting.ISiloBuilder silo, string name) => silo;
+            }
+            """
+        );
 
     [Theory]
-    [InlineData("builder.Host.UseOrleansClient(client => client.UseStaticClustering(new IPEndPoint(IPAddress.Parse(\"10.0.0.5\"), 30000), new IPEndPoint(IPAddress.Parse(\"10.0.0.6\"), 30000)));")]
-    [InlineData("var gateways = new IPEndPoint[] { new(IPAddress.Any, 1) }; builder.Host.UseOrleansClient(client => client.UseStaticClustering(gateways));")]
+    [InlineData(
+        "builder.Host.UseOrleansClient(client => client.UseStaticClustering(new IPEndPoint(IPAddress.Parse(\"10.0.0.5\"), 30000), new IPEndPoint(IPAddress.Parse(\"10.0.0.6\"), 30000)));"
+    )]
+    [InlineData(
+        "var gateways = new IPEndPoint[] { new(IPAddress.Any, 1) }; builder.Host.UseOrleansClient(client => client.UseStaticClustering(gateways));"
+    )]
     [InlineData("if (args.Length > 0) { aspire.WithMemoryReminders(); }")]
-    [InlineData("builder.Services.WithClustering(new ClusterOptions { SeedNodes = new[] { \"akka.tcp://shop@seed-1:4053\", \"akka.tcp://shop@seed-2:4053\" } });")]
-    [InlineData("builder.Services.WithClustering(new ClusterOptions { SeedNodes = builder.Configuration.GetSection(\"Seeds\").Get<string[]>() });")]
-    [InlineData("builder.Services.WithClustering(new ClusterOptions { SeedNodes = new[] { \"akka.tcp://shop@seed-1:4053\" } }).WithClusterBootstrap();")]
+    [InlineData(
+        "builder.Services.WithClustering(new ClusterOptions { SeedNodes = new[] { \"akka.tcp://shop@seed-1:4053\", \"akka.tcp://shop@seed-2:4053\" } });"
+    )]
+    [InlineData(
+        "builder.Services.WithClustering(new ClusterOptions { SeedNodes = builder.Configuration.GetSection(\"Seeds\").Get<string[]>() });"
+    )]
+    [InlineData(
+        "builder.Services.WithClustering(new ClusterOptions { SeedNodes = new[] { \"akka.tcp://shop@seed-1:4053\" } }).WithClusterBootstrap();"
+    )]
     [InlineData("builder.Services.WithClustering(new ClusterOptions { Roles = new[] { \"web\" } });")]
-    [InlineData("if (builder.Environment.IsDevelopment()) { builder.Services.WithClustering(new ClusterOptions { SeedNodes = new[] { \"akka.tcp://shop@localhost:4053\" } }); }")]
+    [InlineData(
+        "if (builder.Environment.IsDevelopment()) { builder.Services.WithClustering(new ClusterOptions { SeedNodes = new[] { \"akka.tcp://shop@localhost:4053\" } }); }"
+    )]
     public Task Several_gateways_and_seeds_are_not(string statements) => Test.VerifyAsync(Program(statements));
 
     [Fact]
-    public Task A_method_of_that_name_of_ones_own_is_not() => Test.VerifyAsync(
-        Program("builder.UseLocalhostClustering();"),
-        "static class Own { public static void UseLocalhostClustering(this WebApplicationBuilder builder) { } }");
+    public Task A_method_of_that_name_of_ones_own_is_not() =>
+        Test.VerifyAsync(
+            Program("builder.UseLocalhostClustering();"),
+            "static class Own { public static void UseLocalhostClustering(this WebApplicationBuilder builder) { } }"
+        );
 }

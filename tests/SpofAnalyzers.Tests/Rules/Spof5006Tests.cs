@@ -5,19 +5,21 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof5006Tests
 {
-    private static string Program(string statements, string endpoints = "app.MapGet(\"/orders\", () => 1);") => $$"""
-        using Microsoft.EntityFrameworkCore;
-        var builder = WebApplication.CreateBuilder(args);
-        var app = builder.Build();
-        using var scope = app.Services.CreateScope();
-        var orders = scope.ServiceProvider.GetRequiredService<Orders>();
-        {{statements}}
-        {{endpoints}}
-        app.Run();
-        class Orders : DbContext { }
-        """;
+    private static string Program(string statements, string endpoints = "app.MapGet(\"/orders\", () => 1);") =>
+        $$"""
+            using Microsoft.EntityFrameworkCore;
+            var builder = WebApplication.CreateBuilder(args);
+            var app = builder.Build();
+            using var scope = app.Services.CreateScope();
+            var orders = scope.ServiceProvider.GetRequiredService<Orders>();
+            {{statements}}
+            {{endpoints}}
+            app.Run();
+            class Orders : DbContext { }
+            """;
 
-    private static Task VerifyAsync(params string[] sources) => new RuleTest { Analyzer = new OptInRulesAnalyzer(), Rule = "SPOF5006" }.VerifyAsync(sources);
+    private static Task VerifyAsync(params string[] sources) =>
+        new RuleTest { Analyzer = new OptInRulesAnalyzer(), Rule = "SPOF5006" }.VerifyAsync(sources);
 
     [Theory]
     [InlineData("orders.Database.[|Migrate|]();")]
@@ -32,24 +34,26 @@ public sealed class Spof5006Tests
     public Task A_service_that_migrates_at_its_start_is_reported(string statements) => VerifyAsync(Program(statements));
 
     [Fact]
-    public Task However_it_is_reached() => VerifyAsync(
-        Program("app.MigrateOrders();"),
-        """
-        using Microsoft.EntityFrameworkCore;
-        static class Migrations
-        {
-            public static void MigrateOrders(this WebApplication app)
+    public Task However_it_is_reached() =>
+        VerifyAsync(
+            Program("app.MigrateOrders();"),
+            """
+            using Microsoft.EntityFrameworkCore;
+            static class Migrations
             {
-                using var scope = app.Services.CreateScope();
-                scope.ServiceProvider.GetRequiredService<Orders>().Database.[|Migrate|]();
+                public static void MigrateOrders(this WebApplication app)
+                {
+                    using var scope = app.Services.CreateScope();
+                    scope.ServiceProvider.GetRequiredService<Orders>().Database.[|Migrate|]();
+                }
             }
-        }
-        class Seed(IServiceProvider services) : IHostedService
-        {
-            public Task StartAsync(CancellationToken token) => services.GetRequiredService<Orders>().Database.[|MigrateAsync|](token);
-            public Task StopAsync(CancellationToken token) => Task.CompletedTask;
-        }
-        """);
+            class Seed(IServiceProvider services) : IHostedService
+            {
+                public Task StartAsync(CancellationToken token) => services.GetRequiredService<Orders>().Database.[|MigrateAsync|](token);
+                public Task StopAsync(CancellationToken token) => Task.CompletedTask;
+            }
+            """
+        );
 
     [Theory]
     [InlineData("if (app.Environment.IsDevelopment()) { orders.Database.Migrate(); }")]
@@ -66,5 +70,6 @@ public sealed class Spof5006Tests
     public Task A_program_that_only_migrates_is_not() => VerifyAsync(Program("orders.Database.Migrate();", ""));
 
     [Fact]
-    public Task Nor_is_a_method_of_another_type() => VerifyAsync(Program("new Tool().Migrate();") + "class Tool { public void Migrate() { } }");
+    public Task Nor_is_a_method_of_another_type() =>
+        VerifyAsync(Program("new Tool().Migrate();") + "class Tool { public void Migrate() { } }");
 }

@@ -6,7 +6,9 @@ namespace SpofAnalyzers.Tests.Rules;
 public sealed class Spof5007Tests
 {
     /// <summary>The declarations of Aspire that an AppHost uses, in one assembly.</summary>
-    private static readonly (string, string) Aspire = ("Aspire.Hosting", """
+    private static readonly (string, string) Aspire = (
+        "Aspire.Hosting",
+        """
         #nullable enable
         using Aspire.Hosting.ApplicationModel;
         namespace Aspire.Hosting.ApplicationModel
@@ -41,10 +43,17 @@ public sealed class Spof5007Tests
                 public static IResourceBuilder<ProjectResource> WithReplicas(this IResourceBuilder<ProjectResource> builder, int replicas) => builder;
             }
         }
-        """);
+        """
+    );
 
     private static Task VerifyAsync(string statements, string more = "") =>
-        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF5007", Libraries = [Aspire] }.VerifyAsync($$"""
+        new RuleTest
+        {
+            Analyzer = new DefaultRulesAnalyzer(),
+            Rule = "SPOF5007",
+            Libraries = [Aspire],
+        }.VerifyAsync(
+            $$"""
             using Aspire.Hosting;
             using Aspire.Hosting.ApplicationModel;
             var builder = DistributedApplication.CreateBuilder(args);
@@ -52,13 +61,20 @@ public sealed class Spof5007Tests
             builder.Build().Run();
             class Orders { }
             {{more}}
-            """);
+            """
+        );
 
     [Theory]
     [InlineData("var db = builder.[|AddPostgres|](\"db\"); builder.AddProject<Orders>(\"orders\").WithReference(db);")]
-    [InlineData("var cache = builder.[|AddRedis|](\"cache\").WithDataVolume(); builder.AddProject<Orders>(\"orders\").WithReference(cache);")]
-    [InlineData("var db = builder.[|AddPostgres|](\"pg\").WithDataVolume().AddDatabase(\"db\"); builder.AddProject<Orders>(\"orders\").WithReference(db);")]
-    [InlineData("var pg = builder.[|AddPostgres|](\"pg\"); var db = pg.AddDatabase(\"db\"); builder.AddProject<Orders>(\"orders\").WithReference(db);")]
+    [InlineData(
+        "var cache = builder.[|AddRedis|](\"cache\").WithDataVolume(); builder.AddProject<Orders>(\"orders\").WithReference(cache);"
+    )]
+    [InlineData(
+        "var db = builder.[|AddPostgres|](\"pg\").WithDataVolume().AddDatabase(\"db\"); builder.AddProject<Orders>(\"orders\").WithReference(db);"
+    )]
+    [InlineData(
+        "var pg = builder.[|AddPostgres|](\"pg\"); var db = pg.AddDatabase(\"db\"); builder.AddProject<Orders>(\"orders\").WithReference(db);"
+    )]
     [InlineData("builder.AddProject<Orders>(\"orders\").WithReference(builder.[|AddRabbitMQ|](\"bus\"));")]
     [InlineData("var bus = builder.[|AddKafka|](\"bus\"); builder.AddProject<Orders>(\"orders\").WaitFor(bus);")]
     public Task A_store_that_a_project_refers_to_is_reported(string statements) => VerifyAsync(statements);
@@ -67,32 +83,50 @@ public sealed class Spof5007Tests
     [InlineData("builder.[|AddProject<Orders>|](\"orders\").WithExternalHttpEndpoints();")]
     [InlineData("builder.[|AddProject<Orders>|](\"orders\").WithReplicas(1).WithExternalHttpEndpoints();")]
     [InlineData("var orders = builder.[|AddProject<Orders>|](\"orders\"); orders.WithExternalHttpEndpoints();")]
-    [InlineData("var cache = builder.AddAzureRedis(\"cache\"); builder.[|AddProject<Orders>|](\"orders\").WithExternalHttpEndpoints().WithReference(cache);")]
+    [InlineData(
+        "var cache = builder.AddAzureRedis(\"cache\"); builder.[|AddProject<Orders>|](\"orders\").WithExternalHttpEndpoints().WithReference(cache);"
+    )]
     public Task A_public_project_with_one_instance_is_reported(string statements) => VerifyAsync(statements);
 
     [Theory]
     [InlineData("var db = builder.AddPostgres(\"db\");")]
     [InlineData("var cache = builder.AddAzureRedis(\"cache\"); builder.AddProject<Orders>(\"orders\").WithReference(cache);")]
-    [InlineData("var db = builder.AddPostgres(\"db\").PublishAsConnectionString(); builder.AddProject<Orders>(\"orders\").WithReference(db);")]
-    [InlineData("var db = builder.AddPostgres(\"db\"); db.ExcludeFromManifest(); builder.AddProject<Orders>(\"orders\").WithReference(db);")]
-    [InlineData("var db = builder.ExecutionContext.IsPublishMode ? builder.AddAzureRedis(\"db\") : builder.AddRedis(\"db\"); builder.AddProject<Orders>(\"orders\").WithReference(db);")]
-    [InlineData("if (builder.ExecutionContext.IsRunMode) { var db = builder.AddRedis(\"db\"); builder.AddProject<Orders>(\"orders\").WithReference(db); }")]
+    [InlineData(
+        "var db = builder.AddPostgres(\"db\").PublishAsConnectionString(); builder.AddProject<Orders>(\"orders\").WithReference(db);"
+    )]
+    [InlineData(
+        "var db = builder.AddPostgres(\"db\"); db.ExcludeFromManifest(); builder.AddProject<Orders>(\"orders\").WithReference(db);"
+    )]
+    [InlineData(
+        "var db = builder.ExecutionContext.IsPublishMode ? builder.AddAzureRedis(\"db\") : builder.AddRedis(\"db\"); builder.AddProject<Orders>(\"orders\").WithReference(db);"
+    )]
+    [InlineData(
+        "if (builder.ExecutionContext.IsRunMode) { var db = builder.AddRedis(\"db\"); builder.AddProject<Orders>(\"orders\").WithReference(db); }"
+    )]
     [InlineData("var db = builder.AddPostgres(\"db\").ForShop(); builder.AddProject<Orders>(\"orders\").WithReference(db);")]
-    [InlineData("var db = builder.AddPostgres(\"db\"); Own.Publish(db); builder.AddProject<Orders>(\"orders\").WithReference(db);")]
+    [InlineData(
+        "var db = builder.AddPostgres(\"db\"); Own.Publish(db); builder.AddProject<Orders>(\"orders\").WithReference(db);"
+    )]
     [InlineData("var db = builder.AddPostgres(args[0]); builder.AddProject<Orders>(\"orders\").WithReference(db);")]
-    public Task A_store_that_is_deployed_otherwise_or_used_by_nobody_is_not(string statements) => VerifyAsync(statements, """
-        static class Own
-        {
-            public static IResourceBuilder<StoreResource> ForShop(this IResourceBuilder<StoreResource> builder) => builder.PublishAsConnectionString();
-            public static void Publish(IResourceBuilder<StoreResource> builder) => builder.PublishAsConnectionString();
-        }
-        """);
+    public Task A_store_that_is_deployed_otherwise_or_used_by_nobody_is_not(string statements) =>
+        VerifyAsync(
+            statements,
+            """
+            static class Own
+            {
+                public static IResourceBuilder<StoreResource> ForShop(this IResourceBuilder<StoreResource> builder) => builder.PublishAsConnectionString();
+                public static void Publish(IResourceBuilder<StoreResource> builder) => builder.PublishAsConnectionString();
+            }
+            """
+        );
 
     [Theory]
     [InlineData("builder.AddProject<Orders>(\"orders\");")]
     [InlineData("builder.AddProject<Orders>(\"orders\").WithReplicas(2).WithExternalHttpEndpoints();")]
     [InlineData("builder.AddProject<Orders>(\"orders\").WithReplicas(args.Length).WithExternalHttpEndpoints();")]
     [InlineData("builder.AddProject<Orders>(\"orders\").WithExternalHttpEndpoints().PublishAsAzureContainerApp(app => { });")]
-    [InlineData("var orders = builder.AddProject<Orders>(\"orders\").WithExternalHttpEndpoints(); if (args.Length > 0) { orders.WithReplicas(3); }")]
+    [InlineData(
+        "var orders = builder.AddProject<Orders>(\"orders\").WithExternalHttpEndpoints(); if (args.Length > 0) { orders.WithReplicas(3); }"
+    )]
     public Task A_project_with_several_or_with_a_scale_of_its_own_is_not(string statements) => VerifyAsync(statements);
 }

@@ -40,7 +40,13 @@ public sealed class Spof5008Tests
     public Task Only_routes_that_ask_something_have_a_note() => Test.VerifyAsync(Shop);
 
     [Fact]
-    public async Task The_note_tells_what_is_needed_from_what_is_spared() => Assert.Equal(
-        ["GET /offers needs 'Offers'", "POST /orders needs 'ConnectionStrings:Orders'; goes on without 'Offers'", "PUT /stock needs 'ConnectionStrings:Orders'"],
-        (await Test.RunAsync(Shop)).Select(d => d.GetMessage(CultureInfo.InvariantCulture).Split("; what it needs")[0]));
+    public async Task The_note_tells_what_is_needed_from_what_is_spared() =>
+        Assert.Equal(
+            [
+                "GET /offers needs 'Offers'",
+                "POST /orders needs 'ConnectionStrings:Orders'; goes on without 'Offers'",
+                "PUT /stock needs 'ConnectionStrings:Orders'",
+            ],
+            (await Test.RunAsync(Shop)).Select(d => d.GetMessage(CultureInfo.InvariantCulture).Split("; what it needs")[0])
+        );
 }

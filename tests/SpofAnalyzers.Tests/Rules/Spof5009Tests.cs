@@ -13,13 +13,16 @@ public sealed class Spof5009Tests
     [InlineData(false, "_ = gauge.Read();")]
     [InlineData(false, "await Task.Delay(5, end);")]
     public Task A_loop_that_lets_a_remote_failure_through_is_reported(bool isReported, string round) =>
-        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF5009" }.VerifyAsync(isReported, $$"""
-        var builder = WebApplication.CreateBuilder(args);
-        interface IGauge { Task Read(); }
-        class Gauge(HttpClient http) : IGauge { public Task Read() => http.GetAsync("level"); }
-        class [|Watch|](IGauge gauge, Microsoft.EntityFrameworkCore.DbContext log) : BackgroundService
-        {
-            protected override async Task ExecuteAsync(CancellationToken end) { while (!end.IsCancellationRequested) { {{round}} } }
-        }
-        """);
+        new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF5009" }.VerifyAsync(
+            isReported,
+            $$"""
+            var builder = WebApplication.CreateBuilder(args);
+            interface IGauge { Task Read(); }
+            class Gauge(HttpClient http) : IGauge { public Task Read() => http.GetAsync("level"); }
+            class [|Watch|](IGauge gauge, Microsoft.EntityFrameworkCore.DbContext log) : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken end) { while (!end.IsCancellationRequested) { {{round}} } }
+            }
+            """
+        );
 }

@@ -55,11 +55,18 @@ public sealed class UnfinishedCodeTests
             "Shop",
             [CSharpSyntaxTree.ParseText(source, parse), CSharpSyntaxTree.ParseText(RuleTest.Usings, parse)],
             ReferenceBag.All,
-            new CSharpCompilationOptions(OutputKind.ConsoleApplication, concurrentBuild: false));
+            new CSharpCompilationOptions(OutputKind.ConsoleApplication, concurrentBuild: false)
+        );
         var thrown = new List<Exception>();
         var run = compilation.WithAnalyzers(
             [new Spof1001Analyzer(), new Spof3001Analyzer()],
-            new CompilationWithAnalyzersOptions(new AnalyzerOptions([]), (e, _, _) => thrown.Add(e), concurrentAnalysis: false, logAnalyzerExecutionTime: false));
+            new CompilationWithAnalyzersOptions(
+                new AnalyzerOptions([]),
+                (e, _, _) => thrown.Add(e),
+                concurrentAnalysis: false,
+                logAnalyzerExecutionTime: false
+            )
+        );
         await run.GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
         Assert.True(thrown.Count == 0, source + "\n" + string.Join("\n", thrown.Take(1)));
     }

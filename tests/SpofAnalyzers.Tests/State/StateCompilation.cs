@@ -14,12 +14,20 @@ internal static class StateCompilation
     public static CSharpCompilation Named(string assembly, IEnumerable<MetadataReference> references, params string[] sources)
     {
         var parse = new CSharpParseOptions(LanguageVersion.Latest, DocumentationMode.None);
-        var trees = sources.Select((s, i) => CSharpSyntaxTree.ParseText(MarkedSource.Parse(s).Text, parse, path: $"File{i}.cs"))
+        var trees = sources
+            .Select((s, i) => CSharpSyntaxTree.ParseText(MarkedSource.Parse(s).Text, parse, path: $"File{i}.cs"))
             .Append(CSharpSyntaxTree.ParseText(RuleTest.Usings, parse, path: "Usings.g.cs"))
             .ToArray();
         var hasProgram = trees.Any(t => t.GetCompilationUnitRoot().Members.Any(SyntaxKind.GlobalStatement));
-        var compilation = CSharpCompilation.Create(assembly, trees, ReferenceBag.All.Concat(references), new CSharpCompilationOptions(
-            hasProgram ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable));
+        var compilation = CSharpCompilation.Create(
+            assembly,
+            trees,
+            ReferenceBag.All.Concat(references),
+            new CSharpCompilationOptions(
+                hasProgram ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary,
+                nullableContextOptions: NullableContextOptions.Enable
+            )
+        );
         Assert.Empty(compilation.GetDiagnostics().Where(d => d.Severity == DiagnosticSeverity.Error));
         return compilation;
     }
@@ -28,7 +36,11 @@ internal static class StateCompilation
         new(compilation, ConfigurationView.Empty, options ?? FactOptions.Default);
 
     public static IReadOnlyList<StateFact> Facts(FactContext context) =>
-        StateFacts.Extract(context, [.. context.Compilation.SyntaxTrees.Where(t => !t.FilePath.EndsWith(".g.cs", StringComparison.Ordinal))], default);
+        StateFacts.Extract(
+            context,
+            [.. context.Compilation.SyntaxTrees.Where(t => !t.FilePath.EndsWith(".g.cs", StringComparison.Ordinal))],
+            default
+        );
 
     public static IReadOnlyList<StateFact> Facts(params string[] sources) => Facts(Context(Of(sources)));
 }

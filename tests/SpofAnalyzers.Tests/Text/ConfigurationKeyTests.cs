@@ -10,10 +10,12 @@ public sealed class ConfigurationKeyTests
     [InlineData("customconnstr_Main", "ConnectionStrings:Main")]
     [InlineData("services__inventory__http__0", "services:inventory:http:0")]
     [InlineData("Redis:Endpoint", "Redis:Endpoint")]
-    public void Spellings_of_a_key_are_one(string name, string expected) => Assert.Equal(expected, ConfigurationKey.Normalize(name));
+    public void Spellings_of_a_key_are_one(string name, string expected) =>
+        Assert.Equal(expected, ConfigurationKey.Normalize(name));
 
     [Fact]
-    public void Case_does_not_matter() => Assert.True(ConfigurationKey.AreEqual("connectionstrings__main", "ConnectionStrings:Main"));
+    public void Case_does_not_matter() =>
+        Assert.True(ConfigurationKey.AreEqual("connectionstrings__main", "ConnectionStrings:Main"));
 
     [Theory]
     [InlineData("DB_HOST", true)]

@@ -46,8 +46,16 @@ public sealed class EndpointParserTests
     public void Other_values_name_no_endpoint(string value) => Assert.Empty(EndpointParser.Parse(value).Endpoints);
 
     [Theory]
-    [InlineData("Server=sql01.corp.contoso.com,1433;Database=Orders;User Id=sa;Password=x;Encrypt=true", "SqlServer", "sql01.corp.contoso.com:1433 db Orders")]
-    [InlineData("Data Source=tcp:srv1.database.windows.net,1433;Initial Catalog=o;Integrated Security=true", "SqlServer", "srv1.database.windows.net:1433 db o")]
+    [InlineData(
+        "Server=sql01.corp.contoso.com,1433;Database=Orders;User Id=sa;Password=x;Encrypt=true",
+        "SqlServer",
+        "sql01.corp.contoso.com:1433 db Orders"
+    )]
+    [InlineData(
+        "Data Source=tcp:srv1.database.windows.net,1433;Initial Catalog=o;Integrated Security=true",
+        "SqlServer",
+        "srv1.database.windows.net:1433 db o"
+    )]
     [InlineData("Server=sql\\PROD,1444;Database=o;Trusted_Connection=True", "SqlServer", "sql:1444 db o")]
     [InlineData("Server=(localdb)\\MSSQLLocalDB;Database=o", "SqlServer", "(localdb) db o")]
     [InlineData("Data Source=.;Initial Catalog=o", "SqlServer", ". db o")]
@@ -58,16 +66,36 @@ public sealed class EndpointParserTests
     [InlineData("Server=m1,m2;Port=3306;Uid=u;Pwd=p;Database=o", "MySql", "m1:3306 db o m2:3306 db o")]
     [InlineData("server=(address=m1:3306,priority=100),(address=m2:3307);uid=u", "MySql", "m1:3306 m2:3307")]
     [InlineData("host=rabbit1:5672,rabbit2;virtualHost=/;username=u;password=p", "RabbitMq", "rabbit1:5672 rabbit2")]
-    [InlineData("Endpoint=sb://bus.servicebus.windows.net/;SharedAccessKeyName=n;SharedAccessKey=k=;EntityPath=q", "ServiceBus", "sb://bus.servicebus.windows.net db q")]
-    [InlineData("AccountEndpoint=https://a.documents.azure.com:443/;AccountKey=k==;", "Cosmos", "https://a.documents.azure.com:443")]
-    [InlineData("DefaultEndpointsProtocol=https;AccountName=acc;AccountKey=k==;EndpointSuffix=core.windows.net", "Storage", "https://acc.blob.core.windows.net")]
+    [InlineData(
+        "Endpoint=sb://bus.servicebus.windows.net/;SharedAccessKeyName=n;SharedAccessKey=k=;EntityPath=q",
+        "ServiceBus",
+        "sb://bus.servicebus.windows.net db q"
+    )]
+    [InlineData(
+        "AccountEndpoint=https://a.documents.azure.com:443/;AccountKey=k==;",
+        "Cosmos",
+        "https://a.documents.azure.com:443"
+    )]
+    [InlineData(
+        "DefaultEndpointsProtocol=https;AccountName=acc;AccountKey=k==;EndpointSuffix=core.windows.net",
+        "Storage",
+        "https://acc.blob.core.windows.net"
+    )]
     [InlineData("UseDevelopmentStorage=true", "Storage", "localhost")]
     [InlineData("Data Source=shop.db", "Sqlite", "")]
     [InlineData("Data Source=:memory:", "Sqlite", "")]
     [InlineData("Filename=x.db", "LiteDb", "")]
-    [InlineData("Data Source=(DESCRIPTION=(ADDRESS_LIST=(FAILOVER=on)(ADDRESS=(PROTOCOL=TCP)(HOST=o1)(PORT=1521))(ADDRESS=(HOST=o2)(PORT=1522)))(CONNECT_DATA=(SERVICE_NAME=XE)))", "Oracle", "o1:1521 db XE o2:1522 db XE")]
+    [InlineData(
+        "Data Source=(DESCRIPTION=(ADDRESS_LIST=(FAILOVER=on)(ADDRESS=(PROTOCOL=TCP)(HOST=o1)(PORT=1521))(ADDRESS=(HOST=o2)(PORT=1522)))(CONNECT_DATA=(SERVICE_NAME=XE)))",
+        "Oracle",
+        "o1:1521 db XE o2:1522 db XE"
+    )]
     [InlineData("Server=db.corp;Database=x;User Id=u;Password='a;b=c'", "Unknown", "db.corp db x")]
-    [InlineData("InstrumentationKey=0;IngestionEndpoint=https://westeurope-1.in.applicationinsights.azure.com/", "Unknown", "https://westeurope-1.in.applicationinsights.azure.com")]
+    [InlineData(
+        "InstrumentationKey=0;IngestionEndpoint=https://westeurope-1.in.applicationinsights.azure.com/",
+        "Unknown",
+        "https://westeurope-1.in.applicationinsights.azure.com"
+    )]
     public void Connection_strings_give_provider_and_hosts(string value, string provider, string expected)
     {
         var parsed = EndpointParser.Parse(value);
@@ -114,7 +142,10 @@ public sealed class EndpointParserTests
     [Theory]
     [InlineData("Server=a;MultiSubnetFailover=yes;ApplicationIntent=ReadOnly", "applicationIntent=readOnly multiSubnetFailover")]
     [InlineData("Server=a;Multi Subnet Failover=False;Encrypt=true", "multiSubnetFailover=false")]
-    [InlineData("Host=a,b;Target Session Attributes=read-write;Load Balance Hosts=true", "loadBalanceHosts targetSessionAttributes=read-write")]
+    [InlineData(
+        "Host=a,b;Target Session Attributes=read-write;Load Balance Hosts=true",
+        "loadBalanceHosts targetSessionAttributes=read-write"
+    )]
     [InlineData("Server=a,b;Port=3306;Load Balance=FailOver;DNS Check Interval=30", "dnsCheckInterval=30 loadBalance=failover")]
     [InlineData("mongodb://a/?directConnection=true&replicaSet=rs0", "directConnection replicaSet=rs0")]
     [InlineData("mongodb+srv://c.mongodb.net/db", "srv")]
@@ -131,6 +162,15 @@ public sealed class EndpointParserTests
         Assert.True(keywords.Has("password"));
     }
 
-    internal static string Show(ParsedAddress parsed) => string.Join(" ", parsed.Endpoints.Select(e =>
-        (e.Scheme is null ? "" : e.Scheme + "://") + e.Host + (e.Port is { } p ? ":" + p : "") + e.Path + (e.Database is null ? "" : " db " + e.Database)));
+    internal static string Show(ParsedAddress parsed) =>
+        string.Join(
+            " ",
+            parsed.Endpoints.Select(e =>
+                (e.Scheme is null ? "" : e.Scheme + "://")
+                + e.Host
+                + (e.Port is { } p ? ":" + p : "")
+                + e.Path
+                + (e.Database is null ? "" : " db " + e.Database)
+            )
+        );
 }

@@ -13,7 +13,8 @@ public sealed class HealthProbeTests
     [InlineData("Health:Url", false)]
     [InlineData("HealthRecords:BaseUrl", false)]
     [InlineData("Hcm:Url", false)]
-    public void A_key_is_a_probe_only_when_it_speaks_of_checks(string key, bool expected) => Assert.Equal(expected, HealthProbe.IsKey(key));
+    public void A_key_is_a_probe_only_when_it_speaks_of_checks(string key, bool expected) =>
+        Assert.Equal(expected, HealthProbe.IsKey(key));
 
     [Theory]
     [InlineData("/hc", true)]
@@ -25,5 +26,6 @@ public sealed class HealthProbeTests
     [InlineData("/ready", false)]
     [InlineData("/", false)]
     [InlineData(null, false)]
-    public void A_path_is_a_probe_only_when_it_ends_in_a_health_page(string? path, bool expected) => Assert.Equal(expected, HealthProbe.IsPath(path));
+    public void A_path_is_a_probe_only_when_it_ends_in_a_health_page(string? path, bool expected) =>
+        Assert.Equal(expected, HealthProbe.IsPath(path));
 }

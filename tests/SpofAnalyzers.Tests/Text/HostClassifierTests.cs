@@ -25,7 +25,10 @@ public sealed class HostClassifierTests
 
     [Fact]
     public void The_path_decides_where_a_service_shares_its_host_with_a_site() =>
-        Assert.Equal("compliance", HostClassifier.Classify("www.google.com", HostContext.Empty, "/recaptcha/api/siteverify").Category);
+        Assert.Equal(
+            "compliance",
+            HostClassifier.Classify("www.google.com", HostContext.Empty, "/recaptcha/api/siteverify").Category
+        );
 
     [Theory]
     [InlineData("api.contoso.com", nameof(HostClass.Own))]
@@ -36,12 +39,19 @@ public sealed class HostClassifierTests
     [InlineData("db.contoso.corp", nameof(HostClass.Internal))]
     [InlineData("contoso.api", nameof(HostClass.PrivateName))]
     public void Own_domains_are_given_as_suffix_or_as_registrable_name(string host, string expected) =>
-        Assert.Equal(expected, HostClassifier.Classify(host, new HostContext(["contoso", "fabrikam.net"], [], [])).Class.ToString());
+        Assert.Equal(
+            expected,
+            HostClassifier.Classify(host, new HostContext(["contoso", "fabrikam.net"], [], [])).Class.ToString()
+        );
 
     [Fact]
     public void Options_add_third_parties_and_managed_suffixes_whatever_the_name_looks_like()
     {
-        var context = new HostContext(["fabrikam"], [new("payments.bank.eu", "payments"), new("stripe.proxy", "payments")], [".ha.fabrikam.net", "listener.corp"]);
+        var context = new HostContext(
+            ["fabrikam"],
+            [new("payments.bank.eu", "payments"), new("stripe.proxy", "payments")],
+            [".ha.fabrikam.net", "listener.corp"]
+        );
         Assert.Equal(new HostVerdict(HostClass.Saas, "payments"), HostClassifier.Classify("api.payments.bank.eu", context));
         Assert.Equal(HostClass.CloudManaged, HostClassifier.Classify("sql.ha.fabrikam.net", context).Class);
         Assert.Equal(HostClass.Saas, HostClassifier.Classify("stripe.proxy", context).Class);

@@ -7,13 +7,16 @@ public sealed class JsonReaderTests
     [Fact]
     public void Comments_trailing_commas_and_a_byte_order_mark_are_accepted()
     {
-        var result = JsonReader.Parse("\uFEFF" + """
-            // file
-            {
-              "A": { "B": 1, /* two
-                lines */ "C": [ true, null, ], },
-            }
-            """);
+        var result = JsonReader.Parse(
+            "\uFEFF"
+                + """
+                // file
+                {
+                  "A": { "B": 1, /* two
+                    lines */ "C": [ true, null, ], },
+                }
+                """
+        );
         Assert.Null(result.Error);
         Assert.Equal(["A:B=1", "A:C:0=true", "A:C:1="], JsonSettings.Flatten(result.Root!).Select(s => $"{s.Key}={s.Value}"));
     }
@@ -66,6 +69,5 @@ public sealed class JsonReaderTests
         Assert.Contains("nested deeper", JsonReader.Parse(new string('[', 5000)).Error!.Reason, StringComparison.Ordinal);
 
     [Fact]
-    public void The_last_of_two_equal_names_wins() =>
-        Assert.Equal("2", JsonReader.Parse("""{"a":1,"a":2}""").Root!["a"]!.Text);
+    public void The_last_of_two_equal_names_wins() => Assert.Equal("2", JsonReader.Parse("""{"a":1,"a":2}""").Root!["a"]!.Text);
 }

@@ -61,19 +61,34 @@ public sealed class RedactionTests
     [InlineData("\"ApiKey\": \"hunter2\",", "\"ApiKey\": ***,")]
     [InlineData("password: hunter2", "password: ***")]
     [InlineData("  - name: DB_HOST", "  - name: DB_HOST")]
-    [InlineData("options.BaseAddress = new Uri(\"https://api.stripe.com/v1\");", "options.BaseAddress = new Uri(\"https://api.stripe.com/v1\");")]
+    [InlineData(
+        "options.BaseAddress = new Uri(\"https://api.stripe.com/v1\");",
+        "options.BaseAddress = new Uri(\"https://api.stripe.com/v1\");"
+    )]
     [InlineData("factory.Password = \"hunter2\";", "factory.Password = ***;")]
     [InlineData("--token hunter2 --verbose", "--token *** --verbose")]
     [InlineData("guest:hunter2@rabbit", "***@rabbit")]
-    [InlineData("UseNpgsql(builder.Configuration.GetConnectionString(\"Orders\"))", "UseNpgsql(builder.Configuration.GetConnectionString(\"Orders\"))")]
+    [InlineData(
+        "UseNpgsql(builder.Configuration.GetConnectionString(\"Orders\"))",
+        "UseNpgsql(builder.Configuration.GetConnectionString(\"Orders\"))"
+    )]
     [InlineData("Server=db;User ID=joe;Password=pw", "Server=db;User ID=***;Password=***")]
     [InlineData("User Id = joe ; Pwd = pw ;", "User Id = ***; Pwd = ***;")]
     [InlineData("options.UserName = \"joe\";", "options.UserName = ***;")]
     [InlineData("var user = await http.GetAsync(\"users/1\");", "var user = await http.GetAsync(\"users/1\");")]
     [InlineData("new NetworkCredential(\"joe\", \"pw\")", "new NetworkCredential(***, ***)")]
-    [InlineData("new SecretClient(new Uri(\"https://kv.vault.azure.net/\"), x)", "new SecretClient(new Uri(\"https://kv.vault.azure.net/\"), x)")]
-    [InlineData("client.DefaultRequestHeaders.Add(\"Authorization\", \"Bearer abc\");", "client.DefaultRequestHeaders.Add(\"Authorization\", ***);")]
-    [InlineData("client.DefaultRequestHeaders.Add(\"X-Api-Key\", \"abc\");", "client.DefaultRequestHeaders.Add(\"X-Api-Key\", ***);")]
+    [InlineData(
+        "new SecretClient(new Uri(\"https://kv.vault.azure.net/\"), x)",
+        "new SecretClient(new Uri(\"https://kv.vault.azure.net/\"), x)"
+    )]
+    [InlineData(
+        "client.DefaultRequestHeaders.Add(\"Authorization\", \"Bearer abc\");",
+        "client.DefaultRequestHeaders.Add(\"Authorization\", ***);"
+    )]
+    [InlineData(
+        "client.DefaultRequestHeaders.Add(\"X-Api-Key\", \"abc\");",
+        "client.DefaultRequestHeaders.Add(\"X-Api-Key\", ***);"
+    )]
     [InlineData("new AuthenticationHeaderValue(\"Basic\", \"dTpw\")", "new AuthenticationHeaderValue(***, ***)")]
     [InlineData("curl -H 'X: Bearer abc.def' http://a", "curl -H 'X: Bearer ***' http://a")]
     [InlineData("https://api.telegram.org/bot123456:AAFabc/sendMessage", "https://api.telegram.org/***/sendMessage")]
@@ -82,19 +97,41 @@ public sealed class RedactionTests
     [InlineData("https://discord.com/api/webhooks/123/abc", "https://discord.com/api/webhooks/***")]
     [InlineData("client.GetAsync(\"/orders?code=abc&x=1\")", "client.GetAsync(\"/orders?***\")")]
     [InlineData("location /in/Zq7HiddenKp4Wm9Xt2Rb {", "location /in/*** {")]
-    [InlineData("http.GetAsync($\"orders?customer={Uri.EscapeDataString(x)}\", cancel)", "http.GetAsync($\"orders?***\", cancel)")]
+    [InlineData(
+        "http.GetAsync($\"orders?customer={Uri.EscapeDataString(x)}\", cancel)",
+        "http.GetAsync($\"orders?***\", cancel)"
+    )]
     [InlineData("Compose project src/shop@volumes: a.yml", "Compose project src/shop@volumes: a.yml")]
     [InlineData("var x = a ? b : c;", "var x = a ? b : c;")]
     [InlineData("Data Source=scott/tiger@db:1521/orcl", "Data Source=***@db:1521/orcl")]
     [InlineData("mongodb://a:1,b:2/orders?authSource=x", "mongodb://a:1,b:2/orders?***")]
-    [InlineData("Endpoint=sb://x.servicebus.windows.net/;SharedAccessKey=abc", "Endpoint=sb://x.servicebus.windows.net/;SharedAccessKey=***")]
+    [InlineData(
+        "Endpoint=sb://x.servicebus.windows.net/;SharedAccessKey=abc",
+        "Endpoint=sb://x.servicebus.windows.net/;SharedAccessKey=***"
+    )]
     public void Text_is_shown_without_its_secrets(string text, string expected) => Assert.Equal(expected, Redaction.Text(text));
 
     [Theory]
-    [InlineData("var pw = \"Leak1xxa\"; var c = new NpgsqlConnection($\"Host=p1.acme.com;Password={pw}\");", "Leak1xxa", "p1.acme.com")]
-    [InlineData("const string Pw = \"PgPassw0rd\"; const string Pg = \"Host=p1.acme.com;Password=\" + Pw;", "PgPassw0rd", "p1.acme.com")]
-    [InlineData("const string Pw = \"cGFzcw==\"; const string Pg = \"Host=p1.acme.com;Password=\" + Pw;", "cGFzcw", "p1.acme.com")]
-    public void A_line_of_code_does_not_show_what_a_variable_carries_into_a_connection_string(string line, string secret, string host)
+    [InlineData(
+        "var pw = \"Leak1xxa\"; var c = new NpgsqlConnection($\"Host=p1.acme.com;Password={pw}\");",
+        "Leak1xxa",
+        "p1.acme.com"
+    )]
+    [InlineData(
+        "const string Pw = \"PgPassw0rd\"; const string Pg = \"Host=p1.acme.com;Password=\" + Pw;",
+        "PgPassw0rd",
+        "p1.acme.com"
+    )]
+    [InlineData(
+        "const string Pw = \"cGFzcw==\"; const string Pg = \"Host=p1.acme.com;Password=\" + Pw;",
+        "cGFzcw",
+        "p1.acme.com"
+    )]
+    public void A_line_of_code_does_not_show_what_a_variable_carries_into_a_connection_string(
+        string line,
+        string secret,
+        string host
+    )
     {
         var shown = Redaction.CodeLine(line);
         Assert.DoesNotContain(secret, shown, StringComparison.Ordinal);
@@ -123,8 +160,14 @@ public sealed class RedactionTests
     /// <summary>A cancellation token is no secret, and the texts of these calls are names.</summary>
     [Theory]
     [InlineData("await channel.QueueDeclareAsync(\"orders.paid\", durable: true, cancellationToken: ct);", "\"orders.paid\"")]
-    [InlineData("await channel.QueueDeclareAsync(queue: \"orders.paid\", cancellationToken: CancellationToken.None);", "queue: \"orders.paid\"")]
-    [InlineData("await channel.QueueBindAsync(\"orders.paid\", \"orders\", \"paid.*\", cancellationToken: ct);", "(\"orders.paid\", \"orders\", \"paid.*\"")]
+    [InlineData(
+        "await channel.QueueDeclareAsync(queue: \"orders.paid\", cancellationToken: CancellationToken.None);",
+        "queue: \"orders.paid\""
+    )]
+    [InlineData(
+        "await channel.QueueBindAsync(\"orders.paid\", \"orders\", \"paid.*\", cancellationToken: ct);",
+        "(\"orders.paid\", \"orders\", \"paid.*\""
+    )]
     [InlineData("await channel.ExchangeDeclareAsync(\"orders\", \"fanout\", cancellationToken: ct);", "(\"orders\", \"fanout\"")]
     public void The_name_of_a_queue_is_shown_beside_a_cancellation_token(string line, string name) =>
         Assert.Contains(name, Redaction.CodeLine(line), StringComparison.Ordinal);
@@ -147,7 +190,10 @@ public sealed class RedactionTests
         Assert.DoesNotContain("hunter2", Redaction.CodeLine(line), StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("https://hooks.slack-corp.com/services/T0001/B0002/HookTok3nXYZ", "https://hooks.slack-corp.com/services/***/***/***")]
+    [InlineData(
+        "https://hooks.slack-corp.com/services/T0001/B0002/HookTok3nXYZ",
+        "https://hooks.slack-corp.com/services/***/***/***"
+    )]
     [InlineData("https://webhook.acme.com/in/short1", "https://webhook.acme.com/in/***")]
     [InlineData("http://hooks/api/orders", "http://hooks/api/orders")]
     [InlineData("https://api.acme.com/hooks/orders", "https://api.acme.com/hooks/orders")]
@@ -167,5 +213,6 @@ public sealed class RedactionTests
     [InlineData("/bot123456%3AAAFabc/send", "/***/send")]
     [InlineData("/in/b7f3c9a0-1d2e-4f5a-8b6c-7d8e9f0a1b2c", "/in/***")]
     [InlineData("/in/abcdefghijklmnopqrst12", "/in/***")]
-    public void A_path_is_shown_without_tokens_and_query(string path, string expected) => Assert.Equal(expected, Redaction.Path(path));
+    public void A_path_is_shown_without_tokens_and_query(string path, string expected) =>
+        Assert.Equal(expected, Redaction.Path(path));
 }

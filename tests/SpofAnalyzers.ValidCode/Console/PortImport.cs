@@ -9,12 +9,16 @@ internal static class PortImport
 
     public static async Task<int> RunAsync(string file)
     {
-        await using var source = NpgsqlDataSource.Create(Environment.GetEnvironmentVariable("HARBOR_DATABASE") ?? "Host=localhost;Database=ports");
+        await using var source = NpgsqlDataSource.Create(
+            Environment.GetEnvironmentVariable("HARBOR_DATABASE") ?? "Host=localhost;Database=ports"
+        );
         foreach (var line in await File.ReadAllLinesAsync(file))
         {
             if (line.Split(';') is [var code, var name] && Seen.TryAdd(code, name))
             {
-                await using var command = source.CreateCommand("insert into ports (code, name) values ($1, $2) on conflict do nothing");
+                await using var command = source.CreateCommand(
+                    "insert into ports (code, name) values ($1, $2) on conflict do nothing"
+                );
                 command.Parameters.AddWithValue(code);
                 command.Parameters.AddWithValue(name);
                 await command.ExecuteNonQueryAsync();

@@ -9,7 +9,10 @@ namespace Catalogue;
 public sealed class ProductReader(CatalogueContext db, IDistributedCache cache, ILogger<ProductReader> logger)
 {
     private const string Key = "catalogue:products";
-    private static readonly DistributedCacheEntryOptions Lifetime = new() { AbsoluteExpirationRelativeToNow = TimeSpan.FromMinutes(1) };
+    private static readonly DistributedCacheEntryOptions Lifetime = new()
+    {
+        AbsoluteExpirationRelativeToNow = TimeSpan.FromMinutes(1),
+    };
 
     public async Task<IReadOnlyList<Product>> ReadAllAsync(CancellationToken cancellation)
     {

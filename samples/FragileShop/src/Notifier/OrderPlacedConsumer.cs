@@ -45,22 +45,44 @@ public sealed class OrderPlacedConsumer(IConfiguration configuration, ILogger<Or
     {
         await using var connection = await factory.CreateConnectionAsync("notifier", stoppingToken);
         await using var channel = await connection.CreateChannelAsync(
-            new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true), stoppingToken);
+            new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true),
+            stoppingToken
+        );
 
         foreach (var queue in (string[])[Incoming, Outgoing])
             await channel.QueueDeclareAsync(
-                queue, durable: true, exclusive: false, autoDelete: false,
-                new Dictionary<string, object?> { ["x-queue-type"] = "quorum" }, cancellationToken: stoppingToken);
+                queue,
+                durable: true,
+                exclusive: false,
+                autoDelete: false,
+                new Dictionary<string, object?> { ["x-queue-type"] = "quorum" },
+                cancellationToken: stoppingToken
+            );
         await channel.BasicQosAsync(prefetchSize: 0, prefetchCount: 16, global: false, stoppingToken);
 
         var consumer = new AsyncEventingBasicConsumer(channel);
         consumer.ReceivedAsync += async (_, delivery) =>
         {
             var order = JsonSerializer.Deserialize<OrderPlaced>(delivery.Body.Span)!;
-            var mail = new Mail(order.Customer, $"Your order {order.OrderId}", $"Thank you. We have received your order of {order.Total:F2} EUR.");
-            var properties = new BasicProperties { Persistent = true, MessageId = order.OrderId.ToString(), ContentType = "application/json" };
+            var mail = new Mail(
+                order.Customer,
+                $"Your order {order.OrderId}",
+                $"Thank you. We have received your order of {order.Total:F2} EUR."
+            );
+            var properties = new BasicProperties
+            {
+                Persistent = true,
+                MessageId = order.OrderId.ToString(),
+                ContentType = "application/json",
+            };
             await channel.BasicPublishAsync(
-                exchange: "", routingKey: Outgoing, mandatory: true, properties, JsonSerializer.SerializeToUtf8Bytes(mail), stoppingToken);
+                exchange: "",
+                routingKey: Outgoing,
+                mandatory: true,
+                properties,
+                JsonSerializer.SerializeToUtf8Bytes(mail),
+                stoppingToken
+            );
             await channel.BasicAckAsync(delivery.DeliveryTag, multiple: false, stoppingToken);
         };
         await channel.BasicConsumeAsync(Incoming, autoAck: false, consumer, stoppingToken);

@@ -11,7 +11,10 @@ public sealed class InventoryClient(HttpClient http)
     public async Task<bool> ReserveAsync(Guid orderId, IEnumerable<OrderLine> lines, CancellationToken cancellation)
     {
         using var response = await http.PutAsJsonAsync(
-            $"reservations/{orderId}", lines.Select(l => new { l.ProductId, l.Quantity }), cancellation);
+            $"reservations/{orderId}",
+            lines.Select(l => new { l.ProductId, l.Quantity }),
+            cancellation
+        );
         if (response.StatusCode == HttpStatusCode.Conflict)
             return false;
 

@@ -28,9 +28,20 @@ public sealed class OrderAnnouncer(IConfiguration configuration) : IAsyncDisposa
         try
         {
             var channel = await OpenAsync(cancellation);
-            var properties = new BasicProperties { Persistent = true, MessageId = order.OrderId.ToString(), ContentType = "application/json" };
+            var properties = new BasicProperties
+            {
+                Persistent = true,
+                MessageId = order.OrderId.ToString(),
+                ContentType = "application/json",
+            };
             await channel.BasicPublishAsync(
-                exchange: "", routingKey: Queue, mandatory: true, properties, JsonSerializer.SerializeToUtf8Bytes(order), cancellation);
+                exchange: "",
+                routingKey: Queue,
+                mandatory: true,
+                properties,
+                JsonSerializer.SerializeToUtf8Bytes(order),
+                cancellation
+            );
         }
         finally
         {
@@ -45,10 +56,17 @@ public sealed class OrderAnnouncer(IConfiguration configuration) : IAsyncDisposa
 
         _connection ??= await _factory.CreateConnectionAsync("orders", cancellation);
         _channel = await _connection.CreateChannelAsync(
-            new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true), cancellation);
+            new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true),
+            cancellation
+        );
         await _channel.QueueDeclareAsync(
-            Queue, durable: true, exclusive: false, autoDelete: false,
-            new Dictionary<string, object?> { ["x-queue-type"] = "quorum" }, cancellationToken: cancellation);
+            Queue,
+            durable: true,
+            exclusive: false,
+            autoDelete: false,
+            new Dictionary<string, object?> { ["x-queue-type"] = "quorum" },
+            cancellationToken: cancellation
+        );
         return _channel;
     }
 

@@ -4,9 +4,11 @@ using Orders;
 
 var builder = WebApplication.CreateBuilder(args);
 
-builder.Services.AddDbContext<OrdersContext>(options => options.UseNpgsql(
-    builder.Configuration.GetConnectionString("Orders"),
-    postgres => postgres.EnableRetryOnFailure(maxRetryCount: 2, maxRetryDelay: TimeSpan.FromSeconds(1), errorCodesToAdd: null)));
+builder.Services.AddDbContext<OrdersContext>(options =>
+    options.UseNpgsql(builder.Configuration.GetConnectionString("Orders"), postgres =>
+        postgres.EnableRetryOnFailure(maxRetryCount: 2, maxRetryDelay: TimeSpan.FromSeconds(1), errorCodesToAdd: null)
+    )
+);
 
 builder.Services.AddHttpClient<InventoryClient>(client =>
 {
@@ -36,27 +38,45 @@ app.MapPost("/orders", async (CheckoutRequest request, Checkout checkout, Cancel
         (CheckoutResult.Placed, var id) => Results.Created($"/orders/{id}", new { id }),
         (CheckoutResult.SoldOut, _) => Results.Problem("A product has just sold out.", statusCode: StatusCodes.Status409Conflict),
         _ => Results.Problem("The card was declined.", statusCode: StatusCodes.Status402PaymentRequired),
-    });
+    }
+);
 
-app.MapGet("/orders", (string customer, OrdersContext db, CancellationToken cancellation) =>
-    db.Orders.AsNoTracking()
+app.MapGet("/orders", (string customer, OrdersContext db, CancellationToken cancellation) => db
+        .Orders.AsNoTracking()
         .Where(o => o.Customer == customer)
         .OrderByDescending(o => o.PlacedAt)
         .Take(20)
-        .Select(o => new { o.Id, o.Total, o.PlacedAt })
+        .Select(o => new
+        {
+            o.Id,
+            o.Total,
+            o.PlacedAt,
+        })
         .ToListAsync(cancellation));
 
 // The page of one order shows what the warehouse and the payment provider say at this moment.
-app.MapGet("/orders/{id:guid}", async (
-    Guid id, OrdersContext db, InventoryClient inventory, StripePayments payments, CancellationToken cancellation) =>
-{
-    var order = await db.Orders.AsNoTracking().Include(o => o.Lines).SingleOrDefaultAsync(o => o.Id == id, cancellation);
-    if (order is null)
-        return Results.NotFound();
+app.MapGet(
+    "/orders/{id:guid}",
+    async (Guid id, OrdersContext db, InventoryClient inventory, StripePayments payments, CancellationToken cancellation) =>
+    {
+        var order = await db.Orders.AsNoTracking().Include(o => o.Lines).SingleOrDefaultAsync(o => o.Id == id, cancellation);
+        if (order is null)
+            return Results.NotFound();
 
-    var reservation = await inventory.GetReservationAsync(id, cancellation);
-    var payment = await payments.GetAsync(order.PaymentId, cancellation);
-    return Results.Ok(new { order.Id, order.Total, order.PlacedAt, order.Lines, payment.Status, reservation.DispatchOn });
-});
+        var reservation = await inventory.GetReservationAsync(id, cancellation);
+        var payment = await payments.GetAsync(order.PaymentId, cancellation);
+        return Results.Ok(
+            new
+            {
+                order.Id,
+                order.Total,
+                order.PlacedAt,
+                order.Lines,
+                payment.Status,
+                reservation.DispatchOn,
+            }
+        );
+    }
+);
 
 app.Run();

@@ -17,19 +17,26 @@ public sealed record PaymentIntent(string Id, string Status);
 public sealed class StripePayments(HttpClient http, IOptions<PaymentOptions> options)
 {
     /// <returns>The payment, or null when the card was declined.</returns>
-    public async Task<PaymentIntent?> ChargeAsync(Guid orderId, decimal amount, string paymentMethod, CancellationToken cancellation)
+    public async Task<PaymentIntent?> ChargeAsync(
+        Guid orderId,
+        decimal amount,
+        string paymentMethod,
+        CancellationToken cancellation
+    )
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, "v1/payment_intents")
         {
-            Content = new FormUrlEncodedContent(new Dictionary<string, string>
-            {
-                ["amount"] = decimal.ToInt64(amount * 100).ToString(CultureInfo.InvariantCulture),
-                ["currency"] = options.Value.Currency,
-                ["payment_method"] = paymentMethod,
-                ["confirm"] = "true",
-                ["automatic_payment_methods[enabled]"] = "true",
-                ["automatic_payment_methods[allow_redirects]"] = "never",
-            }),
+            Content = new FormUrlEncodedContent(
+                new Dictionary<string, string>
+                {
+                    ["amount"] = decimal.ToInt64(amount * 100).ToString(CultureInfo.InvariantCulture),
+                    ["currency"] = options.Value.Currency,
+                    ["payment_method"] = paymentMethod,
+                    ["confirm"] = "true",
+                    ["automatic_payment_methods[enabled]"] = "true",
+                    ["automatic_payment_methods[allow_redirects]"] = "never",
+                }
+            ),
         };
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", options.Value.ApiKey);
         request.Headers.Add("Idempotency-Key", orderId.ToString());

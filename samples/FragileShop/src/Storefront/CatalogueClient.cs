@@ -11,7 +11,8 @@ public sealed class CatalogueClient(HttpClient http, ILogger<CatalogueClient> lo
         {
             return await http.GetFromJsonAsync<List<Product>>("catalogue/products", cancellation) ?? [];
         }
-        catch (Exception e) when (e is HttpRequestException or OperationCanceledException && !cancellation.IsCancellationRequested)
+        catch (Exception e)
+            when (e is HttpRequestException or OperationCanceledException && !cancellation.IsCancellationRequested)
         {
             logger.LogWarning(e, "The catalogue did not answer; showing the page without products");
             return [];

@@ -14,9 +14,13 @@ public sealed class OrdersClient(HttpClient http, ILogger<OrdersClient> logger)
     {
         try
         {
-            return await http.GetFromJsonAsync<List<RecentOrder>>($"orders?customer={Uri.EscapeDataString(customer)}", cancellation) ?? [];
+            return await http.GetFromJsonAsync<List<RecentOrder>>(
+                $"orders?customer={Uri.EscapeDataString(customer)}",
+                cancellation
+            ) ?? [];
         }
-        catch (Exception e) when (e is HttpRequestException or OperationCanceledException && !cancellation.IsCancellationRequested)
+        catch (Exception e)
+            when (e is HttpRequestException or OperationCanceledException && !cancellation.IsCancellationRequested)
         {
             logger.LogWarning(e, "The order service did not answer; showing the page without recent orders");
             return [];

@@ -17,11 +17,13 @@ builder.Services.AddHttpClient<CatalogueClient>(client =>
 });
 
 builder.Services.Configure<OrdersOptions>(builder.Configuration.GetSection("Orders"));
-builder.Services.AddHttpClient<OrdersClient>((services, client) =>
-{
-    client.BaseAddress = new Uri(services.GetRequiredService<IOptions<OrdersOptions>>().Value.BaseUrl);
-    client.Timeout = TimeSpan.FromSeconds(10);
-});
+builder.Services.AddHttpClient<OrdersClient>(
+    (services, client) =>
+    {
+        client.BaseAddress = new Uri(services.GetRequiredService<IOptions<OrdersOptions>>().Value.BaseUrl);
+        client.Timeout = TimeSpan.FromSeconds(10);
+    }
+);
 
 builder.Services.AddHealthChecks();
 
@@ -30,15 +32,25 @@ var app = builder.Build();
 app.MapHealthChecks("/health/live", new HealthCheckOptions { Predicate = _ => false });
 app.MapHealthChecks("/health/ready");
 
-app.MapGet("/", async (
-    string? customer, CatalogueClient catalogue, OrdersClient orders, RecentlyViewed viewed, CancellationToken cancellation) => new
-{
-    Products = await catalogue.GetProductsAsync(cancellation),
-    RecentOrders = customer is null ? [] : await orders.GetRecentAsync(customer, cancellation),
-    RecentlyViewed = customer is null ? [] : await viewed.GetAsync(customer),
-});
+app.MapGet(
+    "/",
+    async (
+        string? customer,
+        CatalogueClient catalogue,
+        OrdersClient orders,
+        RecentlyViewed viewed,
+        CancellationToken cancellation
+    ) =>
+        new
+        {
+            Products = await catalogue.GetProductsAsync(cancellation),
+            RecentOrders = customer is null ? [] : await orders.GetRecentAsync(customer, cancellation),
+            RecentlyViewed = customer is null ? [] : await viewed.GetAsync(customer),
+        }
+);
 app.MapPut("/viewed/{customer}/{productId:guid}", (string customer, Guid productId, RecentlyViewed viewed) =>
-    viewed.AddAsync(customer, productId));
+    viewed.AddAsync(customer, productId)
+);
 
 // The browser sends the lines of the cart to /orders itself and removes the cart when the order is placed.
 app.MapPost("/carts/{id:guid}/lines", (Guid id, CartLine line, CartStore carts) => carts.Add(id, line));

@@ -45,21 +45,39 @@ public sealed class OrderConsumer(IConfiguration configuration, ILogger<OrderCon
     {
         await using var connection = await factory.CreateConnectionAsync("notifier", stoppingToken);
         await using var channel = await connection.CreateChannelAsync(
-            new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true), stoppingToken);
+            new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true),
+            stoppingToken
+        );
 
         foreach (var queue in (string[])[Incoming, Outgoing])
             await channel.QueueDeclareAsync(
-                queue, durable: true, exclusive: false, autoDelete: false,
-                new Dictionary<string, object?> { ["x-queue-type"] = "quorum" }, cancellationToken: stoppingToken);
+                queue,
+                durable: true,
+                exclusive: false,
+                autoDelete: false,
+                new Dictionary<string, object?> { ["x-queue-type"] = "quorum" },
+                cancellationToken: stoppingToken
+            );
         await channel.BasicQosAsync(prefetchSize: 0, prefetchCount: 16, global: false, stoppingToken);
 
         var consumer = new AsyncEventingBasicConsumer(channel);
         consumer.ReceivedAsync += async (_, delivery) =>
         {
             var order = JsonSerializer.Deserialize<OrderChanged>(delivery.Body.Span)!;
-            var properties = new BasicProperties { Persistent = true, MessageId = delivery.BasicProperties.MessageId, ContentType = "application/json" };
+            var properties = new BasicProperties
+            {
+                Persistent = true,
+                MessageId = delivery.BasicProperties.MessageId,
+                ContentType = "application/json",
+            };
             await channel.BasicPublishAsync(
-                exchange: "", routingKey: Outgoing, mandatory: true, properties, JsonSerializer.SerializeToUtf8Bytes(Write(order)), stoppingToken);
+                exchange: "",
+                routingKey: Outgoing,
+                mandatory: true,
+                properties,
+                JsonSerializer.SerializeToUtf8Bytes(Write(order)),
+                stoppingToken
+            );
             await channel.BasicAckAsync(delivery.DeliveryTag, multiple: false, stoppingToken);
         };
         await channel.BasicConsumeAsync(Incoming, autoAck: false, consumer, stoppingToken);
@@ -72,10 +90,15 @@ public sealed class OrderConsumer(IConfiguration configuration, ILogger<OrderCon
         }
     }
 
-    private static Mail Write(OrderChanged order) => new(order.Customer, $"Your order {order.OrderId}", order.Status switch
-    {
-        "Paid" => $"Thank you. Your order of {order.Total:F2} EUR is paid and on its way.",
-        "PaymentDeclined" => "Your card was declined, so we have cancelled your order.",
-        _ => $"Thank you. We have your order of {order.Total:F2} EUR and will confirm the payment shortly.",
-    });
+    private static Mail Write(OrderChanged order) =>
+        new(
+            order.Customer,
+            $"Your order {order.OrderId}",
+            order.Status switch
+            {
+                "Paid" => $"Thank you. Your order of {order.Total:F2} EUR is paid and on its way.",
+                "PaymentDeclined" => "Your card was declined, so we have cancelled your order.",
+                _ => $"Thank you. We have your order of {order.Total:F2} EUR and will confirm the payment shortly.",
+            }
+        );
 }

@@ -11,8 +11,13 @@ public sealed class Checkout(InventoryClient inventory, StripePayments payments,
     public async Task<Order?> PlaceAsync(CheckoutRequest request, CancellationToken cancellation)
     {
         var orderId = Guid.CreateVersion7();
-        var lines = request.Lines
-            .Select(l => new OrderLine { ProductId = l.ProductId, Quantity = l.Quantity, UnitPrice = l.UnitPrice })
+        var lines = request
+            .Lines.Select(l => new OrderLine
+            {
+                ProductId = l.ProductId,
+                Quantity = l.Quantity,
+                UnitPrice = l.UnitPrice,
+            })
             .ToList();
         var total = lines.Sum(l => l.Quantity * l.UnitPrice);
 
@@ -43,7 +48,12 @@ public sealed class Checkout(InventoryClient inventory, StripePayments payments,
         db.Orders.Add(order);
         await db.SaveChangesAsync(cancellation);
 
-        if (await announcer.TryAnnounceAsync(new OrderChanged(order.Id, order.Customer, order.Total, order.Status.ToString()), cancellation))
+        if (
+            await announcer.TryAnnounceAsync(
+                new OrderChanged(order.Id, order.Customer, order.Total, order.Status.ToString()),
+                cancellation
+            )
+        )
         {
             order.AnnouncedAt = DateTime.UtcNow;
             await db.SaveChangesAsync(cancellation);

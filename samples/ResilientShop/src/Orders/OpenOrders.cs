@@ -34,14 +34,18 @@ public sealed class OpenOrders(IServiceScopeFactory scopes, ILogger<OpenOrders> 
         var inventory = services.GetRequiredService<InventoryClient>();
         var announcer = services.GetRequiredService<OrderAnnouncer>();
 
-        var orders = await db.Orders.FromSql($"""
-            UPDATE orders SET retry_at = now() + interval '2 minutes'
-            WHERE id IN (
-              SELECT id FROM orders
-              WHERE (status = 'PaymentPending' OR announced_at IS NULL) AND retry_at < now()
-              ORDER BY placed_at LIMIT 10 FOR UPDATE SKIP LOCKED)
-            RETURNING *
-            """).ToListAsync(stoppingToken);
+        var orders = await db
+            .Orders.FromSql(
+                $"""
+                UPDATE orders SET retry_at = now() + interval '2 minutes'
+                WHERE id IN (
+                  SELECT id FROM orders
+                  WHERE (status = 'PaymentPending' OR announced_at IS NULL) AND retry_at < now()
+                  ORDER BY placed_at LIMIT 10 FOR UPDATE SKIP LOCKED)
+                RETURNING *
+                """
+            )
+            .ToListAsync(stoppingToken);
 
         foreach (var order in orders)
         {

@@ -44,9 +44,20 @@ public sealed class OrderAnnouncer(IConfiguration configuration, ILogger<OrderAn
         try
         {
             var channel = await OpenAsync(cancellation);
-            var properties = new BasicProperties { Persistent = true, MessageId = $"{order.OrderId}:{order.Status}", ContentType = "application/json" };
+            var properties = new BasicProperties
+            {
+                Persistent = true,
+                MessageId = $"{order.OrderId}:{order.Status}",
+                ContentType = "application/json",
+            };
             await channel.BasicPublishAsync(
-                exchange: "", routingKey: Queue, mandatory: true, properties, JsonSerializer.SerializeToUtf8Bytes(order), cancellation);
+                exchange: "",
+                routingKey: Queue,
+                mandatory: true,
+                properties,
+                JsonSerializer.SerializeToUtf8Bytes(order),
+                cancellation
+            );
         }
         finally
         {
@@ -61,10 +72,17 @@ public sealed class OrderAnnouncer(IConfiguration configuration, ILogger<OrderAn
 
         _connection ??= await _factory.CreateConnectionAsync("orders", cancellation);
         _channel = await _connection.CreateChannelAsync(
-            new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true), cancellation);
+            new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true),
+            cancellation
+        );
         await _channel.QueueDeclareAsync(
-            Queue, durable: true, exclusive: false, autoDelete: false,
-            new Dictionary<string, object?> { ["x-queue-type"] = "quorum" }, cancellationToken: cancellation);
+            Queue,
+            durable: true,
+            exclusive: false,
+            autoDelete: false,
+            new Dictionary<string, object?> { ["x-queue-type"] = "quorum" },
+            cancellationToken: cancellation
+        );
         return _channel;
     }
 

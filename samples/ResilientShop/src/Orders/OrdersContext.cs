@@ -2,7 +2,12 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Orders;
 
-public enum OrderStatus { PaymentPending, Paid, PaymentDeclined }
+public enum OrderStatus
+{
+    PaymentPending,
+    Paid,
+    PaymentDeclined,
+}
 
 public sealed class Order
 {

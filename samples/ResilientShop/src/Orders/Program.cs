@@ -6,11 +6,14 @@ using Orders;
 
 var builder = WebApplication.CreateBuilder(args);
 
-builder.Services.AddDbContext<OrdersContext>(options => options.UseNpgsql(
-    builder.Configuration.GetConnectionString("Orders"),
-    postgres => postgres.EnableRetryOnFailure(maxRetryCount: 3, maxRetryDelay: TimeSpan.FromSeconds(2), errorCodesToAdd: null)));
+builder.Services.AddDbContext<OrdersContext>(options =>
+    options.UseNpgsql(builder.Configuration.GetConnectionString("Orders"), postgres =>
+        postgres.EnableRetryOnFailure(maxRetryCount: 3, maxRetryDelay: TimeSpan.FromSeconds(2), errorCodesToAdd: null)
+    )
+);
 
-builder.Services.AddHttpClient<InventoryClient>(client => client.BaseAddress = new Uri(builder.Configuration["Services:Inventory"]!))
+builder
+    .Services.AddHttpClient<InventoryClient>(client => client.BaseAddress = new Uri(builder.Configuration["Services:Inventory"]!))
     .AddStandardResilienceHandler(options =>
     {
         options.Retry.MaxRetryAttempts = 2;
@@ -20,8 +23,10 @@ builder.Services.AddHttpClient<InventoryClient>(client => client.BaseAddress = n
     });
 
 builder.Services.Configure<PaymentOptions>(builder.Configuration.GetSection("Payments"));
-builder.Services.AddHttpClient<StripePayments>((services, client) =>
-        client.BaseAddress = new Uri(services.GetRequiredService<IOptions<PaymentOptions>>().Value.BaseUrl))
+builder
+    .Services.AddHttpClient<StripePayments>(
+        (services, client) => client.BaseAddress = new Uri(services.GetRequiredService<IOptions<PaymentOptions>>().Value.BaseUrl)
+    )
     .AddStandardResilienceHandler(options =>
     {
         options.Retry.DisableForUnsafeHttpMethods();
@@ -44,22 +49,47 @@ app.MapPost("/orders", async (CheckoutRequest request, Checkout checkout, Cancel
     await checkout.PlaceAsync(request, cancellation) switch
     {
         null => Results.Problem("A product has just sold out.", statusCode: StatusCodes.Status409Conflict),
-        { Status: OrderStatus.PaymentDeclined } => Results.Problem("The card was declined.", statusCode: StatusCodes.Status402PaymentRequired),
-        { Status: OrderStatus.PaymentPending } order => Results.Accepted($"/orders/{order.Id}", new { order.Id, Status = "payment pending" }),
+        { Status: OrderStatus.PaymentDeclined } => Results.Problem(
+            "The card was declined.",
+            statusCode: StatusCodes.Status402PaymentRequired
+        ),
+        { Status: OrderStatus.PaymentPending } order => Results.Accepted(
+            $"/orders/{order.Id}",
+            new { order.Id, Status = "payment pending" }
+        ),
         { } order => Results.Created($"/orders/{order.Id}", new { order.Id, Status = "paid" }),
-    });
+    }
+);
 
-app.MapGet("/orders", (string customer, OrdersContext db, CancellationToken cancellation) =>
-    db.Orders.AsNoTracking()
+app.MapGet("/orders", (string customer, OrdersContext db, CancellationToken cancellation) => db
+        .Orders.AsNoTracking()
         .Where(o => o.Customer == customer)
         .OrderByDescending(o => o.PlacedAt)
         .Take(20)
-        .Select(o => new { o.Id, o.Total, o.PlacedAt })
+        .Select(o => new
+        {
+            o.Id,
+            o.Total,
+            o.PlacedAt,
+        })
         .ToListAsync(cancellation));
 
-app.MapGet("/orders/{id:guid}", async (Guid id, OrdersContext db, CancellationToken cancellation) =>
-    await db.Orders.AsNoTracking().Include(o => o.Lines).SingleOrDefaultAsync(o => o.Id == id, cancellation) is { } order
-        ? Results.Ok(new { order.Id, order.Total, order.PlacedAt, order.Lines, Status = order.Status.ToString(), order.DispatchOn })
+app.MapGet("/orders/{id:guid}", async (Guid id, OrdersContext db, CancellationToken cancellation) => await db
+        .Orders.AsNoTracking()
+        .Include(o => o.Lines)
+        .SingleOrDefaultAsync(o => o.Id == id, cancellation)
+        is { } order
+        ? Results.Ok(
+            new
+            {
+                order.Id,
+                order.Total,
+                order.PlacedAt,
+                order.Lines,
+                Status = order.Status.ToString(),
+                order.DispatchOn,
+            }
+        )
         : Results.NotFound());
 
 app.Run();

@@ -20,19 +20,26 @@ public sealed record PaymentResult(OrderStatus Status, string? PaymentId = null)
 /// <summary>Takes the money. When the provider does not answer, the payment is pending and is tried again later; the order stands.</summary>
 public sealed class StripePayments(HttpClient http, IOptions<PaymentOptions> options, ILogger<StripePayments> logger)
 {
-    public async Task<PaymentResult> ChargeAsync(Guid orderId, decimal amount, string paymentMethod, CancellationToken cancellation)
+    public async Task<PaymentResult> ChargeAsync(
+        Guid orderId,
+        decimal amount,
+        string paymentMethod,
+        CancellationToken cancellation
+    )
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, "v1/payment_intents")
         {
-            Content = new FormUrlEncodedContent(new Dictionary<string, string>
-            {
-                ["amount"] = decimal.ToInt64(amount * 100).ToString(CultureInfo.InvariantCulture),
-                ["currency"] = options.Value.Currency,
-                ["payment_method"] = paymentMethod,
-                ["confirm"] = "true",
-                ["automatic_payment_methods[enabled]"] = "true",
-                ["automatic_payment_methods[allow_redirects]"] = "never",
-            }),
+            Content = new FormUrlEncodedContent(
+                new Dictionary<string, string>
+                {
+                    ["amount"] = decimal.ToInt64(amount * 100).ToString(CultureInfo.InvariantCulture),
+                    ["currency"] = options.Value.Currency,
+                    ["payment_method"] = paymentMethod,
+                    ["confirm"] = "true",
+                    ["automatic_payment_methods[enabled]"] = "true",
+                    ["automatic_payment_methods[allow_redirects]"] = "never",
+                }
+            ),
         };
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", options.Value.ApiKey);
 

@@ -16,7 +16,10 @@ public sealed class OrdersClient(HttpClient http, ILogger<OrdersClient> logger)
     {
         try
         {
-            return await http.GetFromJsonAsync<List<RecentOrder>>($"orders?customer={Uri.EscapeDataString(customer)}", cancellation) ?? [];
+            return await http.GetFromJsonAsync<List<RecentOrder>>(
+                $"orders?customer={Uri.EscapeDataString(customer)}",
+                cancellation
+            ) ?? [];
         }
         catch (Exception e) when (e is HttpRequestException or ExecutionRejectedException)
         {

@@ -12,9 +12,9 @@ var builder = WebApplication.CreateBuilder(args);
 var cache = builder.Configuration.GetConnectionString("Cache")!;
 var redis = new Lazy<IConnectionMultiplexer>(() => ConnectionMultiplexer.Connect(cache), LazyThreadSafetyMode.PublicationOnly);
 
-builder.Services.AddStackExchangeRedisCache(options =>
-    options.ConnectionMultiplexerFactory = () => Task.FromResult(redis.Value));
-builder.Services.AddDataProtection()
+builder.Services.AddStackExchangeRedisCache(options => options.ConnectionMultiplexerFactory = () => Task.FromResult(redis.Value));
+builder
+    .Services.AddDataProtection()
     .SetApplicationName("storefront")
     .PersistKeysToStackExchangeRedis(() => redis.Value.GetDatabase(), "storefront:keys");
 builder.Services.AddSession(options =>
@@ -26,17 +26,20 @@ builder.Services.AddSingleton<Carts>();
 
 // The page is drawn without what fails, so these clients do not retry: they wait a little longer than the services behind them
 // may need, and stop asking while those are down.
-builder.Services.AddHttpClient<CatalogueClient>(client => client.BaseAddress = new Uri(builder.Configuration["Services:Catalogue"]!))
-    .AddResilienceHandler("catalogue", pipeline => pipeline
-        .AddCircuitBreaker(new HttpCircuitBreakerStrategyOptions())
-        .AddTimeout(TimeSpan.FromSeconds(5)));
+builder
+    .Services.AddHttpClient<CatalogueClient>(client => client.BaseAddress = new Uri(builder.Configuration["Services:Catalogue"]!))
+    .AddResilienceHandler("catalogue", pipeline =>
+        pipeline.AddCircuitBreaker(new HttpCircuitBreakerStrategyOptions()).AddTimeout(TimeSpan.FromSeconds(5))
+    );
 
 builder.Services.Configure<OrdersOptions>(builder.Configuration.GetSection("Orders"));
-builder.Services.AddHttpClient<OrdersClient>((services, client) =>
-        client.BaseAddress = new Uri(services.GetRequiredService<IOptions<OrdersOptions>>().Value.BaseUrl))
-    .AddResilienceHandler("orders", pipeline => pipeline
-        .AddCircuitBreaker(new HttpCircuitBreakerStrategyOptions())
-        .AddTimeout(TimeSpan.FromSeconds(10)));
+builder
+    .Services.AddHttpClient<OrdersClient>(
+        (services, client) => client.BaseAddress = new Uri(services.GetRequiredService<IOptions<OrdersOptions>>().Value.BaseUrl)
+    )
+    .AddResilienceHandler("orders", pipeline =>
+        pipeline.AddCircuitBreaker(new HttpCircuitBreakerStrategyOptions()).AddTimeout(TimeSpan.FromSeconds(10))
+    );
 
 builder.Services.AddHealthChecks();
 builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(30));
@@ -46,11 +49,13 @@ var app = builder.Build();
 app.MapHealthChecks("/health/live", new HealthCheckOptions { Predicate = _ => false });
 app.MapHealthChecks("/health/ready");
 
-app.MapGet("/", async (string? customer, CatalogueClient catalogue, OrdersClient orders, CancellationToken cancellation) => new
-{
-    Products = await catalogue.GetProductsAsync(cancellation),
-    RecentOrders = customer is null ? [] : await orders.GetRecentAsync(customer, cancellation),
-});
+app.MapGet("/", async (string? customer, CatalogueClient catalogue, OrdersClient orders, CancellationToken cancellation) =>
+    new
+    {
+        Products = await catalogue.GetProductsAsync(cancellation),
+        RecentOrders = customer is null ? [] : await orders.GetRecentAsync(customer, cancellation),
+    }
+);
 
 // Only these paths open a session; the home page needs neither a cookie nor the cache.
 app.UseWhen(context => context.Request.Path.StartsWithSegments("/viewed"), viewed => viewed.UseSession());
@@ -59,9 +64,11 @@ app.MapPut("/viewed/{productId:guid}", (Guid productId, HttpContext http) => htt
 
 // The browser sends the lines of the cart to /orders itself and removes the cart when the order is placed.
 app.MapPost("/carts/{id:guid}/lines", (Guid id, CartLine line, Carts carts, CancellationToken cancellation) =>
-    carts.AddAsync(id, line, cancellation));
+    carts.AddAsync(id, line, cancellation)
+);
 app.MapGet("/carts/{id:guid}", async (Guid id, Carts carts, CancellationToken cancellation) =>
-    await carts.FindAsync(id, cancellation) is { } cart ? Results.Ok(cart) : Results.NotFound());
+    await carts.FindAsync(id, cancellation) is { } cart ? Results.Ok(cart) : Results.NotFound()
+);
 app.MapDelete("/carts/{id:guid}", (Guid id, Carts carts, CancellationToken cancellation) => carts.RemoveAsync(id, cancellation));
 
 app.Run();

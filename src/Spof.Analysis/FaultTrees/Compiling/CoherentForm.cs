@@ -31,7 +31,10 @@ internal sealed class CoherentForm(FaultTreeModel model, SignedGraph graph)
         CountUses(top, topGate);
         for (var slot = 0; slot < _uses.Length; slot++)
         {
-            _built[slot] = _uses[slot] == 0 || _isMerged[slot] ? -1 : slot / 2 < _events ? slot / 2 : BuildGate(slot);
+            _built[slot] =
+                _uses[slot] == 0 || _isMerged[slot] ? -1
+                : slot / 2 < _events ? slot / 2
+                : BuildGate(slot);
         }
 
         // A top event that is one basic event still is a gate, so that whoever solves the tree has one case less.
@@ -66,7 +69,8 @@ internal sealed class CoherentForm(FaultTreeModel model, SignedGraph graph)
             foreach (var argument in _uses[slot] == 0 ? [] : graph.Arguments[(slot / 2) - _events])
             {
                 var used = Slot(argument.NegateIf(slot % 2 == 1));
-                _isMerged[used] = _uses[used] == 1 && used >= 2 * _events && KindOf(used) is not GateKind.Other && KindOf(used) == KindOf(slot);
+                _isMerged[used] =
+                    _uses[used] == 1 && used >= 2 * _events && KindOf(used) is not GateKind.Other && KindOf(used) == KindOf(slot);
             }
         }
     }
@@ -79,16 +83,22 @@ internal sealed class CoherentForm(FaultTreeModel model, SignedGraph graph)
     }
 
     private GateKind KindOf(int slot) =>
-        ThresholdOf(slot) is var threshold && threshold == 1 ? GateKind.Or : threshold == graph.Arguments[(slot / 2) - _events].Length ? GateKind.And : GateKind.Other;
+        ThresholdOf(slot) is var threshold && threshold == 1 ? GateKind.Or
+        : threshold == graph.Arguments[(slot / 2) - _events].Length ? GateKind.And
+        : GateKind.Other;
 
     private void Check(Literal used, GateDefinition user)
     {
         if (used.Node < _events ? used.IsNegated : graph.Threshold[used.Node - _events] == SignedGraph.Odd)
         {
-            var why = used.Node < _events
-                ? $"it needs '{model.Events[used.Node].Name}' not to happen"
-                : $"'{graph.Definition[used.Node - _events].Name}' holds an exclusive or";
-            throw new FaultTreeException($"gate '{user.Name}' is not coherent: {why}; minimal cut sets need a tree without negation", user.Place);
+            var why =
+                used.Node < _events
+                    ? $"it needs '{model.Events[used.Node].Name}' not to happen"
+                    : $"'{graph.Definition[used.Node - _events].Name}' holds an exclusive or";
+            throw new FaultTreeException(
+                $"gate '{user.Name}' is not coherent: {why}; minimal cut sets need a tree without negation",
+                user.Place
+            );
         }
     }
 
@@ -160,8 +170,13 @@ internal sealed class CoherentForm(FaultTreeModel model, SignedGraph graph)
             model.Name,
             topGate.Name,
             [.. model.Events.Where((_, e) => isKept[e]).Select(e => new BasicEvent(e.Name, e.Probability))],
-            [.. _gates.Where((_, g) => isKept[_events + g]).Select(g => g with { Children = [.. g.Children.Select(c => number[c])] })],
-            number[top]);
+            [
+                .. _gates
+                    .Where((_, g) => isKept[_events + g])
+                    .Select(g => g with { Children = [.. g.Children.Select(c => number[c])] }),
+            ],
+            number[top]
+        );
     }
 
     private enum GateKind

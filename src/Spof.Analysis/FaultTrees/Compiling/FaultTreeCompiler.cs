@@ -23,7 +23,10 @@ internal sealed class FaultTreeCompiler
         {
             if (e.Probability is { } q && !(q >= 0 && q <= 1))
             {
-                throw new FaultTreeException(FormattableString.Invariant($"the probability of '{e.Name}' is {q}; it lies between 0 and 1"), e.Place);
+                throw new FaultTreeException(
+                    FormattableString.Invariant($"the probability of '{e.Name}' is {q}; it lies between 0 and 1"),
+                    e.Place
+                );
             }
         }
 
@@ -59,7 +62,8 @@ internal sealed class FaultTreeCompiler
     private string Some(int[] gates)
     {
         const int Shown = 10;
-        return string.Join(", ", gates.Take(Shown).Select(g => $"'{_model.Gates[g].Name}'")) + (gates.Length > Shown ? $" and {gates.Length - Shown} more" : "");
+        return string.Join(", ", gates.Take(Shown).Select(g => $"'{_model.Gates[g].Name}'"))
+            + (gates.Length > Shown ? $" and {gates.Length - Shown} more" : "");
     }
 
     private Literal Evaluate(Formula formula, GateDefinition gate)
@@ -83,19 +87,27 @@ internal sealed class FaultTreeCompiler
         }
     }
 
-    private Literal Apply(OperationFormula operation, Literal[] arguments, GateDefinition gate) => operation.Operator switch
-    {
-        FormulaOperator.And => _graph.AtLeast(arguments.Length, arguments, gate),
-        FormulaOperator.Nand => _graph.AtLeast(arguments.Length, arguments, gate).Negate(),
-        FormulaOperator.Or => _graph.AtLeast(1, arguments, gate),
-        FormulaOperator.Nor => _graph.AtLeast(1, arguments, gate).Negate(),
-        FormulaOperator.AtLeast => _graph.AtLeast(operation.Minimum, arguments, gate),
-        FormulaOperator.Not => arguments[0].Negate(),
-        FormulaOperator.Xor => _graph.Xor(arguments, gate),
-        FormulaOperator.Iff => _graph.Xor(arguments, gate).Negate(),
-        FormulaOperator.Imply => _graph.AtLeast(1, [arguments[0].Negate(), arguments[1]], gate),
-        _ => _graph.AtLeast(2, [_graph.AtLeast(operation.Minimum, arguments, gate), _graph.AtLeast(operation.Maximum + 1, arguments, gate).Negate()], gate),
-    };
+    private Literal Apply(OperationFormula operation, Literal[] arguments, GateDefinition gate) =>
+        operation.Operator switch
+        {
+            FormulaOperator.And => _graph.AtLeast(arguments.Length, arguments, gate),
+            FormulaOperator.Nand => _graph.AtLeast(arguments.Length, arguments, gate).Negate(),
+            FormulaOperator.Or => _graph.AtLeast(1, arguments, gate),
+            FormulaOperator.Nor => _graph.AtLeast(1, arguments, gate).Negate(),
+            FormulaOperator.AtLeast => _graph.AtLeast(operation.Minimum, arguments, gate),
+            FormulaOperator.Not => arguments[0].Negate(),
+            FormulaOperator.Xor => _graph.Xor(arguments, gate),
+            FormulaOperator.Iff => _graph.Xor(arguments, gate).Negate(),
+            FormulaOperator.Imply => _graph.AtLeast(1, [arguments[0].Negate(), arguments[1]], gate),
+            _ => _graph.AtLeast(
+                2,
+                [
+                    _graph.AtLeast(operation.Minimum, arguments, gate),
+                    _graph.AtLeast(operation.Maximum + 1, arguments, gate).Negate(),
+                ],
+                gate
+            ),
+        };
 
     private static void Check(OperationFormula operation, GateDefinition gate)
     {
@@ -103,16 +115,22 @@ internal sealed class FaultTreeCompiler
         var fault = operation.Operator switch
         {
             FormulaOperator.Not when count != 1 => "'not' takes one argument",
-            FormulaOperator.Imply or FormulaOperator.Iff when count != 2 => $"'{operation.Operator.ToString().ToLowerInvariant()}' takes two arguments",
-            FormulaOperator.AtLeast when operation.Minimum < 0 || operation.Minimum > count => $"at least {operation.Minimum} of {count} arguments cannot be asked for",
-            FormulaOperator.Cardinality when operation.Minimum < 0 || operation.Minimum > operation.Maximum || operation.Maximum > count =>
+            FormulaOperator.Imply or FormulaOperator.Iff when count != 2 =>
+                $"'{operation.Operator.ToString().ToLowerInvariant()}' takes two arguments",
+            FormulaOperator.AtLeast when operation.Minimum < 0 || operation.Minimum > count =>
+                $"at least {operation.Minimum} of {count} arguments cannot be asked for",
+            FormulaOperator.Cardinality
+                when operation.Minimum < 0 || operation.Minimum > operation.Maximum || operation.Maximum > count =>
                 $"from {operation.Minimum} to {operation.Maximum} of {count} arguments cannot be asked for",
             _ when count == 0 => "an operator has no argument",
             _ => null,
         };
         if (fault is not null)
         {
-            throw new FaultTreeException($"gate '{gate.Name}': {fault}", operation.Place == default ? gate.Place : operation.Place);
+            throw new FaultTreeException(
+                $"gate '{gate.Name}': {fault}",
+                operation.Place == default ? gate.Place : operation.Place
+            );
         }
     }
 }

@@ -6,7 +6,8 @@ internal readonly struct GateKey(int threshold, ImmutableArray<int> children) : 
     private readonly int _threshold = threshold;
     private readonly ImmutableArray<int> _children = children;
 
-    public bool Equals(GateKey other) => _threshold == other._threshold && _children.AsSpan().SequenceEqual(other._children.AsSpan());
+    public bool Equals(GateKey other) =>
+        _threshold == other._threshold && _children.AsSpan().SequenceEqual(other._children.AsSpan());
 
     public override bool Equals(object? obj) => obj is GateKey other && Equals(other);
 

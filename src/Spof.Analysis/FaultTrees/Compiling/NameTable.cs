@@ -37,7 +37,10 @@ internal sealed class NameTable
         if (!_named.TryAdd(name, named))
         {
             var other = _named[name].Place.Line;
-            throw new FaultTreeException($"'{name}' is defined twice{(other > 0 ? $", first in line {other}" : "")}", named.Place);
+            throw new FaultTreeException(
+                $"'{name}' is defined twice{(other > 0 ? $", first in line {other}" : "")}",
+                named.Place
+            );
         }
     }
 }

@@ -54,7 +54,11 @@ internal sealed class SignedGraph(int eventCount)
     {
         var open = arguments.Where(a => !a.IsConstant).ToArray();
         var flips = arguments.Count(a => a.IsTrue) % 2 == 1;
-        return (open.Length == 0 ? Literal.Constant(false) : open.Length == 1 ? open[0] : AddGate(Odd, open, definition)).NegateIf(flips);
+        return (
+            open.Length == 0 ? Literal.Constant(false)
+            : open.Length == 1 ? open[0]
+            : AddGate(Odd, open, definition)
+        ).NegateIf(flips);
     }
 
     private Literal AddGate(int threshold, Literal[] arguments, GateDefinition definition)

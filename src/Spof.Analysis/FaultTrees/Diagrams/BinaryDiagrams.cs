@@ -22,10 +22,16 @@ internal sealed class BinaryDiagrams(CancellationToken cancellation) : IGateAlge
     public int Variable(int level) => Nodes.Get(level, 1, 0);
 
     public int And(int left, int right) =>
-        left == 0 || right == 0 ? 0 : left == 1 || left == right ? right : right == 1 ? left : Apply(AndOperation, left, right);
+        left == 0 || right == 0 ? 0
+        : left == 1 || left == right ? right
+        : right == 1 ? left
+        : Apply(AndOperation, left, right);
 
     public int Or(int left, int right) =>
-        left == 1 || right == 1 ? 1 : left == 0 || left == right ? right : right == 0 ? left : Apply(OrOperation, left, right);
+        left == 1 || right == 1 ? 1
+        : left == 0 || left == right ? right
+        : right == 0 ? left
+        : Apply(OrOperation, left, right);
 
     private int Apply(int operation, int left, int right)
     {

@@ -17,7 +17,13 @@ internal sealed class ComputedTable
     }
 
     public void Store(int operation, int left, int right, int result) =>
-        _entries[Index(operation, left, right)] = new Entry { Left = left, Right = right, Operation = operation, Result = result };
+        _entries[Index(operation, left, right)] = new Entry
+        {
+            Left = left,
+            Right = right,
+            Operation = operation,
+            Result = result,
+        };
 
     /// <summary>Keeps the table about as large as the diagram that it serves.</summary>
     public void Fit(int nodes)

@@ -130,7 +130,8 @@ internal sealed class CutSetDiagrams(CancellationToken cancellation) : IGateAlge
         else
         {
             var low = Subsume(Nodes.Low(family), Without(smaller, level));
-            var high = low == NodeStore.Full ? low : Subsume(Subsume(Nodes.High(family), With(smaller, level)), Without(smaller, level));
+            var high =
+                low == NodeStore.Full ? low : Subsume(Subsume(Nodes.High(family), With(smaller, level)), Without(smaller, level));
             result = low == NodeStore.Full ? low : Node(level, high, low);
         }
 
@@ -184,7 +185,10 @@ internal sealed class CutSetDiagrams(CancellationToken cancellation) : IGateAlge
         var left1 = low == NodeStore.Full ? low : Or(With(left, level), leftLow);
         var right1 = left1 == NodeStore.Full ? left1 : Or(With(right, level), rightLow);
         var rest = limit >= Unlimited ? limit : limit - _weight[level];
-        var high = right1 == NodeStore.Full ? right1 : rest < 0 ? 0 : And(left1, right1, rest);
+        var high =
+            right1 == NodeStore.Full ? right1
+            : rest < 0 ? 0
+            : And(left1, right1, rest);
         return Keep(operation, left, right, high == NodeStore.Full ? high : Node(level, Subsume(high, low), low));
     }
 
@@ -210,7 +214,10 @@ internal sealed class CutSetDiagrams(CancellationToken cancellation) : IGateAlge
         var level = Nodes.Level(family);
         var low = CutOff(Nodes.Low(family), limit);
         var rest = limit - _weight[level];
-        var high = low == NodeStore.Full ? low : rest < 0 ? 0 : CutOff(Nodes.High(family), rest);
+        var high =
+            low == NodeStore.Full ? low
+            : rest < 0 ? 0
+            : CutOff(Nodes.High(family), rest);
         return Keep(operation, family, 0, high == NodeStore.Full ? high : Node(level, high, low));
     }
 

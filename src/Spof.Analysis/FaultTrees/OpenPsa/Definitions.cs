@@ -48,8 +48,15 @@ internal sealed class Definitions
         return new FaultTreeModel(
             _name ?? "model",
             [.. _gates.Select(g => new GateDefinition(g.Name, formulas.Read(Only(g), g), g.Place))],
-            [.. _basicEvents.Select(e => new EventDefinition(e.Name, e.Element.Content.Count == 0 ? null : expressions.Value(Only(e), e), e.Place))],
-            [.. _houseEvents.Select(h => new HouseDefinition(h.Name, h.Element.Content.Count > 0 && State(h), h.Place))]);
+            [
+                .. _basicEvents.Select(e => new EventDefinition(
+                    e.Name,
+                    e.Element.Content.Count == 0 ? null : expressions.Value(Only(e), e),
+                    e.Place
+                )),
+            ],
+            [.. _houseEvents.Select(h => new HouseDefinition(h.Name, h.Element.Content.Count > 0 && State(h), h.Place))]
+        );
     }
 
     private void CollectContainer(Element container, string path, bool isPrivate, int depth)
@@ -85,18 +92,22 @@ internal sealed class Definitions
             "define-parameter" => _parameterList,
             _ => throw element.NotSupported(),
         };
-        var name = (kind == "define-parameter" ? _parameters : _events)
-            .AddPath(path, element.Required("name"), IsPrivate(element, isPrivate));
+        var name = (kind == "define-parameter" ? _parameters : _events).AddPath(
+            path,
+            element.Required("name"),
+            IsPrivate(element, isPrivate)
+        );
         list.Add(new Definition(name, element, path));
     }
 
-    private static bool IsPrivate(Element element, bool inherited) => element.Attribute("role") switch
-    {
-        null => inherited,
-        "private" => true,
-        "public" => false,
-        var other => throw element.Error($"'{other}' is no role; there are 'public' and 'private'"),
-    };
+    private static bool IsPrivate(Element element, bool inherited) =>
+        element.Attribute("role") switch
+        {
+            null => inherited,
+            "private" => true,
+            "public" => false,
+            var other => throw element.Error($"'{other}' is no role; there are 'public' and 'private'"),
+        };
 
     private Dictionary<string, string> Kinds()
     {
@@ -112,13 +123,13 @@ internal sealed class Definitions
         return kinds;
     }
 
-    private static Element Only(Definition definition) => definition.Element.Content is [var only]
-        ? only
-        : throw definition.Element.Error($"'{definition.Name}' is not defined by exactly one element");
+    private static Element Only(Definition definition) =>
+        definition.Element.Content is [var only]
+            ? only
+            : throw definition.Element.Error($"'{definition.Name}' is not defined by exactly one element");
 
-    private static bool State(Definition house) => Only(house) is { Name: "constant" } constant
-        ? constant.Boolean()
-        : throw Only(house).NotSupported();
+    private static bool State(Definition house) =>
+        Only(house) is { Name: "constant" } constant ? constant.Boolean() : throw Only(house).NotSupported();
 }
 
 /// <param name="Name">Name in the model.</param>

@@ -29,19 +29,21 @@ internal sealed class Element(string name, Place place)
         }
     }
 
-    public string Required(string attribute) => Attribute(attribute) is { Length: > 0 } value ? value : throw Error($"<{Name}> has no '{attribute}'");
+    public string Required(string attribute) =>
+        Attribute(attribute) is { Length: > 0 } value ? value : throw Error($"<{Name}> has no '{attribute}'");
 
     public int RequiredCount(string attribute) =>
         int.TryParse(Required(attribute), NumberStyles.None, CultureInfo.InvariantCulture, out var count)
             ? count
             : throw Error($"'{attribute}' of <{Name}> is no number of arguments");
 
-    public bool Boolean() => Required("value") switch
-    {
-        "true" or "1" => true,
-        "false" or "0" => false,
-        var other => throw Error($"'{other}' is neither true nor false"),
-    };
+    public bool Boolean() =>
+        Required("value") switch
+        {
+            "true" or "1" => true,
+            "false" or "0" => false,
+            var other => throw Error($"'{other}' is neither true nor false"),
+        };
 
     public double Number()
     {

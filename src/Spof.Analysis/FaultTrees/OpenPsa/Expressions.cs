@@ -42,7 +42,9 @@ internal sealed class Expressions(Scopes scopes, IEnumerable<Definition> paramet
         {
             if (!byName.TryAdd(parameter.Name, parameter))
             {
-                throw parameter.Element.Error($"the parameter '{parameter.Name}' is defined twice, first in line {byName[parameter.Name].Place.Line}");
+                throw parameter.Element.Error(
+                    $"the parameter '{parameter.Name}' is defined twice, first in line {byName[parameter.Name].Place.Line}"
+                );
             }
         }
 

@@ -45,7 +45,8 @@ internal sealed class Formulas(Scopes scopes, IReadOnlyDictionary<string, string
             arguments,
             operation is FormulaOperator.AtLeast or FormulaOperator.Cardinality ? element.RequiredCount("min") : 0,
             operation == FormulaOperator.Cardinality ? element.RequiredCount("max") : 0,
-            element.Place);
+            element.Place
+        );
     }
 
     private ReferenceFormula Reference(Element element, Definition gate, string? kind)

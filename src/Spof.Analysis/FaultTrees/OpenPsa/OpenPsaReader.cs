@@ -43,7 +43,10 @@ public static class OpenPsaReader
         }
         catch (XmlException problem)
         {
-            throw new FaultTreeException($"this is no XML that can be read: {Sentence(problem)}", new Place(source, problem.LineNumber));
+            throw new FaultTreeException(
+                $"this is no XML that can be read: {Sentence(problem)}",
+                new Place(source, problem.LineNumber)
+            );
         }
     }
 

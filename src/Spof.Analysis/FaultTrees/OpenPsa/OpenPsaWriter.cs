@@ -10,7 +10,12 @@ public static class OpenPsaWriter
     /// <summary>Names that the format does not allow are rewritten; the label keeps what they were.</summary>
     public static void Write(FaultTree tree, Stream output)
     {
-        var settings = new XmlWriterSettings { Indent = true, Encoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false), NewLineChars = "\n" };
+        var settings = new XmlWriterSettings
+        {
+            Indent = true,
+            Encoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false),
+            NewLineChars = "\n",
+        };
         using var xml = XmlWriter.Create(output, settings);
         var names = new OpenPsaNames(tree);
         xml.WriteStartElement("opsa-mef");
@@ -59,7 +64,11 @@ public static class OpenPsaWriter
             return;
         }
 
-        xml.WriteStartElement(gate.IsOr ? "or" : gate.IsAnd ? "and" : "atleast");
+        xml.WriteStartElement(
+            gate.IsOr ? "or"
+            : gate.IsAnd ? "and"
+            : "atleast"
+        );
         if (!gate.IsOr && !gate.IsAnd)
         {
             xml.WriteAttributeString("min", gate.Threshold.ToString(CultureInfo.InvariantCulture));

@@ -53,7 +53,12 @@ internal static class CutSetCounts
             (counts[0], counts[1]) = ([], [T.One]);
             for (var node = 2; node < counts.Length; node++)
             {
-                counts[node] = AddCounts(counts[diagram.Low[node]], counts[diagram.High[node]], variables[diagram.Level[node]], maxOrder ?? int.MaxValue);
+                counts[node] = AddCounts(
+                    counts[diagram.Low[node]],
+                    counts[diagram.High[node]],
+                    variables[diagram.Level[node]],
+                    maxOrder ?? int.MaxValue
+                );
                 foreach (var used in (ReadOnlySpan<int>)[diagram.Low[node], diagram.High[node]])
                 {
                     if (--uses[used] == 0)

@@ -37,7 +37,8 @@ internal sealed class CutSetWalk(FaultTree tree, IReadOnlyList<SolvedModule> mod
             masks[1] = 1;
             for (var node = 2; node < masks.Length; node++)
             {
-                masks[node] = masks[diagram.Low[node]] | Join(masks[diagram.High[node]], parts[order[diagram.Level[node]]].Orders);
+                masks[node] =
+                    masks[diagram.Low[node]] | Join(masks[diagram.High[node]], parts[order[diagram.Level[node]]].Orders);
             }
 
             parts[module.Root] = new Part(module.Root, module.CutSets, masks, masks[diagram.Root]);
@@ -83,7 +84,14 @@ internal sealed class CutSetWalk(FaultTree tree, IReadOnlyList<SolvedModule> mod
 
                 foreach (var rest in Sets(part, diagram.High[node], order - own))
                 {
-                    foreach (var set in variable.Diagram is { } inner ? Sets(variable, inner.Diagram.Root, own) : [[variable.Node]])
+                    foreach (
+                        var set in variable.Diagram is { } inner
+                            ? Sets(variable, inner.Diagram.Root, own)
+                            :
+                            [
+                                [variable.Node],
+                            ]
+                    )
                     {
                         yield return rest.AddRange(set);
                     }

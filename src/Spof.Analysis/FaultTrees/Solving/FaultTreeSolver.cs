@@ -33,7 +33,8 @@ internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, 
                     failure = ExceptionDispatchInfo.Capture(problem);
                 }
             },
-            (int)Math.Min(LargestStack, (1 << 20) + (levels * StackPerLevel)));
+            (int)Math.Min(LargestStack, (1 << 20) + (levels * StackPerLevel))
+        );
         thread.Start();
         thread.Join();
         failure?.Throw();
@@ -42,7 +43,10 @@ internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, 
 
     private FaultTreeSolution Solve(ModuleGraph graph)
     {
-        var whyNoProbability = !options.Probability ? "not asked for" : tree.Events.FirstOrDefault(e => e.Probability is null) is { } unknown ? $"'{unknown.Name}' has no probability" : null;
+        var whyNoProbability =
+            !options.Probability ? "not asked for"
+            : tree.Events.FirstOrDefault(e => e.Probability is null) is { } unknown ? $"'{unknown.Name}' has no probability"
+            : null;
         var whyNoSets = options.CutSets ? null : "not asked for";
         var solver = new ModuleSolver(tree, graph, options, cancellation);
         var solved = new List<SolvedModule>();
@@ -67,7 +71,9 @@ internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, 
         return new FaultTreeSolution
         {
             Tree = tree,
-            CutSets = whyNoSets is null ? new MinimalCutSets(CutSetCounts.CountByOrder(solved, options.MaxOrder), new CutSetWalk(tree, solved)) : null,
+            CutSets = whyNoSets is null
+                ? new MinimalCutSets(CutSetCounts.CountByOrder(solved, options.MaxOrder), new CutSetWalk(tree, solved))
+                : null,
             WhyNoCutSets = whyNoSets,
             WhyNoProbability = whyNoProbability,
             Function = function,

@@ -33,7 +33,10 @@ internal sealed class GateBuilder(FaultTree tree, IGateAlgebra algebra)
     private int Combine(Gate gate)
     {
         // The deepest first: each further child then lies above what is built already, and little of it is walked again.
-        ImmutableArray<int> children = [.. gate.Children.Select(c => _built[c]).OrderByDescending(n => n < 0 ? -1 : algebra.Nodes.Level(n))];
+        ImmutableArray<int> children =
+        [
+            .. gate.Children.Select(c => _built[c]).OrderByDescending(n => n < 0 ? -1 : algebra.Nodes.Level(n)),
+        ];
         if (!gate.IsOr && !gate.IsAnd)
         {
             return AtLeast(gate.Threshold, children);

@@ -25,7 +25,13 @@ internal sealed class ModuleGraph
         _last = new int[nodes];
         Walk();
         IsModule = FindModules();
-        Modules = [.. Enumerable.Range(tree.Events.Length, tree.Gates.Length).Where(n => IsModule[n]).Select(n => new Module(n, GatesOf(n)))];
+        Modules =
+        [
+            .. Enumerable
+                .Range(tree.Events.Length, tree.Gates.Length)
+                .Where(n => IsModule[n])
+                .Select(n => new Module(n, GatesOf(n))),
+        ];
     }
 
     /// <summary>By node.</summary>
@@ -81,8 +87,14 @@ internal sealed class ModuleGraph
             (earliest[node], latest[node]) = (int.MaxValue, 0);
             foreach (var child in _tree.GateOf(node).Children)
             {
-                earliest[node] = Math.Min(earliest[node], _tree.IsEvent(child) ? _first[child] : Math.Min(_first[child], earliest[child]));
-                latest[node] = Math.Max(latest[node], _tree.IsEvent(child) ? _last[child] : Math.Max(_last[child], latest[child]));
+                earliest[node] = Math.Min(
+                    earliest[node],
+                    _tree.IsEvent(child) ? _first[child] : Math.Min(_first[child], earliest[child])
+                );
+                latest[node] = Math.Max(
+                    latest[node],
+                    _tree.IsEvent(child) ? _last[child] : Math.Max(_last[child], latest[child])
+                );
             }
 
             isModule[node] = earliest[node] > _first[node] && latest[node] < _finish[node];

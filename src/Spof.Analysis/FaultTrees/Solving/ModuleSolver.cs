@@ -40,14 +40,19 @@ internal sealed class ModuleSolver
     {
         int[][] orders = [.. _orders.OrdersToTry(module)];
         var isLimited = _options.MaxOrder is not null;
-        var function = wantsFunction || (wantsSets && !isLimited && _options.Engine != FaultTreeEngine.BottomUp) ? Function(module, orders) : null;
-        var sets = !wantsSets ? null : _options.Engine switch
-        {
-            FaultTreeEngine.BottomUp => BottomUp(module, orders),
-            FaultTreeEngine.MinimalSolutions => Minimal(module, function ?? Function(module, orders)),
-            _ when isLimited => BottomUp(module, orders) ?? Minimal(module, function ?? Function(module, orders)),
-            _ => Minimal(module, function) ?? BottomUp(module, orders),
-        };
+        var function =
+            wantsFunction || (wantsSets && !isLimited && _options.Engine != FaultTreeEngine.BottomUp)
+                ? Function(module, orders)
+                : null;
+        var sets = !wantsSets
+            ? null
+            : _options.Engine switch
+            {
+                FaultTreeEngine.BottomUp => BottomUp(module, orders),
+                FaultTreeEngine.MinimalSolutions => Minimal(module, function ?? Function(module, orders)),
+                _ when isLimited => BottomUp(module, orders) ?? Minimal(module, function ?? Function(module, orders)),
+                _ => Minimal(module, function) ?? BottomUp(module, orders),
+            };
         return new SolvedModule(module.Root, wantsFunction ? function : null, sets);
     }
 

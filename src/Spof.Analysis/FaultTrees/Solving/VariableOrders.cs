@@ -32,7 +32,10 @@ internal sealed class VariableOrders
     {
         if (module.Gates.Length == 1)
         {
-            return [[.. _tree.GateOf(module.Root).Children.Distinct()]];
+            return
+            [
+                [.. _tree.GateOf(module.Root).Children.Distinct()],
+            ];
         }
 
         // Small parts first; as written; what is shared most first; large parts first.

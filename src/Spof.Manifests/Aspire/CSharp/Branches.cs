@@ -1,6 +1,9 @@
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
-using Writes = System.Collections.Generic.Dictionary<(Spof.Manifests.Aspire.CSharp.Instance Target, string Member), Spof.Manifests.Values.Value>;
+using Writes = System.Collections.Generic.Dictionary<
+    (Spof.Manifests.Aspire.CSharp.Instance Target, string Member),
+    Spof.Manifests.Values.Value
+>;
 
 namespace Spof.Manifests.Aspire.CSharp;
 
@@ -56,13 +59,14 @@ internal sealed class Branches(Evaluation evaluation)
     }
 
     /// <summary>An object that may be absent stays that object, with the doubt.</summary>
-    public Value Merge(Value condition, Value one, Value other) => (IsScalar(one), IsScalar(other)) switch
-    {
-        _ when Equals(one.Data, other.Data) => one.DependingOn(other.Unknown),
-        (true, true) => evaluation.Choose(condition, () => one, () => other) with { At = one.At ?? other.At },
-        (false, false) => new(new OneOf(condition, one, other), one.At) { Unknown = condition.Unknown },
-        (var isOther, _) => (isOther ? other : one).DependingOn(condition.Unknown),
-    };
+    public Value Merge(Value condition, Value one, Value other) =>
+        (IsScalar(one), IsScalar(other)) switch
+        {
+            _ when Equals(one.Data, other.Data) => one.DependingOn(other.Unknown),
+            (true, true) => evaluation.Choose(condition, () => one, () => other) with { At = one.At ?? other.At },
+            (false, false) => new(new OneOf(condition, one, other), one.At) { Unknown = condition.Unknown },
+            (var isOther, _) => (isOther ? other : one).DependingOn(condition.Unknown),
+        };
 
     private static bool IsScalar(Value value) => value.IsNull || value.Text is not null;
 
@@ -83,7 +87,11 @@ internal sealed class Branches(Evaluation evaluation)
         foreach (var place in one.Keys.Union(other.Keys))
         {
             var before = place.Target[place.Member];
-            Set(place.Target, place.Member, Merge(condition, one.GetValueOrDefault(place, before), other.GetValueOrDefault(place, before)));
+            Set(
+                place.Target,
+                place.Member,
+                Merge(condition, one.GetValueOrDefault(place, before), other.GetValueOrDefault(place, before))
+            );
         }
     }
 }

@@ -27,13 +27,15 @@ internal class Instance(string type = "")
     public Func<MethodCall, Value?>? Methods { get; init; }
 
     /// <summary>True for a member of an object of a library that was read, and of which nothing is known.</summary>
-    public bool IsBlank => IsImplied && Members.Values.All(member => member.Data is Instance { IsImplied: true, Members.Count: 0 });
+    public bool IsBlank =>
+        IsImplied && Members.Values.All(member => member.Data is Instance { IsImplied: true, Members.Count: 0 });
 
     private bool IsImplied { get; init; }
 
     public Value this[string member] => Members.GetValueOrDefault(member, Value.Null);
 
-    public static Value With(params IEnumerable<(string Name, Value Value)> members) => new Instance { Arguments = [.. members.Select(m => m.Value)] }.Fill(members);
+    public static Value With(params IEnumerable<(string Name, Value Value)> members) =>
+        new Instance { Arguments = [.. members.Select(m => m.Value)] }.Fill(members);
 
     public static Value Answering(Func<MethodCall, Value?> methods) => new(new Instance { Methods = methods });
 
@@ -49,18 +51,27 @@ internal class Instance(string type = "")
     }
 
     /// <summary>The object in a member. Where there is none, the library is taken to have put one there.</summary>
-    public Instance Part(string member) => this[member].Data as Instance ?? (Instance)(Members[member] = new(new Instance { Born = Born, IsImplied = true })).Data!;
+    public Instance Part(string member) =>
+        this[member].Data as Instance ?? (Instance)(Members[member] = new(new Instance { Born = Born, IsImplied = true })).Data!;
 
     /// <summary>Follows members that dots separate.</summary>
     public Value Find(string path) =>
-        path.Split('.').Aggregate(new Value(this), (value, name) => value.Data is Instance inner ? inner[name].DependingOn(value.Unknown) : value.Unknown is null ? Value.Null : value) is
-        { Data: not Instance { IsBlank: true } } found ? found : Value.Null;
+        path.Split('.')
+            .Aggregate(new Value(this), (value, name) => value.Data is Instance inner ? inner[name].DependingOn(value.Unknown)
+                : value.Unknown is null ? Value.Null
+                : value)
+            is { Data: not Instance { IsBlank: true } } found
+            ? found
+            : Value.Null;
 
     /// <inheritdoc cref="Methods"/>
     public virtual Value? Invoke(MethodCall call) => Methods?.Invoke(call);
 
     /// <summary>Whether it is of a type; null where that is not known.</summary>
-    public virtual bool? IsA(string name) => type == name || Class?.BaseNames.Contains(name) == true ? true : type == "" ? null : false;
+    public virtual bool? IsA(string name) =>
+        type == name || Class?.BaseNames.Contains(name) == true ? true
+        : type == "" ? null
+        : false;
 }
 
 /// <summary>The variables of a block, a function or an object.</summary>
@@ -92,7 +103,8 @@ internal sealed record OneOf(Value Condition, Value One, Value Other);
 internal sealed record MethodCall(string Name, SourcePosition? At, params IReadOnlyList<(string? Name, Value Value)> Arguments)
 {
     /// <summary>The names by which an indexer is read and written.</summary>
-    public const string Indexer = "Item", IndexerSetter = "SetItem";
+    public const string Indexer = "Item",
+        IndexerSetter = "SetItem";
 
     /// <summary>True where a property is read.</summary>
     public bool IsRead { get; init; }
@@ -107,6 +119,11 @@ internal sealed record MethodCall(string Name, SourcePosition? At, params IReadO
     /// <summary>The argument for a parameter, by its name or else by its position; null where there is none.</summary>
     public Value this[int position, string? parameter = null] => Find(position, parameter) ?? Value.Null;
 
-    public Value? Find(int position, string? parameter) => Arguments.FirstOrDefault(a => parameter is not null && a.Name == parameter).Value
-        ?? (Arguments.ElementAtOrDefault(position) is var placed && (placed.Name is null || parameter is null) ? placed.Value : null);
+    public Value? Find(int position, string? parameter) =>
+        Arguments.FirstOrDefault(a => parameter is not null && a.Name == parameter).Value
+        ?? (
+            Arguments.ElementAtOrDefault(position) is var placed && (placed.Name is null || parameter is null)
+                ? placed.Value
+                : null
+        );
 }

@@ -12,116 +12,186 @@ internal sealed partial class Interpreter
     private const string Tested = "<tested>";
 
     /// <summary>A boolean, or an unknown.</summary>
-    public Value Truth(Value value) => library.Settle(value) is var settled && settled is { Unknown: null, Data: bool or null } ? settled.Or(false) : UnknownOf(value);
+    public Value Truth(Value value) =>
+        library.Settle(value) is var settled && settled is { Unknown: null, Data: bool or null }
+            ? settled.Or(false)
+            : UnknownOf(value);
 
     /// <summary>What is computed from a value that is not known.</summary>
-    public Value UnknownOf(Value value) => Unknown(value.Unknown?.Reason ?? (value.Data is StaticName name ? $"'{name.Last}' is not in the scanned files" : "it is computed by a library"));
+    public Value UnknownOf(Value value) =>
+        Unknown(
+            value.Unknown?.Reason
+                ?? (value.Data is StaticName name ? $"'{name.Last}' is not in the scanned files" : "it is computed by a library")
+        );
 
     /// <summary>A value as it stands in a text, with a mark for what is not known.</summary>
-    public Value TextOf(Value value) => evaluation.Nested(() => value.Data switch
-    {
-        null => "",
-        OneOf either => Branches.Merge(either.Condition, TextOf(either.One), TextOf(either.Other)),
-        Instance instance when instance.Invoke(new(nameof(ToString), null)) is { } text => TextOf(text),
-        _ => value.Text is { } text ? value with { Data = text } : UnknownOf(value),
-    });
+    public Value TextOf(Value value) =>
+        evaluation.Nested(() =>
+            value.Data switch
+            {
+                null => "",
+                OneOf either => Branches.Merge(either.Condition, TextOf(either.One), TextOf(either.Other)),
+                Instance instance when instance.Invoke(new(nameof(ToString), null)) is { } text => TextOf(text),
+                _ => value.Text is { } text ? value with { Data = text } : UnknownOf(value),
+            }
+        );
 
-    public Value Join(string separator, params IEnumerable<Value> parts) => evaluation.Symbols.ByMarks(evaluation.Join(separator, [.. parts.Select(TextOf)]));
+    public Value Join(string separator, params IEnumerable<Value> parts) =>
+        evaluation.Symbols.ByMarks(evaluation.Join(separator, [.. parts.Select(TextOf)]));
 
-    public Value AreEqual(Value one, Value other) => (library.Settle(one), library.Settle(other)) switch
-    {
-        ({ Data: Instance { IsBlank: true } }, _) or ({ Data: Instance { Class.Parts: [RecordDeclarationSyntax, ..] } }, { Data: Instance }) => UnknownOf(one),
-        var (a, b) when (a.Data is StaticName) != (b.Data is StaticName) => UnknownOf(a.Data is StaticName ? a : b),
-        var (a, b) => (a.Unknown ?? b.Unknown) is { } doubt ? Unknown(doubt.Reason) : Equals(a.Data, b.Data),
-    };
+    public Value AreEqual(Value one, Value other) =>
+        (library.Settle(one), library.Settle(other)) switch
+        {
+            ({ Data: Instance { IsBlank: true } }, _)
+            or ({ Data: Instance { Class.Parts: [RecordDeclarationSyntax, ..] } }, { Data: Instance }) => UnknownOf(one),
+            var (a, b) when (a.Data is StaticName) != (b.Data is StaticName) => UnknownOf(a.Data is StaticName ? a : b),
+            var (a, b) => (a.Unknown ?? b.Unknown) is { } doubt ? Unknown(doubt.Reason) : Equals(a.Data, b.Data),
+        };
 
-    public Value IsA(Value value, string type) => library.Settle(value) switch
-    {
-        { Unknown: not null } or { Data: StaticName } => UnknownOf(value),
-        { Data: Instance instance } => instance.IsA(type) is { } known ? known : UnknownOf(value),
-        { Data: var data } => (data, type) is (string, "string") or (long, "int" or "long") or (bool, "bool") or (List<Value>, not "string"),
-    };
+    public Value IsA(Value value, string type) =>
+        library.Settle(value) switch
+        {
+            { Unknown: not null } or { Data: StaticName } => UnknownOf(value),
+            { Data: Instance instance } => instance.IsA(type) is { } known ? known : UnknownOf(value),
+            { Data: var data } => (data, type)
+                is
+                    (string, "string")
+                    or
+                    (long, "int" or "long")
+                    or
+                    (bool, "bool")
+                    or
+                    (List<Value>, not "string"),
+        };
 
     private Value Truth(ExpressionSyntax condition, Scope scope) => Truth(Evaluate(condition, scope));
 
-    private Value Evaluate(ExpressionSyntax? expression, Scope scope) => expression is null ? Value.Null : evaluation.Nested(() => Compute(expression, scope));
+    private Value Evaluate(ExpressionSyntax? expression, Scope scope) =>
+        expression is null ? Value.Null : evaluation.Nested(() => Compute(expression, scope));
 
-    private Value Compute(ExpressionSyntax expression, Scope scope) => expression switch
-    {
-        LiteralExpressionSyntax literal => new(DataOf(literal), ProgramSource.At(literal)),
-        InterpolatedStringExpressionSyntax text => Join("", text.Contents.Select(part => part is InterpolationSyntax hole ? Evaluate(hole.Expression, scope)
-            : ((InterpolatedStringTextSyntax)part).TextToken.ValueText.Replace("{{", "{", StringComparison.Ordinal).Replace("}}", "}", StringComparison.Ordinal))),
-        SimpleNameSyntax name => Lookup(name.Identifier.ValueText, scope) ?? new(TypeOf(name, scope)),
-        TypeSyntax type => new(TypeOf(type, scope)),
-        TypeOfExpressionSyntax type => Instance.With(("Name", TypeOf(type.Type, scope).Last)),
-        InstanceExpressionSyntax => new(scope.This),
-        MemberAccessExpressionSyntax access => Member(Evaluate(access.Expression, scope), access.Name.Identifier.ValueText),
-        MemberBindingExpressionSyntax binding => Member(Lookup(Tested, scope) ?? Value.Null, binding.Name.Identifier.ValueText),
-        ConditionalAccessExpressionSyntax access => library.Settle(Evaluate(access.Expression, scope)) is { IsNull: false } tested
-            ? Evaluate(access.WhenNotNull, new(scope) { Members = { [Tested] = tested } }) : Value.Null,
-        ElementAccessExpressionSyntax access => Dispatch(Evaluate(access.Expression, scope), CallOf(MethodCall.Indexer, access, access.ArgumentList, scope)),
-        InvocationExpressionSyntax call => Invoke(call, scope),
-        AnonymousFunctionExpressionSyntax => new(new Function(expression, scope)),
-        AssignmentExpressionSyntax assignment => Assign(assignment, scope),
-        BinaryExpressionSyntax { OperatorToken.Text: "as" } cast => Evaluate(cast.Left, scope),
-        BinaryExpressionSyntax { OperatorToken.Text: "is" } test => IsConstantOrType(Evaluate(test.Left, scope), test.Right, scope),
-        BinaryExpressionSyntax binary => Operate(binary.OperatorToken.Text, Evaluate(binary.Left, scope), () => Evaluate(binary.Right, scope)),
-        PrefixUnaryExpressionSyntax { OperatorToken.Text: "!" } negation => evaluation.Not(Truth(negation.Operand, scope)),
-        PrefixUnaryExpressionSyntax { OperatorToken.Text: "++" or "--" } step => Count(step.Operand, step.OperatorToken, scope).After,
-        PrefixUnaryExpressionSyntax sign => Operate(sign.OperatorToken.Text.Replace('^', '-'), 0, () => Evaluate(sign.Operand, scope)),
-        PostfixUnaryExpressionSyntax { OperatorToken.Text: "++" or "--" } step => Count(step.Operand, step.OperatorToken, scope).Before,
-        PostfixUnaryExpressionSyntax or ParenthesizedExpressionSyntax or AwaitExpressionSyntax or CastExpressionSyntax or CheckedExpressionSyntax =>
-            Evaluate(expression.ChildNodes().OfType<ExpressionSyntax>().Last(), scope),
-        ConditionalExpressionSyntax choice => Branches.Choose(Truth(choice.Condition, scope), () => Evaluate(choice.WhenTrue, scope), () => Evaluate(choice.WhenFalse, scope)),
-        IsPatternExpressionSyntax test => Matches(Evaluate(test.Expression, scope), test.Pattern, scope),
-        SwitchExpressionSyntax choice => Switch(Evaluate(choice.GoverningExpression, scope), [.. choice.Arms], scope),
-        DefaultExpressionSyntax => Value.Null,
-        ThrowExpressionSyntax => Unknown("it has to be given from outside"),
-        _ => Create(expression, scope),
-    };
-
-    private static object? DataOf(LiteralExpressionSyntax literal) => literal.Token.Value switch
-    {
-        _ when literal.IsKind(SyntaxKind.DefaultLiteralExpression) => null,
-        int number => (long)number,
-        char letter => $"{letter}",
-        var other => other,
-    };
-
-    private StaticName TypeOf(SyntaxNode? type, Scope scope) => source.Unaliased(ProgramSource.NameOf(type)) switch
-    {
-        var name => scope.Holding(name)?[name].Data as StaticName ?? new(name, source.TypeNamed(name, scope.Owner)),
-    };
-
-    private Value Operate(string sign, Value left, Func<Value> right) => sign switch
-    {
-        "&&" => Branches.Choose(Truth(left), () => Truth(right()), () => false),
-        "||" => Branches.Choose(Truth(left), () => true, () => Truth(right())),
-        "??" => library.Settle(left).Data is null or Instance { IsBlank: true } ? right() : left,
-        "==" => AreEqual(left, right()),
-        "!=" => evaluation.Not(AreEqual(left, right())),
-        _ => (left, right()) switch
+    private Value Compute(ExpressionSyntax expression, Scope scope) =>
+        expression switch
         {
-            ({ Unknown: null, Data: long a }, { Unknown: null, Data: long b }) when Arithmetic(sign, a, b) is { } result => result,
-            (var a, { Data: Function } b) => Instance.Answering(call => new[] { a, b }.Select(function => Dispatch(function, call)).ToList()[^1]),
-            var (a, b) when sign == "+" && (a.Data is string || b.Data is string) => Join("", a, b),
-            var (a, b) => UnknownOf(a.Unknown is null ? b : a),
-        },
-    };
+            LiteralExpressionSyntax literal => new(DataOf(literal), ProgramSource.At(literal)),
+            InterpolatedStringExpressionSyntax text => Join(
+                "",
+                text.Contents.Select(part =>
+                    part is InterpolationSyntax hole
+                        ? Evaluate(hole.Expression, scope)
+                        : ((InterpolatedStringTextSyntax)part)
+                            .TextToken.ValueText.Replace("{{", "{", StringComparison.Ordinal)
+                            .Replace("}}", "}", StringComparison.Ordinal)
+                )
+            ),
+            SimpleNameSyntax name => Lookup(name.Identifier.ValueText, scope) ?? new(TypeOf(name, scope)),
+            TypeSyntax type => new(TypeOf(type, scope)),
+            TypeOfExpressionSyntax type => Instance.With(("Name", TypeOf(type.Type, scope).Last)),
+            InstanceExpressionSyntax => new(scope.This),
+            MemberAccessExpressionSyntax access => Member(Evaluate(access.Expression, scope), access.Name.Identifier.ValueText),
+            MemberBindingExpressionSyntax binding => Member(
+                Lookup(Tested, scope) ?? Value.Null,
+                binding.Name.Identifier.ValueText
+            ),
+            ConditionalAccessExpressionSyntax access => library.Settle(Evaluate(access.Expression, scope))
+                is { IsNull: false } tested
+                ? Evaluate(access.WhenNotNull, new(scope) { Members = { [Tested] = tested } })
+                : Value.Null,
+            ElementAccessExpressionSyntax access => Dispatch(
+                Evaluate(access.Expression, scope),
+                CallOf(MethodCall.Indexer, access, access.ArgumentList, scope)
+            ),
+            InvocationExpressionSyntax call => Invoke(call, scope),
+            AnonymousFunctionExpressionSyntax => new(new Function(expression, scope)),
+            AssignmentExpressionSyntax assignment => Assign(assignment, scope),
+            BinaryExpressionSyntax { OperatorToken.Text: "as" } cast => Evaluate(cast.Left, scope),
+            BinaryExpressionSyntax { OperatorToken.Text: "is" } test => IsConstantOrType(
+                Evaluate(test.Left, scope),
+                test.Right,
+                scope
+            ),
+            BinaryExpressionSyntax binary => Operate(binary.OperatorToken.Text, Evaluate(binary.Left, scope), () =>
+                Evaluate(binary.Right, scope)
+            ),
+            PrefixUnaryExpressionSyntax { OperatorToken.Text: "!" } negation => evaluation.Not(Truth(negation.Operand, scope)),
+            PrefixUnaryExpressionSyntax { OperatorToken.Text: "++" or "--" } step => Count(
+                step.Operand,
+                step.OperatorToken,
+                scope
+            ).After,
+            PrefixUnaryExpressionSyntax sign => Operate(sign.OperatorToken.Text.Replace('^', '-'), 0, () =>
+                Evaluate(sign.Operand, scope)
+            ),
+            PostfixUnaryExpressionSyntax { OperatorToken.Text: "++" or "--" } step => Count(
+                step.Operand,
+                step.OperatorToken,
+                scope
+            ).Before,
+            PostfixUnaryExpressionSyntax
+            or ParenthesizedExpressionSyntax
+            or AwaitExpressionSyntax
+            or CastExpressionSyntax
+            or CheckedExpressionSyntax => Evaluate(expression.ChildNodes().OfType<ExpressionSyntax>().Last(), scope),
+            ConditionalExpressionSyntax choice => Branches.Choose(
+                Truth(choice.Condition, scope),
+                () => Evaluate(choice.WhenTrue, scope),
+                () => Evaluate(choice.WhenFalse, scope)
+            ),
+            IsPatternExpressionSyntax test => Matches(Evaluate(test.Expression, scope), test.Pattern, scope),
+            SwitchExpressionSyntax choice => Switch(Evaluate(choice.GoverningExpression, scope), [.. choice.Arms], scope),
+            DefaultExpressionSyntax => Value.Null,
+            ThrowExpressionSyntax => Unknown("it has to be given from outside"),
+            _ => Create(expression, scope),
+        };
 
-    private static Value? Arithmetic(string sign, long a, long b) => sign switch
-    {
-        "+" => a + b,
-        "-" => a - b,
-        "*" => a * b,
-        "/" when b > 0 => a / b,
-        "%" when b > 0 => a % b,
-        "<" => a < b,
-        "<=" => a <= b,
-        ">" => a > b,
-        ">=" => a >= b,
-        _ => (Value?)null,
-    };
+    private static object? DataOf(LiteralExpressionSyntax literal) =>
+        literal.Token.Value switch
+        {
+            _ when literal.IsKind(SyntaxKind.DefaultLiteralExpression) => null,
+            int number => (long)number,
+            char letter => $"{letter}",
+            var other => other,
+        };
+
+    private StaticName TypeOf(SyntaxNode? type, Scope scope) =>
+        source.Unaliased(ProgramSource.NameOf(type)) switch
+        {
+            var name => scope.Holding(name)?[name].Data as StaticName ?? new(name, source.TypeNamed(name, scope.Owner)),
+        };
+
+    private Value Operate(string sign, Value left, Func<Value> right) =>
+        sign switch
+        {
+            "&&" => Branches.Choose(Truth(left), () => Truth(right()), () => false),
+            "||" => Branches.Choose(Truth(left), () => true, () => Truth(right())),
+            "??" => library.Settle(left).Data is null or Instance { IsBlank: true } ? right() : left,
+            "==" => AreEqual(left, right()),
+            "!=" => evaluation.Not(AreEqual(left, right())),
+            _ => (left, right()) switch
+            {
+                ({ Unknown: null, Data: long a }, { Unknown: null, Data: long b }) when Arithmetic(sign, a, b) is { } result =>
+                    result,
+                (var a, { Data: Function } b) => Instance.Answering(call =>
+                    new[] { a, b }.Select(function => Dispatch(function, call)).ToList()[^1]
+                ),
+                var (a, b) when sign == "+" && (a.Data is string || b.Data is string) => Join("", a, b),
+                var (a, b) => UnknownOf(a.Unknown is null ? b : a),
+            },
+        };
+
+    private static Value? Arithmetic(string sign, long a, long b) =>
+        sign switch
+        {
+            "+" => a + b,
+            "-" => a - b,
+            "*" => a * b,
+            "/" when b > 0 => a / b,
+            "%" when b > 0 => a % b,
+            "<" => a < b,
+            "<=" => a <= b,
+            ">" => a > b,
+            ">=" => a >= b,
+            _ => (Value?)null,
+        };
 
     private (Value Before, Value After) Count(ExpressionSyntax counter, SyntaxToken step, Scope scope)
     {
@@ -129,10 +199,14 @@ internal sealed partial class Interpreter
         return (before, Assign(counter, Operate(step.Text[..1], before, () => 1), scope));
     }
 
-    private Value Assign(AssignmentExpressionSyntax assignment, Scope scope) => Assign(
-        assignment.Left,
-        assignment.OperatorToken.Text is [_, _, ..] sign ? Operate(sign[..^1], Evaluate(assignment.Left, scope), () => Evaluate(assignment.Right, scope)) : Evaluate(assignment.Right, scope),
-        scope);
+    private Value Assign(AssignmentExpressionSyntax assignment, Scope scope) =>
+        Assign(
+            assignment.Left,
+            assignment.OperatorToken.Text is [_, _, ..] sign
+                ? Operate(sign[..^1], Evaluate(assignment.Left, scope), () => Evaluate(assignment.Right, scope))
+                : Evaluate(assignment.Right, scope),
+            scope
+        );
 
     /// <summary>Writes a variable, a member, an entry, or the parts of a tuple.</summary>
     private Value Assign(SyntaxNode? target, Value value, Scope scope)
@@ -140,7 +214,11 @@ internal sealed partial class Interpreter
         switch (target)
         {
             case IdentifierNameSyntax { Identifier.ValueText: var name }:
-                return Branches.Set(scope.Holding(name) ?? scope.This ?? (scope.Owner is { } owner ? StaticsOf(owner) : scope), name, value);
+                return Branches.Set(
+                    scope.Holding(name) ?? scope.This ?? (scope.Owner is { } owner ? StaticsOf(owner) : scope),
+                    name,
+                    value
+                );
             case MemberAccessExpressionSyntax access:
                 return Store(Evaluate(access.Expression, scope), access.Name.Identifier.ValueText, value, target);
             case MemberBindingExpressionSyntax binding:
@@ -163,44 +241,83 @@ internal sealed partial class Interpreter
         }
     }
 
-    private Value PartOf(Value tuple, int index) => OnEach(tuple, one => (one.Data as Instance)?.Arguments.ElementAtOrDefault(index) ?? UnknownOf(one));
+    private Value PartOf(Value tuple, int index) =>
+        OnEach(tuple, one => (one.Data as Instance)?.Arguments.ElementAtOrDefault(index) ?? UnknownOf(one));
 
     private Value Store(Value target, string member, Value value, SyntaxNode at) => OnEach(target, one => one.Data switch
-    {
-        Instance { Methods: { } answer } when at is ElementAccessExpressionSyntax && answer(new(MethodCall.IndexerSetter, null, (null, member), (null, value))) is { } stored => stored,
-        Instance instance => Branches.Set(instance, member, value.PlacedAt(ProgramSource.At(at))),
-        StaticName { Declared: { } type } => Branches.Set(StaticsOf(type), member, value),
-        List<Value> items when ushort.TryParse(member, out var index) && index < items.Count => items[index] = value,
-        _ => Miss(one, new(member, ProgramSource.At(at), (null, value))),
-    });
+            {
+                Instance { Methods: { } answer }
+                    when at is ElementAccessExpressionSyntax
+                        && answer(new(MethodCall.IndexerSetter, null, (null, member), (null, value))) is { } stored => stored,
+                Instance instance => Branches.Set(instance, member, value.PlacedAt(ProgramSource.At(at))),
+                StaticName { Declared: { } type } => Branches.Set(StaticsOf(type), member, value),
+                List<Value> items when ushort.TryParse(member, out var index) && index < items.Count => items[index] = value,
+                _ => Miss(one, new(member, ProgramSource.At(at), (null, value))),
+            });
 
-    private Value Switch(Value value, SwitchExpressionArmSyntax[] arms, Scope scope) => arms is not [var first, .. var rest] ? UnknownOf(value)
-        : Branches.Choose(Matches(value, first.Pattern, first.WhenClause, scope), () => Evaluate(first.Expression, scope), () => evaluation.Nested(() => Switch(value, rest, scope)));
+    private Value Switch(Value value, SwitchExpressionArmSyntax[] arms, Scope scope) =>
+        arms is not [var first, .. var rest]
+            ? UnknownOf(value)
+            : Branches.Choose(
+                Matches(value, first.Pattern, first.WhenClause, scope),
+                () => Evaluate(first.Expression, scope),
+                () => evaluation.Nested(() => Switch(value, rest, scope))
+            );
 
     private Value Matches(Value value, PatternSyntax pattern, WhenClauseSyntax? when, Scope scope) =>
         Operate("&&", Matches(value, pattern, scope), () => when is null ? true : Evaluate(when.Condition, scope));
 
-    private Value Matches(Value value, PatternSyntax pattern, Scope scope) => evaluation.Nested(() =>
-    {
-        Assign(pattern.ChildNodes().OfType<VariableDesignationSyntax>().FirstOrDefault(), value, scope);
-        return pattern switch
+    private Value Matches(Value value, PatternSyntax pattern, Scope scope) =>
+        evaluation.Nested(() =>
         {
-            DiscardPatternSyntax or VarPatternSyntax => true,
-            ConstantPatternSyntax constant => IsConstantOrType(value, constant.Expression, scope),
-            DeclarationPatternSyntax or TypePatternSyntax => IsA(value, TypeOf(pattern.ChildNodes().First(), scope).Last),
-            RelationalPatternSyntax relation => Operate(relation.OperatorToken.Text, value, () => Evaluate(relation.Expression, scope)),
-            UnaryPatternSyntax negation => evaluation.Not(Matches(value, negation.Pattern, scope)),
-            ParenthesizedPatternSyntax inner => Matches(value, inner.Pattern, scope),
-            BinaryPatternSyntax both => Operate(both.IsKind(SyntaxKind.OrPattern) ? "||" : "&&", Matches(value, both.Left, scope), () => Matches(value, both.Right, scope)),
-            RecursivePatternSyntax shape => evaluation.Decide(false, (shape.PropertyPatternClause?.Subpatterns ?? shape.PositionalPatternClause?.Subpatterns ?? default)
-                .Select((part, index) => Matches(part.ExpressionColon?.Expression.ToString().Split('.').Aggregate(value, Member) ?? PartOf(value, index), part.Pattern, scope))
-                .Prepend(shape.Type is null ? evaluation.Not(AreEqual(value, Value.Null)) : IsA(value, TypeOf(shape.Type, scope).Last))),
-            _ => UnknownOf(value),
-        };
-    });
+            Assign(pattern.ChildNodes().OfType<VariableDesignationSyntax>().FirstOrDefault(), value, scope);
+            return pattern switch
+            {
+                DiscardPatternSyntax or VarPatternSyntax => true,
+                ConstantPatternSyntax constant => IsConstantOrType(value, constant.Expression, scope),
+                DeclarationPatternSyntax or TypePatternSyntax => IsA(value, TypeOf(pattern.ChildNodes().First(), scope).Last),
+                RelationalPatternSyntax relation => Operate(relation.OperatorToken.Text, value, () =>
+                    Evaluate(relation.Expression, scope)
+                ),
+                UnaryPatternSyntax negation => evaluation.Not(Matches(value, negation.Pattern, scope)),
+                ParenthesizedPatternSyntax inner => Matches(value, inner.Pattern, scope),
+                BinaryPatternSyntax both => Operate(
+                    both.IsKind(SyntaxKind.OrPattern) ? "||" : "&&",
+                    Matches(value, both.Left, scope),
+                    () => Matches(value, both.Right, scope)
+                ),
+                RecursivePatternSyntax shape => evaluation.Decide(
+                    false,
+                    (shape.PropertyPatternClause?.Subpatterns ?? shape.PositionalPatternClause?.Subpatterns ?? default)
+                        .Select(
+                            (part, index) =>
+                                Matches(
+                                    part.ExpressionColon?.Expression.ToString().Split('.').Aggregate(value, Member)
+                                        ?? PartOf(value, index),
+                                    part.Pattern,
+                                    scope
+                                )
+                        )
+                        .Prepend(
+                            shape.Type is null
+                                ? evaluation.Not(AreEqual(value, Value.Null))
+                                : IsA(value, TypeOf(shape.Type, scope).Last)
+                        )
+                ),
+                _ => UnknownOf(value),
+            };
+        });
 
     /// <summary>The parser cannot tell the name of a type from that of a constant.</summary>
     private Value IsConstantOrType(Value value, ExpressionSyntax written, Scope scope) =>
-        (written is QualifiedNameSyntax name ? Member(Evaluate(name.Left, scope), name.Right.Identifier.ValueText) : Evaluate(written, scope)) is var other
-        && other.Data is StaticName type && value.Data is not StaticName ? IsA(value, type.Last) : AreEqual(value, other);
+        (
+            written is QualifiedNameSyntax name
+                ? Member(Evaluate(name.Left, scope), name.Right.Identifier.ValueText)
+                : Evaluate(written, scope)
+        )
+            is var other
+        && other.Data is StaticName type
+        && value.Data is not StaticName
+            ? IsA(value, type.Last)
+            : AreEqual(value, other);
 }

@@ -13,41 +13,62 @@ internal sealed partial class Interpreter
 
     /// <summary>A field or property.</summary>
     public Value Member(Value target, string name) => OnEach(target, one => one.Data switch
-    {
-        StaticName { Declared: { } type } => OfType(type, StaticsOf(type), name) ?? new(new StaticName(name, source.TypeNamed(name, type))),
-        StaticName { Last: "string" or "String" } when name == nameof(string.Empty) => "",
-        StaticName => new(new StaticName(name, source.TypeNamed(name, null))),
-        Instance instance when (instance.Invoke(new(name, null) { IsRead = true }) ?? OfType(instance.Class, instance, name)) is { } known => known,
-        _ => Extended(one, new(name, null) { IsRead = true }) ?? new BaseLibrary(this, library).Invoke(one, new(name, null) { IsRead = true })
-            ?? (one.Data is Instance { Class: null } open ? new(open.Part(name)) : UnknownOf(one)),
-    });
+            {
+                StaticName { Declared: { } type } => OfType(type, StaticsOf(type), name)
+                    ?? new(new StaticName(name, source.TypeNamed(name, type))),
+                StaticName { Last: "string" or "String" } when name == nameof(string.Empty) => "",
+                StaticName => new(new StaticName(name, source.TypeNamed(name, null))),
+                Instance instance
+                    when (instance.Invoke(new(name, null) { IsRead = true }) ?? OfType(instance.Class, instance, name))
+                        is { } known => known,
+                _ => Extended(one, new(name, null) { IsRead = true })
+                    ?? new BaseLibrary(this, library).Invoke(one, new(name, null) { IsRead = true })
+                    ?? (one.Data is Instance { Class: null } open ? new(open.Part(name)) : UnknownOf(one)),
+            });
 
     /// <summary>The type that a property of a class in the source is declared with; of a collection that of its items.</summary>
     public SourceType? TypeOfProperty(SourceType? owner, string name) =>
-        (owner?.Named(name).FirstOrDefault() as PropertyDeclarationSyntax)?.Type.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().LastOrDefault() is { } written
-            ? source.TypeNamed(written.Identifier.ValueText, owner) : null;
+        (owner?.Named(name).FirstOrDefault() as PropertyDeclarationSyntax)
+            ?.Type.DescendantNodesAndSelf()
+            .OfType<IdentifierNameSyntax>()
+            .LastOrDefault()
+            is { } written
+            ? source.TypeNamed(written.Identifier.ValueText, owner)
+            : null;
 
     /// <summary>The type that a <c>new()</c> or a collection stands for, as far as the code around it writes one.</summary>
-    private static TypeSyntax? TargetTypeOf(SyntaxNode? node) => node?.Parent switch
-    {
-        VariableDeclarationSyntax variable => variable.Type,
-        PropertyDeclarationSyntax property => property.Type,
-        MethodDeclarationSyntax method => method.ReturnType,
-        LocalFunctionStatementSyntax function => function.ReturnType,
-        ObjectCreationExpressionSyntax creation => creation.Type,
-        ArrayCreationExpressionSyntax creation => creation.Type,
-        CollectionExpressionSyntax or InitializerExpressionSyntax when !node.Parent.IsKind(SyntaxKind.ComplexElementInitializerExpression) => ItemTypeOf(TargetTypeOf(node.Parent)),
-        null or ArgumentSyntax or AnonymousFunctionExpressionSyntax or BinaryExpressionSyntax or MemberAccessExpressionSyntax or ConditionalExpressionSyntax { Parent: ExpressionSyntax }
+    private static TypeSyntax? TargetTypeOf(SyntaxNode? node) =>
+        node?.Parent switch
+        {
+            VariableDeclarationSyntax variable => variable.Type,
+            PropertyDeclarationSyntax property => property.Type,
+            MethodDeclarationSyntax method => method.ReturnType,
+            LocalFunctionStatementSyntax function => function.ReturnType,
+            ObjectCreationExpressionSyntax creation => creation.Type,
+            ArrayCreationExpressionSyntax creation => creation.Type,
+            CollectionExpressionSyntax
+            or InitializerExpressionSyntax when !node.Parent.IsKind(SyntaxKind.ComplexElementInitializerExpression) => ItemTypeOf(
+                TargetTypeOf(node.Parent)
+            ),
+            null
+            or ArgumentSyntax
+            or AnonymousFunctionExpressionSyntax
+            or BinaryExpressionSyntax
+            or MemberAccessExpressionSyntax
+            or ConditionalExpressionSyntax { Parent: ExpressionSyntax }
             or AssignmentExpressionSyntax { Left: not ImplicitElementAccessSyntax } => null,
-        var around => TargetTypeOf(around),
-    };
+            var around => TargetTypeOf(around),
+        };
 
-    private static TypeSyntax? ItemTypeOf(TypeSyntax? type) => (type as ArrayTypeSyntax)?.ElementType ?? (type as GenericNameSyntax)?.TypeArgumentList.Arguments.LastOrDefault();
+    private static TypeSyntax? ItemTypeOf(TypeSyntax? type) =>
+        (type as ArrayTypeSyntax)?.ElementType ?? (type as GenericNameSyntax)?.TypeArgumentList.Arguments.LastOrDefault();
 
     private Instance StaticsOf(SourceType type) => _statics.GetOrAdd(type, _ => new());
 
     /// <summary>Null for a name that is no variable and no member.</summary>
-    private Value? Lookup(string name, Scope scope) => scope.Holding(name)?[name] ?? (scope.This is { } self ? OfType(self.Class, self, name) : null)
+    private Value? Lookup(string name, Scope scope) =>
+        scope.Holding(name)?[name]
+        ?? (scope.This is { } self ? OfType(self.Class, self, name) : null)
         ?? TypesInSight(scope).Select(type => OfType(type, StaticsOf(type), name)).FirstOrDefault(value => value is not null);
 
     private IEnumerable<SourceType> TypesInSight(Scope scope)
@@ -77,31 +98,80 @@ internal sealed partial class Interpreter
             MethodDeclarationSyntax => new(new Function(member, scope)),
             EnumMemberDeclarationSyntax => name,
             _ when BodyOf(member) is not null => Call(new(new Function(member, scope))),
-            _ => holder.Members[name] = Evaluate(member.ChildNodes().OfType<EqualsValueClauseSyntax>().FirstOrDefault()?.Value, scope),
+            _ => holder.Members[name] = Evaluate(
+                member.ChildNodes().OfType<EqualsValueClauseSyntax>().FirstOrDefault()?.Value,
+                scope
+            ),
         };
     }
 
-    private Value Create(ExpressionSyntax expression, Scope scope) => expression switch
-    {
-        BaseObjectCreationExpressionSyntax creation => Initialize(
-            New(TypeOf((creation as ObjectCreationExpressionSyntax)?.Type ?? TargetTypeOf(creation), scope), CallOf("new", creation, creation.ArgumentList, scope)), creation.Initializer, scope),
-        CollectionExpressionSyntax when ProgramSource.NameOf(TargetTypeOf(expression)).EndsWith(Collections.Dictionary, StringComparison.Ordinal) => new(new Instance(Collections.Dictionary)),
-        CollectionExpressionSyntax list => ListOf(list.Elements.SelectMany(element => element is SpreadElementSyntax spread && Evaluate(spread.Expression, scope) is var all
-            ? Collections.ItemsOf(all) ?? [UnknownOf(all)] : [Evaluate((element as ExpressionElementSyntax)?.Expression, scope)])),
-        ArrayCreationExpressionSyntax { Initializer: not null } or ImplicitArrayCreationExpressionSyntax => Evaluate(expression.ChildNodes().OfType<InitializerExpressionSyntax>().First(), scope),
-        InitializerExpressionSyntax list => ListOf(list.Expressions.Select(item => Evaluate(item, scope))),
-        TupleExpressionSyntax tuple => Instance.With([.. tuple.Arguments.Select((part, index) => (NameInTuple(tuple, index), Evaluate(part.Expression, scope)))]),
-        AnonymousObjectCreationExpressionSyntax shape => Instance.With([.. shape.Initializers.Select(part => (ProgramSource.NameOf(part.NameEquals?.Name ?? part.Expression), Evaluate(part.Expression, scope)))]),
-        WithExpressionSyntax copy when Evaluate(copy.Expression, scope).Data is Instance old =>
-            Initialize(new Instance(old.Type) { Class = old.Class }.Fill(old.Members.Select(m => (m.Key, m.Value))), copy.Initializer, scope),
-        _ => Miss(Value.Null, new($"{expression.Kind()}", ProgramSource.At(expression), (null, new(new Function(expression, scope))))),
-    };
+    private Value Create(ExpressionSyntax expression, Scope scope) =>
+        expression switch
+        {
+            BaseObjectCreationExpressionSyntax creation => Initialize(
+                New(
+                    TypeOf((creation as ObjectCreationExpressionSyntax)?.Type ?? TargetTypeOf(creation), scope),
+                    CallOf("new", creation, creation.ArgumentList, scope)
+                ),
+                creation.Initializer,
+                scope
+            ),
+            CollectionExpressionSyntax
+                when ProgramSource.NameOf(TargetTypeOf(expression)).EndsWith(Collections.Dictionary, StringComparison.Ordinal) =>
+                new(new Instance(Collections.Dictionary)),
+            CollectionExpressionSyntax list => ListOf(
+                list.Elements.SelectMany(element =>
+                    element is SpreadElementSyntax spread && Evaluate(spread.Expression, scope) is var all
+                        ? Collections.ItemsOf(all) ?? [UnknownOf(all)]
+                        : [Evaluate((element as ExpressionElementSyntax)?.Expression, scope)]
+                )
+            ),
+            ArrayCreationExpressionSyntax { Initializer: not null } or ImplicitArrayCreationExpressionSyntax => Evaluate(
+                expression.ChildNodes().OfType<InitializerExpressionSyntax>().First(),
+                scope
+            ),
+            InitializerExpressionSyntax list => ListOf(list.Expressions.Select(item => Evaluate(item, scope))),
+            TupleExpressionSyntax tuple => Instance.With([
+                .. tuple.Arguments.Select((part, index) => (NameInTuple(tuple, index), Evaluate(part.Expression, scope))),
+            ]),
+            AnonymousObjectCreationExpressionSyntax shape => Instance.With([
+                .. shape.Initializers.Select(part =>
+                    (ProgramSource.NameOf(part.NameEquals?.Name ?? part.Expression), Evaluate(part.Expression, scope))
+                ),
+            ]),
+            WithExpressionSyntax copy when Evaluate(copy.Expression, scope).Data is Instance old => Initialize(
+                new Instance(old.Type) { Class = old.Class }.Fill(old.Members.Select(m => (m.Key, m.Value))),
+                copy.Initializer,
+                scope
+            ),
+            _ => Miss(
+                Value.Null,
+                new($"{expression.Kind()}", ProgramSource.At(expression), (null, new(new Function(expression, scope))))
+            ),
+        };
 
     /// <summary>As the declared type names it, else the tuple, else the first one of its array.</summary>
     private static string NameInTuple(TupleExpressionSyntax tuple, int index) =>
-        (TargetTypeOf(tuple)?.DescendantNodesAndSelf().OfType<TupleTypeSyntax>().FirstOrDefault()?.Elements.ElementAtOrDefault(index)?.Identifier.ValueText
-            ?? ProgramSource.NameOf(tuple.Parent!.ChildNodes().OfType<TupleExpressionSyntax>().First().Arguments.ElementAtOrDefault(index)?.NameColon?.Name ?? tuple.Arguments[index].Expression))
-        is { Length: > 0 } name ? name : $"Item{index + 1}";
+        (
+            TargetTypeOf(tuple)
+                ?.DescendantNodesAndSelf()
+                .OfType<TupleTypeSyntax>()
+                .FirstOrDefault()
+                ?.Elements.ElementAtOrDefault(index)
+                ?.Identifier.ValueText
+            ?? ProgramSource.NameOf(
+                tuple
+                    .Parent!.ChildNodes()
+                    .OfType<TupleExpressionSyntax>()
+                    .First()
+                    .Arguments.ElementAtOrDefault(index)
+                    ?.NameColon?.Name
+                    ?? tuple.Arguments[index].Expression
+            )
+        )
+            is { Length: > 0 } name
+            ? name
+            : $"Item{index + 1}";
 
     private Value ListOf(IEnumerable<Value> items) => new Collections(this).ListOf(items);
 
@@ -118,20 +188,36 @@ internal sealed partial class Interpreter
     }
 
     /// <summary>The parameters of a primary constructor are kept as members.</summary>
-    private void Construct(Instance made, SourceType? type, MethodCall call) => evaluation.Nested(() =>
-    {
-        var around = new Scope(null) { This = made, Owner = type };
-        if (type?.Members.OfType<ConstructorDeclarationSyntax>().Concat<SyntaxNode>(type.Parts).FirstOrDefault(c => Accepts(c, call)) is not { } constructor)
+    private void Construct(Instance made, SourceType? type, MethodCall call) =>
+        evaluation.Nested(() =>
         {
-            return Value.Null;
-        }
+            var around = new Scope(null) { This = made, Owner = type };
+            if (
+                type
+                    ?.Members.OfType<ConstructorDeclarationSyntax>()
+                    .Concat<SyntaxNode>(type.Parts)
+                    .FirstOrDefault(c => Accepts(c, call))
+                is not { } constructor
+            )
+            {
+                return Value.Null;
+            }
 
-        var scope = Bind(new(constructor, around), call);
-        var before = (constructor as ConstructorDeclarationSyntax)?.Initializer;
-        var handed = before?.ArgumentList ?? ((constructor as TypeDeclarationSyntax)?.BaseList?.Types.FirstOrDefault() as PrimaryConstructorBaseTypeSyntax)?.ArgumentList;
-        Construct(made, before.IsKind(SyntaxKind.ThisConstructorInitializer) ? type : type.Lineage.ElementAtOrDefault(1), CallOf("new", constructor, handed, scope));
-        return constructor is ConstructorDeclarationSyntax ? RunBody(constructor, scope) : made.Fill(scope.Members.Select(m => (m.Key, m.Value)));
-    });
+            var scope = Bind(new(constructor, around), call);
+            var before = (constructor as ConstructorDeclarationSyntax)?.Initializer;
+            var handed = before?.ArgumentList
+                ?? (
+                    (constructor as TypeDeclarationSyntax)?.BaseList?.Types.FirstOrDefault() as PrimaryConstructorBaseTypeSyntax
+                )?.ArgumentList;
+            Construct(
+                made,
+                before.IsKind(SyntaxKind.ThisConstructorInitializer) ? type : type.Lineage.ElementAtOrDefault(1),
+                CallOf("new", constructor, handed, scope)
+            );
+            return constructor is ConstructorDeclarationSyntax
+                ? RunBody(constructor, scope)
+                : made.Fill(scope.Members.Select(m => (m.Key, m.Value)));
+        });
 
     private Value Initialize(Value made, InitializerExpressionSyntax? initializer, Scope scope)
     {
@@ -141,9 +227,29 @@ internal sealed partial class Interpreter
             {
                 AssignmentExpressionSyntax { Left: ImplicitElementAccessSyntax { ArgumentList.Arguments: [var key] } } entry =>
                     Store(made, TextOf(Evaluate(key.Expression, scope)).String, Evaluate(entry.Right, scope), step),
-                AssignmentExpressionSyntax { Right: InitializerExpressionSyntax inner } member => Initialize(Member(made, ProgramSource.NameOf(member.Left)), inner, scope),
-                AssignmentExpressionSyntax member => Store(made, ProgramSource.NameOf(member.Left), Evaluate(member.Right, scope), step),
-                _ => Dispatch(made, new("Add", ProgramSource.At(step), [.. ((step as InitializerExpressionSyntax)?.Expressions.ToArray() ?? [step]).Select(part => ((string?)null, Evaluate(part, scope)))])),
+                AssignmentExpressionSyntax { Right: InitializerExpressionSyntax inner } member => Initialize(
+                    Member(made, ProgramSource.NameOf(member.Left)),
+                    inner,
+                    scope
+                ),
+                AssignmentExpressionSyntax member => Store(
+                    made,
+                    ProgramSource.NameOf(member.Left),
+                    Evaluate(member.Right, scope),
+                    step
+                ),
+                _ => Dispatch(
+                    made,
+                    new(
+                        "Add",
+                        ProgramSource.At(step),
+                        [
+                            .. ((step as InitializerExpressionSyntax)?.Expressions.ToArray() ?? [step]).Select(part =>
+                                ((string?)null, Evaluate(part, scope))
+                            ),
+                        ]
+                    )
+                ),
             };
         }
 

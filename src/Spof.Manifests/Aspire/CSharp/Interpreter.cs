@@ -36,7 +36,11 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
     public void Run()
     {
         var entry = source.EntryPoint ?? throw new EvaluationException("its program is not in the scanned files");
-        var scope = new Scope(null) { Owner = source.OwnerOf(entry) ?? source.TypeNamed("Program", null), Members = { ["args"] = new(new List<Value>()) } };
+        var scope = new Scope(null)
+        {
+            Owner = source.OwnerOf(entry) ?? source.TypeNamed("Program", null),
+            Members = { ["args"] = new(new List<Value>()) },
+        };
         Call(new(new Function(entry, scope)), scope["args"]);
     }
 
@@ -45,11 +49,16 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
 
     private Flow Execute(IEnumerable<StatementSyntax> statements, Scope scope)
     {
-        scope.Fill(statements.OfType<LocalFunctionStatementSyntax>().Select(local => (local.Identifier.ValueText, new Value(new Function(local, scope)))));
+        scope.Fill(
+            statements
+                .OfType<LocalFunctionStatementSyntax>()
+                .Select(local => (local.Identifier.ValueText, new Value(new Function(local, scope))))
+        );
         return statements.Select(statement => Execute(statement, scope)).FirstOrDefault(flow => flow != Flow.Next);
     }
 
-    private Flow Execute(StatementSyntax? statement, Scope scope) => (Flow)evaluation.Nested(() => new(Step(statement, scope))).Data!;
+    private Flow Execute(StatementSyntax? statement, Scope scope) =>
+        (Flow)evaluation.Nested(() => new(Step(statement, scope))).Data!;
 
     private Flow Step(StatementSyntax? statement, Scope scope)
     {
@@ -65,9 +74,17 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
                 Evaluate(step.Expression, scope);
                 return Flow.Next;
             case IfStatementSyntax choice:
-                return Choose(Truth(choice.Condition, scope), () => Execute(choice.Statement, scope), () => Execute(choice.Else?.Statement, scope));
+                return Choose(
+                    Truth(choice.Condition, scope),
+                    () => Execute(choice.Statement, scope),
+                    () => Execute(choice.Else?.Statement, scope)
+                );
             case SwitchStatementSyntax choice:
-                return Switch(Evaluate(choice.Expression, scope), [.. choice.Sections.OrderBy(section => section.Labels.Any(label => label is DefaultSwitchLabelSyntax))], new(scope));
+                return Switch(
+                    Evaluate(choice.Expression, scope),
+                    [.. choice.Sections.OrderBy(section => section.Labels.Any(label => label is DefaultSwitchLabelSyntax))],
+                    new(scope)
+                );
             case CommonForEachStatementSyntax loop:
                 return Loop(loop.Statement, Rounds(loop, scope));
             case ForStatementSyntax loop:
@@ -106,13 +123,21 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
     }
 
     private void Declare(VariableDeclarationSyntax? declaration, Scope scope) =>
-        scope.Fill((declaration?.Variables ?? default).Select(variable => (variable.Identifier.ValueText, Evaluate(variable.Initializer?.Value, scope))));
+        scope.Fill(
+            (declaration?.Variables ?? default).Select(variable =>
+                (variable.Identifier.ValueText, Evaluate(variable.Initializer?.Value, scope))
+            )
+        );
 
     /// <summary>A function returns a second time only where it is not known whether it did the first.</summary>
     private void Return(Value value, Scope scope)
     {
         var earlier = scope.Holding(Result)![Result].Items;
-        earlier.Add(earlier is [.., var last] ? Branches.Merge(Branches.Condition ?? Unknown("a condition is not known"), last, value) : value);
+        earlier.Add(
+            earlier is [.., var last]
+                ? Branches.Merge(Branches.Condition ?? Unknown("a condition is not known"), last, value)
+                : value
+        );
     }
 
     /// <summary>Where only one branch leaves, what follows may not run.</summary>
@@ -136,15 +161,24 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
         }
     }
 
-    private Flow Switch(Value value, SwitchSectionSyntax[] sections, Scope scope) => sections is not [var first, .. var rest] ? Flow.Next : Choose(
-        evaluation.Decide(true, first.Labels.Select(label => label switch
-        {
-            CaseSwitchLabelSyntax constant => AreEqual(value, Evaluate(constant.Value, scope)),
-            CasePatternSwitchLabelSyntax pattern => Matches(value, pattern.Pattern, pattern.WhenClause, scope),
-            _ => true,
-        })),
-        () => Execute(first.Statements, scope) is var flow and not Flow.Break ? flow : Flow.Next,
-        () => (Flow)evaluation.Nested(() => new(Switch(value, rest, scope))).Data!);
+    private Flow Switch(Value value, SwitchSectionSyntax[] sections, Scope scope) =>
+        sections is not [var first, .. var rest]
+            ? Flow.Next
+            : Choose(
+                evaluation.Decide(
+                    true,
+                    first.Labels.Select(label =>
+                        label switch
+                        {
+                            CaseSwitchLabelSyntax constant => AreEqual(value, Evaluate(constant.Value, scope)),
+                            CasePatternSwitchLabelSyntax pattern => Matches(value, pattern.Pattern, pattern.WhenClause, scope),
+                            _ => true,
+                        }
+                    )
+                ),
+                () => Execute(first.Statements, scope) is var flow and not Flow.Break ? flow : Flow.Next,
+                () => (Flow)evaluation.Nested(() => new(Switch(value, rest, scope))).Data!
+            );
 
     /// <summary>A round of which nobody knows whether it takes place is the last.</summary>
     private Flow Loop(StatementSyntax body, IEnumerable<(Value Runs, Scope Scope)> rounds)
@@ -155,7 +189,11 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
             var flow = Choose(runs, () => Execute(body, scope), () => Flow.Break);
             var mayHaveEnded = Branches.Depth > depth && body.Parent is not CommonForEachStatementSyntax;
             Branches.CloseTo(depth);
-            if (flow >= Flow.Break || runs.Unknown is not null || (mayHaveEnded && body.Parent is not ForStatementSyntax { Condition: not null }))
+            if (
+                flow >= Flow.Break
+                || runs.Unknown is not null
+                || (mayHaveEnded && body.Parent is not ForStatementSyntax { Condition: not null })
+            )
             {
                 return flow == Flow.Return ? flow : Flow.Next;
             }
@@ -180,7 +218,9 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
         foreach (var item in items?.ToList() ?? [UnknownOf(all)])
         {
             var scope = new Scope(around);
-            _ = loop is ForEachStatementSyntax plain ? scope.Fill((plain.Identifier.ValueText, item)) : Assign(((ForEachVariableStatementSyntax)loop).Variable, item, scope);
+            _ = loop is ForEachStatementSyntax plain
+                ? scope.Fill((plain.Identifier.ValueText, item))
+                : Assign(((ForEachVariableStatementSyntax)loop).Variable, item, scope);
             yield return (items is null ? item : true, scope);
         }
     }

@@ -28,7 +28,9 @@ internal sealed class SourceType(ProgramSource source, string name, SourceType? 
             List<SourceType> all = [this];
             for (var i = 0; i < Math.Min(all.Count, MostBases); i++)
             {
-                all.AddRange([.. all[i].OwnBaseNames.Select(written => source.TypeNamed(written, outer)).OfType<SourceType>().Except(all)]);
+                all.AddRange([
+                    .. all[i].OwnBaseNames.Select(written => source.TypeNamed(written, outer)).OfType<SourceType>().Except(all),
+                ]);
             }
 
             return all;
@@ -39,11 +41,15 @@ internal sealed class SourceType(ProgramSource source, string name, SourceType? 
 
     public IEnumerable<MemberDeclarationSyntax> Members => Parts.OfType<TypeDeclarationSyntax>().SelectMany(part => part.Members);
 
-    private IEnumerable<string> OwnBaseNames => Parts.SelectMany(part => part.BaseList?.Types ?? default).Select(written => ProgramSource.NameOf(written.Type));
+    private IEnumerable<string> OwnBaseNames =>
+        Parts.SelectMany(part => part.BaseList?.Types ?? default).Select(written => ProgramSource.NameOf(written.Type));
 
     /// <summary>Of an enumeration: the member that a text spells in any case; else null.</summary>
     public string? EnumMember(string? text) =>
-        Parts.OfType<EnumDeclarationSyntax>().SelectMany(part => part.Members, (_, member) => member.Identifier.ValueText).FirstOrDefault(member => member.Equals(text, StringComparison.OrdinalIgnoreCase));
+        Parts
+            .OfType<EnumDeclarationSyntax>()
+            .SelectMany(part => part.Members, (_, member) => member.Identifier.ValueText)
+            .FirstOrDefault(member => member.Equals(text, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Methods, properties, variables of fields and members of an enumeration, the inherited ones too.</summary>
     public IEnumerable<SyntaxNode> Named(string member) => Lineage.SelectMany(type => source.MembersOf(type, member));
@@ -65,8 +71,14 @@ internal sealed partial class ProgramSource
     /// <param name="symbols">What is defined for the preprocessor.</param>
     public ProgramSource(IEnumerable<ManifestFile> own, IEnumerable<ManifestFile> libraries, IEnumerable<string> symbols)
     {
-        _options = new CSharpParseOptions(LanguageVersion.Preview, DocumentationMode.None, preprocessorSymbols: symbols).WithFeatures([new("FileBasedProgram", "true")]);
-        _declaring = libraries.SelectMany(file => TypeHead().Matches(file.Text), (file, head) => (file, head.Groups[1].Value)).ToLookup(d => d.Value, d => d.file);
+        _options = new CSharpParseOptions(
+            LanguageVersion.Preview,
+            DocumentationMode.None,
+            preprocessorSymbols: symbols
+        ).WithFeatures([new("FileBasedProgram", "true")]);
+        _declaring = libraries
+            .SelectMany(file => TypeHead().Matches(file.Text), (file, head) => (file, head.Groups[1].Value))
+            .ToLookup(d => d.Value, d => d.file);
         own.ToList().ForEach(Parse);
     }
 
@@ -80,36 +92,43 @@ internal sealed partial class ProgramSource
     public List<SourcePosition> Errors { get; } = [];
 
     /// <summary>The types of <c>using static</c>.</summary>
-    public IEnumerable<SourceType> Imported => _usings.FindAll(u => u.Alias is null).Select(u => TypeNamed(NameOf(u.NamespaceOrType), null)).OfType<SourceType>();
+    public IEnumerable<SourceType> Imported =>
+        _usings.FindAll(u => u.Alias is null).Select(u => TypeNamed(NameOf(u.NamespaceOrType), null)).OfType<SourceType>();
 
     public static SourcePosition At(SyntaxNode node) => At(node.GetLocation());
 
     /// <summary>The last part of the name of a type, without type arguments; "[]" for an array.</summary>
-    public static string NameOf(SyntaxNode? type) => type switch
-    {
-        SimpleNameSyntax name => name.Identifier.ValueText,
-        QualifiedNameSyntax name => NameOf(name.Right),
-        AliasQualifiedNameSyntax name => NameOf(name.Name),
-        MemberAccessExpressionSyntax access => NameOf(access.Name),
-        NullableTypeSyntax nullable => NameOf(nullable.ElementType),
-        PredefinedTypeSyntax word => word.Keyword.ValueText,
-        ArrayTypeSyntax => "[]",
-        _ => "",
-    };
+    public static string NameOf(SyntaxNode? type) =>
+        type switch
+        {
+            SimpleNameSyntax name => name.Identifier.ValueText,
+            QualifiedNameSyntax name => NameOf(name.Right),
+            AliasQualifiedNameSyntax name => NameOf(name.Name),
+            MemberAccessExpressionSyntax access => NameOf(access.Name),
+            NullableTypeSyntax nullable => NameOf(nullable.ElementType),
+            PredefinedTypeSyntax word => word.Keyword.ValueText,
+            ArrayTypeSyntax => "[]",
+            _ => "",
+        };
 
     /// <summary>The parameter of an extension member that takes what it is called on; null for all other code.</summary>
     public static ParameterSyntax? ReceiverOf(SyntaxNode member) =>
         member.Parent is ExtensionBlockDeclarationSyntax block ? block.ParameterList?.Parameters.FirstOrDefault()
-        : member is MethodDeclarationSyntax { ParameterList.Parameters: [var first, ..] } && first.Modifiers.Any(SyntaxKind.ThisKeyword) ? first : null;
+        : member is MethodDeclarationSyntax { ParameterList.Parameters: [var first, ..] }
+        && first.Modifiers.Any(SyntaxKind.ThisKeyword)
+            ? first
+        : null;
 
     /// <summary>The name that an alias stands for; any other as it is.</summary>
-    public string Unaliased(string name) => _usings.Find(u => u.Alias?.Name.Identifier.ValueText == name) is { } alias ? NameOf(alias.NamespaceOrType) : name;
+    public string Unaliased(string name) =>
+        _usings.Find(u => u.Alias?.Name.Identifier.ValueText == name) is { } alias ? NameOf(alias.NamespaceOrType) : name;
 
     /// <summary>The type as code in another one sees it. Namespaces are not told apart.</summary>
     public SourceType? TypeNamed(string name, SourceType? from)
     {
         _declaring[name].ToList().ForEach(Parse);
-        return _types.GetValueOrDefault(name)?.Find(type => type.Outer == from) ?? (from is null ? null : TypeNamed(name, from.Outer));
+        return _types.GetValueOrDefault(name)?.Find(type => type.Outer == from)
+            ?? (from is null ? null : TypeNamed(name, from.Outer));
     }
 
     /// <summary>Without a type, the extension members.</summary>
@@ -117,7 +136,11 @@ internal sealed partial class ProgramSource
 
     public SourceType? OwnerOf(SyntaxNode member) => _owners.GetValueOrDefault(member);
 
-    private static SourcePosition At(Location place) => place.GetLineSpan() switch { var span => new(span.Path, span.StartLinePosition.Line + 1, span.StartLinePosition.Character + 1) };
+    private static SourcePosition At(Location place) =>
+        place.GetLineSpan() switch
+        {
+            var span => new(span.Path, span.StartLinePosition.Line + 1, span.StartLinePosition.Character + 1),
+        };
 
     [GeneratedRegex(@"(?:class|record|struct|enum) +([A-Z]\w*)")]
     private static partial Regex TypeHead();
@@ -136,7 +159,9 @@ internal sealed partial class ProgramSource
         }
 
         var root = CSharpSyntaxTree.ParseText(file.Text, _options, file.Path).GetRoot();
-        Errors.AddRange(root.GetDiagnostics().Where(d => d.Severity == DiagnosticSeverity.Error).Take(1).Select(d => At(d.Location)));
+        Errors.AddRange(
+            root.GetDiagnostics().Where(d => d.Severity == DiagnosticSeverity.Error).Take(1).Select(d => At(d.Location))
+        );
         Index(root, null);
     }
 
@@ -147,11 +172,19 @@ internal sealed partial class ProgramSource
             case GlobalStatementSyntax:
                 EntryPoint = EntryPoint as CompilationUnitSyntax ?? node.Parent;
                 return;
-            case UsingDirectiveSyntax directive when directive.Alias is not null || directive.StaticKeyword.IsKind(SyntaxKind.StaticKeyword):
+            case UsingDirectiveSyntax directive
+                when directive.Alias is not null || directive.StaticKeyword.IsKind(SyntaxKind.StaticKeyword):
                 _usings.Add(directive);
                 return;
-            case MethodDeclarationSyntax or PropertyDeclarationSyntax or VariableDeclaratorSyntax or EnumMemberDeclarationSyntax when owner is not null:
-                AddMember(node, node.ChildTokens().LastOrDefault(token => token.IsKind(SyntaxKind.IdentifierToken)).ValueText, owner);
+            case MethodDeclarationSyntax
+            or PropertyDeclarationSyntax
+            or VariableDeclaratorSyntax
+            or EnumMemberDeclarationSyntax when owner is not null:
+                AddMember(
+                    node,
+                    node.ChildTokens().LastOrDefault(token => token.IsKind(SyntaxKind.IdentifierToken)).ValueText,
+                    owner
+                );
                 return;
             case BaseTypeDeclarationSyntax part and not ExtensionBlockDeclarationSyntax:
                 var named = _types.GetOrNew(part.Identifier.ValueText);

@@ -13,12 +13,18 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     private readonly Dictionary<string, ArmTemplate> _parsed = [];
 
     /// <summary>JSON that was compiled from the Bicep file beside it says nothing new.</summary>
-    private readonly List<string> _templates = [.. files.Where(f => !IsParameters(f) && !IsCompiled(f, reading.Files)).Select(f => f.Path)];
+    private readonly List<string> _templates =
+    [
+        .. files.Where(f => !IsParameters(f) && !IsCompiled(f, reading.Files)).Select(f => f.Path),
+    ];
 
-    public static bool IsBicep(string path) => path.EndsWith(".bicep", StringComparison.Ordinal) || path.EndsWith(".bicepparam", StringComparison.Ordinal);
+    public static bool IsBicep(string path) =>
+        path.EndsWith(".bicep", StringComparison.Ordinal) || path.EndsWith(".bicepparam", StringComparison.Ordinal);
 
     /// <summary>Parameters need not name their schema.</summary>
-    public static bool IsJson(ManifestFile file) => Schema().IsMatch(file.Text) || (file.Name.Contains("param", StringComparison.OrdinalIgnoreCase) && BareParameters().IsMatch(file.Text));
+    public static bool IsJson(ManifestFile file) =>
+        Schema().IsMatch(file.Text)
+        || (file.Name.Contains("param", StringComparison.OrdinalIgnoreCase) && BareParameters().IsMatch(file.Text));
 
     /// <summary>Null where the file is not in the tree.</summary>
     public ArmTemplate? Open(string? path, Evaluation evaluation) => evaluation.Open(path) is null ? null : Parse(path!);
@@ -28,24 +34,41 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     /// <summary>What no other one calls. Below the folder of a main template lies a library, of which not all is used.</summary>
     public IEnumerable<CloudRoot> Roots()
     {
-        var called = (from path in _templates
-                      from source in Parse(path).Resources.Select(r => r.Source).OfType<string>()
-                      let module = RootedPath.Resolve(RootedPath.Folder(path), source)
-                      where module is not null && module != path && SideFolders.PurposeOf(path) <= SideFolders.PurposeOf(module)
-                      select module).ToHashSet();
+        var called = (
+            from path in _templates
+            from source in Parse(path).Resources.Select(r => r.Source).OfType<string>()
+            let module = RootedPath.Resolve(RootedPath.Folder(path), source)
+            where module is not null && module != path && SideFolders.PurposeOf(path) <= SideFolders.PurposeOf(module)
+            select module
+        ).ToHashSet();
         var tops = _templates.FindAll(path => !called.Contains(path)) is [_, ..] uncalled ? uncalled : _templates;
         var parameters = files.Where(IsParameters).Select(f => f.Path).ToLookup(path => TemplateOf(path, tops));
         var mains = tops.Where(IsMain).Select(RootedPath.Folder).ToHashSet();
         foreach (var path in tops.Union(_templates.Where(t => parameters[t].Any(IsBicep))))
         {
-            var isUnused = !parameters.Contains(path) && !(IsMain(path) && !path.Split('/').Contains("modules")) && RootedPath.FoldersAround(path).SkipLast(1).Any(mains.Contains);
+            var isUnused =
+                !parameters.Contains(path)
+                && !(IsMain(path) && !path.Split('/').Contains("modules"))
+                && RootedPath.FoldersAround(path).SkipLast(1).Any(mains.Contains);
             if (isUnused)
             {
-                reading.AddGap(new(new(path, 1), "not deployed, because no template calls it and no file of parameters is for it", GapKind.Note));
+                reading.AddGap(
+                    new(
+                        new(path, 1),
+                        "not deployed, because no template calls it and no file of parameters is for it",
+                        GapKind.Note
+                    )
+                );
                 continue;
             }
 
-            yield return new(TargetKind.Arm, IsBicep(path) ? "Bicep" : "ARM", path, IsMain(path) ? RootedPath.Folder(path) : Path.ChangeExtension(path, null), Evaluate)
+            yield return new(
+                TargetKind.Arm,
+                IsBicep(path) ? "Bicep" : "ARM",
+                path,
+                IsMain(path) ? RootedPath.Folder(path) : Path.ChangeExtension(path, null),
+                Evaluate
+            )
             {
                 Parameters = [.. parameters[path].Select(file => ParameterSet.OfFile(file, path))],
                 Stated = reading.Stated.Parameters.Intersect(parameters[path]).ToList() is [_, ..] stated ? stated : null,
@@ -55,10 +78,17 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
 
     private static bool IsMain(string path) => Path.GetFileNameWithoutExtension(path) is "main" or "azuredeploy";
 
-    private static bool IsParameters(ManifestFile file) => IsBicep(file.Name) ? file.Name.EndsWith('m') : Schema().Match(file.Text) is var schema && (!schema.Success || schema.Groups[1].Success);
+    private static bool IsParameters(ManifestFile file) =>
+        IsBicep(file.Name)
+            ? file.Name.EndsWith('m')
+            : Schema().Match(file.Text) is var schema && (!schema.Success || schema.Groups[1].Success);
 
-    private static bool IsCompiled(ManifestFile file, FileSet tree) => !IsBicep(file.Name) && file.Text.Contains("\"_generator\"", StringComparison.Ordinal)
-        && (tree.Contains(Path.ChangeExtension(file.Path, ".bicep")) || tree.Contains(RootedPath.Join(file.Folder, "main.bicep")));
+    private static bool IsCompiled(ManifestFile file, FileSet tree) =>
+        !IsBicep(file.Name)
+        && file.Text.Contains("\"_generator\"", StringComparison.Ordinal)
+        && (
+            tree.Contains(Path.ChangeExtension(file.Path, ".bicep")) || tree.Contains(RootedPath.Join(file.Folder, "main.bicep"))
+        );
 
     [GeneratedRegex("""\$schema"\s*:\s*"[^"]*[dD]eployment(?:Template|(Parameters))\.json""")]
     private static partial Regex Schema();
@@ -70,43 +100,66 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     private string? TemplateOf(string path, List<string> templates)
     {
         var text = reading.Files.Open(path)!.Text;
-        var fitting = templates.GroupBy(t => Parse(t).Parameters.Count(p => text.Contains($"\"{p.Name}\"", StringComparison.OrdinalIgnoreCase))).MaxBy(same => same.Key) ?? Enumerable.Empty<string>();
-        return IsBicep(path) ? RootedPath.Resolve(RootedPath.Folder(path), Parse(path).Head.Using ?? "")
-            : CloudRoot.Nearest(fitting, t => t, path).MaxBy(t => (Path.GetFileNameWithoutExtension(t) is var stem && RootedPath.FileName(path).Contains(stem, StringComparison.Ordinal) ? stem.Length : 0, IsMain(t)));
+        var fitting = templates
+            .GroupBy(t => Parse(t).Parameters.Count(p => text.Contains($"\"{p.Name}\"", StringComparison.OrdinalIgnoreCase)))
+            .MaxBy(same => same.Key)
+            ?? Enumerable.Empty<string>();
+        return IsBicep(path)
+            ? RootedPath.Resolve(RootedPath.Folder(path), Parse(path).Head.Using ?? "")
+            : CloudRoot
+                .Nearest(fitting, t => t, path)
+                .MaxBy(t =>
+                    (
+                        Path.GetFileNameWithoutExtension(t) is var stem
+                        && RootedPath.FileName(path).Contains(stem, StringComparison.Ordinal)
+                            ? stem.Length
+                            : 0,
+                        IsMain(t)
+                    )
+                );
     }
 
     private ArmTemplate Parse(string path) => _parsed.GetOrAdd(path, _ =>
-    {
-        reading.Cancellation.ThrowIfCancellationRequested();
-        var file = reading.Files.Open(path)!;
-        try
         {
-            return IsBicep(path) ? new BicepParser(file.Text, file.Start).ReadFile() : ArmJson.ReadTemplate(CloudDeployment.DocumentOf(file));
-        }
-        catch (EvaluationException broken)
-        {
-            return new(path) { Errors = [broken] };
-        }
-    });
+            reading.Cancellation.ThrowIfCancellationRequested();
+            var file = reading.Files.Open(path)!;
+            try
+            {
+                return IsBicep(path)
+                    ? new BicepParser(file.Text, file.Start).ReadFile()
+                    : ArmJson.ReadTemplate(CloudDeployment.DocumentOf(file));
+            }
+            catch (EvaluationException broken)
+            {
+                return new(path) { Errors = [broken] };
+            }
+        });
 
     private void Evaluate(CloudDeployment deployment)
     {
-        var assigned = Value.MapOf(deployment.Assigned.Select(a => (a.Name, deployment.Evaluation.Attempt(() => deployment.Evaluation.Decode(a.Text))?.Or(a.Text) ?? a.Text)));
+        var assigned = Value.MapOf(
+            deployment.Assigned.Select(a =>
+                (a.Name, deployment.Evaluation.Attempt(() => deployment.Evaluation.Decode(a.Text))?.Or(a.Text) ?? a.Text)
+            )
+        );
         var inputs = Operands.Merge([.. deployment.Parameters.Paths.Select(path => ValuesIn(path, deployment)), assigned]);
         var group = deployment.Evaluation.Symbols.Unknown("group", "the resource group is chosen at the deployment");
         deployment.Declare = new ArmModule(deployment, this, new(Parse(deployment.Root.Path), inputs, group)).DeclareResources;
     }
 
-    private Value ValuesIn(string path, CloudDeployment deployment) => deployment.Evaluation.Nested(() =>
-    {
-        var evaluation = deployment.Evaluation;
-        if (!IsBicep(path))
+    private Value ValuesIn(string path, CloudDeployment deployment) =>
+        deployment.Evaluation.Nested(() =>
         {
-            return ArmModule.Unwrap(deployment.ParametersIn(path)["parameters"], evaluation.Symbols);
-        }
+            var evaluation = deployment.Evaluation;
+            if (!IsBicep(path))
+            {
+                return ArmModule.Unwrap(deployment.ParametersIn(path)["parameters"], evaluation.Symbols);
+            }
 
-        var file = Open(path, evaluation) ?? throw new EvaluationException($"'{path}' is not in the scanned files");
-        var below = file.Head.Extends is { } other ? ValuesIn(RootedPath.Resolve(RootedPath.Folder(path), other) ?? other, deployment) : Value.Null;
-        return Operands.Merge([below, new(new ArmModule(deployment, this, new(file, Value.Null, Value.Null)).Parameters)]);
-    });
+            var file = Open(path, evaluation) ?? throw new EvaluationException($"'{path}' is not in the scanned files");
+            var below = file.Head.Extends is { } other
+                ? ValuesIn(RootedPath.Resolve(RootedPath.Folder(path), other) ?? other, deployment)
+                : Value.Null;
+            return Operands.Merge([below, new(new ArmModule(deployment, this, new(file, Value.Null, Value.Null)).Parameters)]);
+        });
 }

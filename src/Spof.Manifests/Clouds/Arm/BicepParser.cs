@@ -27,13 +27,17 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
                 name += "::" + ReadWord();
             }
 
-            return Take("=>") ? new Lambda([name], ReadExpression()) : !StartsLine && Take("(") ? new Call(name, [.. ReadItems(")", ReadExpression)]) : new Variable(name);
+            return Take("=>") ? new Lambda([name], ReadExpression())
+                : !StartsLine && Take("(") ? new Call(name, [.. ReadItems(")", ReadExpression)])
+                : new Variable(name);
         }
 
         if (Take("("))
         {
             var inside = ReadItems(")", ReadExpression);
-            return Take("=>") ? new Lambda([.. inside.OfType<Variable>().Select(v => v.Name)], ReadExpression()) : inside is [var only] ? only : throw Expected("'=>'");
+            return Take("=>") ? new Lambda([.. inside.OfType<Variable>().Select(v => v.Name)], ReadExpression())
+                : inside is [var only] ? only
+                : throw Expected("'=>'");
         }
 
         return Current is '\'' or '$' ? ReadString()
@@ -53,14 +57,19 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
             {
                 isSafe |= Take("?");
                 var name = ReadWord();
-                target = !TakeHere("(") ? new MemberAccess(target, new Literal(name), isSafe)
+                target =
+                    !TakeHere("(") ? new MemberAccess(target, new Literal(name), isSafe)
                     : target is Variable { Name: "sys" or "az" } ? new Call(name, [.. ReadItems(")", ReadExpression)])
                     : new Call("." + name, [target, .. ReadItems(")", ReadExpression)]);
             }
             else if (!StartsLine && Take("["))
             {
                 isSafe |= Take("?");
-                target = new MemberAccess(target, Before(Take("^") ? new Call("-", new Call("length", target), ReadExpression()) : ReadExpression(), "]"), isSafe);
+                target = new MemberAccess(
+                    target,
+                    Before(Take("^") ? new Call("-", new Call("length", target), ReadExpression()) : ReadExpression(), "]"),
+                    isSafe
+                );
             }
             else if (StartsLine || Sees("!=") || Sees("!~") || !Take("!"))
             {
@@ -76,10 +85,23 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         {
             case "param":
                 var (name, isNullable) = (ReadWord(), SkipType());
-                _template.Parameters.Add(new(name, Take("=") ? ReadExpression() : isNullable ? new Literal(Value.Null) : null, isSecure, at));
+                _template.Parameters.Add(
+                    new(
+                        name,
+                        Take("=") ? ReadExpression()
+                            : isNullable ? new Literal(Value.Null)
+                            : null,
+                        isSecure,
+                        at
+                    )
+                );
                 break;
             case "var" or "output":
-                (keyword == "var" ? _template.Variables : _template.Outputs)[Before(ReadTypedName(), "=")] = new(null, ReadExpression(), at);
+                (keyword == "var" ? _template.Variables : _template.Outputs)[Before(ReadTypedName(), "=")] = new(
+                    null,
+                    ReadExpression(),
+                    at
+                );
                 break;
             case "func":
                 var (function, parameters) = (Before(ReadWord(), "("), ReadItems(")", ReadTypedName));
@@ -98,19 +120,27 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
                 _template.Head = keyword == "using" ? (ReadName(), _template.Head.Extends) : (_template.Head.Using, ReadName());
                 SkipType();
                 break;
-            case "type" or "metadata" or "targetScope" or "extension" or "extensionConfig" or "provider" or "import" or "assert" or "test":
+            case "type"
+            or "metadata"
+            or "targetScope"
+            or "extension"
+            or "extensionConfig"
+            or "provider"
+            or "import"
+            or "assert"
+            or "test":
                 do
                 {
                     SkipType();
-                }
-                while (Take("="));
+                } while (Take("="));
                 break;
             default:
                 throw new EvaluationException("a declaration is expected here", at);
         }
     }
 
-    private (string? Name, string Alias) ReadImport() => (Take("*") ? null : ReadName()) is var name && Take("as") ? (name, ReadWord()) : (name, name ?? "");
+    private (string? Name, string Alias) ReadImport() =>
+        (Take("*") ? null : ReadName()) is var name && Take("as") ? (name, ReadWord()) : (name, name ?? "");
 
     private List<string?> ReadDecorators()
     {
@@ -123,7 +153,8 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         return names;
     }
 
-    private string ReadName() => Peek() != '\'' ? ReadWord() : (ReadString() as Literal)?.Value.Text ?? throw Expected("a constant text");
+    private string ReadName() =>
+        Peek() != '\'' ? ReadWord() : (ReadString() as Literal)?.Value.Text ?? throw Expected("a constant text");
 
     private string ReadTypedName()
     {
@@ -139,7 +170,10 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         while (Peek() != '\0' && (open > 0 || Current == '|' || !(StartsLine || Current is '=' or ',' or ')')))
         {
             last = Current;
-            open += last is '{' or '[' or '(' ? 1 : last is '}' or ']' or ')' ? -1 : 0;
+            open +=
+                last is '{' or '[' or '(' ? 1
+                : last is '}' or ']' or ')' ? -1
+                : 0;
             if (last == '\'')
             {
                 ReadString();
@@ -163,7 +197,12 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
     private ArmResource ReadResource(bool isModule, ArmResource? parent, SourcePosition? at)
     {
         var (symbol, type) = (ReadWord(), ReadName());
-        var resource = new ArmResource(parent is null ? symbol : $"{parent.Symbol}::{symbol}", isModule ? ArmTemplate.DeploymentType : type.Split('@')[0], parent, at)
+        var resource = new ArmResource(
+            parent is null ? symbol : $"{parent.Symbol}::{symbol}",
+            isModule ? ArmTemplate.DeploymentType : type.Split('@')[0],
+            parent,
+            at
+        )
         {
             Source = isModule ? type : null,
             IsExisting = Before(Take("existing"), "="),
@@ -186,7 +225,10 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
     {
         ReadDecorators();
         var at = Here();
-        var key = Take("...") ? null : Current == '\'' ? ReadString() : new Literal(ReadWord());
+        var key =
+            Take("...") ? null
+            : Current == '\'' ? ReadString()
+            : new Literal(ReadWord());
         if (owner is null || key is not Literal { Value.Data: "resource" } || Sees(":"))
         {
             return new(key is null ? null : Before(key, ":"), ReadExpression(), at);
@@ -224,6 +266,11 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         return parts is [var only] ? only : new Call(Call.Interpolate, [.. parts]);
     }
 
-    private string ReadEscape() => TakeHere("u{") ? Before(CodePoint(ReadWhile(char.IsAsciiHexDigit)), "}")
-        : TakeHere("n") ? "\n" : TakeHere("r") ? "\r" : TakeHere("t") ? "\t" : Current is '\\' or '\'' or '$' ? $"{Text[Index++]}" : throw Expected("an escape sequence");
+    private string ReadEscape() =>
+        TakeHere("u{") ? Before(CodePoint(ReadWhile(char.IsAsciiHexDigit)), "}")
+        : TakeHere("n") ? "\n"
+        : TakeHere("r") ? "\r"
+        : TakeHere("t") ? "\t"
+        : Current is '\\' or '\'' or '$' ? $"{Text[Index++]}"
+        : throw Expected("an escape sequence");
 }

@@ -21,11 +21,29 @@ internal sealed partial class ResourceIndex
     public ResourceIndex(IEnumerable<CloudResource> resources, Evaluation evaluation)
     {
         _symbols = evaluation.Symbols;
-        All = [.. resources.Where(r => ResourceCatalogue.Rows.ContainsKey(r.Type)).DistinctBy(r => (r.Key, r.Group)).Select(r => new KnownResource(r, this, evaluation))];
+        All =
+        [
+            .. resources
+                .Where(r => ResourceCatalogue.Rows.ContainsKey(r.Type))
+                .DistinctBy(r => (r.Key, r.Group))
+                .Select(r => new KnownResource(r, this, evaluation)),
+        ];
         _byService = All.ToLookup(r => r.Row.Service);
 
         // In the plan of what is deployed already, ids stand in the place of references.
-        _byKey = All.SelectMany(r => new[] { r.Resource.Key, KeyByName(r.Resource.Type, r["name"].Text), r.Resource.Properties["id"].Text, r.Resource.Properties["arn"].Text }.OfType<string>().Distinct(), (r, key) => (r, key))
+        _byKey = All.SelectMany(
+                r =>
+                    new[]
+                    {
+                        r.Resource.Key,
+                        KeyByName(r.Resource.Type, r["name"].Text),
+                        r.Resource.Properties["id"].Text,
+                        r.Resource.Properties["arn"].Text,
+                    }
+                        .OfType<string>()
+                        .Distinct(),
+                (r, key) => (r, key)
+            )
             .ToLookup(p => p.key, p => p.r);
     }
 
@@ -42,7 +60,13 @@ internal sealed partial class ResourceIndex
 
     /// <summary>The resources whose attributes stand in a text, or whose id it is.</summary>
     public IEnumerable<KnownResource> MentionedIn(string text, KnownResource from) =>
-        _symbols.In(text).Select(symbol => symbol.Resource).Append(text).Append(ResourceIds.KeyOf(text)).Select(key => WithKey(key, from)).OfType<KnownResource>();
+        _symbols
+            .In(text)
+            .Select(symbol => symbol.Resource)
+            .Append(text)
+            .Append(ResourceIds.KeyOf(text))
+            .Select(key => WithKey(key, from))
+            .OfType<KnownResource>();
 
     /// <summary>A child that the catalogue does not know stands for its parent.</summary>
     public KnownResource? WithKey(string? key, KnownResource? from)
@@ -60,7 +84,12 @@ internal sealed partial class ResourceIndex
 
     /// <summary>The resources of a service of which a fact holds another resource.</summary>
     public IEnumerable<KnownResource> Users(string service, string fact, KnownResource used) =>
-        _users.GetOrAdd((service, fact), _ => _byService[service].SelectMany(r => r.ListOf(fact), (r, item) => (r, item.Data)).Distinct().ToLookup(p => p.Data, p => p.r))[used];
+        _users.GetOrAdd((service, fact), _ =>
+            _byService[service]
+                .SelectMany(r => r.ListOf(fact), (r, item) => (r, item.Data))
+                .Distinct()
+                .ToLookup(p => p.Data, p => p.r)
+        )[used];
 
     /// <summary>The resource that answers to a host. In a pattern a star stands for any text, and a last step "?" for one that is not known.</summary>
     public KnownResource? WithHost(string host)
@@ -68,12 +97,27 @@ internal sealed partial class ResourceIndex
         _hosts ??= All.SelectMany(r => r.ListOf("hosts"), (r, own) => (Pattern: own.Text ?? "", r))
             .ToLookup(h => h.Pattern.Split('.').FirstOrDefault(step => step != "*", ""), StringComparer.OrdinalIgnoreCase);
         var steps = host.Split('.');
-        return steps.Take(2).Where(step => step != "").SelectMany(step => _hosts[step]).FirstOrDefault(h => h.Pattern.EndsWith('?')
-            ? Symbols.HasMark(steps[^1]) && host[..^steps[^1].Length].Equals(h.Pattern[..^1], StringComparison.OrdinalIgnoreCase)
-            : FileSystemName.MatchesSimpleExpression(h.Pattern.TrimEnd('.'), host)).Resource;
+        return steps
+            .Take(2)
+            .Where(step => step != "")
+            .SelectMany(step => _hosts[step])
+            .FirstOrDefault(h =>
+                h.Pattern.EndsWith('?')
+                    ? Symbols.HasMark(steps[^1])
+                        && host[..^steps[^1].Length].Equals(h.Pattern[..^1], StringComparison.OrdinalIgnoreCase)
+                    : FileSystemName.MatchesSimpleExpression(h.Pattern.TrimEnd('.'), host)
+            )
+            .Resource;
     }
 
     /// <summary>What an address leads to: by its host, else by the resources whose attributes it is made of.</summary>
-    public IEnumerable<KnownResource> Addressed(Value address, KnownResource from) => address.Data is KnownResource resource ? [resource]
-        : HostLike().Matches(address.Text ?? "").Where(word => word.Value.Contains('.')).Select(word => WithHost(word.Value)).OfType<KnownResource>().Union(MentionedIn(address.Text ?? "", from));
+    public IEnumerable<KnownResource> Addressed(Value address, KnownResource from) =>
+        address.Data is KnownResource resource
+            ? [resource]
+            : HostLike()
+                .Matches(address.Text ?? "")
+                .Where(word => word.Value.Contains('.'))
+                .Select(word => WithHost(word.Value))
+                .OfType<KnownResource>()
+                .Union(MentionedIn(address.Text ?? "", from));
 }

@@ -9,8 +9,18 @@ internal sealed record HclBlock(string Type, IReadOnlyList<string> Labels, Sourc
     /// <summary>The keys of the JSON syntax that stand for blocks, by the block around them, with the number of their labels.</summary>
     private static readonly Dictionary<(string Around, string Key), int> JsonBlocks = new()
     {
-        [("", "resource")] = 2, [("", "data")] = 2, [("", "module")] = 1, [("", "variable")] = 1, [("", "output")] = 1, [("", "provider")] = 1, [("", "locals")] = 0,
-        [("", "terraform")] = 0, [("terraform", "backend")] = 1, [("resource", "dynamic")] = 1, [("dynamic", "content")] = 0, [("content", "dynamic")] = 1,
+        [("", "resource")] = 2,
+        [("", "data")] = 2,
+        [("", "module")] = 1,
+        [("", "variable")] = 1,
+        [("", "output")] = 1,
+        [("", "provider")] = 1,
+        [("", "locals")] = 0,
+        [("", "terraform")] = 0,
+        [("terraform", "backend")] = 1,
+        [("resource", "dynamic")] = 1,
+        [("dynamic", "content")] = 0,
+        [("content", "dynamic")] = 1,
     };
 
     public Dictionary<string, Property> Attributes { get; } = [];
@@ -47,8 +57,11 @@ internal sealed record HclBlock(string Type, IReadOnlyList<string> Labels, Sourc
             }
             else
             {
-                var value = (Type, key) is ("variable", "type") or ("resource", "provider") or ("dynamic", "iterator") ? new HclParser(node.Text ?? "", at).ReadWhole()
-                    : Type == "variable" ? new Literal(YamlConversion.Plain.ToValue(node)) : FromJson(node);
+                var value =
+                    (Type, key) is ("variable", "type") or ("resource", "provider") or ("dynamic", "iterator")
+                        ? new HclParser(node.Text ?? "", at).ReadWhole()
+                    : Type == "variable" ? new Literal(YamlConversion.Plain.ToValue(node))
+                    : FromJson(node);
                 Attributes[key] = new(null, value, at);
             }
         }
@@ -61,11 +74,18 @@ internal sealed record HclBlock(string Type, IReadOnlyList<string> Labels, Sourc
         : head.Labels.Count == labels ? [new HclBlock(head.Type, head.Labels, head.At).WithJson(node)]
         : node.Entries.SelectMany(e => FromJson(new(head.Type, [.. head.Labels, e.Key], e.KeyAt), labels, e.Value));
 
-    private static Expression FromJson(YamlNode node) => node switch
-    {
-        YamlMapping => new ObjectExpression([.. node.Entries.Select(e => new Property(new HclParser(e.Key, e.KeyAt).ReadTemplateFile(), FromJson(e.Value), e.KeyAt))]),
-        YamlSequence => new ListExpression([.. node.Items.Select(FromJson)]),
-        YamlScalar { IsPlain: false } text => new HclParser(text.Value, text.At).ReadTemplateFile(),
-        _ => new Literal(YamlConversion.Plain.ToValue(node)),
-    };
+    private static Expression FromJson(YamlNode node) =>
+        node switch
+        {
+            YamlMapping => new ObjectExpression([
+                .. node.Entries.Select(e => new Property(
+                    new HclParser(e.Key, e.KeyAt).ReadTemplateFile(),
+                    FromJson(e.Value),
+                    e.KeyAt
+                )),
+            ]),
+            YamlSequence => new ListExpression([.. node.Items.Select(FromJson)]),
+            YamlScalar { IsPlain: false } text => new HclParser(text.Value, text.At).ReadTemplateFile(),
+            _ => new Literal(YamlConversion.Plain.ToValue(node)),
+        };
 }

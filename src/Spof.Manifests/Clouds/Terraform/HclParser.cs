@@ -25,8 +25,13 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
 
     /// <summary>Beside a text, a number or boolean becomes one.</summary>
     protected override Expression Typed(Conditional choice) =>
-        (choice.Then, choice.Else) is (Literal { Value.Data: string }, Literal { Value.Data: long or bool }) or (Literal { Value.Data: long or bool }, Literal { Value.Data: string })
-            ? new Call("tostring", choice) : choice;
+        (choice.Then, choice.Else)
+            is
+                (Literal { Value.Data: string }, Literal { Value.Data: long or bool })
+                or
+                (Literal { Value.Data: long or bool }, Literal { Value.Data: string })
+            ? new Call("tostring", choice)
+            : choice;
 
     protected override Expression ReadOperand()
     {
@@ -38,14 +43,23 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
                 name += "::" + ReadWord();
             }
 
-            return !StartsLine && Take("(") ? new Call(name, [.. ReadItems(")", () => ReadExpression() is var argument && Take("...") ? new Spread(argument) : argument)]) : new Variable(name);
+            return !StartsLine && Take("(")
+                ? new Call(
+                    name,
+                    [.. ReadItems(")", () => ReadExpression() is var argument && Take("...") ? new Spread(argument) : argument)]
+                )
+                : new Variable(name);
         }
 
         return Take("\"") ? ReadTemplate(isQuoted: true, "").Text
             : Take("<<") ? ReadHeredoc()
             : Take("(") ? Before(ReadExpression(), ")")
-            : Take("[") ? Take("for") ? ReadFor("]") : new ListExpression(ReadItems("]", ReadExpression))
-            : Take("{") ? Take("for") ? ReadFor("}") : new ObjectExpression(ReadItems("}", ReadProperty))
+            : Take("[")
+                ? Take("for") ? ReadFor("]")
+                    : new ListExpression(ReadItems("]", ReadExpression))
+            : Take("{")
+                ? Take("for") ? ReadFor("}")
+                    : new ObjectExpression(ReadItems("}", ReadProperty))
             : throw Expected("an expression");
     }
 
@@ -95,7 +109,11 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
         var labels = new List<string>();
         while (!Take("{"))
         {
-            labels.Add(StartsLine ? throw new EvaluationException("'=' or '{' is expected here", at) : Take("\"") ? Before(ReadWhile(c => c is not ('"' or '\n' or '\0')), "\"") : ReadWord());
+            labels.Add(
+                StartsLine ? throw new EvaluationException("'=' or '{' is expected here", at)
+                : Take("\"") ? Before(ReadWhile(c => c is not ('"' or '\n' or '\0')), "\"")
+                : ReadWord()
+            );
         }
 
         var block = new HclBlock(name, labels, at);
@@ -115,11 +133,19 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
         return new(isBare && key is Variable word ? new Literal(word.Name) : key, ReadExpression(), at);
     }
 
-    private Loop ReadLoop() => ReadWord() is var first && Take(",") ? new(first, Before(ReadWord(), "in"), ReadExpression()) : new(null, Before(first, "in"), ReadExpression());
+    private Loop ReadLoop() =>
+        ReadWord() is var first && Take(",")
+            ? new(first, Before(ReadWord(), "in"), ReadExpression())
+            : new(null, Before(first, "in"), ReadExpression());
 
     private For ReadFor(string end)
     {
-        var (loop, key, body, groups) = (Before(ReadLoop(), ":"), end == "}" ? Before(ReadExpression(), "=>") : null, ReadExpression(), Take("..."));
+        var (loop, key, body, groups) = (
+            Before(ReadLoop(), ":"),
+            end == "}" ? Before(ReadExpression(), "=>") : null,
+            ReadExpression(),
+            Take("...")
+        );
         return Before(new For(loop, body, Take("if") ? ReadExpression() : null, key, groups), end);
     }
 
@@ -133,8 +159,20 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
             lines.Add(TakeHere("\n") ? line : throw new EvaluationException("this heredoc has no end", at));
         }
 
-        var margin = isIndented ? lines.Where(line => !string.IsNullOrWhiteSpace(line)).Select(line => line.Length - line.TrimStart().Length).DefaultIfEmpty().Min() : 0;
-        return new HclParser(string.Concat(lines.Select(line => line[(string.IsNullOrWhiteSpace(line) ? 0 : margin)..] + "\n")), at) { Depth = Depth }.ReadTemplateFile();
+        var margin = isIndented
+            ? lines
+                .Where(line => !string.IsNullOrWhiteSpace(line))
+                .Select(line => line.Length - line.TrimStart().Length)
+                .DefaultIfEmpty()
+                .Min()
+            : 0;
+        return new HclParser(
+            string.Concat(lines.Select(line => line[(string.IsNullOrWhiteSpace(line) ? 0 : margin)..] + "\n")),
+            at
+        )
+        {
+            Depth = Depth,
+        }.ReadTemplateFile();
     }
 
     /// <summary>Reads up to one of some directives; the empty one stands for the end of the template.</summary>
@@ -163,8 +201,10 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
         }
 
         // One interpolation with nothing around it keeps its type.
-        var whole = parts is [var literal] ? literal
-            : end == "" && parts is [Literal { Value.Data: "" }, var only, Literal { Value.Data: "" }] ? only : new Call(Call.Interpolate, [.. parts]);
+        var whole =
+            parts is [var literal] ? literal
+            : end == "" && parts is [Literal { Value.Data: "" }, var only, Literal { Value.Data: "" }] ? only
+            : new Call(Call.Interpolate, [.. parts]);
         return ends.Contains(end) ? (whole, end) : throw Expected("another directive");
     }
 
@@ -197,7 +237,11 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
         var literal = new StringBuilder();
         while (Rest is not ([] or ['$' or '%', '{', ..]) && !(isQuoted && Current is '"' or '\n'))
         {
-            _ = TakeHere("$${") ? literal.Append("${") : TakeHere("%%{") ? literal.Append("%{") : isQuoted && TakeHere("\\") ? literal.Append(ReadEscape()) : literal.Append(Text[Index++]);
+            _ =
+                TakeHere("$${") ? literal.Append("${")
+                : TakeHere("%%{") ? literal.Append("%{")
+                : isQuoted && TakeHere("\\") ? literal.Append(ReadEscape())
+                : literal.Append(Text[Index++]);
         }
 
         var whole = literal.ToString();

@@ -25,8 +25,26 @@ internal sealed record ModuleCall(HclBlock Source, string? Folder, LazyObject In
 internal sealed class TerraformModule : Evaluator
 {
     private static readonly string[] PlainLabels = ["this", "main", "default", "example", "primary"];
-    private static readonly string[] NameArguments = ["name", "db_instance_identifier", "cluster_identifier", "cluster_name", "replication_group_id", "bucket"];
-    private static readonly string[] MetaArguments = ["count", "for_each", "depends_on", "provider", "providers", "lifecycle", "provisioner", "connection"];
+    private static readonly string[] NameArguments =
+    [
+        "name",
+        "db_instance_identifier",
+        "cluster_identifier",
+        "cluster_name",
+        "replication_group_id",
+        "bucket",
+    ];
+    private static readonly string[] MetaArguments =
+    [
+        "count",
+        "for_each",
+        "depends_on",
+        "provider",
+        "providers",
+        "lifecycle",
+        "provisioner",
+        "connection",
+    ];
 
     private readonly CloudDeployment _deployment;
     private readonly TerraformSources _sources;
@@ -46,7 +64,10 @@ internal sealed class TerraformModule : Evaluator
         {
             var main = call.Source.All("resource").FirstOrDefault();
             Named("var").Otherwise = name => call.Inputs[name] ?? Value.Null;
-            Outputs.Otherwise = name => main is null ? Symbols.Unknown(KeyOf(name), "it is the output of a module that is not in the scanned files") : Symbols.Reference(KeyOf(string.Join('.', main.Labels)), name);
+            Outputs.Otherwise = name =>
+                main is null
+                    ? Symbols.Unknown(KeyOf(name), "it is the output of a module that is not in the scanned files")
+                    : Symbols.Reference(KeyOf(string.Join('.', main.Labels)), name);
         }
     }
 
@@ -55,7 +76,14 @@ internal sealed class TerraformModule : Evaluator
     /// <summary>Adds its resources, and those of the modules that it calls, to the deployment.</summary>
     public void DeclareResources()
     {
-        foreach (var block in _call.Source.Blocks.Where(b => b is { Type: "resource", Labels.Count: 2 } or { Type: "module" } or { Type: "data", Labels: ["terraform_remote_state", _] }))
+        foreach (
+            var block in _call.Source.Blocks.Where(b =>
+                b
+                    is { Type: "resource", Labels.Count: 2 }
+                        or { Type: "module" }
+                        or { Type: "data", Labels: ["terraform_remote_state", _] }
+            )
+        )
         {
             _ = Named(GroupOf(block))[block.Name];
         }
@@ -63,53 +91,106 @@ internal sealed class TerraformModule : Evaluator
         _children.ForEach(child => Evaluation.Try(child._call.Block!.At, child.DeclareResources));
     }
 
-    protected override Value? Resolve(string name) => name switch
-    {
-        "path" => Value.MapOf(("module", "/" + _call.Folder), ("root", "/" + _deployment.Root.Name), ("cwd", "/" + _deployment.Root.Name)),
-        "terraform" or "tofu" => Value.MapOf(("workspace", _sources.WorkspaceOf(_deployment) is { } workspace ? workspace : Evaluation.Missing("the value", "terraform.workspace", null))),
-        _ => _names.TryGetValue(name, out var named) ? new(named) : null,
-    };
+    protected override Value? Resolve(string name) =>
+        name switch
+        {
+            "path" => Value.MapOf(
+                ("module", "/" + _call.Folder),
+                ("root", "/" + _deployment.Root.Name),
+                ("cwd", "/" + _deployment.Root.Name)
+            ),
+            "terraform" or "tofu" => Value.MapOf(
+                (
+                    "workspace",
+                    _sources.WorkspaceOf(_deployment) is { } workspace
+                        ? workspace
+                        : Evaluation.Missing("the value", "terraform.workspace", null)
+                )
+            ),
+            _ => _names.TryGetValue(name, out var named) ? new(named) : null,
+        };
 
     /// <summary>A variable of a list, set or map type never equals <c>[]</c> or <c>{}</c>, which are a tuple and an object (Terraform 1.15.5, OpenTofu 1.11.5).</summary>
     protected override bool AreEqual(Value one, Value other) =>
-        one.IsSameAs(other) && (one.Data is not System.Collections.ICollection { Count: 0 } || _typed.Contains(one.Data) == _typed.Contains(other.Data));
+        one.IsSameAs(other)
+        && (
+            one.Data is not System.Collections.ICollection { Count: 0 }
+            || _typed.Contains(one.Data) == _typed.Contains(other.Data)
+        );
 
     protected override Value Invoke(Call call, Scope? scope)
     {
         if (call.Name is "try" or "can")
         {
-            var first = call.Arguments.Select(a => Evaluation.Attempt(() => Probe(a, scope))).FirstOrDefault(value => value is not null);
-            return call.Name == "try" ? first ?? throw Operands.Wanted("an expression that does not fail") : first is { IsOpaque: true } ? Symbols.Below(first, "can") : first is not null;
+            var first = call
+                .Arguments.Select(a => Evaluation.Attempt(() => Probe(a, scope)))
+                .FirstOrDefault(value => value is not null);
+            return call.Name == "try" ? first ?? throw Operands.Wanted("an expression that does not fail")
+                : first is { IsOpaque: true } ? Symbols.Below(first, "can")
+                : first is not null;
         }
 
         var arguments = EvaluateAll(call.Arguments, scope);
         return (call.Name, arguments.Items) switch
         {
-            ("lookup", [var map, var key, var otherwise]) when key.Unknown is not null && map.Map?.ContainsKey(key.Text ?? "") != true => Evaluation.Choose(key, () => Find(map, key)!, () => otherwise),
-            ("lookup", [var map, var key, .. var otherwise]) => Find(map, key) ?? otherwise.FirstOrDefault() ?? throw Operands.Wanted("a key that exists"),
+            ("lookup", [var map, var key, var otherwise])
+                when key.Unknown is not null && map.Map?.ContainsKey(key.Text ?? "") != true => Evaluation.Choose(
+                key,
+                () => Find(map, key)!,
+                () => otherwise
+            ),
+            ("lookup", [var map, var key, .. var otherwise]) => Find(map, key)
+                ?? otherwise.FirstOrDefault()
+                ?? throw Operands.Wanted("a key that exists"),
             ("file", [var path]) => Content(path),
             ("filebase64", [var path]) => _functions.Invoke("base64encode", [Content(path)]),
             ("fileexists", [{ Unknown: null } path]) => Evaluation.Files.Contains(PathOf(path) ?? ""),
-            ("fileset", [{ Unknown: null } path, { Unknown: null } pattern]) when PathOf(path) is { } folder => new(new ValueSet(Evaluation.Files.In(folder)
-                .Select(file => file[folder.Length..].TrimStart('/')).Where(file => Templates.GoRegex.Glob(pattern.String.Replace("**/", "{**/,}", StringComparison.Ordinal)).IsMatch(file)).Select(file => (Value)file))),
+            ("fileset", [{ Unknown: null } path, { Unknown: null } pattern]) when PathOf(path) is { } folder => new(
+                new ValueSet(
+                    Evaluation
+                        .Files.In(folder)
+                        .Select(file => file[folder.Length..].TrimStart('/'))
+                        .Where(file =>
+                            Templates
+                                .GoRegex.Glob(pattern.String.Replace("**/", "{**/,}", StringComparison.Ordinal))
+                                .IsMatch(file)
+                        )
+                        .Select(file => (Value)file)
+                )
+            ),
             ("templatefile", [var path, var variables]) => Render(Content(path), variables),
             ("templatestring", [var template, var variables]) => Render(template, variables),
-            _ when arguments.Unknown is not null => Evaluation.Apply(call.Name, [arguments], all => _functions.Invoke(call.Name, [.. all[0].Items]), isShallow: true),
+            _ when arguments.Unknown is not null => Evaluation.Apply(
+                call.Name,
+                [arguments],
+                all => _functions.Invoke(call.Name, [.. all[0].Items]),
+                isShallow: true
+            ),
             ("tolist" or "toset" or "tomap", var given) => Typed(_functions.Invoke(call.Name, [.. given])),
             _ => _functions.Invoke(call.Name, [.. arguments.Items]),
         };
     }
 
-    private static string GroupOf(HclBlock block) => block.Type switch { "module" => "module", "resource" => block.Labels[0], _ => $"{block.Type}.{block.Labels[0]}" };
+    private static string GroupOf(HclBlock block) =>
+        block.Type switch
+        {
+            "module" => "module",
+            "resource" => block.Labels[0],
+            _ => $"{block.Type}.{block.Labels[0]}",
+        };
 
     /// <summary>Null for an attribute that is not there: most that <c>try</c> is asked are such, and an exception costs.</summary>
-    private Value? Probe(Expression expression, Scope? scope) => expression is MemberAccess access ? Find(Evaluate(access.Target, scope), Evaluate(access.Key, scope)) : Evaluate(expression, scope);
+    private Value? Probe(Expression expression, Scope? scope) =>
+        expression is MemberAccess access
+            ? Find(Evaluate(access.Target, scope), Evaluate(access.Key, scope))
+            : Evaluate(expression, scope);
 
     private LazyObject Named(string name) => _names.GetOrAdd(name, _ => new(Evaluation));
 
     private string KeyOf(string address) => $"{_deployment.Root.Name} {_call.Prefix}{address}";
 
-    private Value? Attribute(HclBlock? block, string name, Scope? scope = null) => block?.Attributes.GetValueOrDefault(name) is { } attribute ? EvaluateProperty(attribute, scope) : null;
+    private Value? Attribute(HclBlock? block, string name, Scope? scope = null) =>
+        block?.Attributes.GetValueOrDefault(name) is { } attribute ? EvaluateProperty(attribute, scope) : null;
 
     private void Register(HclBlock block)
     {
@@ -119,13 +200,18 @@ internal sealed class TerraformModule : Evaluator
                 Named("var").Declare(block.Name, block.At, () => Input(block));
                 break;
             case { Type: "locals" }:
-                block.Attributes.ToList().ForEach(local => Named("local").Declare(local.Key, local.Value.At, () => EvaluateProperty(local.Value, null)));
+                block
+                    .Attributes.ToList()
+                    .ForEach(local =>
+                        Named("local").Declare(local.Key, local.Value.At, () => EvaluateProperty(local.Value, null))
+                    );
                 break;
             case { Type: "output" }:
                 Outputs.Declare(block.Name, block.At ?? _call.Block?.At, () => Attribute(block, "value") ?? Value.Null);
                 break;
             case { Type: "provider" }:
-                Named("provider").Declare($"{block.Name}.{block.Constant("alias")}", block.At, () => Attribute(block, "region") ?? Value.Null);
+                Named("provider")
+                    .Declare($"{block.Name}.{block.Constant("alias")}", block.At, () => Attribute(block, "region") ?? Value.Null);
                 break;
             case { Type: "module" } or { Type: "resource", Labels.Count: 2 }:
                 Named(GroupOf(block)).Declare(block.Name, block.At, () => Expand(block));
@@ -139,8 +225,11 @@ internal sealed class TerraformModule : Evaluator
 
     private Value Input(HclBlock variable)
     {
-        var given = _call.Inputs[variable.Name] is { } passed && !(passed.IsNull && variable.Constant("nullable") == "false") ? passed
-            : Attribute(variable, "default") is var standard && standard is not null && _call.Caller is null ? _deployment.DefaultOf(variable.Name, standard) : standard;
+        var given =
+            _call.Inputs[variable.Name] is { } passed && !(passed.IsNull && variable.Constant("nullable") == "false") ? passed
+            : Attribute(variable, "default") is var standard && standard is not null && _call.Caller is null
+                ? _deployment.DefaultOf(variable.Name, standard)
+            : standard;
         if (given is null)
         {
             return Evaluation.Missing("the variable", variable.Name, variable.At);
@@ -148,7 +237,9 @@ internal sealed class TerraformModule : Evaluator
 
         given = variable.Constant("sensitive") == "true" ? Symbols.Hide(Evaluation.Budget.Walk(given)) : given;
         var type = variable.Attributes.GetValueOrDefault("type")?.Value;
-        return type is null ? given : type is Call { Name: "list" or "set" or "map" } ? Typed(Convert(given, type)) : Convert(given, type);
+        return type is null ? given
+            : type is Call { Name: "list" or "set" or "map" } ? Typed(Convert(given, type))
+            : Convert(given, type);
     }
 
     private Value Typed(Value collection)
@@ -158,19 +249,49 @@ internal sealed class TerraformModule : Evaluator
     }
 
     /// <summary>A value as a type constraint makes it, with the defaults of optional attributes.</summary>
-    private Value Convert(Value value, Expression type) => Evaluation.Nested(() => type switch
-    {
-        Call { Name: "optional", Arguments: [var inner, .. var rest] } => Convert(value.IsNull && rest is [var standard] ? Evaluate(standard, null) : value, inner),
-        _ when value.IsNull || value.IsOpaque || value.Data is LazyObject => value,
-        Variable { Name: "string" or "number" or "bool" } scalar => value with { Data = scalar.Name == "string" ? value.String : scalar.Name == "bool" ? value.Truth : Operands.FromNumber(value.Number).Data },
-        Call { Name: "list", Arguments: [var item] } => value with { Data = value.List.ConvertAll(v => Convert(v, item)) },
-        Call { Name: "set", Arguments: [var item] } => value with { Data = new ValueSet(Evaluation.Budget.Walk(value).List.Select(v => Convert(v, item))) },
-        Call { Name: "tuple", Arguments: [ListExpression items] } => value with { Data = value.List.Zip(items.Items, Convert).ToList() },
-        Call { Name: "map", Arguments: [var item] } => value with { Data = Value.MapOf(value.Object.Select(e => (e.Key, Convert(e.Value, item)))).Data },
-        Call { Name: "object", Arguments: [ObjectExpression shape] } =>
-            Value.MapOf(from p in shape.Properties let key = Evaluate(p.Key!, null) select (key.String, Convert(Find(value, key) ?? Value.Null, p.Value))) with { At = value.At },
-        _ => value,
-    });
+    private Value Convert(Value value, Expression type) =>
+        Evaluation.Nested(() =>
+            type switch
+            {
+                Call { Name: "optional", Arguments: [var inner, .. var rest] } => Convert(
+                    value.IsNull && rest is [var standard] ? Evaluate(standard, null) : value,
+                    inner
+                ),
+                _ when value.IsNull || value.IsOpaque || value.Data is LazyObject => value,
+                Variable { Name: "string" or "number" or "bool" } scalar => value with
+                {
+                    Data =
+                        scalar.Name == "string" ? value.String
+                        : scalar.Name == "bool" ? value.Truth
+                        : Operands.FromNumber(value.Number).Data,
+                },
+                Call { Name: "list", Arguments: [var item] } => value with
+                {
+                    Data = value.List.ConvertAll(v => Convert(v, item)),
+                },
+                Call { Name: "set", Arguments: [var item] } => value with
+                {
+                    Data = new ValueSet(Evaluation.Budget.Walk(value).List.Select(v => Convert(v, item))),
+                },
+                Call { Name: "tuple", Arguments: [ListExpression items] } => value with
+                {
+                    Data = value.List.Zip(items.Items, Convert).ToList(),
+                },
+                Call { Name: "map", Arguments: [var item] } => value with
+                {
+                    Data = Value.MapOf(value.Object.Select(e => (e.Key, Convert(e.Value, item)))).Data,
+                },
+                Call { Name: "object", Arguments: [ObjectExpression shape] } => Value.MapOf(
+                    from p in shape.Properties
+                    let key = Evaluate(p.Key!, null)
+                    select (key.String, Convert(Find(value, key) ?? Value.Null, p.Value))
+                ) with
+                {
+                    At = value.At,
+                },
+                _ => value,
+            }
+        );
 
     /// <summary>The instances of a resource or module: one, a list by <c>count</c>, a map by <c>for_each</c>. Where their number is not known, one stands for all.</summary>
     private Value Expand(HclBlock block)
@@ -180,15 +301,42 @@ internal sealed class TerraformModule : Evaluator
         {
             if (Attribute(block, "count") is { } count)
             {
-                var least = Limited(count.Unknown is { } doubt ? doubt.Options.Select(o => o.Number).DefaultIfEmpty().Min() : count.Number);
-                all = Value.ListOf(Enumerable.Range(0, count.Unknown is null ? least : least + 1)
-                    .Select(i => Instantiate(block, $"[{i}]", new("count", Value.MapOf(("index", i))), i < least ? null : count.Unknown))).DependingOn(count.Unknown);
+                var least = Limited(
+                    count.Unknown is { } doubt ? doubt.Options.Select(o => o.Number).DefaultIfEmpty().Min() : count.Number
+                );
+                all = Value
+                    .ListOf(
+                        Enumerable
+                            .Range(0, count.Unknown is null ? least : least + 1)
+                            .Select(i =>
+                                Instantiate(
+                                    block,
+                                    $"[{i}]",
+                                    new("count", Value.MapOf(("index", i))),
+                                    i < least ? null : count.Unknown
+                                )
+                            )
+                    )
+                    .DependingOn(count.Unknown);
             }
             else if (Attribute(block, "for_each") is { } source)
             {
                 var items = Each(source).ToList();
                 Limited(items.Count);
-                all = Value.MapOf(items.Select(e => (e.Key.String, Instantiate(block, $"[\"{e.Key.String}\"]", new("each", Value.MapOf(("key", e.Key), ("value", e.Item))), source.Unknown))))
+                all = Value
+                    .MapOf(
+                        items.Select(e =>
+                            (
+                                e.Key.String,
+                                Instantiate(
+                                    block,
+                                    $"[\"{e.Key.String}\"]",
+                                    new("each", Value.MapOf(("key", e.Key), ("value", e.Item))),
+                                    source.Unknown
+                                )
+                            )
+                        )
+                    )
                     .DependingOn(source.Unknown);
             }
             else
@@ -199,7 +347,10 @@ internal sealed class TerraformModule : Evaluator
         });
         return all ?? Symbols.Unknown(KeyOf(block.Name), "it cannot be evaluated");
 
-        static int Limited(double count) => count is >= 0 and <= CloudDeployment.MaxCount ? (int)count : throw Operands.Wanted($"a count from 0 to {CloudDeployment.MaxCount}");
+        static int Limited(double count) =>
+            count is >= 0 and <= CloudDeployment.MaxCount
+                ? (int)count
+                : throw Operands.Wanted($"a count from 0 to {CloudDeployment.MaxCount}");
     }
 
     private Value Instantiate(HclBlock block, string index, Scope? scope, Doubt? existence)
@@ -215,22 +366,43 @@ internal sealed class TerraformModule : Evaluator
         {
             var reason = $"'{GroupOf(block)}.{block.Name}' is looked up in the cloud";
             var asked = Body(block, scope, name => Symbols.Unknown(KeyOf($"{address}.{name}"), reason));
-            if (Catalogue.ResourceCatalogue.Rows.ContainsKey(block.Labels[0]) && NameArguments.Select(name => asked[name]?.Text).FirstOrDefault(name => name is not null) is { } wanted)
+            if (
+                Catalogue.ResourceCatalogue.Rows.ContainsKey(block.Labels[0])
+                && NameArguments.Select(name => asked[name]?.Text).FirstOrDefault(name => name is not null) is { } wanted
+            )
             {
-                asked.Otherwise = name => Symbols.Reference(Catalogue.ResourceIndex.KeyByName(block.Labels[0], wanted), name, reason);
+                asked.Otherwise = name =>
+                    Symbols.Reference(Catalogue.ResourceIndex.KeyByName(block.Labels[0], wanted), name, reason);
             }
 
             return DataSource(block, asked, provider);
         }
 
         var body = new Value(Body(block, scope, name => Symbols.Reference(KeyOf(address), name)));
-        var label = !PlainLabels.Contains(block.Name) ? block.Name : _call.Prefix.Split('.') is [_, var outermost, ..] ? outermost : $"{block.Labels[0]}.{block.Name}";
-        _deployment.Add(new(KeyOf(address), $"tf:{_call.Prefix}{address}", block.Labels[0], string.Join('-', (label + index).Split(['[', ']', '"'], StringSplitOptions.RemoveEmptyEntries).Where(step => step != "0")), block.At ?? _call.Block?.At ?? Evaluation.Start, body)
-        {
-            Existence = existence ?? _call.Existence,
-            Region = () => RegionOf(provider),
-            IsAsWritten = _call.Folder is not null && !block.All("lifecycle").Any(rules => rules.Attributes.ContainsKey("ignore_changes")),
-        });
+        var label =
+            !PlainLabels.Contains(block.Name) ? block.Name
+            : _call.Prefix.Split('.') is [_, var outermost, ..] ? outermost
+            : $"{block.Labels[0]}.{block.Name}";
+        _deployment.Add(
+            new(
+                KeyOf(address),
+                $"tf:{_call.Prefix}{address}",
+                block.Labels[0],
+                string.Join(
+                    '-',
+                    (label + index).Split(['[', ']', '"'], StringSplitOptions.RemoveEmptyEntries).Where(step => step != "0")
+                ),
+                block.At ?? _call.Block?.At ?? Evaluation.Start,
+                body
+            )
+            {
+                Existence = existence ?? _call.Existence,
+                Region = () => RegionOf(provider),
+                IsAsWritten =
+                    _call.Folder is not null
+                    && !block.All("lifecycle").Any(rules => rules.Attributes.ContainsKey("ignore_changes")),
+            }
+        );
         return body;
     }
 
@@ -253,34 +425,53 @@ internal sealed class TerraformModule : Evaluator
             Evaluation.AddGap(block.At, $"the module '{PublicModules.Shown(named)}' is not in the scanned files", deploys: true);
         }
 
-        var call = new ModuleCall(source ?? new("", [], null), source is null ? null : folder, inputs) { Caller = this, Block = block.At is null ? _call.Block : block, Prefix = $"{_call.Prefix}{address}.", Existence = existence };
+        var call = new ModuleCall(source ?? new("", [], null), source is null ? null : folder, inputs)
+        {
+            Caller = this,
+            Block = block.At is null ? _call.Block : block,
+            Prefix = $"{_call.Prefix}{address}.",
+            Existence = existence,
+        };
         _children.Add(new(_deployment, _sources, call));
         return new(_children[^1].Outputs);
     }
 
     /// <summary>Adds what a data source would answer, where that needs no account.</summary>
-    private Value DataSource(HclBlock block, LazyObject body, string provider) => new(block.Labels[0] switch
-    {
-        "aws_availability_zones" or "google_compute_zones" =>
-            body.Declare("names", block.At, () => CloudDeployment.ZonesOf(RegionOf(provider))).Declare("zone_ids", block.At, () => body["names"]!),
-        "aws_region" => body.Declare("name", block.At, () => RegionOf(provider)).Declare("region", block.At, () => RegionOf(provider)),
-        "template_file" => body.Declare("rendered", block.At, () => Render(body.Find("template")!, body["vars"] ?? new ValueMap())),
-        "terraform_remote_state" when body["config"] is { } config && (config["path"].IsNull ? config["key"].Or(config["prefix"]).Text : PathOf(config["path"])) is { } key
-            && _deployment.Import(key) is { } outputs => body.Declare("outputs", block.At, () => outputs),
-        _ => body,
-    });
+    private Value DataSource(HclBlock block, LazyObject body, string provider) =>
+        new(
+            block.Labels[0] switch
+            {
+                "aws_availability_zones" or "google_compute_zones" => body.Declare("names", block.At, () =>
+                        CloudDeployment.ZonesOf(RegionOf(provider))
+                    )
+                    .Declare("zone_ids", block.At, () => body["names"]!),
+                "aws_region" => body.Declare("name", block.At, () => RegionOf(provider))
+                    .Declare("region", block.At, () => RegionOf(provider)),
+                "template_file" => body.Declare("rendered", block.At, () =>
+                    Render(body.Find("template")!, body["vars"] ?? new ValueMap())
+                ),
+                "terraform_remote_state"
+                    when body["config"] is { } config
+                        && (config["path"].IsNull ? config["key"].Or(config["prefix"]).Text : PathOf(config["path"])) is { } key
+                        && _deployment.Import(key) is { } outputs => body.Declare("outputs", block.At, () => outputs),
+                _ => body,
+            }
+        );
 
-    private static string? ProviderName(Expression? expression) => expression switch
-    {
-        MemberAccess { Target: Variable provider, Key: Literal alias } => $"{provider.Name}.{alias.Value.Text}",
-        Variable provider => provider.Name + ".",
-        Literal provider => provider.Value.Text + ".",
-        _ => null,
-    };
+    private static string? ProviderName(Expression? expression) =>
+        expression switch
+        {
+            MemberAccess { Target: Variable provider, Key: Literal alias } => $"{provider.Name}.{alias.Value.Text}",
+            Variable provider => provider.Name + ".",
+            Literal provider => provider.Value.Text + ".",
+            _ => null,
+        };
 
     private Value RegionOf(string provider)
     {
-        var passed = (_call.Block?.Attributes.GetValueOrDefault("providers")?.Value as ObjectExpression)?.Properties.FirstOrDefault(p => ProviderName(p.Key) == provider);
+        var passed = (
+            _call.Block?.Attributes.GetValueOrDefault("providers")?.Value as ObjectExpression
+        )?.Properties.FirstOrDefault(p => ProviderName(p.Key) == provider);
         return Named("provider")[provider] ?? _call.Caller?.RegionOf(ProviderName(passed?.Value) ?? provider) ?? Value.Null;
     }
 
@@ -301,7 +492,12 @@ internal sealed class TerraformModule : Evaluator
 
         foreach (var alike in block.Blocks.Where(b => !MetaArguments.Contains(b.Type)).GroupBy(b => b.MadeType))
         {
-            body.Declare(alike.Key, alike.First().At, () => Operands.Flatten(Value.ListOf(alike.Select(Made))) with { At = alike.First().At });
+            body.Declare(alike.Key, alike.First().At, () =>
+                Operands.Flatten(Value.ListOf(alike.Select(Made))) with
+                {
+                    At = alike.First().At,
+                }
+            );
         }
 
         return body;
@@ -314,17 +510,40 @@ internal sealed class TerraformModule : Evaluator
             }
 
             var iterator = (inner.Attributes.GetValueOrDefault("iterator")?.Value as Variable)?.Name ?? inner.Name;
-            return Value.ListOf(Each(source).SelectMany(_ => inner.All("content"), (e, content) =>
-                new Value(Body(content, new(iterator, Value.MapOf(("key", e.Key), ("value", e.Item)), scope), otherwise), inner.At))).DependingOn(source.Unknown);
+            return Value
+                .ListOf(
+                    Each(source)
+                        .SelectMany(
+                            _ => inner.All("content"),
+                            (e, content) =>
+                                new Value(
+                                    Body(
+                                        content,
+                                        new(iterator, Value.MapOf(("key", e.Key), ("value", e.Item)), scope),
+                                        otherwise
+                                    ),
+                                    inner.At
+                                )
+                        )
+                )
+                .DependingOn(source.Unknown);
         }
     }
 
     /// <summary>The scanned folder stands for the root of the file system.</summary>
-    private string? PathOf(Value path) => RootedPath.Resolve(path.String.StartsWith('/') ? "" : _deployment.Root.Name, path.String.TrimStart('/'));
+    private string? PathOf(Value path) =>
+        RootedPath.Resolve(path.String.StartsWith('/') ? "" : _deployment.Root.Name, path.String.TrimStart('/'));
 
-    private Value Content(Value path) => Evaluation.Open(PathOf(path)) is { } file ? new(file.Text, file.Start)
-        : Symbols.Unknown($"file {path.Text}", path.Unknown?.Reason ?? "it comes from a file that is not scanned");
+    private Value Content(Value path) =>
+        Evaluation.Open(PathOf(path)) is { } file
+            ? new(file.Text, file.Start)
+            : Symbols.Unknown($"file {path.Text}", path.Unknown?.Reason ?? "it comes from a file that is not scanned");
 
-    private Value Render(Value template, Value variables) => template.Unknown is not null ? template : variables.IsOpaque ? variables
-        : Evaluate(new HclParser(Evaluation.Budget.Walk(template).String, template.At?.ValueAt ?? template.At).ReadTemplateFile(), variables.Object.Aggregate((Scope?)null, (outer, e) => new(e.Key, e.Value, outer)));
+    private Value Render(Value template, Value variables) =>
+        template.Unknown is not null ? template
+        : variables.IsOpaque ? variables
+        : Evaluate(
+            new HclParser(Evaluation.Budget.Walk(template).String, template.At?.ValueAt ?? template.At).ReadTemplateFile(),
+            variables.Object.Aggregate((Scope?)null, (outer, e) => new(e.Key, e.Value, outer))
+        );
 }

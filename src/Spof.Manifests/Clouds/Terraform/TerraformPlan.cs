@@ -18,16 +18,25 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     public Value Variables => Value.MapOf(_plan["variables"].Entries.Select(e => (e.Key, e.Value["value"])));
 
     /// <summary>Those that were given to it, and did not merely have their default.</summary>
-    public Value GivenVariables => Value.MapOf(Variables.Entries.Where(e => !e.Value.IsSameAs(ModuleAt([])["variables"][e.Key]["default"])).Select(e => (e.Key, e.Value)));
+    public Value GivenVariables =>
+        Value.MapOf(
+            Variables
+                .Entries.Where(e => !e.Value.IsSameAs(ModuleAt([])["variables"][e.Key]["default"]))
+                .Select(e => (e.Key, e.Value))
+        );
 
-    public static bool IsPlan(string text) => text.Contains("\"planned_values\"", StringComparison.Ordinal) && text.Contains("\"format_version\"", StringComparison.Ordinal);
+    public static bool IsPlan(string text) =>
+        text.Contains("\"planned_values\"", StringComparison.Ordinal)
+        && text.Contains("\"format_version\"", StringComparison.Ordinal);
 
     /// <summary>A plan holds the configuration that it was made of: what has since been deleted shows there.</summary>
     /// <param name="source">The root module.</param>
     /// <param name="open">The module in a folder; null where there is none.</param>
-    public void CheckConfiguration(HclBlock source, Func<string, HclBlock?> open) => CheckModule(ModuleAt([]), source, deployment.Root.Name, open);
+    public void CheckConfiguration(HclBlock source, Func<string, HclBlock?> open) =>
+        CheckModule(ModuleAt([]), source, deployment.Root.Name, open);
 
-    public void Reject(SourcePosition? at, string fault) => _evaluation.AddGap(at, $"the plan '{path}' {fault}; make the plan anew, or remove it", GapKind.Error);
+    public void Reject(SourcePosition? at, string fault) =>
+        _evaluation.AddGap(at, $"the plan '{path}' {fault}; make the plan anew, or remove it", GapKind.Error);
 
     /// <returns>Those of the source.</returns>
     public List<CloudResource> ReplaceResources()
@@ -40,13 +49,39 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
         deployment.Resources.Clear();
         foreach (var resource in planned)
         {
-            var (address, change, module) = (resource["address"].String, resource["change"], ModuleStep().Matches(resource["module_address"].Text ?? "").ToArray());
+            var (address, change, module) = (
+                resource["address"].String,
+                resource["change"],
+                ModuleStep().Matches(resource["module_address"].Text ?? "").ToArray()
+            );
             var source = written[KeyOf(address)].FirstOrDefault();
-            var configured = ModuleAt(module)["resources"].Items.Find(r => r["address"].Text == $"{resource["type"].Text}.{resource["name"].Text}") ?? Value.Null;
+            var configured = ModuleAt(module)["resources"]
+                .Items.Find(r => r["address"].Text == $"{resource["type"].Text}.{resource["name"].Text}")
+                ?? Value.Null;
             HideSensitive(change["after"], change["after_sensitive"]);
-            var properties = Complete(change["after"], change["after_unknown"], source?.Properties ?? Value.Null, configured["expressions"], names => Referred(names, module, resource["index"]));
-            var region = _plan["configuration"]["provider_config"][configured["provider_config_key"].Text ?? ""].Find("expressions.region.constant_value");
-            deployment.Add(new(KeyOf(address), "tf:" + address, resource["type"].String, source?.Label ?? resource["name"].String, source?.At ?? resource.At!, properties) { Region = source?.Region ?? (() => region) });
+            var properties = Complete(
+                change["after"],
+                change["after_unknown"],
+                source?.Properties ?? Value.Null,
+                configured["expressions"],
+                names => Referred(names, module, resource["index"])
+            );
+            var region = _plan["configuration"]
+                ["provider_config"][configured["provider_config_key"].Text ?? ""]
+                .Find("expressions.region.constant_value");
+            deployment.Add(
+                new(
+                    KeyOf(address),
+                    "tf:" + address,
+                    resource["type"].String,
+                    source?.Label ?? resource["name"].String,
+                    source?.At ?? resource.At!,
+                    properties
+                )
+                {
+                    Region = source?.Region ?? (() => region),
+                }
+            );
         }
 
         return [.. written.SelectMany(same => same)];
@@ -59,19 +94,41 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     private static partial Regex Instance();
 
     /// <summary>Of other attributes a provider may keep what runs, such as the size of a disk that has grown.</summary>
-    [GeneratedRegex("(^|_)(count|capacity|instances|num|replicas|az|zone|failover|mode|availability|replication|sku)(_|$)|^(min|desired|target)_size$")]
+    [GeneratedRegex(
+        "(^|_)(count|capacity|instances|num|replicas|az|zone|failover|mode|availability|replication|sku)(_|$)|^(min|desired|target)_size$"
+    )]
     private static partial Regex OfRedundancy();
 
-    private static bool Differs(Value planned, Value written) => planned.Items is [var only] ? written is { Unknown: null, Items: [var block] } && Differs(only, block)
-        : planned.Entries.Any(e => e.Value.Text is not { } text ? Differs(e.Value, MemberOf(written, e.Key))
-            : OfRedundancy().IsMatch(e.Key) && MemberOf(written, e.Key) is { Unknown: null, Text: { } own } && !own.Equals(text, StringComparison.OrdinalIgnoreCase));
+    private static bool Differs(Value planned, Value written) =>
+        planned.Items is [var only]
+            ? written is { Unknown: null, Items: [var block] } && Differs(only, block)
+            : planned.Entries.Any(e =>
+                e.Value.Text is not { } text
+                    ? Differs(e.Value, MemberOf(written, e.Key))
+                    : OfRedundancy().IsMatch(e.Key)
+                        && MemberOf(written, e.Key) is { Unknown: null, Text: { } own }
+                        && !own.Equals(text, StringComparison.OrdinalIgnoreCase)
+            );
 
     /// <summary>The first argument or block that is gone, or is another constant where it decides redundancy; null where there is none.</summary>
-    private static string? Outdated(Value expressions, HclBlock block) => expressions.Entries.Where(e => !e.Value.IsNull).Select(e =>
-        block.Attributes.ContainsKey(e.Key) ? OfRedundancy().IsMatch(e.Key) && (block.Constant(e.Key), e.Value["constant_value"].Text) is ({ } now, { } then) && now != then ? e.Key : null
-        : block.Blocks.FindAll(inner => inner.MadeType == e.Key) is var alike && alike.Exists(inner => inner.Type == "dynamic") ? null
-        : alike.Count < Math.Max(e.Value.Items.Count, 1) ? e.Key
-        : e.Value.Items.Zip(alike, Outdated).FirstOrDefault(name => name is not null)).FirstOrDefault(name => name is not null);
+    private static string? Outdated(Value expressions, HclBlock block) =>
+        expressions
+            .Entries.Where(e => !e.Value.IsNull)
+            .Select(e =>
+                block.Attributes.ContainsKey(e.Key)
+                    ? OfRedundancy().IsMatch(e.Key)
+                    && (block.Constant(e.Key), e.Value["constant_value"].Text) is ({ } now, { } then)
+                    && now != then
+                        ? e.Key
+                        : null
+                    : block.Blocks.FindAll(inner => inner.MadeType == e.Key) is var alike
+                    && alike.Exists(inner => inner.Type == "dynamic")
+                        ? null
+                        : alike.Count < Math.Max(e.Value.Items.Count, 1)
+                            ? e.Key
+                            : e.Value.Items.Zip(alike, Outdated).FirstOrDefault(name => name is not null)
+            )
+            .FirstOrDefault(name => name is not null);
 
     private static Value ItemOf(Value list, int index) => list.IsList ? list.Items.ElementAtOrDefault(index) ?? Value.Null : list;
 
@@ -79,14 +136,22 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
 
     private string KeyOf(string address) => $"{deployment.Root.Name} {address}";
 
-    private Value ModuleAt(Match[] steps) => steps.Aggregate(_plan["configuration"]["root_module"], (module, step) => module["module_calls"][step.Groups[1].Value]["module"]);
+    private Value ModuleAt(Match[] steps) =>
+        steps.Aggregate(_plan["configuration"]["root_module"], (module, step) =>
+            module["module_calls"][step.Groups[1].Value]["module"]
+        );
 
     /// <summary>A plan that was left behind, or made for a part, would have another system judged than the one that is written.</summary>
     private void CheckAge(ILookup<string, Value> planned)
     {
         var blocks = planned.Select(same => Instance().Replace(same.Key, "")).ToHashSet();
-        var changed = deployment.Resources.Where(r => r is { IsAsWritten: true, Existence: null } && Catalogue.ResourceCatalogue.Rows.ContainsKey(r.Type))
-            .FirstOrDefault(r => !blocks.Contains(Instance().Replace(r.Key, "")) || planned[r.Key].Any(after => Differs(after, r.Properties)));
+        var changed = deployment
+            .Resources.Where(r =>
+                r is { IsAsWritten: true, Existence: null } && Catalogue.ResourceCatalogue.Rows.ContainsKey(r.Type)
+            )
+            .FirstOrDefault(r =>
+                !blocks.Contains(Instance().Replace(r.Key, "")) || planned[r.Key].Any(after => Differs(after, r.Properties))
+            );
         if (changed is not null)
         {
             Reject(changed.At, "does not hold this resource as it is written");
@@ -95,18 +160,27 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
 
     private void CheckModule(Value configured, HclBlock source, string folder, Func<string, HclBlock?> open)
     {
-        var parts = configured["resources"].Items.Where(r => r["mode"].Text == "managed" && Catalogue.ResourceCatalogue.Rows.ContainsKey(r["type"].String))
-            .Select(r => (Address: $"resource.{r["address"].Text}", Part: r)).Concat(configured["module_calls"].Entries.Select(call => ($"module.{call.Key}", call.Value)));
+        var parts = configured["resources"]
+            .Items.Where(r => r["mode"].Text == "managed" && Catalogue.ResourceCatalogue.Rows.ContainsKey(r["type"].String))
+            .Select(r => (Address: $"resource.{r["address"].Text}", Part: r))
+            .Concat(configured["module_calls"].Entries.Select(call => ($"module.{call.Key}", call.Value)));
         var blocks = source.Blocks.ToLookup(block => string.Join('.', block.Labels.Prepend(block.Type)));
         foreach (var (address, part) in parts)
         {
             var block = blocks[address].FirstOrDefault();
-            var expressions = Operands.Merge([part["expressions"].Or(new ValueMap()), Value.MapOf(("count", part["count_expression"]), ("for_each", part["for_each_expression"]))]);
+            var expressions = Operands.Merge([
+                part["expressions"].Or(new ValueMap()),
+                Value.MapOf(("count", part["count_expression"]), ("for_each", part["for_each_expression"])),
+            ]);
             if ((block is null ? address : Outdated(expressions, block)) is { } name)
             {
                 Reject(block?.At ?? part.At, $"holds '{name}' as it is no longer written");
             }
-            else if (block!.Constant("source") is ['.', ..] relative && RootedPath.Resolve(folder, relative) is { } inner && open(inner) is { } called)
+            else if (
+                block!.Constant("source") is ['.', ..] relative
+                && RootedPath.Resolve(folder, relative) is { } inner
+                && open(inner) is { } called
+            )
             {
                 CheckModule(part["module"], called, inner, open);
             }
@@ -130,19 +204,45 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     {
         if (isUnknown.Data is true)
         {
-            var leadsSomewhere = _evaluation.Symbols.In(Operands.Identity(_evaluation.Budget.Walk(written))).Any(symbol => _keys.Contains(symbol.Resource ?? ""));
-            return leadsSomewhere || expression["references"].IsNull ? written : referred(expression) switch
-            {
-                [] => _evaluation.Symbols.Unknown($"{expression.At}:{expression.At?.Column}", "the plan does not hold it"),
-                [var only] => only,
-                var several => Value.ListOf(several),
-            };
+            var leadsSomewhere = _evaluation
+                .Symbols.In(Operands.Identity(_evaluation.Budget.Walk(written)))
+                .Any(symbol => _keys.Contains(symbol.Resource ?? ""));
+            return leadsSomewhere || expression["references"].IsNull
+                ? written
+                : referred(expression) switch
+                {
+                    [] => _evaluation.Symbols.Unknown($"{expression.At}:{expression.At?.Column}", "the plan does not hold it"),
+                    [var only] => only,
+                    var several => Value.ListOf(several),
+                };
         }
 
-        var data = known.IsList ? known.Items.Select((item, i) => Complete(item, ItemOf(isUnknown, i), ItemOf(written, i), ItemOf(expression, i), referred)).ToList()
+        var data =
+            known.IsList
+                ? known
+                    .Items.Select(
+                        (item, i) => Complete(item, ItemOf(isUnknown, i), ItemOf(written, i), ItemOf(expression, i), referred)
+                    )
+                    .ToList()
             : known.Map is null ? known.Data
-            : Value.MapOf(known.Entries.Keys.Union(isUnknown.Entries.Keys)
-                .Select(key => (key, Complete(known[key], isUnknown[key], MemberOf(written, key), expression["references"].IsList ? expression : expression[key], referred)))).Data;
+            : Value
+                .MapOf(
+                    known
+                        .Entries.Keys.Union(isUnknown.Entries.Keys)
+                        .Select(key =>
+                            (
+                                key,
+                                Complete(
+                                    known[key],
+                                    isUnknown[key],
+                                    MemberOf(written, key),
+                                    expression["references"].IsList ? expression : expression[key],
+                                    referred
+                                )
+                            )
+                        )
+                )
+                .Data;
         return new(data is "" ? null : data, written.At ?? known.At);
     }
 
@@ -151,16 +251,35 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     {
         var names = expression["references"].Items.ConvertAll(name => name.String);
         var prefix = KeyOf(string.Concat(module.Select(step => step.Value + ".")));
-        return _evaluation.Nested(() => Value.ListOf(names.Where(name => !names.Exists(other => other.StartsWith(name + "[", StringComparison.Ordinal))).SelectMany(name => name.Split('.') switch
-        {
-            ["var", var input] when module is [.. var outer, var own] => Referred(ModuleAt(outer)["module_calls"][own.Groups[1].Value]["expressions"][input], outer, Value.Null),
-            ["module", _, var output] when (Match[])[.. module, ModuleStep().Match(name)] is var inner => Referred(ModuleAt(inner)["outputs"][output]["expression"], inner, Value.Null),
-            [_, _] => Instances(prefix + name).Select(key => _evaluation.Symbols.Reference(key, "id")),
-            _ => [],
-        }))).Items;
+        return _evaluation
+            .Nested(() =>
+                Value.ListOf(
+                    names
+                        .Where(name => !names.Exists(other => other.StartsWith(name + "[", StringComparison.Ordinal)))
+                        .SelectMany(name =>
+                            name.Split('.') switch
+                            {
+                                ["var", var input] when module is [.. var outer, var own] => Referred(
+                                    ModuleAt(outer)["module_calls"][own.Groups[1].Value]["expressions"][input],
+                                    outer,
+                                    Value.Null
+                                ),
+                                ["module", _, var output] when (Match[])[.. module, ModuleStep().Match(name)] is var inner =>
+                                    Referred(ModuleAt(inner)["outputs"][output]["expression"], inner, Value.Null),
+                                [_, _] => Instances(prefix + name).Select(key => _evaluation.Symbols.Reference(key, "id")),
+                                _ => [],
+                            }
+                        )
+                )
+            )
+            .Items;
 
-        IEnumerable<string> Instances(string key) => _keys.Contains(key) ? [key]
-            : (names.Contains("count.index") || names.Contains("each.key")) && $"{key}[{Templates.GoText.ToJson(index)}]" is var same && _keys.Contains(same) ? [same]
+        IEnumerable<string> Instances(string key) =>
+            _keys.Contains(key) ? [key]
+            : (names.Contains("count.index") || names.Contains("each.key"))
+            && $"{key}[{Templates.GoText.ToJson(index)}]" is var same
+            && _keys.Contains(same)
+                ? [same]
             : _keys.Where(k => k.StartsWith(key + "[", StringComparison.Ordinal));
     }
 }

@@ -11,7 +11,16 @@ namespace Spof.Manifests.Kubernetes.Deployments;
 /// <summary>What an <c>Application</c> or <c>ApplicationSet</c> deploys of the tree.</summary>
 internal static partial class ArgoCd
 {
-    private static readonly string[] KustomizeFields = ["namePrefix", "nameSuffix", "namespace", "replicas", "patches", "components", "commonLabels"];
+    private static readonly string[] KustomizeFields =
+    [
+        "namePrefix",
+        "nameSuffix",
+        "namespace",
+        "replicas",
+        "patches",
+        "components",
+        "commonLabels",
+    ];
 
     public static IEnumerable<Deployment> DeploymentsOf(Value item, Rendering rendering) =>
         from application in item.ObjectKind == "Application" ? [item] : Generated(item["spec"], rendering).DefaultIfEmpty(item)
@@ -21,29 +30,47 @@ internal static partial class ArgoCd
         let destination = application["spec"]["destination"]
         select deployment with
         {
-            Hints = [.. source["helm"]["valueFiles"].Items.Select(f => f.Text).Reverse(), application.Name, destination["namespace"].Text, destination["name"].Text, deployment.Folder],
+            Hints =
+            [
+                .. source["helm"]["valueFiles"].Items.Select(f => f.Text).Reverse(),
+                application.Name,
+                destination["namespace"].Text,
+                destination["name"].Text,
+                deployment.Folder,
+            ],
         };
 
     /// <summary>What is not read of a source in the tree may change all that it makes. That is a gap of its deployment, so that one of another environment does not count.</summary>
     private static Deployment? OfSource(Value application, Value source, Rendering rendering)
     {
-        var folder = Deployment.Locate(source["path"].Text, rendering.Files) ?? Deployment.Published(source["chart"], rendering.Files);
+        var folder = Deployment.Locate(source["path"].Text, rendering.Files)
+            ?? Deployment.Published(source["chart"], rendering.Files);
         source = WithOverrides(source, folder, application.Name, rendering);
         Gap[] unread =
         [
             .. from field in new[] { "plugin", "helm.fileParameters" }
-               where source.Find(field) is { At: not null, IsNull: false }
-               select new Gap(source.Find(field).At!, $"Argo CD: '{field}' of a source is not read.", folder is null ? GapKind.Unread : GapKind.Error) { Deploys = "Argo CD" },
-        ];
-        var known = OfFolder(application, source, folder, rendering) ?? (unread.Length == 0 ? null : new("Argo CD", folder ?? "", _ => []));
-        return known is null ? null : known with
-        {
-            Render = own =>
+            where source.Find(field) is { At: not null, IsNull: false }
+            select new Gap(
+                source.Find(field).At!,
+                $"Argo CD: '{field}' of a source is not read.",
+                folder is null ? GapKind.Unread : GapKind.Error
+            )
             {
-                own.Gaps.AddRange(unread);
-                return known.Render(own);
+                Deploys = "Argo CD",
             },
-        };
+        ];
+        var known = OfFolder(application, source, folder, rendering)
+            ?? (unread.Length == 0 ? null : new("Argo CD", folder ?? "", _ => []));
+        return known is null
+            ? null
+            : known with
+            {
+                Render = own =>
+                {
+                    own.Gaps.AddRange(unread);
+                    return known.Render(own);
+                },
+            };
     }
 
     private static Deployment? OfFolder(Value application, Value source, string? folder, Rendering rendering)
@@ -51,110 +78,234 @@ internal static partial class ArgoCd
         var (files, ns) = (rendering.Files, application["spec"]["destination"]["namespace"].Text);
         if (Chart.IsAt(folder, files) || !source["chart"].IsNull)
         {
-            return Deployment.OfChart(folder, source["chart"], r => new(source["helm"]["releaseName"].Text ?? application.Name, ns, ValuesOf(source["helm"], folder, r)));
+            return Deployment.OfChart(folder, source["chart"], r =>
+                new(source["helm"]["releaseName"].Text ?? application.Name, ns, ValuesOf(source["helm"], folder, r))
+            );
         }
 
         // A source that only lends its values to another one deploys nothing.
         if (folder is null && (source["ref"].IsNull || !source["path"].IsNull))
         {
-            rendering.Gaps.Add(new Gap(source.At ?? application.At!, "Argo CD: what is deployed here is not in the scanned files."));
+            rendering.Gaps.Add(
+                new Gap(source.At ?? application.At!, "Argo CD: what is deployed here is not in the scanned files.")
+            );
         }
 
-        var plain = folder is null || KustomizeBuild.FileIn(folder, files) is not null ? null : ManifestsIn(folder, source["directory"], files);
+        var plain =
+            folder is null || KustomizeBuild.FileIn(folder, files) is not null
+                ? null
+                : ManifestsIn(folder, source["directory"], files);
         if (folder is null || plain is [])
         {
             return null;
         }
 
-        var overlay = Deployment.OfOverlay(folder, source.At ?? application.At!, plain is null ? KustomizeFields.Select(field => (field, source["kustomize"][field])) : [("resources", Value.ListOf(plain))]);
+        var overlay = Deployment.OfOverlay(
+            folder,
+            source.At ?? application.At!,
+            plain is null
+                ? KustomizeFields.Select(field => (field, source["kustomize"][field]))
+                : [("resources", Value.ListOf(plain))]
+        );
         return overlay with { Render = r => ObjectValues.InNamespace(overlay.Render(r), ns) };
     }
 
     /// <summary>Files in the folder of a source stand over what the application says of it.</summary>
-    private static Value WithOverrides(Value source, string? folder, string application, Rendering rendering) => folder is null ? source : HelmValues.Overlay(
-        source, rendering.ValuesIn(folder, new[] { ".argocd-source.yaml", $".argocd-source-{application}.yaml" }.Where(name => rendering.Files.Contains(RootedPath.Join(folder, name))).Select(name => (Value)name)))
-        with { At = source.At };
+    private static Value WithOverrides(Value source, string? folder, string application, Rendering rendering) =>
+        folder is null
+            ? source
+            : HelmValues.Overlay(
+                source,
+                rendering.ValuesIn(
+                    folder,
+                    new[] { ".argocd-source.yaml", $".argocd-source-{application}.yaml" }
+                        .Where(name => rendering.Files.Contains(RootedPath.Join(folder, name)))
+                        .Select(name => (Value)name)
+                )
+            ) with
+            {
+                At = source.At,
+            };
 
     /// <summary>Plain manifests, relative to their folder. None where they hold no workload, or patterns choose among them: those are read as they lie.</summary>
     private static string[] ManifestsIn(string folder, Value options, FileSet files)
     {
-        string[] paths = [.. files.In(folder).Where(path => FileNames.IsYaml(path) && (options["recurse"].Data is true || RootedPath.Folder(path) == folder))];
-        return options["include"].Or(options["exclude"]).IsNull && new WorkloadSet(paths.SelectMany(path => files.Open(path)?.Yaml.Documents ?? [])).Count > 0
-            ? [.. paths.Select(path => path[RootedPath.Join(folder, "").Length..])] : [];
+        string[] paths =
+        [
+            .. files
+                .In(folder)
+                .Where(path => FileNames.IsYaml(path) && (options["recurse"].Data is true || RootedPath.Folder(path) == folder)),
+        ];
+        return
+            options["include"].Or(options["exclude"]).IsNull
+            && new WorkloadSet(paths.SelectMany(path => files.Open(path)?.Yaml.Documents ?? [])).Count > 0
+            ? [.. paths.Select(path => path[RootedPath.Join(folder, "").Length..])]
+            : [];
     }
 
     /// <summary>A path that begins with a slash, or with the name of another source, starts at the root of a repository.</summary>
     private static Value ValuesOf(Value helm, string? folder, Rendering rendering)
     {
-        var paths = helm["valueFiles"].Items
-            .Select(f => f with { Data = f.Text is ['$' or '/', ..] ? Deployment.Locate(f.Text.Split('/', 2)[^1], rendering.Files) : RootedPath.Resolve(folder ?? "", f.Text ?? "") })
-            .SelectMany(f => f.Text?.Contains('*') == true && GoRegex.Glob(f.Text) is var glob ? rendering.Files.Paths.Where(p => glob.IsMatch(p)).Select(p => f with { Data = p }).DefaultIfEmpty(f) : [f])
-            .Where(f => rendering.Files.Contains(f.Text ?? "") || (helm["ignoreMissingValueFiles"].Data is not true && folder is not null));
-        var values = HelmValues.Overlay([rendering.ValuesIn("", paths), .. helm["valuesObject"].IsNull ? YamlConversion.Parse(helm["values"], isHelm: true) : [helm["valuesObject"]]]);
-        helm["parameters"].Items.ForEach(p => HelmValues.Set(values, p["name"].Text ?? "", p["value"], p["forceString"].Data is true));
+        var paths = helm["valueFiles"]
+            .Items.Select(f =>
+                f with
+                {
+                    Data = f.Text is ['$' or '/', ..]
+                        ? Deployment.Locate(f.Text.Split('/', 2)[^1], rendering.Files)
+                        : RootedPath.Resolve(folder ?? "", f.Text ?? ""),
+                }
+            )
+            .SelectMany(f =>
+                f.Text?.Contains('*') == true && GoRegex.Glob(f.Text) is var glob
+                    ? rendering.Files.Paths.Where(p => glob.IsMatch(p)).Select(p => f with { Data = p }).DefaultIfEmpty(f)
+                    : [f]
+            )
+            .Where(f =>
+                rendering.Files.Contains(f.Text ?? "") || (helm["ignoreMissingValueFiles"].Data is not true && folder is not null)
+            );
+        var values = HelmValues.Overlay([
+            rendering.ValuesIn("", paths),
+            .. helm["valuesObject"].IsNull ? YamlConversion.Parse(helm["values"], isHelm: true) : [helm["valuesObject"]],
+        ]);
+        helm["parameters"]
+            .Items.ForEach(p => HelmValues.Set(values, p["name"].Text ?? "", p["value"], p["forceString"].Data is true));
         return values;
     }
 
     private static IEnumerable<Value> Generated(Value set, Rendering rendering) =>
         from generator in set["generators"].Items
-        let template = HelmValues.Overlay([set["template"], .. generator.Entries.Values.Select(own => WithoutEmpty(own["template"]))]) with { At = set["template"].At }
-        from parameters in IsSameOnAllClusters(generator, template, set) ? [AnyCluster()] : ParametersOf(generator, MayChooseFromTree(template, rendering.Files), rendering)
-        let application = rendering.Budget.Walk(template).Copy(scalar => scalar.Data is not string text ? scalar : scalar with
+        let template = HelmValues.Overlay([
+            set["template"],
+            .. generator.Entries.Values.Select(own => WithoutEmpty(own["template"])),
+        ]) with
         {
-            Data = set["goTemplate"].Data is true ? new TemplateEngine(rendering.Budget).RenderText(scalar, parameters).Text
-                : Parameter().Replace(text, match => rendering.Budget.Walk(Named(parameters, match.Groups[1].Value.Trim())).Text ?? match.Value),
-        })
-        select HelmValues.Overlay([application, .. YamlConversion.Parse(new TemplateEngine(rendering.Budget).RenderText(set["templatePatch"], parameters))]) with { At = application.At };
+            At = set["template"].At,
+        }
+        from parameters in IsSameOnAllClusters(generator, template, set)
+            ? [AnyCluster()]
+            : ParametersOf(generator, MayChooseFromTree(template, rendering.Files), rendering)
+        let application = rendering
+            .Budget.Walk(template)
+            .Copy(scalar =>
+                scalar.Data is not string text
+                    ? scalar
+                    : scalar with
+                    {
+                        Data = set["goTemplate"].Data is true
+                            ? new TemplateEngine(rendering.Budget).RenderText(scalar, parameters).Text
+                            : Parameter()
+                                .Replace(text, match =>
+                                    rendering.Budget.Walk(Named(parameters, match.Groups[1].Value.Trim())).Text ?? match.Value
+                                ),
+                    }
+            )
+        select HelmValues.Overlay([
+            application,
+            .. YamlConversion.Parse(new TemplateEngine(rendering.Budget).RenderText(set["templatePatch"], parameters)),
+        ]) with
+        {
+            At = application.At,
+        };
 
     /// <summary>The schema makes the template of a generator name fields that it does not want to change.</summary>
     private static Value WithoutEmpty(Value template) =>
-        template.Map is null ? template : template with { Data = Value.MapOf(template.Entries.Where(e => e.Value.Data is not (null or "")).Select(e => (e.Key, WithoutEmpty(e.Value)))).Data };
+        template.Map is null
+            ? template
+            : template with
+            {
+                Data = Value
+                    .MapOf(
+                        template.Entries.Where(e => e.Value.Data is not (null or "")).Select(e => (e.Key, WithoutEmpty(e.Value)))
+                    )
+                    .Data,
+            };
 
     /// <summary>Only Argo CD knows its clusters, but where nothing of a cluster goes into the source, one stands for all.</summary>
     private static bool IsSameOnAllClusters(Value generator, Value template, Value set) =>
-        generator.Entries.ContainsKey("clusters") && set["templatePatch"].IsNull && !GoText.ToJson(template["spec"]["sources"].Or(template["spec"]["source"])).Contains("{{", StringComparison.Ordinal);
+        generator.Entries.ContainsKey("clusters")
+        && set["templatePatch"].IsNull
+        && !GoText.ToJson(template["spec"]["sources"].Or(template["spec"]["source"])).Contains("{{", StringComparison.Ordinal);
 
     /// <summary>True where the path of a source, as far as it is fixed, leads into the tree.</summary>
-    private static bool MayChooseFromTree(Value template, FileSet files) => template["spec"]["sources"].Items.DefaultIfEmpty(template["spec"]["source"]).Any(source =>
-        source["path"].Text?.Split("{{") is [var start, .. var rest] && (start.Length == 0 || Deployment.Locate(rest.Length == 0 ? start : RootedPath.Folder(start), files) is not null));
+    private static bool MayChooseFromTree(Value template, FileSet files) =>
+        template["spec"]
+            ["sources"]
+            .Items.DefaultIfEmpty(template["spec"]["source"])
+            .Any(source =>
+                source["path"].Text?.Split("{{") is [var start, .. var rest]
+                && (
+                    start.Length == 0 || Deployment.Locate(rest.Length == 0 ? start : RootedPath.Folder(start), files) is not null
+                )
+            );
 
-    private static Value AnyCluster() => Value.MapOf(
-        ("name", "cluster"), ("nameNormalized", "cluster"), ("server", ""), ("values", new ValueMap()), ("metadata", Value.MapOf(("labels", new ValueMap()), ("annotations", new ValueMap()))));
+    private static Value AnyCluster() =>
+        Value.MapOf(
+            ("name", "cluster"),
+            ("nameNormalized", "cluster"),
+            ("server", ""),
+            ("values", new ValueMap()),
+            ("metadata", Value.MapOf(("labels", new ValueMap()), ("annotations", new ValueMap())))
+        );
 
     private static Value Named(Value parameters, string name) =>
-        Fields.ByPath(parameters, name.Replace("path[", "path.segments[", StringComparison.Ordinal)) is [{ Value: var value }] ? value["path"].Or(value) : parameters[name];
+        Fields.ByPath(parameters, name.Replace("path[", "path.segments[", StringComparison.Ordinal)) is [{ Value: var value }]
+            ? value["path"].Or(value)
+            : parameters[name];
 
     private static IEnumerable<Value> ParametersOf(Value generator, bool choosesFromTree, Rendering rendering)
     {
         if (generator["matrix"]["generators"].Items is [var one, var other])
         {
-            return ParametersOf(one, choosesFromTree, rendering).SelectMany(_ => ParametersOf(other, choosesFromTree, rendering), (a, b) => rendering.Budget.Walk(HelmValues.Overlay(b, a)));
+            return ParametersOf(one, choosesFromTree, rendering)
+                .SelectMany(
+                    _ => ParametersOf(other, choosesFromTree, rendering),
+                    (a, b) => rendering.Budget.Walk(HelmValues.Overlay(b, a))
+                );
         }
 
         if (generator["list"].IsNull && generator["git"].IsNull)
         {
-            rendering.Gaps.Add(new Gap(generator.At!, "Argo CD: of the generators only 'list', 'git' and 'matrix' are read, and 'clusters' where the source is the same for all.",
-                choosesFromTree && !generator.Entries.ContainsKey("pullRequest") ? GapKind.Error : GapKind.Unread));
+            rendering.Gaps.Add(
+                new Gap(
+                    generator.At!,
+                    "Argo CD: of the generators only 'list', 'git' and 'matrix' are read, and 'clusters' where the source is the same for all.",
+                    choosesFromTree && !generator.Entries.ContainsKey("pullRequest") ? GapKind.Error : GapKind.Unread
+                )
+            );
         }
 
         var folders = rendering.Files.Paths.SelectMany(p => RootedPath.FoldersAround(p).Skip(1)).Distinct();
-        return generator["list"]["elements"].Items
-            .Concat(Matching(generator["git"]["directories"], folders).Select(PathOf))
-            .Concat(from path in Matching(generator["git"]["files"], rendering.Files.Paths)
-                    from document in rendering.Documents(rendering.Open("", path))
-                    from entry in document.Items.DefaultIfEmpty(document)
-                    select HelmValues.Overlay(entry, PathOf(RootedPath.Folder(path))));
+        return generator["list"]
+            ["elements"]
+            .Items.Concat(Matching(generator["git"]["directories"], folders).Select(PathOf))
+            .Concat(
+                from path in Matching(generator["git"]["files"], rendering.Files.Paths)
+                from document in rendering.Documents(rendering.Open("", path))
+                from entry in document.Items.DefaultIfEmpty(document)
+                select HelmValues.Overlay(entry, PathOf(RootedPath.Folder(path)))
+            );
     }
 
     private static IEnumerable<string> Matching(Value patterns, IEnumerable<string> paths)
     {
         var globs = patterns.Items.ToLookup(p => p["exclude"].Data is true, p => GoRegex.Glob(p["path"].Text ?? ""));
-        return globs.Count == 0 ? [] : paths.Where(path => globs[false].Any(g => g.IsMatch(path)) && !globs[true].Any(g => g.IsMatch(path)));
+        return globs.Count == 0
+            ? []
+            : paths.Where(path => globs[false].Any(g => g.IsMatch(path)) && !globs[true].Any(g => g.IsMatch(path)));
     }
 
-    private static Value PathOf(string folder) => Value.MapOf(("path", Value.MapOf(
-        ("path", folder), ("basename", RootedPath.FileName(folder)), ("basenameNormalized", RootedPath.FileName(folder).Replace('_', '-').ToLowerInvariant()),
-        ("segments", Value.ListOf(folder.Split('/'))))));
+    private static Value PathOf(string folder) =>
+        Value.MapOf(
+            (
+                "path",
+                Value.MapOf(
+                    ("path", folder),
+                    ("basename", RootedPath.FileName(folder)),
+                    ("basenameNormalized", RootedPath.FileName(folder).Replace('_', '-').ToLowerInvariant()),
+                    ("segments", Value.ListOf(folder.Split('/')))
+                )
+            )
+        );
 
     [GeneratedRegex(@"\{\{([^{}]+)\}\}")]
     private static partial Regex Parameter();

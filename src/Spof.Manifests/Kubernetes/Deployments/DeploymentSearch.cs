@@ -30,13 +30,21 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         _settings.AddRange(plain.SelectMany(f => f.Yaml.Documents).Where(d => d["kind"]?.Text is "ConfigMap" or "Secret"));
         foreach (var release in reading.Stated.Releases)
         {
-            RenderStated(OfRelease(release), release.At, Chart.IsAt(RootedPath.Resolve("", release.Chart), _files) ? null : $"'{release.Chart}' holds no {Chart.FileName}");
+            RenderStated(
+                OfRelease(release),
+                release.At,
+                Chart.IsAt(RootedPath.Resolve("", release.Chart), _files) ? null : $"'{release.Chart}' holds no {Chart.FileName}"
+            );
         }
 
         foreach (var (folder, at) in reading.Stated.Overlays)
         {
             var path = RootedPath.Resolve("", folder);
-            RenderStated(Deployment.OfOverlay(path ?? folder, at), at, KustomizeBuild.FileIn(path, _files) is null ? $"'{folder}' holds no kustomization" : null);
+            RenderStated(
+                Deployment.OfOverlay(path ?? folder, at),
+                at,
+                KustomizeBuild.FileIn(path, _files) is null ? $"'{folder}' holds no kustomization" : null
+            );
         }
 
         foreach (var path in TopKustomizations())
@@ -47,12 +55,27 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         reading.Installed.ForEach(installed => Render(installed.Deployment, installed.At, Choice.Controller, null));
         FollowPlain([.. plain.Where(f => !Used.Contains(f.Path))]);
         var nested = new HashSet<string>();
-        foreach (var path in _files.Paths.Where(Helmfile.IsAt).OrderBy(p => p.Count('/')).ThenBy(p => p.Length).Where(p => !nested.Contains(p)))
+        foreach (
+            var path in _files
+                .Paths.Where(Helmfile.IsAt)
+                .OrderBy(p => p.Count('/'))
+                .ThenBy(p => p.Length)
+                .Where(p => !nested.Contains(p))
+        )
         {
-            nested.UnionWith(Follow("Helmfile", new(path, 1), null, rendering => new Helmfile(rendering.Open("", path), rendering).Deployments()));
+            nested.UnionWith(
+                Follow("Helmfile", new(path, 1), null, rendering =>
+                    new Helmfile(rendering.Open("", path), rendering).Deployments()
+                )
+            );
         }
 
-        foreach (var (deployment, at) in HelmCommands.DeploymentsOf(_files).Concat(KustomizeCommands.DeploymentsOf(_files)).Take(MaxDeployments))
+        foreach (
+            var (deployment, at) in HelmCommands
+                .DeploymentsOf(_files)
+                .Concat(KustomizeCommands.DeploymentsOf(_files))
+                .Take(MaxDeployments)
+        )
         {
             Render(deployment, at, Choice.Tool, null);
         }
@@ -65,48 +88,90 @@ internal sealed class DeploymentSearch(ManifestReading reading)
 
     /// <summary>A path that leads nowhere is an error: else another variant would be judged in its place.</summary>
     private void RenderStated(Deployment deployment, SourcePosition at, string? fault) =>
-        Render(deployment with { Variant = reading.Environment, Render = fault is null ? deployment.Render : _ => throw new EvaluationException(fault) }, at, Choice.User, null);
+        Render(
+            deployment with
+            {
+                Variant = reading.Environment,
+                Render = fault is null ? deployment.Render : _ => throw new EvaluationException(fault),
+            },
+            at,
+            Choice.User,
+            null
+        );
 
     /// <summary><c>dev-portal</c> is a service and no environment, unless there is another portal.</summary>
     private void TellServicesFromEnvironments(List<RenderedDeployment> all)
     {
-        var runners = all.SelectMany(d => d.Workloads.Names, (d, name) => (d, name)).ToLookup(r => EnvironmentNames.Bare(r.name ?? ""), r => r.d);
+        var runners = all.SelectMany(d => d.Workloads.Names, (d, name) => (d, name))
+            .ToLookup(r => EnvironmentNames.Bare(r.name ?? ""), r => r.d);
         var withTwin = runners.Where(r => r.Distinct().Count() > 1).SelectMany(r => r);
-        foreach (var alone in all.Except(withTwin).Where(d => d is { Variant: not null, Workloads.Count: > 0 } && !d.Hints.Contains(d.Variant)))
+        foreach (
+            var alone in all.Except(withTwin)
+                .Where(d => d is { Variant: not null, Workloads.Count: > 0 } && !d.Hints.Contains(d.Variant))
+        )
         {
-            alone.Variant = EnvironmentIn(alone.Hints.Select(hint => ("/" + hint).Replace($"/{alone.Variant}-", "/", StringComparison.Ordinal))) ?? alone.Parent?.Variant;
+            alone.Variant = EnvironmentIn(
+                alone.Hints.Select(hint => ("/" + hint).Replace($"/{alone.Variant}-", "/", StringComparison.Ordinal))
+            ) ?? alone.Parent?.Variant;
         }
     }
 
-    private string? EnvironmentIn(IEnumerable<string> hints) => hints.Select(hint => EnvironmentNames.NameIn(hint, reading.Environment)).FirstOrDefault(name => name is not null);
+    private string? EnvironmentIn(IEnumerable<string> hints) =>
+        hints.Select(hint => EnvironmentNames.NameIn(hint, reading.Environment)).FirstOrDefault(name => name is not null);
 
     /// <summary>Leaves out what is there by convention and is a part of another one, with all that it chooses.</summary>
     private List<RenderedDeployment> WithoutParts()
     {
         var readers = _all.SelectMany(d => d.Rendering.Read, (d, path) => (d, path)).ToLookup(r => r.path, r => r.d);
-        return _all.FindAll(d => d.Root is not { Choice: Choice.Convention } root || !readers[root.At.Path].Any(other =>
-            other.Purpose <= root.Purpose && !LeavesDeployed(other.Folder, root.Folder) && (d == root || other.Root != root)
-            && (other.Choice != Choice.Convention || (other.Folder != root.Folder && !root.Rendering.Read.Contains(other.At.Path)))));
+        return _all.FindAll(d =>
+            d.Root is not { Choice: Choice.Convention } root
+            || !readers[root.At.Path]
+                .Any(other =>
+                    other.Purpose <= root.Purpose
+                    && !LeavesDeployed(other.Folder, root.Folder)
+                    && (d == root || other.Root != root)
+                    && (
+                        other.Choice != Choice.Convention
+                        || (other.Folder != root.Folder && !root.Rendering.Read.Contains(other.At.Path))
+                    )
+                )
+        );
     }
 
     /// <summary>True where the overlay of an environment is deployed although another one is built on it: a standby, or one beside it that is not of that environment.</summary>
     private bool LeavesDeployed(string upper, string lower) =>
-        (EnvironmentIn([RootedPath.FileName(lower)]) is not null && upper.Split('/', '-', '_').Except(lower.Split('/', '-', '_')).Any(Offshoots.Contains))
-        || (upper.Count('/') == lower.Count('/') && upper.Split('/').Zip(lower.Split('/')).Where(steps => steps.First != steps.Second).ToList() is [var (above, below)]
-            && EnvironmentIn([below]) is { } environment && (EnvironmentIn([above]) is { } other ? !EnvironmentNames.AreSame(environment, other) : below == environment));
+        (
+            EnvironmentIn([RootedPath.FileName(lower)]) is not null
+            && upper.Split('/', '-', '_').Except(lower.Split('/', '-', '_')).Any(Offshoots.Contains)
+        )
+        || (
+            upper.Count('/') == lower.Count('/')
+            && upper.Split('/').Zip(lower.Split('/')).Where(steps => steps.First != steps.Second).ToList() is [var (above, below)]
+            && EnvironmentIn([below]) is { } environment
+            && (EnvironmentIn([above]) is { } other ? !EnvironmentNames.AreSame(environment, other) : below == environment)
+        );
 
     /// <summary>Those that are no component and that no other one takes in; one among tests or examples takes nothing from the product. Of a cycle, any.</summary>
     private IEnumerable<string> TopKustomizations()
     {
-        var all = _files.Paths.Where(p => KustomizeBuild.IsKustomization(p) && !Chart.IsPart(p, _files))
-            .Select(path => (Path: path, Content: _files.Open(path)?.Yaml.Documents.FirstOrDefault())).ToList();
-        var included = (from one in all
-                        from entry in Inclusions.SelectMany(field => one.Content?[field]?.Items ?? [])
-                        let path = KustomizeBuild.FileIn(RootedPath.Resolve(RootedPath.Folder(one.Path), entry.Text ?? ""), _files)
-                        where path is not null && SideFolders.PurposeOf(one.Path) <= SideFolders.PurposeOf(path) && !LeavesDeployed(RootedPath.Folder(one.Path), RootedPath.Folder(path))
-                        select (path, IsOption: IsComponent(one.Content))).ToLookup(i => i.path, i => i.IsOption);
+        var all = _files
+            .Paths.Where(p => KustomizeBuild.IsKustomization(p) && !Chart.IsPart(p, _files))
+            .Select(path => (Path: path, Content: _files.Open(path)?.Yaml.Documents.FirstOrDefault()))
+            .ToList();
+        var included = (
+            from one in all
+            from entry in Inclusions.SelectMany(field => one.Content?[field]?.Items ?? [])
+            let path = KustomizeBuild.FileIn(RootedPath.Resolve(RootedPath.Folder(one.Path), entry.Text ?? ""), _files)
+            where
+                path is not null
+                && SideFolders.PurposeOf(one.Path) <= SideFolders.PurposeOf(path)
+                && !LeavesDeployed(RootedPath.Folder(one.Path), RootedPath.Folder(path))
+            select (path, IsOption: IsComponent(one.Content))
+        ).ToLookup(i => i.path, i => i.IsOption);
         string[] overlays = [.. all.Where(k => !IsComponent(k.Content)).Select(k => k.Path)];
-        return overlays.Where(path => !included.Contains(path)).Concat(overlays.Where(path => !Used.Contains(path) && included[path].Contains(false)));
+        return overlays
+            .Where(path => !included.Contains(path))
+            .Concat(overlays.Where(path => !Used.Contains(path) && included[path].Contains(false)));
 
         static bool IsComponent(YamlNode? content) => content?["kind"]?.Text == "Component";
     }
@@ -122,8 +187,19 @@ internal sealed class DeploymentSearch(ManifestReading reading)
             Render(OfRelease(own), own.At, stated.Count > 0 ? Choice.User : Choice.Convention, null);
             foreach (var (_, path, name) in variants[folder].Where(v => !stated.Contains(v.Path)))
             {
-                var below = variants[folder].Where(v => v.Variant != name && v.Variant == EnvironmentIn([name])).Select(v => v.Path);
-                Render(OfRelease(own with { Values = [.. below, path] }, start: "") with { Variant = name, Hints = [path] }, new(path, 1), Choice.Convention, null);
+                var below = variants[folder]
+                    .Where(v => v.Variant != name && v.Variant == EnvironmentIn([name]))
+                    .Select(v => v.Path);
+                Render(
+                    OfRelease(own with { Values = [.. below, path] }, start: "") with
+                    {
+                        Variant = name,
+                        Hints = [path],
+                    },
+                    new(path, 1),
+                    Choice.Convention,
+                    null
+                );
             }
         }
     }
@@ -148,46 +224,70 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         {
             foreach (var node in file.Yaml.Documents.Where(d => ToolOf(d["apiVersion"]?.Text, d["kind"]?.Text) is not null))
             {
-                Follow(YamlConversion.Plain.ToValue(node), byFolder[file.Folder].SelectMany(f => f.Yaml.Documents).Select(YamlConversion.Plain.ToValue), null);
+                Follow(
+                    YamlConversion.Plain.ToValue(node),
+                    byFolder[file.Folder].SelectMany(f => f.Yaml.Documents).Select(YamlConversion.Plain.ToValue),
+                    null
+                );
             }
         }
     }
 
     /// <summary>The tool for which an object chooses what is deployed; null for all other objects.</summary>
-    public static string? ToolOf(string? version, string? kind) => kind is not ("Application" or "ApplicationSet" or "HelmRelease" or "Kustomization" or "Config") ? null
-        : KindCatalog.GroupOf(version ?? "") switch
-        {
-            "argoproj.io" => "Argo CD",
-            "helm.toolkit.fluxcd.io" or "helm.fluxcd.io" or "kustomize.toolkit.fluxcd.io" => "Flux",
-            "skaffold" => "Skaffold",
-            _ => null,
-        };
+    public static string? ToolOf(string? version, string? kind) =>
+        kind is not ("Application" or "ApplicationSet" or "HelmRelease" or "Kustomization" or "Config")
+            ? null
+            : KindCatalog.GroupOf(version ?? "") switch
+            {
+                "argoproj.io" => "Argo CD",
+                "helm.toolkit.fluxcd.io" or "helm.fluxcd.io" or "kustomize.toolkit.fluxcd.io" => "Flux",
+                "skaffold" => "Skaffold",
+                _ => null,
+            };
 
     private void Follow(Value item, IEnumerable<Value> beside, RenderedDeployment? parent)
     {
-        if (ToolOf(item["apiVersion"].Text, item.ObjectKind) is { } tool && item.At is { } at && parent?.Lineage.Any(d => d.At == at) != true
-            && !_followed.Exists(f => f.Item.At == at && f.Parent?.Root == parent?.Root && f.Parent?.Variant == parent?.Variant && f.Item.IsSameAs(item)))
+        if (
+            ToolOf(item["apiVersion"].Text, item.ObjectKind) is { } tool
+            && item.At is { } at
+            && parent?.Lineage.Any(d => d.At == at) != true
+            && !_followed.Exists(f =>
+                f.Item.At == at && f.Parent?.Root == parent?.Root && f.Parent?.Variant == parent?.Variant && f.Item.IsSameAs(item)
+            )
+        )
         {
             _followed.Add((item, parent));
             Follow(tool, at, parent, rendering => item.ObjectKind switch
-            {
-                "HelmRelease" => [new Flux(item, beside, _settings, _files).Release()],
-                "Kustomization" => new Flux(item, beside, _settings, _files).Overlay(rendering),
-                "Config" => Skaffold.DeploymentsOf(item, _files),
-                _ => ArgoCd.DeploymentsOf(item, rendering),
-            });
+                {
+                    "HelmRelease" => [new Flux(item, beside, _settings, _files).Release()],
+                    "Kustomization" => new Flux(item, beside, _settings, _files).Overlay(rendering),
+                    "Config" => Skaffold.DeploymentsOf(item, _files),
+                    _ => ArgoCd.DeploymentsOf(item, rendering),
+                });
         }
     }
 
     /// <summary>Returns the files that were read for the choice.</summary>
-    private HashSet<string> Follow(string tool, SourcePosition at, RenderedDeployment? parent, Func<Rendering, IEnumerable<Deployment>> chosen)
+    private HashSet<string> Follow(
+        string tool,
+        SourcePosition at,
+        RenderedDeployment? parent,
+        Func<Rendering, IEnumerable<Deployment>> chosen
+    )
     {
         var (rendering, choice) = (new Rendering(reading, tool), tool is "Argo CD" or "Flux" ? Choice.Controller : Choice.Tool);
         rendering.Try(at, () =>
         {
             foreach (var deployment in chosen(rendering))
             {
-                Render(_all.Count < MaxDeployments ? deployment : throw new EvaluationException($"more than {MaxDeployments} charts and overlays are chosen"), at, choice, parent);
+                Render(
+                    _all.Count < MaxDeployments
+                        ? deployment
+                        : throw new EvaluationException($"more than {MaxDeployments} charts and overlays are chosen"),
+                    at,
+                    choice,
+                    parent
+                );
             }
         });
         reading.AddGaps(rendering.Gaps.Select(gap => gap with { Deploys = tool, Subject = GapSubject.Rendering }));
@@ -199,10 +299,19 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         var rendering = new Rendering(reading, deployment.Format);
         var objects = new List<Value>();
         rendering.Try(at, () => objects.AddRange(deployment.Render(rendering)));
-        string[] hints = [.. deployment.Hints.Prepend(deployment.Variant).Append(parent?.Variant is null && choice != Choice.Convention ? at.Path : null).OfType<string>()];
+        string[] hints =
+        [
+            .. deployment
+                .Hints.Prepend(deployment.Variant)
+                .Append(parent?.Variant is null && choice != Choice.Convention ? at.Path : null)
+                .OfType<string>(),
+        ];
         var rendered = new RenderedDeployment(deployment, objects, rendering, at)
         {
-            Choice = choice, Parent = parent, Hints = hints, Variant = deployment.Variant ?? EnvironmentIn(hints) ?? parent?.Variant,
+            Choice = choice,
+            Parent = parent,
+            Hints = hints,
+            Variant = deployment.Variant ?? EnvironmentIn(hints) ?? parent?.Variant,
         };
         _all.Add(rendered);
         Used.UnionWith(rendering.Read);

@@ -21,22 +21,42 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
 
     public Deployment Release()
     {
-        var chart = _spec["chart"]["spec"]["chart"].Or(_spec["chart"]["path"]).Or(_spec["chart"]["name"]).Or(_spec["chartRef"]["name"]);
+        var chart = _spec["chart"]
+            ["spec"]["chart"]
+            .Or(_spec["chart"]["path"])
+            .Or(_spec["chart"]["name"])
+            .Or(_spec["chartRef"]["name"]);
         var isInGit = _spec["chart"]["spec"]["sourceRef"].ObjectKind == "GitRepository" || !_spec["chart"]["path"].IsNull;
         var folder = isInGit ? Deployment.Locate(chart.Text, files) : Deployment.Published(chart, files);
         var target = _spec["targetNamespace"].Text;
 
         // Files of values start at the root of the source, which is the chart itself where that is published.
-        var paths = _spec["chart"]["spec"]["valuesFiles"].Items.FindAll(_ => isInGit || folder is not null)
-            .ConvertAll(p => p with { Data = isInGit ? Deployment.Locate(p.Text, files) : RootedPath.Resolve(folder!, p.Text ?? "") })
+        var paths = _spec["chart"]
+            ["spec"]["valuesFiles"]
+            .Items.FindAll(_ => isInGit || folder is not null)
+            .ConvertAll(p =>
+                p with
+                {
+                    Data = isInGit ? Deployment.Locate(p.Text, files) : RootedPath.Resolve(folder!, p.Text ?? ""),
+                }
+            )
             .FindAll(p => files.Contains(p.Text ?? "") || _spec["chart"]["spec"]["ignoreMissingValuesFiles"].Data is not true);
-        var release = Deployment.OfChart(folder, chart, rendering => new(
-            _spec["releaseName"].Text ?? (target is null ? item.Name : $"{target}-{item.Name}"), target ?? item.Namespace, ValuesOver(rendering.ValuesIn("", paths), Chart.IsAt(folder, files), rendering)));
+        var release = Deployment.OfChart(folder, chart, rendering =>
+            new(
+                _spec["releaseName"].Text ?? (target is null ? item.Name : $"{target}-{item.Name}"),
+                target ?? item.Namespace,
+                ValuesOver(rendering.ValuesIn("", paths), Chart.IsAt(folder, files), rendering)
+            )
+        );
         return release with
         {
             Hints = [.. paths.Select(p => p.Text).Reverse(), target, item.Namespace],
-            Render = rendering => _spec["postRenderers"].Items.Where(p => p["kustomize"].Map is not null)
-                .Aggregate(release.Render(rendering), (objects, step) => new KustomizeBuild(rendering).Build(step["kustomize"], "", objects)),
+            Render = rendering =>
+                _spec["postRenderers"]
+                    .Items.Where(p => p["kustomize"].Map is not null)
+                    .Aggregate(release.Render(rendering), (objects, step) =>
+                        new KustomizeBuild(rendering).Build(step["kustomize"], "", objects)
+                    ),
         };
     }
 
@@ -49,39 +69,93 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
             return [];
         }
 
-        var parts = files.In(folder).Where(path => FileNames.IsYaml(path)).Select(path => PartOf(path[RootedPath.Join(folder, "").Length..])).Distinct();
+        var parts = files
+            .In(folder)
+            .Where(path => FileNames.IsYaml(path))
+            .Select(path => PartOf(path[RootedPath.Join(folder, "").Length..]))
+            .Distinct();
         var overlay = Deployment.OfOverlay(
-            folder, _spec["path"].At!, [("resources", Value.ListOf(parts)), ("namespace", _spec["targetNamespace"]), .. KustomizeFields.Select(field => (field, _spec[field]))]);
-        return [_spec["postBuild"].IsNull ? overlay : overlay with { Render = rendering => Substitute(overlay.Render(rendering), rendering) }];
+            folder,
+            _spec["path"].At!,
+            [
+                ("resources", Value.ListOf(parts)),
+                ("namespace", _spec["targetNamespace"]),
+                .. KustomizeFields.Select(field => (field, _spec[field])),
+            ]
+        );
+        return
+        [
+            _spec["postBuild"].IsNull
+                ? overlay
+                : overlay with
+                {
+                    Render = rendering => Substitute(overlay.Render(rendering), rendering),
+                },
+        ];
 
-        string PartOf(string relative) => RootedPath.FoldersAround(relative).Select(inner => "./" + inner)
-            .FirstOrDefault(inner => KustomizeBuild.FileIn(RootedPath.Resolve(folder, inner), files) is not null, relative);
+        string PartOf(string relative) =>
+            RootedPath
+                .FoldersAround(relative)
+                .Select(inner => "./" + inner)
+                .FirstOrDefault(inner => KustomizeBuild.FileIn(RootedPath.Resolve(folder, inner), files) is not null, relative);
     }
 
     /// <summary>The values of the release itself stand over those that it takes from other objects, but not over one with a <c>targetPath</c>.</summary>
     private Value ValuesOver(Value ofFiles, bool isRendered, Rendering rendering)
     {
         var taken = _spec["valuesFrom"].Items.Select(r => (Path: r["targetPath"].Text, Text: TextOf(r))).ToList();
-        var values = HelmValues.Overlay([ofFiles, .. taken.Where(t => t.Path is null).SelectMany(t => YamlConversion.Parse(t.Text, isHelm: true)), _spec["values"]]);
+        var values = HelmValues.Overlay([
+            ofFiles,
+            .. taken.Where(t => t.Path is null).SelectMany(t => YamlConversion.Parse(t.Text, isHelm: true)),
+            _spec["values"],
+        ]);
         taken.FindAll(t => t is { Path: not null, Text.IsNull: false }).ForEach(t => HelmValues.Set(values, t.Path!, t.Text));
         return values;
 
-        Value TextOf(Value reference) => DataOf(reference, rendering, isRendered && MayHoldCounts(reference) ? GapKind.Error : GapKind.Unread)[reference["valuesKey"].Text ?? "values.yaml"]
-            .Or(reference["targetPath"].IsNull ? Value.Null : new(Doubt.StandIn, reference.At) { Unknown = new("Flux takes it from an object that is not in the scanned files") });
+        Value TextOf(Value reference) =>
+            DataOf(reference, rendering, isRendered && MayHoldCounts(reference) ? GapKind.Error : GapKind.Unread)[
+                reference["valuesKey"].Text ?? "values.yaml"
+            ]
+                .Or(
+                    reference["targetPath"].IsNull
+                        ? Value.Null
+                        : new(Doubt.StandIn, reference.At)
+                        {
+                            Unknown = new("Flux takes it from an object that is not in the scanned files"),
+                        }
+                );
 
         // Beside other values, a Secret is there for the passwords.
-        bool MayHoldCounts(Value reference) => reference["targetPath"].IsNull
-            && (reference.ObjectKind != "Secret" || !(ofFiles.IsTrue() || _spec["values"].IsTrue() || _spec["valuesFrom"].Items.Exists(r => r.ObjectKind != "Secret")));
+        bool MayHoldCounts(Value reference) =>
+            reference["targetPath"].IsNull
+            && (
+                reference.ObjectKind != "Secret"
+                || !(
+                    ofFiles.IsTrue()
+                    || _spec["values"].IsTrue()
+                    || _spec["valuesFrom"].Items.Exists(r => r.ObjectKind != "Secret")
+                )
+            );
     }
 
     /// <summary>Among the objects that are deployed with it; else the nearest in the tree that is of no other environment, where that is one.</summary>
     private Value SourceOf(Value reference)
     {
         var (name, own) = (reference["name"].Text, item.At!.Path);
-        var nearest = settings.Where(node => node["kind"]?.Text == reference.ObjectKind && node.Find("metadata", "name")?.Text == name
-                && (EnvironmentNames.NameIn(node.At.Path, "") is not { } environment || EnvironmentNames.AreSame(environment, EnvironmentNames.NameIn(own, "") ?? "")))
-            .GroupBy(node => node.At.Path.Split('/').AsSpan().CommonPrefixLength(own.Split('/'))).MaxBy(group => group.Key)?.ToList();
-        return beside.Concat(nearest is [var only] ? [YamlConversion.Plain.ToValue(only)] : [])
+        var nearest = settings
+            .Where(node =>
+                node["kind"]?.Text == reference.ObjectKind
+                && node.Find("metadata", "name")?.Text == name
+                && (
+                    EnvironmentNames.NameIn(node.At.Path, "") is not { } environment
+                    || EnvironmentNames.AreSame(environment, EnvironmentNames.NameIn(own, "") ?? "")
+                )
+            )
+            .GroupBy(node => node.At.Path.Split('/').AsSpan().CommonPrefixLength(own.Split('/')))
+            .MaxBy(group => group.Key)
+            ?.ToList();
+        return beside
+            .Concat(nearest is [var only] ? [YamlConversion.Plain.ToValue(only)] : [])
             .FirstOrDefault(o => o.ObjectKind == reference.ObjectKind && o.Name == name && o["sops"].IsNull, Value.Null);
     }
 
@@ -90,22 +164,45 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
         var source = SourceOf(reference);
         if (source.IsNull)
         {
-            rendering.Gaps.Add(new Gap(reference.At!, $"Flux: the values in {reference.ObjectKind} '{reference["name"].Text}' are not among the objects that are deployed with it.", ifAbsent));
+            rendering.Gaps.Add(
+                new Gap(
+                    reference.At!,
+                    $"Flux: the values in {reference.ObjectKind} '{reference["name"].Text}' are not among the objects that are deployed with it.",
+                    ifAbsent
+                )
+            );
         }
 
-        return source.ObjectKind != "Secret" ? source["data"]
-            : HelmValues.Overlay(source["data"].Copy(encoded => new TemplateFunctions(rendering.Budget).Call("b64dec", [encoded])), source["stringData"]);
+        return source.ObjectKind != "Secret"
+            ? source["data"]
+            : HelmValues.Overlay(
+                source["data"].Copy(encoded => new TemplateFunctions(rendering.Budget).Call("b64dec", [encoded])),
+                source["stringData"]
+            );
     }
 
     /// <summary>A variable that nobody sets stays as it is written, unless it has a default. That is not known to count where a ConfigMap is missing.</summary>
     private IEnumerable<Value> Substitute(IEnumerable<Value> objects, Rendering rendering)
     {
-        var variables = HelmValues.Overlay([.. _spec["postBuild"]["substituteFrom"].Items.Select(r => DataOf(r, rendering)), _spec["postBuild"]["substitute"]]);
-        var doubt = _spec["postBuild"]["substituteFrom"].Items.Exists(r => r.ObjectKind == "ConfigMap" && SourceOf(r).IsNull) ? new Doubt("a ConfigMap that is not in the scanned files may set it") : null;
-        return objects.Select(o => o.Copy(scalar => scalar.Data is string text && Variable().Replace(text, ValueOf) is var made && made != text
-            ? (scalar with { Data = YamlConversion.Resolve(made, isHelm: false) }).DependingOn(Variable().Matches(text).Any(m => variables[m.Groups[1].Value].IsNull) ? doubt : null) : scalar));
+        var variables = HelmValues.Overlay([
+            .. _spec["postBuild"]["substituteFrom"].Items.Select(r => DataOf(r, rendering)),
+            _spec["postBuild"]["substitute"],
+        ]);
+        var doubt = _spec["postBuild"]["substituteFrom"].Items.Exists(r => r.ObjectKind == "ConfigMap" && SourceOf(r).IsNull)
+            ? new Doubt("a ConfigMap that is not in the scanned files may set it")
+            : null;
+        return objects.Select(o =>
+            o.Copy(scalar =>
+                scalar.Data is string text && Variable().Replace(text, ValueOf) is var made && made != text
+                    ? (scalar with { Data = YamlConversion.Resolve(made, isHelm: false) }).DependingOn(
+                        Variable().Matches(text).Any(m => variables[m.Groups[1].Value].IsNull) ? doubt : null
+                    )
+                    : scalar
+            )
+        );
 
-        string ValueOf(Match match) => rendering.Budget.Walk(variables[match.Groups[1].Value]).Text ?? match.Groups[match.Groups[2].Success ? 2 : 0].Value;
+        string ValueOf(Match match) =>
+            rendering.Budget.Walk(variables[match.Groups[1].Value]).Text ?? match.Groups[match.Groups[2].Success ? 2 : 0].Value;
     }
 
     [GeneratedRegex(@"(?<!\$)\$\{(\w+)(?::?[=-]([^{}]*))?\}")]

@@ -16,13 +16,41 @@ internal static class HelmCommands
 
     private static readonly string[] WithValue =
     [
-        .. HelmValues.Options, "-f", "--values", "-n", "--namespace", "--version", "--timeout", "--history-max", "--description", "-l", "--labels", "-o", "--output", "--repo", "--username", "--password",
-        "--ca-file", "--cert-file", "--key-file", "--keyring", "--kubeconfig", "--kube-context", "--kube-apiserver", "--kube-token", "--kube-ca-file", "--kube-as-user", "--kube-as-group",
+        .. HelmValues.Options,
+        "-f",
+        "--values",
+        "-n",
+        "--namespace",
+        "--version",
+        "--timeout",
+        "--history-max",
+        "--description",
+        "-l",
+        "--labels",
+        "-o",
+        "--output",
+        "--repo",
+        "--username",
+        "--password",
+        "--ca-file",
+        "--cert-file",
+        "--key-file",
+        "--keyring",
+        "--kubeconfig",
+        "--kube-context",
+        "--kube-apiserver",
+        "--kube-token",
+        "--kube-ca-file",
+        "--kube-as-user",
+        "--kube-as-group",
     ];
 
     public static IEnumerable<(Deployment Deployment, SourcePosition At)> DeploymentsOf(FileSet files) =>
         from script in Script.With(files, "helm")
-        from command in script.Commands.Where(c => c.Words is ["helm", ..]).Select(c => (Words: c.Words.Skip(1), c.At)).Concat(TasksIn(script.File))
+        from command in script
+            .Commands.Where(c => c.Words is ["helm", ..])
+            .Select(c => (Words: c.Words.Skip(1), c.At))
+            .Concat(TasksIn(script.File))
         from deployment in OfArguments(command.Words, command.At, script, files)
         select (deployment, command.At);
 
@@ -30,11 +58,18 @@ internal static class HelmCommands
     private static List<(IEnumerable<string> Words, SourcePosition At)> TasksIn(ManifestFile file)
     {
         var tasks = new List<(IEnumerable<string>, SourcePosition)>();
-        foreach (var document in ScriptCommands.IsPipeline(file.Path) && file.Text.Contains("HelmDeploy@", StringComparison.Ordinal) ? file.Yaml.Documents : [])
+        foreach (
+            var document in ScriptCommands.IsPipeline(file.Path) && file.Text.Contains("HelmDeploy@", StringComparison.Ordinal)
+                ? file.Yaml.Documents
+                : []
+        )
         {
             Fields.VisitMaps(YamlConversion.Plain.ToValue(document), (_, step) =>
             {
-                if (step["task"].Text?.StartsWith("HelmDeploy@", StringComparison.Ordinal) == true && step["enabled"].Data is not false)
+                if (
+                    step["task"].Text?.StartsWith("HelmDeploy@", StringComparison.Ordinal) == true
+                    && step["enabled"].Data is not false
+                )
                 {
                     tasks.Add((ArgumentsOf(step["inputs"].Copy(input => Script.WithPlainVariables(input.Text ?? ""))), step.At!));
                 }
@@ -48,55 +83,93 @@ internal static class HelmCommands
     {
         return
         [
-            inputs["command"].Text ?? "", inputs["releaseName"].Text ?? "$", inputs["chartPath"].Or(inputs["chartName"]).Text ?? "$",
-            .. Option("-n", "namespace"), .. Option("-f", "valueFile"), .. Option("--set", "overrideValues"), .. CommandWords.Split((inputs["arguments"].Text ?? "").ReplaceLineEndings(" ")),
+            inputs["command"].Text ?? "",
+            inputs["releaseName"].Text ?? "$",
+            inputs["chartPath"].Or(inputs["chartName"]).Text ?? "$",
+            .. Option("-n", "namespace"),
+            .. Option("-f", "valueFile"),
+            .. Option("--set", "overrideValues"),
+            .. CommandWords.Split((inputs["arguments"].Text ?? "").ReplaceLineEndings(" ")),
         ];
 
         IEnumerable<string> Option(string option, string input) =>
-            (inputs[input].Text ?? "").Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).SelectMany(line => new[] { option, line });
+            (inputs[input].Text ?? "")
+                .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+                .SelectMany(line => new[] { option, line });
     }
 
-    private static IEnumerable<Deployment> OfArguments(IEnumerable<string> arguments, SourcePosition at, Script script, FileSet files)
+    private static IEnumerable<Deployment> OfArguments(
+        IEnumerable<string> arguments,
+        SourcePosition at,
+        Script script,
+        FileSet files
+    )
     {
-        string[] words = [.. arguments.SelectMany(word => word.Split('=', 2) is [var option, _] pair && WithValue.Contains(option) ? pair : [word])];
-        var given = words.Prepend("").Zip(words, (before, word) => (Option: WithValue.Contains(before) ? before : "", Word: word)).Where(w => !w.Word.StartsWith('-')).ToList();
+        string[] words =
+        [
+            .. arguments.SelectMany(word =>
+                word.Split('=', 2) is [var option, _] pair && WithValue.Contains(option) ? pair : [word]
+            ),
+        ];
+        var given = words
+            .Prepend("")
+            .Zip(words, (before, word) => (Option: WithValue.Contains(before) ? before : "", Word: word))
+            .Where(w => !w.Word.StartsWith('-'))
+            .ToList();
         var named = Given("-f", "--values").SelectMany(list => list.Split(',')).ToList();
-        if (Given("") is not ["install" or "upgrade", var name, var chart, .. var more] || !more.TrueForAll(word => word.StartsWith('$'))
-            || (named.Count == 0 && !IsForAnEnvironment(name)) || words.Any(w => w.Split('=')[0] is "--dry-run" or "--reuse-values"))
+        if (
+            Given("") is not ["install" or "upgrade", var name, var chart, .. var more]
+            || !more.TrueForAll(word => word.StartsWith('$'))
+            || (named.Count == 0 && !IsForAnEnvironment(name))
+            || words.Any(w => w.Split('=')[0] is "--dry-run" or "--reuse-values")
+        )
         {
             return [];
         }
 
         var isTrial = RootedPath.FileName(at.Path).Split('.', '-', '_').Any(Trials.Contains);
         return from reading in ReadingsOf(chart, named, script, files)
-               let gaps = GapsOf(reading).ToList()
-               where !isTrial || !gaps.Exists(gap => gap.IsError)
-               select OfReading(reading, gaps);
+            let gaps = GapsOf(reading).ToList()
+            where !isTrial || !gaps.Exists(gap => gap.IsError)
+            select OfReading(reading, gaps);
 
         Deployment OfReading(PathReading reading, List<Gap> gaps)
         {
             var (folder, release) = (reading.Places[chart], Script.Fill(name, reading));
             var values = named.Select(word => reading.Places.GetValueOrDefault(word)).OfType<string>().ToList();
-            var ns = Given("-n", "--namespace").Select(word => Script.Fill(word, reading)).LastOrDefault(word => !word.Contains('$'));
+            var ns = Given("-n", "--namespace")
+                .Select(word => Script.Fill(word, reading))
+                .LastOrDefault(word => !word.Contains('$'));
             return Deployment.OfChart(folder, new(chart, at), rendering =>
             {
                 rendering.Gaps.AddRange(gaps);
-                return new(release.Contains('$') ? new Chart(folder, rendering).Name.ToLowerInvariant() : release, ns, WithAssigned(rendering.ValuesIn("", values.Select(v => (Value)v))));
+                return new(
+                    release.Contains('$') ? new Chart(folder, rendering).Name.ToLowerInvariant() : release,
+                    ns,
+                    WithAssigned(rendering.ValuesIn("", values.Select(v => (Value)v)))
+                );
             }) with { Hints = [.. Enumerable.Reverse(values), Script.WithNamelessVariables(release), ns] };
         }
 
         IEnumerable<Gap> GapsOf(PathReading reading)
         {
             // A pipeline often writes the file of its secrets itself.
-            var lacking = named.Where(word => !reading.Places.ContainsKey(word)).ToLookup(word => word.Contains("secret", StringComparison.OrdinalIgnoreCase));
-            var open = lacking.Contains(false) ? "a file of values that is named here is not found in the scanned files"
+            var lacking = named
+                .Where(word => !reading.Places.ContainsKey(word))
+                .ToLookup(word => word.Contains("secret", StringComparison.OrdinalIgnoreCase));
+            var open =
+                lacking.Contains(false) ? "a file of values that is named here is not found in the scanned files"
                 : Given(HelmValues.Options).Exists(word => word.StartsWith('$')) ? "a variable says which values are set here"
                 : named.Count == 0 && script.IsOpen(chart, PathReading.None) ? "a variable names the chart that is installed here"
                 : null;
             return new[]
             {
-                open is null ? null : new Gap(at, $"Helm: {open}; 'inputs.manifests.helm' in spof.yml says what is deployed.", GapKind.Error),
-                lacking.Contains(true) ? new Gap(at, "Helm: the file of secrets that is named here is not in the scanned files.") : null,
+                open is null
+                    ? null
+                    : new Gap(at, $"Helm: {open}; 'inputs.manifests.helm' in spof.yml says what is deployed.", GapKind.Error),
+                lacking.Contains(true)
+                    ? new Gap(at, "Helm: the file of secrets that is named here is not in the scanned files.")
+                    : null,
                 more.Count > 0 ? new Gap(at, "Helm: the options that a variable adds here are not read.") : null,
             }.OfType<Gap>();
         }
@@ -104,15 +177,36 @@ internal static class HelmCommands
         List<string> Given(params string[] options) => [.. given.Where(g => options.Contains(g.Option)).Select(g => g.Word)];
 
         bool IsForAnEnvironment(string release) =>
-            EnvironmentNames.NameIn(Script.WithNamelessVariables(string.Join('/', [at.Path, release, .. Given("-n", "--namespace")])), "Production") is not null
-            || (Given(HelmValues.Options).Count > 0 && RootedPath.FileName(at.Path).Contains("deploy", StringComparison.OrdinalIgnoreCase));
+            EnvironmentNames.NameIn(
+                Script.WithNamelessVariables(string.Join('/', [at.Path, release, .. Given("-n", "--namespace")])),
+                "Production"
+            )
+                is not null
+            || (
+                Given(HelmValues.Options).Count > 0
+                && RootedPath.FileName(at.Path).Contains("deploy", StringComparison.OrdinalIgnoreCase)
+            );
 
         // What has no position yet comes from the command.
-        Value WithAssigned(Value all) => HelmValues.Options
-            .SelectMany(option => Given(option).Where(word => !word.StartsWith('$')), (option, word) => (option, word))
-            .Aggregate(all, (sum, next) => HelmValues.Assign(sum, next.option, Script.WithNamelessVariables(next.word).Replace("\\\"", "\"", StringComparison.Ordinal), _ => Doubt.StandIn))
-            .Copy(value => value.At is not null ? value
-                : value.Text?.Contains('$') == true ? new(Doubt.StandIn, at) { Unknown = new("a script fills it in") } : value with { At = at });
+        Value WithAssigned(Value all) =>
+            HelmValues
+                .Options.SelectMany(
+                    option => Given(option).Where(word => !word.StartsWith('$')),
+                    (option, word) => (option, word)
+                )
+                .Aggregate(all, (sum, next) =>
+                    HelmValues.Assign(
+                        sum,
+                        next.option,
+                        Script.WithNamelessVariables(next.word).Replace("\\\"", "\"", StringComparison.Ordinal),
+                        _ => Doubt.StandIn
+                    )
+                )
+                .Copy(value =>
+                    value.At is not null ? value
+                    : value.Text?.Contains('$') == true ? new(Doubt.StandIn, at) { Unknown = new("a script fills it in") }
+                    : value with { At = at }
+                );
     }
 
     /// <summary>Each has a place for the chart, and for the files that are found. A chart of which nothing is known is one that the values fit.</summary>
@@ -122,20 +216,54 @@ internal static class HelmCommands
         var readings = script.Read(chart, PathReading.None, folder => Chart.IsAt(folder, files), charts);
         if (readings.Count == 0 && script.IsOpen(chart, PathReading.None))
         {
-            readings = [.. WithValues([PathReading.None]).SelectMany(reading => script.Read(chart, reading, charts.Contains, []) is [_, ..] tied ? tied
-                : (values.Select(word => reading.Places.GetValueOrDefault(word)).FirstOrDefault(path => path is not null) is { } file ? ValuesFiles.ChartsFor(file, charts, files) : charts)
-                    .Select(folder => reading with { Places = reading.Places.SetItem(chart, folder) })).Take(Script.MaxReadings)];
+            readings =
+            [
+                .. WithValues([PathReading.None])
+                    .SelectMany(reading =>
+                        script.Read(chart, reading, charts.Contains, []) is [_, ..] tied
+                            ? tied
+                            : (
+                                values
+                                    .Select(word => reading.Places.GetValueOrDefault(word))
+                                    .FirstOrDefault(path => path is not null)
+                                    is { } file
+                                    ? ValuesFiles.ChartsFor(file, charts, files)
+                                    : charts
+                            ).Select(folder => reading with { Places = reading.Places.SetItem(chart, folder) })
+                    )
+                    .Take(Script.MaxReadings),
+            ];
         }
 
         return WithValues(readings);
 
-        List<PathReading> WithValues(List<PathReading> start) => values.Take(MaxFiles).Aggregate(start, (all, word) =>
-            [.. all.SelectMany(known => known.Places.ContainsKey(word) ? [known] : script.Read(word, known, files.Contains, Candidates(known)).DefaultIfEmpty(known)).Take(Script.MaxReadings)]);
+        List<PathReading> WithValues(List<PathReading> start) =>
+            values
+                .Take(MaxFiles)
+                .Aggregate(start, (all, word) =>
+                    [
+                        .. all.SelectMany(known =>
+                                known.Places.ContainsKey(word)
+                                    ? [known]
+                                    : script.Read(word, known, files.Contains, Candidates(known)).DefaultIfEmpty(known)
+                            )
+                            .Take(Script.MaxReadings),
+                    ]
+                );
 
         // "$TEMP/values.yaml" does not mean the defaults.
         IEnumerable<string> Candidates(PathReading known) =>
-            files.Paths.Where(path => (FileNames.IsYaml(path) || FileNames.IsJson(path)) && !Chart.IsPart(path, files)
-                && !(RootedPath.FileName(path) is "values.yaml" or "values.schema.json" or Chart.FileName && Chart.IsAt(RootedPath.Folder(path), files))) is var all
-            && known.Places.TryGetValue(chart, out var folder) ? Chart.FilesFor(folder, all, files) : all;
+            files.Paths.Where(path =>
+                (FileNames.IsYaml(path) || FileNames.IsJson(path))
+                && !Chart.IsPart(path, files)
+                && !(
+                    RootedPath.FileName(path) is "values.yaml" or "values.schema.json" or Chart.FileName
+                    && Chart.IsAt(RootedPath.Folder(path), files)
+                )
+            )
+                is var all
+            && known.Places.TryGetValue(chart, out var folder)
+                ? Chart.FilesFor(folder, all, files)
+                : all;
     }
 }

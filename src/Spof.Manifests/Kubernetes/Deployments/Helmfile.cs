@@ -17,26 +17,40 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering, Value? gi
     private const int MaxNesting = 20;
 
     public static bool IsAt(string path) =>
-        path.Replace(".gotmpl", "", StringComparison.Ordinal) is var plain && FileNames.IsYaml(plain)
-        && (RootedPath.FileName(plain).StartsWith("helmfile", StringComparison.Ordinal) || RootedPath.FileName(RootedPath.Folder(plain)) == "helmfile.d");
+        path.Replace(".gotmpl", "", StringComparison.Ordinal) is var plain
+        && FileNames.IsYaml(plain)
+        && (
+            RootedPath.FileName(plain).StartsWith("helmfile", StringComparison.Ordinal)
+            || RootedPath.FileName(RootedPath.Folder(plain)) == "helmfile.d"
+        );
 
     /// <exception cref="EvaluationException">A part fails.</exception>
     public IEnumerable<Deployment> Deployments() => Environments().DefaultIfEmpty(Default).SelectMany(Deployments);
 
     /// <summary>Its own; where it names none, those of the files that it nests.</summary>
-    private IEnumerable<string> Environments() => States(Default).FirstOrDefault(s => s["environments"].IsTrue())?["environments"].Entries.Keys
+    private IEnumerable<string> Environments() =>
+        States(Default).FirstOrDefault(s => s["environments"].IsTrue())?["environments"].Entries.Keys
         ?? Nested(Default, States(Default).LastOrDefault(Value.Null)).SelectMany(inner => inner.Environments()).Distinct();
 
     private IEnumerable<Deployment> Deployments(string environment)
     {
         var state = States(environment).LastOrDefault(Value.Null);
         var context = ContextOf(environment, state);
-        return Nested(environment, state).SelectMany(inner => inner.Deployments(environment)).Concat(
-            from stated in state["releases"].Items
-            let release = WithInherited(stated, state["templates"], 0)
-            where release["installed"].Data is not false && (release["condition"].Text is not { } condition || context["Values"].Find(condition).IsTrue())
-            select Deployment.OfChart(RootedPath.Resolve(file.Folder, release["chart"].Text ?? ""), release["chart"], own => ReleaseOf(release, context, own))
-                with { Variant = environment == Default ? null : environment });
+        return Nested(environment, state)
+            .SelectMany(inner => inner.Deployments(environment))
+            .Concat(
+                from stated in state["releases"].Items
+                let release = WithInherited(stated, state["templates"], 0)
+                where
+                    release["installed"].Data is not false
+                    && (release["condition"].Text is not { } condition || context["Values"].Find(condition).IsTrue())
+                select Deployment.OfChart(RootedPath.Resolve(file.Folder, release["chart"].Text ?? ""), release["chart"], own =>
+                    ReleaseOf(release, context, own)
+                ) with
+                {
+                    Variant = environment == Default ? null : environment,
+                }
+            );
     }
 
     /// <summary>One that is not in the tree is a gap, and the others go on.</summary>
@@ -45,13 +59,22 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering, Value? gi
         var nested = new List<Helmfile>();
         foreach (var entry in state["helmfiles"].Items)
         {
-            rendering.Budget.Spend(nesting < MaxNesting ? 10_000 : throw new EvaluationException($"Helmfiles nest deeper than {MaxNesting} levels", entry.At));
+            rendering.Budget.Spend(
+                nesting < MaxNesting
+                    ? 10_000
+                    : throw new EvaluationException($"Helmfiles nest deeper than {MaxNesting} levels", entry.At)
+            );
             rendering.Try(entry.At ?? file.Start, () =>
             {
                 var (path, values) = (entry["path"].Or(entry), Layers(entry["values"], ContextOf(environment, state), rendering));
                 var glob = GoRegex.Glob(RootedPath.Resolve(file.Folder, path.Text ?? "") ?? "");
-                nested.AddRange(rendering.Files.Paths.Where(p => p != file.Path && glob.IsMatch(p)).Select(p => rendering.Open("", p)).DefaultIfEmpty()
-                    .Select(inner => new Helmfile(inner ?? rendering.Open(file.Folder, path), rendering, values, nesting + 1)));
+                nested.AddRange(
+                    rendering
+                        .Files.Paths.Where(p => p != file.Path && glob.IsMatch(p))
+                        .Select(p => rendering.Open("", p))
+                        .DefaultIfEmpty()
+                        .Select(inner => new Helmfile(inner ?? rendering.Open(file.Folder, path), rendering, values, nesting + 1))
+                );
             });
         }
 
@@ -65,14 +88,23 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering, Value? gi
         Value[] layers =
         [
             .. from entry in release["inherit"].Items
-               let template = WithInherited(templates[entry["template"].Text ?? ""], templates, depth + 1)
-               select Value.MapOf(template.Entries.Where(e => !entry["except"].Items.Exists(field => field.Text == e.Key)).Select(e => (e.Key, e.Value))),
+            let template = WithInherited(templates[entry["template"].Text ?? ""], templates, depth + 1)
+            select Value.MapOf(
+                template
+                    .Entries.Where(e => !entry["except"].Items.Exists(field => field.Text == e.Key))
+                    .Select(e => (e.Key, e.Value))
+            ),
             release,
         ];
         var sum = HelmValues.Overlay(layers);
         foreach (var field in sum.Entries.Keys.Where(key => sum[key].Items.Count > 0).ToList())
         {
-            sum.Entries[field] = rendering.Budget.Walk(sum[field] with { Data = layers.SelectMany(layer => layer[field].Items).ToList() });
+            sum.Entries[field] = rendering.Budget.Walk(
+                sum[field] with
+                {
+                    Data = layers.SelectMany(layer => layer[field].Items).ToList(),
+                }
+            );
         }
 
         return sum;
@@ -93,33 +125,70 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering, Value? gi
     private Value ContextOf(string environment, Value state)
     {
         var bare = Value.MapOf(("Environment", Value.MapOf(("Name", environment))));
-        var values = HelmValues.Overlay(Layers(state["values"], bare, rendering), Layers(state["environments"][environment]["values"], bare, rendering), given ?? Value.Null);
-        return Value.MapOf(("Environment", Value.MapOf(("Name", environment), ("Values", values))), ("Values", values), ("StateValues", values));
+        var values = HelmValues.Overlay(
+            Layers(state["values"], bare, rendering),
+            Layers(state["environments"][environment]["values"], bare, rendering),
+            given ?? Value.Null
+        );
+        return Value.MapOf(
+            ("Environment", Value.MapOf(("Name", environment), ("Values", values))),
+            ("Values", values),
+            ("StateValues", values)
+        );
     }
 
     private HelmRelease ReleaseOf(Value release, Value context, Rendering own)
     {
-        var values = Layers(release["values"], HelmValues.Overlay(context, Value.MapOf(("Release", Value.MapOf(("Name", release["name"]), ("Namespace", release["namespace"]))))), own,
-            mayLack: release["missingFileHandler"].Text is not (null or "Error"));
-        release["set"].Items.ForEach(entry => HelmValues.Set(values, entry["name"].Text ?? "", entry["value"].Or(entry["values"])));
-        release["setString"].Items.ForEach(entry => HelmValues.Set(values, entry["name"].Text ?? "", entry["value"].Or(entry["values"]), asText: true));
+        var values = Layers(
+            release["values"],
+            HelmValues.Overlay(
+                context,
+                Value.MapOf(("Release", Value.MapOf(("Name", release["name"]), ("Namespace", release["namespace"]))))
+            ),
+            own,
+            mayLack: release["missingFileHandler"].Text is not (null or "Error")
+        );
+        release["set"]
+            .Items.ForEach(entry => HelmValues.Set(values, entry["name"].Text ?? "", entry["value"].Or(entry["values"])));
+        release["setString"]
+            .Items.ForEach(entry =>
+                HelmValues.Set(values, entry["name"].Text ?? "", entry["value"].Or(entry["values"]), asText: true)
+            );
         own.Gaps.AddRange(
             from field in new[] { "secrets", "strategicMergePatches", "jsonPatches", "valuesTemplate", "setTemplate" }
             where release[field].IsTrue()
-            select new Gap(release[field].At ?? file.Start, $"Helmfile: '{field}' of a release is not read.",
-                field != "secrets" && Chart.IsAt(RootedPath.Resolve(file.Folder, release["chart"].Text ?? ""), own.Files) ? GapKind.Error : GapKind.Unread));
+            select new Gap(
+                release[field].At ?? file.Start,
+                $"Helmfile: '{field}' of a release is not read.",
+                field != "secrets" && Chart.IsAt(RootedPath.Resolve(file.Folder, release["chart"].Text ?? ""), own.Files)
+                    ? GapKind.Error
+                    : GapKind.Unread
+            )
+        );
         return new(release["name"].Text ?? "", release["namespace"].Text, values);
     }
 
     /// <summary>Maps that stand in place, files, and files that are templates.</summary>
-    private Value Layers(Value list, Value context, Rendering own, bool mayLack = false) => HelmValues.Overlay(
-        from entry in list.Items
-        let path = entry.Text is null ? null : entry with { Data = new TemplateEngine(own.Budget).RenderText(entry, context).Text }
-        where path is null || !mayLack || own.Files.Contains(RootedPath.Resolve(file.Folder, path.Text!) ?? "")
-        select path is null ? entry
-            : path.Text!.EndsWith(".gotmpl", StringComparison.Ordinal) && own.Open(file.Folder, path) is var template ? Evaluate(new(template.Text, template.Start), context, own)
-            : own.ValuesIn(file.Folder, path));
+    private Value Layers(Value list, Value context, Rendering own, bool mayLack = false) =>
+        HelmValues.Overlay(
+            from entry in list.Items
+            let path = entry.Text is null
+                ? null
+                : entry with
+                {
+                    Data = new TemplateEngine(own.Budget).RenderText(entry, context).Text,
+                }
+            where path is null || !mayLack || own.Files.Contains(RootedPath.Resolve(file.Folder, path.Text!) ?? "")
+            select path is null ? entry
+            : path.Text!.EndsWith(".gotmpl", StringComparison.Ordinal) && own.Open(file.Folder, path) is var template
+                ? Evaluate(new(template.Text, template.Start), context, own)
+            : own.ValuesIn(file.Folder, path)
+        );
 
     private static Value Evaluate(Value text, Value context, Rendering own) =>
-        HelmValues.Overlay(YamlConversion.Parse(new TemplateEngine(own.Budget).RenderText(text, own.Budget.Walk(context).Copy()), isHelm: true).Select(d => own.Budget.Walk(d)));
+        HelmValues.Overlay(
+            YamlConversion
+                .Parse(new TemplateEngine(own.Budget).RenderText(text, own.Budget.Walk(context).Copy()), isHelm: true)
+                .Select(d => own.Budget.Walk(d))
+        );
 }

@@ -23,7 +23,10 @@ internal sealed class RenderedDeployment
     public RenderedDeployment(Deployment deployment, IEnumerable<Value> objects, Rendering rendering, SourcePosition at)
     {
         (Format, Folder, Rendering, At) = (deployment.Format, deployment.Folder, rendering, at);
-        Objects = [.. objects.Where(o => !KindCatalog.HasNoBearing(o.Group, o.ObjectKind)).Select(o => YamlConversion.ToYaml(o, at))];
+        Objects =
+        [
+            .. objects.Where(o => !KindCatalog.HasNoBearing(o.Group, o.ObjectKind)).Select(o => YamlConversion.ToYaml(o, at)),
+        ];
         Workloads = new(Objects);
     }
 
@@ -58,25 +61,42 @@ internal sealed class RenderedDeployment
     public Purpose Purpose => SideFolders.PurposeOf(Root.At.Path);
 
     /// <summary>Where a part fails, nobody knows what that would have deployed.</summary>
-    public IEnumerable<Gap> Gaps => Rendering.Gaps.Select(gap =>
-        gap with { Deploys = gap.Deploys ?? (gap.IsError ? Format : null), Subject = GapSubject.Rendering });
+    public IEnumerable<Gap> Gaps =>
+        Rendering.Gaps.Select(gap =>
+            gap with
+            {
+                Deploys = gap.Deploys ?? (gap.IsError ? Format : null),
+                Subject = GapSubject.Rendering,
+            }
+        );
 
     /// <summary>True for two forms of the same, which are not installed side by side. One chart or base may serve many services of an environment.</summary>
     public bool Excludes(RenderedDeployment other)
     {
         var areChosen = Choice != Choice.Convention && other.Choice != Choice.Convention;
-        var (own, others) = (EnvironmentNames.NameIn(Variant ?? "", "") ?? "", EnvironmentNames.NameIn(other.Variant ?? "", "") ?? "");
-        var areAlike = Choice == other.Choice && (Variant is null) == (other.Variant is null) && EnvironmentNames.AreSame(own, others);
+        var (own, others) = (
+            EnvironmentNames.NameIn(Variant ?? "", "") ?? "",
+            EnvironmentNames.NameIn(other.Variant ?? "", "") ?? ""
+        );
+        var areAlike =
+            Choice == other.Choice && (Variant is null) == (other.Variant is null) && EnvironmentNames.AreSame(own, others);
         return areChosen && areAlike ? Workloads.Ids.Overlaps(other.Workloads.Ids)
-            : Format != other.Format || (areChosen && Choice != Choice.User && other.Choice != Choice.User) ? Workloads.Resemble(other.Workloads)
-            : Workloads.Names.Overlaps(other.Workloads.Names) || (!areAlike && (Format == "Helm" ? Folder == other.Folder : Workloads.Files.Overlaps(other.Workloads.Files)));
+            : Format != other.Format || (areChosen && Choice != Choice.User && other.Choice != Choice.User)
+                ? Workloads.Resemble(other.Workloads)
+            : Workloads.Names.Overlaps(other.Workloads.Names)
+                || (!areAlike && (Format == "Helm" ? Folder == other.Folder : Workloads.Files.Overlaps(other.Workloads.Files)));
     }
 
     /// <param name="other">Another deployment.</param>
     /// <param name="exceptIn">A kind of object whose content may differ.</param>
-    public bool HasObjectsOf(RenderedDeployment other, string? exceptIn = null) => Objects.Count == other.Objects.Count && Objects.Zip(other.Objects).All(p =>
-        (exceptIn is not null && p.First["kind"]?.Text == exceptIn && p.Second["kind"]?.Text == exceptIn)
-        || YamlConversion.Plain.ToValue(p.First).IsSameAs(YamlConversion.Plain.ToValue(p.Second)));
+    public bool HasObjectsOf(RenderedDeployment other, string? exceptIn = null) =>
+        Objects.Count == other.Objects.Count
+        && Objects
+            .Zip(other.Objects)
+            .All(p =>
+                (exceptIn is not null && p.First["kind"]?.Text == exceptIn && p.Second["kind"]?.Text == exceptIn)
+                || YamlConversion.Plain.ToValue(p.First).IsSameAs(YamlConversion.Plain.ToValue(p.Second))
+            );
 }
 
 /// <summary>What tells whether two sets of objects deploy the same workloads.</summary>
@@ -86,13 +106,26 @@ internal sealed class WorkloadSet
 
     public WorkloadSet(IEnumerable<YamlNode> objects)
     {
-        var all = objects.Where(o => o["kind"]?.Text is { } kind
-            && (ObjectReader.IsController(kind) || kind == "CronJob" || OperatorCatalog.Find(KindCatalog.GroupOf(o["apiVersion"]?.Text ?? ""), kind) is not null)).ToList();
+        var all = objects
+            .Where(o =>
+                o["kind"]?.Text is { } kind
+                && (
+                    ObjectReader.IsController(kind)
+                    || kind == "CronJob"
+                    || OperatorCatalog.Find(KindCatalog.GroupOf(o["apiVersion"]?.Text ?? ""), kind) is not null
+                )
+            )
+            .ToList();
         Ids = [.. all.Select(o => (o.Find("metadata", "namespace")?.Text, o.Find("metadata", "name")?.Text))];
         Names = [.. Ids.Select(id => id.Name)];
         Files = [.. all.Select(o => o.At.Path)];
-        _ownImages = [.. all.Select(o => o.Find("spec", "template", "spec", "containers")?.Items.FirstOrDefault()?["image"]?.Text).OfType<string>()
-            .Where(image => ProductImages.ProductFromImage(image) is null).Select(ImageName.Short)];
+        _ownImages =
+        [
+            .. all.Select(o => o.Find("spec", "template", "spec", "containers")?.Items.FirstOrDefault()?["image"]?.Text)
+                .OfType<string>()
+                .Where(image => ProductImages.ProductFromImage(image) is null)
+                .Select(ImageName.Short),
+        ];
     }
 
     public HashSet<(string? Namespace, string? Name)> Ids { get; }

@@ -29,7 +29,11 @@ internal sealed partial class Script
     private Script(ManifestFile file)
     {
         (File, _text) = (file, BreakBeforeOption().Replace(WithPlainVariables(file.Text), " \\\n"));
-        _assigned = Assignment().Matches(_text).Select(m => (Name: m.Groups["name"].Value, m.Groups["value"].Value)).Distinct().ToLookup(a => a.Name, a => a.Value);
+        _assigned = Assignment()
+            .Matches(_text)
+            .Select(m => (Name: m.Groups["name"].Value, m.Groups["value"].Value))
+            .Distinct()
+            .ToLookup(a => a.Name, a => a.Value);
     }
 
     public ManifestFile File { get; }
@@ -37,7 +41,10 @@ internal sealed partial class Script
     /// <summary>A line that begins with an option goes on with the one before it, as in the folded texts of a pipeline.</summary>
     public IEnumerable<(string[] Words, SourcePosition At)> Commands =>
         from command in ScriptCommands.CommandsInFile(new(File.Path, _text, () => _text))
-        select (CommandWords.Split(command.Text).TakeWhile(word => word is not (['#' or '>' or '&', ..] or ['2', '>', ..])).ToArray(), command.At);
+        select (
+            CommandWords.Split(command.Text).TakeWhile(word => word is not (['#' or '>' or '&', ..] or ['2', '>', ..])).ToArray(),
+            command.At
+        );
 
     /// <summary>Those in which one of some words stands.</summary>
     public static IEnumerable<Script> With(FileSet files, params string[] words) =>
@@ -47,7 +54,8 @@ internal sealed partial class Script
         select new Script(file);
 
     /// <summary>What a pipeline or a shell fills in holds spaces and brackets, which would end the word or the command.</summary>
-    public static string WithPlainVariables(string text) => Expression().Replace(text, match => $"${{{NoWord().Replace(match.Groups["name"].Value.Trim(), "_")}}}");
+    public static string WithPlainVariables(string text) =>
+        Expression().Replace(text, match => $"${{{NoWord().Replace(match.Groups["name"].Value.Trim(), "_")}}}");
 
     /// <summary>Without the braces, which mean something in values.</summary>
     public static string WithNamelessVariables(string word) => Variable().Replace(word, "$$VARIABLE");
@@ -68,32 +76,52 @@ internal sealed partial class Script
     /// <summary>A reading for each of some places that a word may mean; none where it fits none, or would fit any.</summary>
     public List<PathReading> Read(string word, PathReading known, Func<string, bool> isPlace, IEnumerable<string> candidates)
     {
-        return Assigned(word, known).SelectMany(Fitting).Take(MaxReadings).ToList() is [_, ..] found ? found : [.. Fitting(known).Take(MaxReadings)];
+        return Assigned(word, known).SelectMany(Fitting).Take(MaxReadings).ToList() is [_, ..] found
+            ? found
+            : [.. Fitting(known).Take(MaxReadings)];
 
-        IEnumerable<PathReading> Fitting(PathReading form) => Fill(word, form).Replace('\\', '/') is var path && path.Contains('$')
-            ? Matching(word, path, form, candidates)
-            : new[] { File.Folder, "" }.Select(start => RootedPath.Resolve(start, path)).OfType<string>().Where(isPlace).Take(1).Select(place => form with { Places = form.Places.SetItem(word, place) });
+        IEnumerable<PathReading> Fitting(PathReading form) =>
+            Fill(word, form).Replace('\\', '/') is var path && path.Contains('$')
+                ? Matching(word, path, form, candidates)
+                : new[] { File.Folder, "" }
+                    .Select(start => RootedPath.Resolve(start, path))
+                    .OfType<string>()
+                    .Where(isPlace)
+                    .Take(1)
+                    .Select(place => form with { Places = form.Places.SetItem(word, place) });
     }
 
-    private static bool SaysNothing(string path) => path.Contains('$') && Variable().Replace(path, "").Trim('.', '/', '\\') is "" or "yaml" or "yml" or "json";
+    private static bool SaysNothing(string path) =>
+        path.Contains('$') && Variable().Replace(path, "").Trim('.', '/', '\\') is "" or "yaml" or "yml" or "json";
 
     /// <summary>Nobody knows in which folder the command runs, so that the end of a path has to fit. A variable at its start is a folder.</summary>
     private static IEnumerable<PathReading> Matching(string word, string path, PathReading known, IEnumerable<string> candidates)
     {
         var steps = path.Split('/').Where(step => step is not ("" or ".")).ToList();
-        var start = steps is [var first, _, ..] && Variable().Match(first) is var match && match.Length == first.Length ? match.Groups["name"].Value : null;
+        var start =
+            steps is [var first, _, ..] && Variable().Match(first) is var match && match.Length == first.Length
+                ? match.Groups["name"].Value
+                : null;
         var parts = Variable().Split(string.Join('/', steps.Skip(Math.Max(start is null ? 0 : 1, steps.LastIndexOf("..") + 1))));
         if (SaysNothing(path) || parts.Length > MaxVariables * 2 || path.Length > MaxPath)
         {
             return [];
         }
 
-        var pattern = new Regex($"^(?:(.*)/)?{string.Concat(parts.Select((part, i) => i % 2 == 0 ? Regex.Escape(part) : "([^/]+)"))}$", RegexOptions.NonBacktracking);
+        var pattern = new Regex(
+            $"^(?:(.*)/)?{string.Concat(parts.Select((part, i) => i % 2 == 0 ? Regex.Escape(part) : "([^/]+)"))}$",
+            RegexOptions.NonBacktracking
+        );
         return from place in candidates
-               let groups = pattern.Match(place).Groups
-               where groups[0].Success
-               let inner = known.Variables.SetItems(parts.Where((_, i) => i % 2 == 1).Select((name, i) => KeyValuePair.Create(name, groups[i + 2].Value)))
-               select new PathReading(start is null || steps.Contains("..") ? inner : inner.SetItem(start, "./" + groups[1].Value), known.Places.SetItem(word, place));
+            let groups = pattern.Match(place).Groups
+            where groups[0].Success
+            let inner = known.Variables.SetItems(
+                parts.Where((_, i) => i % 2 == 1).Select((name, i) => KeyValuePair.Create(name, groups[i + 2].Value))
+            )
+            select new PathReading(
+                start is null || steps.Contains("..") ? inner : inner.SetItem(start, "./" + groups[1].Value),
+                known.Places.SetItem(word, place)
+            );
     }
 
     /// <summary>Each job of a pipeline may assign something else.</summary>
@@ -108,8 +136,13 @@ internal sealed partial class Script
         return forms;
 
         IEnumerable<PathReading> Next(PathReading form) =>
-            Variable().Matches(Fill(word, form)).Select(m => m.Groups["name"].Value).FirstOrDefault(n => _assigned.Contains(n) && !form.Variables.ContainsKey(n)) is { } name
-                ? _assigned[name].Select(value => form with { Variables = form.Variables.Add(name, value) }) : [form];
+            Variable()
+                .Matches(Fill(word, form))
+                .Select(m => m.Groups["name"].Value)
+                .FirstOrDefault(n => _assigned.Contains(n) && !form.Variables.ContainsKey(n))
+                is { } name
+                ? _assigned[name].Select(value => form with { Variables = form.Variables.Add(name, value) })
+                : [form];
     }
 
     [GeneratedRegex(@"\$\{\{\s*(?:env\.|variables\.)?(?<name>[^{}\n]*)\}\}|\$\((?!helm )(?<name>[^()\n]*)\)")]
@@ -122,7 +155,10 @@ internal sealed partial class Script
     private static partial Regex Variable();
 
     /// <summary>As shells, Make and the maps and lists of pipelines write it.</summary>
-    [GeneratedRegex("""^[ \t]*(?:- name: (?<name>\w+)\s+value: |(?:export |readonly |local |\$)?(?<name>\w+)(?: ?:?= ?|: ))["']?(?<value>[^"'\s]{1,200})["']?[ \t\r]*(?:#.*)?$""", RegexOptions.Multiline)]
+    [GeneratedRegex(
+        """^[ \t]*(?:- name: (?<name>\w+)\s+value: |(?:export |readonly |local |\$)?(?<name>\w+)(?: ?:?= ?|: ))["']?(?<value>[^"'\s]{1,200})["']?[ \t\r]*(?:#.*)?$""",
+        RegexOptions.Multiline
+    )]
     private static partial Regex Assignment();
 
     [GeneratedRegex(@"(?<=[^\\`^\s])[ \t\r]*\n(?=[ \t]+(--\w|-[fnk] ))")]

@@ -14,18 +14,26 @@ internal static class Skaffold
     public static IEnumerable<Deployment> DeploymentsOf(Value configuration, FileSet files)
     {
         var folder = RootedPath.Folder(configuration.At!.Path);
-        return OfStages(configuration, folder, files).Concat(
-            from profile in configuration["profiles"].Items
-            let changed = WithProfile(configuration, profile)
-            where !Stages.All(stage => changed[stage].IsSameAs(configuration[stage]))
-            from deployment in OfStages(changed, folder, files)
-            select deployment with { Variant = profile["name"].Text });
+        return OfStages(configuration, folder, files)
+            .Concat(
+                from profile in configuration["profiles"].Items
+                let changed = WithProfile(configuration, profile)
+                where !Stages.All(stage => changed[stage].IsSameAs(configuration[stage]))
+                from deployment in OfStages(changed, folder, files)
+                select deployment with
+                {
+                    Variant = profile["name"].Text,
+                }
+            );
     }
 
     private static Value WithProfile(Value configuration, Value profile)
     {
         var changed = HelmValues.Overlay(configuration, profile);
-        foreach (var patch in profile["patches"].Items.Where(p => p["from"].IsNull && Stages.Contains(p["path"].Text?.Split('/').ElementAtOrDefault(1))))
+        foreach (
+            var patch in profile["patches"]
+                .Items.Where(p => p["from"].IsNull && Stages.Contains(p["path"].Text?.Split('/').ElementAtOrDefault(1)))
+        )
         {
             Patches.Apply(changed, HelmValues.Overlay(Value.MapOf(("op", "replace")), patch));
         }
@@ -34,16 +42,21 @@ internal static class Skaffold
     }
 
     private static IEnumerable<Deployment> OfStages(Value configuration, string folder, FileSet files) =>
-    [
-        .. from release in Stages.SelectMany(stage => configuration[stage]["helm"]["releases"].Items)
-           select Deployment.OfChart(
-               release["chartPath"].Text is { } path ? RootedPath.Resolve(folder, path) : null, release["chartPath"].Or(release["remoteChart"]), rendering => ReleaseOf(release, folder, rendering))
-               with { Hints = release["valuesFiles"].Items.Select(f => f.Text).Reverse() },
-        .. from path in Stages.SelectMany(stage => configuration[stage]["kustomize"]["paths"].Items)
-           let overlay = RootedPath.Resolve(folder, path.Text ?? "")
-           where KustomizeBuild.FileIn(overlay, files) is not null
-           select Deployment.OfOverlay(overlay, path.At!),
-    ];
+        [
+            .. from release in Stages.SelectMany(stage => configuration[stage]["helm"]["releases"].Items)
+            select Deployment.OfChart(
+                release["chartPath"].Text is { } path ? RootedPath.Resolve(folder, path) : null,
+                release["chartPath"].Or(release["remoteChart"]),
+                rendering => ReleaseOf(release, folder, rendering)
+            ) with
+            {
+                Hints = release["valuesFiles"].Items.Select(f => f.Text).Reverse(),
+            },
+            .. from path in Stages.SelectMany(stage => configuration[stage]["kustomize"]["paths"].Items)
+            let overlay = RootedPath.Resolve(folder, path.Text ?? "")
+            where KustomizeBuild.FileIn(overlay, files) is not null
+            select Deployment.OfOverlay(overlay, path.At!),
+        ];
 
     private static HelmRelease ReleaseOf(Value release, string folder, Rendering rendering)
     {
@@ -55,6 +68,9 @@ internal static class Skaffold
 
         return new(release["name"].Text ?? "", release["namespace"].Text, values);
 
-        static Value Filled(Value value) => value.Text?.Contains("{{", StringComparison.Ordinal) == true ? new(Doubt.StandIn, value.At) { Unknown = new("Skaffold fills it in") } : value;
+        static Value Filled(Value value) =>
+            value.Text?.Contains("{{", StringComparison.Ordinal) == true
+                ? new(Doubt.StandIn, value.At) { Unknown = new("Skaffold fills it in") }
+                : value;
     }
 }

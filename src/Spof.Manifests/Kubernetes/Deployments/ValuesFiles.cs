@@ -10,32 +10,74 @@ namespace Spof.Manifests.Kubernetes.Deployments;
 internal static partial class ValuesFiles
 {
     /// <summary>What the name of a file says beside that it holds values.</summary>
-    public static string VariantIn(string name) => string.Concat((FileNames.IsYaml(name) || FileNames.IsJson(name) ? name[..name.LastIndexOf('.')] : name).Split("values")).Trim('.', '-', '_', '/');
+    public static string VariantIn(string name) =>
+        string.Concat((FileNames.IsYaml(name) || FileNames.IsJson(name) ? name[..name.LastIndexOf('.')] : name).Split("values"))
+            .Trim('.', '-', '_', '/');
 
     /// <summary>Files in a chart that are called values, and anywhere those of the environment that is asked about. Files of secrets are no variants, nor those in <c>ci</c> that test a chart.</summary>
     /// <param name="charts">Folders of the charts.</param>
     /// <param name="used">Files that something has taken already.</param>
     /// <param name="reading">The scan, which is told of values that fit several charts.</param>
-    public static IEnumerable<(string Chart, string Path, string Variant)> Find(string[] charts, HashSet<string> used, ManifestReading reading)
+    public static IEnumerable<(string Chart, string Path, string Variant)> Find(
+        string[] charts,
+        HashSet<string> used,
+        ManifestReading reading
+    )
     {
         var files = reading.Files;
         var known = charts.ToDictionary(chart => chart, chart => new Lazy<HashSet<string>>(() => KeysOfChart(chart, files)));
-        foreach (var path in files.Paths.Where(p => charts.Length > 0 && MayHoldValues(p) && !RootedPath.FileName(p).Contains("secret", StringComparison.Ordinal) && !Chart.IsPart(p, files)))
+        foreach (
+            var path in files.Paths.Where(p =>
+                charts.Length > 0
+                && MayHoldValues(p)
+                && !RootedPath.FileName(p).Contains("secret", StringComparison.Ordinal)
+                && !Chart.IsPart(p, files)
+            )
+        )
         {
             var around = RootedPath.FoldersAround(path).LastOrDefault(folder => Chart.IsAt(folder, files));
             var name = path[RootedPath.Join(around ?? "", "").Length..path.LastIndexOf('.')];
-            if (around is not null && name.Split("values") is ["", [_, _, ..]] or [[.., '.' or '-' or '_'], ""] && name.Split('/') is [_] or ["values", _])
+            if (
+                around is not null
+                && name.Split("values") is ["", [_, _, ..]] or [[.., '.' or '-' or '_'], ""]
+                && name.Split('/') is [_] or ["values", _]
+            )
             {
                 yield return (around, path, VariantIn(name));
             }
-            else if (!used.Contains(path) && (around is null || !name.StartsWith("ci/", StringComparison.Ordinal))
-                && EnvironmentNames.NameIn(name, reading.Environment) is { } environment && EnvironmentNames.AreSame(environment, reading.Environment))
+            else if (
+                !used.Contains(path)
+                && (around is null || !name.StartsWith("ci/", StringComparison.Ordinal))
+                && EnvironmentNames.NameIn(name, reading.Environment) is { } environment
+                && EnvironmentNames.AreSame(environment, reading.Environment)
+            )
             {
-                var fitting = Fitting(path, around is null ? charts : [around], chart => known.GetValueOrDefault(chart)?.Value ?? [], files);
-                reading.AddGaps(fitting.Length > 1 ? [new Gap(new(path, 1), "Helm: these values fit several charts, and were given to none; 'inputs.manifests.helm' in spof.yml says to which.")] : []);
+                var fitting = Fitting(
+                    path,
+                    around is null ? charts : [around],
+                    chart => known.GetValueOrDefault(chart)?.Value ?? [],
+                    files
+                );
+                reading.AddGaps(
+                    fitting.Length > 1
+                        ?
+                        [
+                            new Gap(
+                                new(path, 1),
+                                "Helm: these values fit several charts, and were given to none; 'inputs.manifests.helm' in spof.yml says to which."
+                            ),
+                        ]
+                        : []
+                );
                 if (fitting is [var chart])
                 {
-                    yield return (chart, path, name.Split('/').Select(VariantIn).Last(step => EnvironmentNames.NameIn(step, reading.Environment) is not null));
+                    yield return (
+                        chart,
+                        path,
+                        name.Split('/')
+                            .Select(VariantIn)
+                            .Last(step => EnvironmentNames.NameIn(step, reading.Environment) is not null)
+                    );
                 }
             }
         }
@@ -43,36 +85,71 @@ internal static partial class ValuesFiles
 
     /// <summary>The chart that a file of values lies in, else those that it fits.</summary>
     public static string[] ChartsFor(string path, string[] charts, FileSet files) =>
-        RootedPath.FoldersAround(path).LastOrDefault(charts.Contains) is { Length: > 0 } around ? [around] : Fitting(path, charts, chart => KeysOfChart(chart, files), files);
+        RootedPath.FoldersAround(path).LastOrDefault(charts.Contains) is { Length: > 0 } around
+            ? [around]
+            : Fitting(path, charts, chart => KeysOfChart(chart, files), files);
 
     /// <summary>Most JSON that is named after an environment holds the settings of a program.</summary>
     private static bool MayHoldValues(string path) =>
-        FileNames.IsYaml(path) || (FileNames.IsJson(path) && path.Contains("values", StringComparison.Ordinal) && !path.EndsWith(".schema.json", StringComparison.Ordinal));
+        FileNames.IsYaml(path)
+        || (
+            FileNames.IsJson(path)
+            && path.Contains("values", StringComparison.Ordinal)
+            && !path.EndsWith(".schema.json", StringComparison.Ordinal)
+        );
 
     /// <summary>The charts that know half of the keys of a file at least; of several, those that its path names, and then the nearest.</summary>
     private static string[] Fitting(string path, string[] charts, Func<string, HashSet<string>> keysOf, FileSet files)
     {
         var keys = KeysIn(path, files);
-        if (keys.Length == 0 || keys.Contains("apiVersion") || ComposeFileName.Parse(RootedPath.FileName(path)) is not null || ScriptCommands.IsPipeline(path))
+        if (
+            keys.Length == 0
+            || keys.Contains("apiVersion")
+            || ComposeFileName.Parse(RootedPath.FileName(path)) is not null
+            || ScriptCommands.IsPipeline(path)
+        )
         {
             return [];
         }
 
-        return [.. charts.Where(chart => SideFolders.PurposeOf(path) <= SideFolders.PurposeOf(chart + "/") && keys.Count(keysOf(chart).Contains) * 2 >= keys.Length)
-            .GroupBy(chart => (RootedPath.FileName(chart) is var own && path.Contains(own, StringComparison.Ordinal) ? own.Length : 0, chart.Split('/').AsSpan().CommonPrefixLength(path.Split('/'))))
-            .MaxBy(group => group.Key)?.AsEnumerable() ?? []];
+        return
+        [
+            .. charts
+                .Where(chart =>
+                    SideFolders.PurposeOf(path) <= SideFolders.PurposeOf(chart + "/")
+                    && keys.Count(keysOf(chart).Contains) * 2 >= keys.Length
+                )
+                .GroupBy(chart =>
+                    (
+                        RootedPath.FileName(chart) is var own && path.Contains(own, StringComparison.Ordinal) ? own.Length : 0,
+                        chart.Split('/').AsSpan().CommonPrefixLength(path.Split('/'))
+                    )
+                )
+                .MaxBy(group => group.Key)
+                ?.AsEnumerable()
+                ?? [],
+        ];
     }
 
     /// <summary>Those that have a default, those that a template asks for, and the names of its sub-charts.</summary>
     private static HashSet<string> KeysOfChart(string chart, FileSet files) =>
-    [
-        .. KeysIn(RootedPath.Join(chart, "values.yaml"), files),
-        .. files.In(RootedPath.Join(chart, "templates")).SelectMany(path => KeyOfValues().Matches(files.Open(path)?.Text ?? "")).Select(match => match.Groups[1].Value),
-        .. (files.Open(RootedPath.Join(chart, Chart.FileName))?.Yaml.Documents.FirstOrDefault()?["dependencies"]?.Items ?? []).Select(d => (d["alias"] ?? d["name"])?.Text).OfType<string>(),
-        .. files.In(RootedPath.Join(chart, "charts")).Where(path => RootedPath.FileName(path) == Chart.FileName).Select(path => RootedPath.FileName(RootedPath.Folder(path))),
-    ];
+        [
+            .. KeysIn(RootedPath.Join(chart, "values.yaml"), files),
+            .. files
+                .In(RootedPath.Join(chart, "templates"))
+                .SelectMany(path => KeyOfValues().Matches(files.Open(path)?.Text ?? ""))
+                .Select(match => match.Groups[1].Value),
+            .. (files.Open(RootedPath.Join(chart, Chart.FileName))?.Yaml.Documents.FirstOrDefault()?["dependencies"]?.Items ?? [])
+                .Select(d => (d["alias"] ?? d["name"])?.Text)
+                .OfType<string>(),
+            .. files
+                .In(RootedPath.Join(chart, "charts"))
+                .Where(path => RootedPath.FileName(path) == Chart.FileName)
+                .Select(path => RootedPath.FileName(RootedPath.Folder(path))),
+        ];
 
-    private static string[] KeysIn(string path, FileSet files) => [.. (files.Open(path)?.Yaml.Documents.FirstOrDefault()?.Entries ?? []).Select(e => e.Key)];
+    private static string[] KeysIn(string path, FileSet files) =>
+        [.. (files.Open(path)?.Yaml.Documents.FirstOrDefault()?.Entries ?? []).Select(e => e.Key)];
 
     [GeneratedRegex(@"\.Values\.(\w+)")]
     private static partial Regex KeyOfValues();

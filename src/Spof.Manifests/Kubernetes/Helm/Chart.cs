@@ -22,11 +22,23 @@ internal sealed class Chart
     {
         (Folder, _rendering, _packed) = (folder, rendering, packed);
         var prefix = RootedPath.Join(folder, "");
-        Names = [.. (packed?.Keys.Where(p => p.StartsWith(prefix, StringComparison.Ordinal)) ?? rendering.Files.ThroughLinks(folder)).Select(p => p[prefix.Length..]).Order(StringComparer.Ordinal)];
+        Names =
+        [
+            .. (packed?.Keys.Where(p => p.StartsWith(prefix, StringComparison.Ordinal)) ?? rendering.Files.ThroughLinks(folder))
+                .Select(p => p[prefix.Length..])
+                .Order(StringComparer.Ordinal),
+        ];
         rendering.Budget.Spend(1000 + Names.Length);
-        string[] ignored = [.. (Open(".helmignore")?.Text.Split('\n') ?? []).Select(line => line.Trim().TrimEnd('/')).Where(line => line is [not ('#' or '!'), ..])];
+        string[] ignored =
+        [
+            .. (Open(".helmignore")?.Text.Split('\n') ?? [])
+                .Select(line => line.Trim().TrimEnd('/'))
+                .Where(line => line is [not ('#' or '!'), ..]),
+        ];
         rendering.Budget.Spend((long)ignored.Length * Names.Length / 10);
-        Names = Array.FindAll(Names, name => !name.StartsWith("templates/", StringComparison.Ordinal) || !ignored.Any(pattern => Matches(pattern, name)));
+        Names = Array.FindAll(Names, name =>
+            !name.StartsWith("templates/", StringComparison.Ordinal) || !ignored.Any(pattern => Matches(pattern, name))
+        );
         Metadata = Read(FileName, isHelm: false);
     }
 
@@ -41,16 +53,22 @@ internal sealed class Chart
 
     public bool IsLibrary => Metadata["type"].Text == "library";
 
-    public List<Value> Dependencies => Metadata["dependencies"].Or(Read("requirements.yaml", isHelm: false)["dependencies"]).Items;
+    public List<Value> Dependencies =>
+        Metadata["dependencies"].Or(Read("requirements.yaml", isHelm: false)["dependencies"]).Items;
 
-    public static bool IsAt(string? folder, FileSet files) => folder is not null && files.Contains(RootedPath.Join(folder, FileName));
+    public static bool IsAt(string? folder, FileSet files) =>
+        folder is not null && files.Contains(RootedPath.Join(folder, FileName));
 
     /// <summary>The folders of the charts that are no part of another one.</summary>
-    public static string[] AllIn(FileSet files) => [.. files.Paths.Where(p => RootedPath.FileName(p) == FileName && !IsPart(p, files)).Select(RootedPath.Folder)];
+    public static string[] AllIn(FileSet files) =>
+        [.. files.Paths.Where(p => RootedPath.FileName(p) == FileName && !IsPart(p, files)).Select(RootedPath.Folder)];
 
     /// <summary>Further down in a tree <c>test</c> is taken for an environment, but not at the top of a chart.</summary>
-    public static bool IsTest(string path, FileSet files) => SideFolders.PurposeOf(path) == Purpose.Product
-        && RootedPath.FoldersAround(path).Any(folder => RootedPath.FileName(folder) == "test" && IsAt(RootedPath.Folder(folder), files));
+    public static bool IsTest(string path, FileSet files) =>
+        SideFolders.PurposeOf(path) == Purpose.Product
+        && RootedPath
+            .FoldersAround(path)
+            .Any(folder => RootedPath.FileName(folder) == "test" && IsAt(RootedPath.Folder(folder), files));
 
     /// <summary>Those of some files that lie in this chart or in none.</summary>
     public static IEnumerable<string> FilesFor(string chart, IEnumerable<string> paths, FileSet files) =>
@@ -58,43 +76,81 @@ internal sealed class Chart
 
     /// <summary>True for a file among the templates, definitions or sub-charts of a chart, which means nothing by itself.</summary>
     public static bool IsPart(string path, FileSet files) =>
-        RootedPath.FoldersAround(path).Any(folder => RootedPath.FileName(folder) is "templates" or "charts" or "crds" && IsAt(RootedPath.Folder(folder), files));
+        RootedPath
+            .FoldersAround(path)
+            .Any(folder =>
+                RootedPath.FileName(folder) is "templates" or "charts" or "crds" && IsAt(RootedPath.Folder(folder), files)
+            );
 
     /// <summary>Null where it has no such file.</summary>
     public ManifestFile? Open(string name)
     {
         var path = RootedPath.Join(Folder, name);
         return _packed is null ? _rendering.Open(_rendering.Files.Real(path))
-            : _packed.TryGetValue(path, out var bytes) && new StreamReader(new MemoryStream(bytes)).ReadToEnd() is var text ? new(path, text, () => text) : null;
+            : _packed.TryGetValue(path, out var bytes) && new StreamReader(new MemoryStream(bytes)).ReadToEnd() is var text
+                ? new(path, text, () => text)
+            : null;
     }
 
     /// <summary>A new copy of the map in one of its files; an empty one where there is none.</summary>
-    public Value Read(string name, bool isHelm = true) => HelmValues.Overlay(Open(name) is { } file ? _rendering.Documents(file, isHelm) : []);
+    public Value Read(string name, bool isHelm = true) =>
+        HelmValues.Overlay(Open(name) is { } file ? _rendering.Documents(file, isHelm) : []);
 
     /// <summary>The charts in its folder <c>charts</c>, and those of the tree that a dependency names by its path.</summary>
     public List<Chart> SubCharts()
     {
         var charts = new List<Chart>();
-        foreach (var name in Names.Where(n => n.Split('/') is ["charts", [not ('_' or '.'), ..], FileName] or ["charts", [.., '.', 't', 'g', 'z']]))
+        foreach (
+            var name in Names.Where(n =>
+                n.Split('/') is ["charts", [not ('_' or '.'), ..], FileName] or ["charts", [.., '.', 't', 'g', 'z']]
+            )
+        )
         {
             var path = _rendering.Files.Real(RootedPath.Join(Folder, name));
-            _rendering.Try(new(path, 1), () => charts.Add(RootedPath.FileName(name) == FileName ? new(RootedPath.Folder(path), _rendering, _packed) : new(path, _rendering, Unpack(path))));
+            _rendering.Try(new(path, 1), () =>
+                charts.Add(
+                    RootedPath.FileName(name) == FileName
+                        ? new(RootedPath.Folder(path), _rendering, _packed)
+                        : new(path, _rendering, Unpack(path))
+                )
+            );
         }
 
-        var local = Dependencies.Where(d => !charts.Exists(c => c.Name == d["name"].Text)).Select(d => d["repository"].Text?.Split("file://") is ["", var path] ? RootedPath.Resolve(Folder, path) : null);
-        return [.. charts.Concat(local.Distinct().Where(folder => IsAt(folder, _rendering.Files)).Select(folder => new Chart(folder!, _rendering))).DistinctBy(c => c.Name)];
+        var local = Dependencies
+            .Where(d => !charts.Exists(c => c.Name == d["name"].Text))
+            .Select(d => d["repository"].Text?.Split("file://") is ["", var path] ? RootedPath.Resolve(Folder, path) : null);
+        return
+        [
+            .. charts
+                .Concat(
+                    local
+                        .Distinct()
+                        .Where(folder => IsAt(folder, _rendering.Files))
+                        .Select(folder => new Chart(folder!, _rendering))
+                )
+                .DistinctBy(c => c.Name),
+        ];
     }
 
     /// <summary>A pattern with a slash starts at the chart; another one means a file or folder anywhere.</summary>
-    private static bool Matches(string pattern, string name) => (pattern.Contains('/') ? RootedPath.FoldersAround(name).Append(name).Where(p => p.Count('/') == pattern.TrimStart('/').Count('/')) : name.Split('/'))
-        .Any(part => System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(pattern.TrimStart('/'), part, ignoreCase: false));
+    private static bool Matches(string pattern, string name) =>
+        (
+            pattern.Contains('/')
+                ? RootedPath.FoldersAround(name).Append(name).Where(p => p.Count('/') == pattern.TrimStart('/').Count('/'))
+                : name.Split('/')
+        ).Any(part =>
+            System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(pattern.TrimStart('/'), part, ignoreCase: false)
+        );
 
     /// <summary>Into memory: nothing is written, so that no name in it leads anywhere.</summary>
     private Dictionary<string, byte[]> Unpack(string path)
     {
         try
         {
-            using var zipped = new GZipStream(_packed is null ? _rendering.Files.OpenBytes(path) : new MemoryStream(_packed[path]), CompressionMode.Decompress);
+            using var zipped = new GZipStream(
+                _packed is null ? _rendering.Files.OpenBytes(path) : new MemoryStream(_packed[path]),
+                CompressionMode.Decompress
+            );
             using var unzipped = new MemoryStream();
             var buffer = new byte[65536];
             while (zipped.Read(buffer) is > 0 and var length)
@@ -108,7 +164,11 @@ internal sealed class Chart
             var files = new Dictionary<string, byte[]>();
             while (archive.GetNextEntry() is { } entry)
             {
-                if (entry.DataStream is { } data && entry.Name.Split('/', 2) is [_, var inner] && RootedPath.Resolve("", inner) is { } name)
+                if (
+                    entry.DataStream is { } data
+                    && entry.Name.Split('/', 2) is [_, var inner]
+                    && RootedPath.Resolve("", inner) is { } name
+                )
                 {
                     data.ReadExactly(files[$"{path}/{name}"] = new byte[Math.Min(entry.Length, unzipped.Length)]);
                 }
@@ -116,7 +176,16 @@ internal sealed class Chart
 
             return files;
         }
-        catch (Exception broken) when (broken is IOException or InvalidDataException or UnauthorizedAccessException or FormatException or NotSupportedException or OverflowException or InvalidOperationException)
+        catch (Exception broken)
+            when (broken
+                    is IOException
+                        or InvalidDataException
+                        or UnauthorizedAccessException
+                        or FormatException
+                        or NotSupportedException
+                        or OverflowException
+                        or InvalidOperationException
+            )
         {
             throw new EvaluationException("the archive cannot be read");
         }

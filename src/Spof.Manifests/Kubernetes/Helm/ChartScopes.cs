@@ -17,13 +17,15 @@ internal sealed record ChartScope(Chart? Chart, Value Dependency, Value Values, 
 internal sealed class ChartScopes(Budget budget)
 {
     private const int MaxDepth = 16;
-    private const string VersionsDiffer = "whether null removes the default of a sub-chart here depends on the version of Helm (3.16, 3.17 and 4.2 differ)";
+    private const string VersionsDiffer =
+        "whether null removes the default of a sub-chart here depends on the version of Helm (3.16, 3.17 and 4.2 differ)";
 
     /// <summary>Nulls for a sub-chart that its parent states (true) or that stand over a value of its parent (false).</summary>
     private readonly Dictionary<Value, bool> _disputed = new(ReferenceEqualityComparer.Instance);
 
     /// <exception cref="EvaluationException">A limit is passed.</exception>
-    public ChartScope Resolve(Chart chart, Value given) => Resolve(chart, Value.MapOf(("name", chart.Name)), given.Copy(), Value.Null, 0);
+    public ChartScope Resolve(Chart chart, Value given) =>
+        Resolve(chart, Value.MapOf(("name", chart.Name)), given.Copy(), Value.Null, 0);
 
     private ChartScope Resolve(Chart? chart, Value entry, Value values, Value tags, int depth)
     {
@@ -33,9 +35,16 @@ internal sealed class ChartScopes(Budget budget)
             return scope;
         }
 
-        var (charts, listed) = (depth < MaxDepth ? chart.SubCharts() : throw new EvaluationException("charts depend on each other in a circle", entry.At), chart.Dependencies);
-        var children = listed.Concat(charts.Where(c => !listed.Exists(d => d["name"].Text == c.Name)).Select(c => Value.MapOf(("name", c.Name))))
-            .Select(d => new ChartScope(charts.Find(c => c.Name == d["name"].Text), d, Value.Null, [])).ToList();
+        var (charts, listed) = (
+            depth < MaxDepth
+                ? chart.SubCharts()
+                : throw new EvaluationException("charts depend on each other in a circle", entry.At),
+            chart.Dependencies
+        );
+        var children = listed
+            .Concat(charts.Where(c => !listed.Exists(d => d["name"].Text == c.Name)).Select(c => Value.MapOf(("name", c.Name))))
+            .Select(d => new ChartScope(charts.Find(c => c.Name == d["name"].Text), d, Value.Null, []))
+            .ToList();
         foreach (var (key, fallback) in chart.Read("values.yaml").Entries)
         {
             Fill(values, key, fallback, isForSubChart: children.Exists(c => c.Name == key));
@@ -56,15 +65,26 @@ internal sealed class ChartScopes(Budget budget)
 
     /// <summary>The first condition that is a boolean decides; else any tag that is on, or that none is off.</summary>
     private static bool IsEnabled(Value dependency, Value values, Value tags) =>
-        (dependency["condition"].Text ?? "").Split(',').Select(path => values.Find(path.Trim()).Data as bool?).FirstOrDefault(on => on is not null)
-        ?? dependency["tags"].Items.Max(tag => tags[tag.Text ?? ""].Data as bool?) ?? true;
+        (dependency["condition"].Text ?? "")
+            .Split(',')
+            .Select(path => values.Find(path.Trim()).Data as bool?)
+            .FirstOrDefault(on => on is not null)
+        ?? dependency["tags"].Items.Max(tag => tags[tag.Text ?? ""].Data as bool?)
+        ?? true;
 
     private void Import(ChartScope child, Value values)
     {
         foreach (var import in child.Dependency["import-values"].Items)
         {
-            var into = (import["parent"].Text ?? "").Split('.', Budget.MaxDepth, StringSplitOptions.RemoveEmptyEntries).Aggregate(values, (at, key) => at.Section(key));
-            foreach (var (key, value) in budget.Walk(child.Values.Find(import["child"].Text ?? "exports." + import.Text)).Copy().Entries)
+            var into = (import["parent"].Text ?? "")
+                .Split('.', Budget.MaxDepth, StringSplitOptions.RemoveEmptyEntries)
+                .Aggregate(values, (at, key) => at.Section(key));
+            foreach (
+                var (key, value) in budget
+                    .Walk(child.Values.Find(import["child"].Text ?? "exports." + import.Text))
+                    .Copy()
+                    .Entries
+            )
             {
                 Fill(into, key, value, isForSubChart: false);
             }
@@ -100,7 +120,11 @@ internal sealed class ChartScopes(Budget budget)
         }
         else if (!fallback.IsNull && _disputed.TryGetValue(given, out var isOfParent))
         {
-            values.Entries[key] = (isOfParent ? fallback : given) with { At = given.At, Unknown = new(VersionsDiffer, fallback.Data is double ? (int)fallback.AsInteger() : null) };
+            values.Entries[key] = (isOfParent ? fallback : given) with
+            {
+                At = given.At,
+                Unknown = new(VersionsDiffer, fallback.Data is double ? (int)fallback.AsInteger() : null),
+            };
         }
         else if (given.IsNull)
         {

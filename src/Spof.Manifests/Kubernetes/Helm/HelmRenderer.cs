@@ -23,13 +23,20 @@ internal sealed class HelmRenderer(HelmRelease release, Rendering rendering)
     {
         rendering.Try(new(RootedPath.Join(folder, Chart.FileName), 1), () =>
         {
-            var root = new ChartScopes(rendering.Budget).Resolve(new Chart(folder, rendering), rendering.WithStated(release.Values, folder));
+            var root = new ChartScopes(rendering.Budget).Resolve(
+                new Chart(folder, rendering),
+                rendering.WithStated(release.Values, folder)
+            );
             Collect(root, root.Name);
         });
 
         // Helm's order: the deepest first, so that a definition of a parent wins; and templates change values that later ones see.
         var parsed = new List<Template>();
-        foreach (var template in _templates.OrderByDescending(t => t.Name.Count('/')).ThenByDescending(t => t.Name, StringComparer.Ordinal))
+        foreach (
+            var template in _templates
+                .OrderByDescending(t => t.Name.Count('/'))
+                .ThenByDescending(t => t.Name, StringComparer.Ordinal)
+        )
         {
             rendering.Try(template.Start, () =>
             {
@@ -39,8 +46,19 @@ internal sealed class HelmRenderer(HelmRelease release, Rendering rendering)
         }
 
         parsed.FindAll(t => !IsPartial(t.Name)).ForEach(t => rendering.Try(t.Start, () => Render(t)));
-        rendering.Gaps.AddRange(_engine.Missing.Select(m => new Gap(m.Key, $"Helm: {m.Value.TrimEnd('.')}.") { Deploys = _objects.Count == 0 ? "Helm" : null }));
-        rendering.Gaps.AddRange(_engine.OpenConditions.Select(c => new Gap(c.Key, $"Helm: a condition is read as at a first installation without any further input; {c.Value.Reason}.", GapKind.Note)));
+        rendering.Gaps.AddRange(
+            _engine.Missing.Select(m => new Gap(m.Key, $"Helm: {m.Value.TrimEnd('.')}.")
+            {
+                Deploys = _objects.Count == 0 ? "Helm" : null,
+            })
+        );
+        rendering.Gaps.AddRange(
+            _engine.OpenConditions.Select(c => new Gap(
+                c.Key,
+                $"Helm: a condition is read as at a first installation without any further input; {c.Value.Reason}.",
+                GapKind.Note
+            ))
+        );
         rendering.Gaps.AddRange(_assumed);
         return ObjectValues.InNamespace(_objects, release.Namespace);
     }
@@ -53,22 +71,37 @@ internal sealed class HelmRenderer(HelmRelease release, Rendering rendering)
         if (scope.Chart is not { } chart)
         {
             var name = scope.Dependency["name"];
-            rendering.Gaps.Add(new Gap(name.At ?? scope.Dependency.At!, $"Helm: the dependency '{name.Text}' is not in the scanned files; 'helm dependency build' fetches it."));
+            rendering.Gaps.Add(
+                new Gap(
+                    name.At ?? scope.Dependency.At!,
+                    $"Helm: the dependency '{name.Text}' is not in the scanned files; 'helm dependency build' fetches it."
+                )
+            );
             _objects.AddRange(AbsentChart.StandIn(name, scope.Name, release with { Values = scope.Values }));
             return Value.MapOf(("Values", scope.Values));
         }
 
         var dot = Value.MapOf(
-            ("Values", scope.Values), ("Chart", BuiltInObjects.Metadata(scope, isRoot: path == scope.Name)), ("Release", BuiltInObjects.Release(release)),
-            ("Capabilities", BuiltInObjects.Capabilities((assumed, kind) => _assumed.Add(new(_engine.At, $"Helm: {assumed}.", kind)))),
+            ("Values", scope.Values),
+            ("Chart", BuiltInObjects.Metadata(scope, isRoot: path == scope.Name)),
+            ("Release", BuiltInObjects.Release(release)),
+            (
+                "Capabilities",
+                BuiltInObjects.Capabilities((assumed, kind) => _assumed.Add(new(_engine.At, $"Helm: {assumed}.", kind)))
+            ),
             ("Files", BuiltInObjects.Files(chart, rendering.Budget)),
-            ("Subcharts", Value.MapOf(scope.Children.Select(child => (child.Name, Collect(child, $"{path}/charts/{child.Name}"))))));
+            (
+                "Subcharts",
+                Value.MapOf(scope.Children.Select(child => (child.Name, Collect(child, $"{path}/charts/{child.Name}"))))
+            )
+        );
         _templates.AddRange(
             from name in chart.Names
             where name.Split('/') is ["templates", .., not ("NOTES.txt" or ['.', ..])] && (!chart.IsLibrary || IsPartial(name))
             let file = chart.Open(name)
             where file is not null
-            select new Template($"{path}/{name}", $"{path}/templates", rendering.Budget.Walk(file.Text).Text!, file.Start, dot));
+            select new Template($"{path}/{name}", $"{path}/templates", rendering.Budget.Walk(file.Text).Text!, file.Start, dot)
+        );
         return dot;
     }
 
@@ -88,7 +121,11 @@ internal sealed class HelmRenderer(HelmRelease release, Rendering rendering)
             if (!string.IsNullOrWhiteSpace(text))
             {
                 rendering.Budget.Spend(text.Length / 4);
-                rendering.Try(template.Start, () => _objects.AddRange(YamlConversion.Parse(document).SelectMany(o => ObjectValues.ObjectsIn(rendering.Budget.Walk(o)))));
+                rendering.Try(template.Start, () =>
+                    _objects.AddRange(
+                        YamlConversion.Parse(document).SelectMany(o => ObjectValues.ObjectsIn(rendering.Budget.Walk(o)))
+                    )
+                );
             }
         }
     }

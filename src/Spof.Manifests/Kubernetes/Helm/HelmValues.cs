@@ -33,7 +33,9 @@ internal static partial class HelmValues
             case ("--set-json", _) when word.StartsWith('{'):
                 return Overlay(values, Json(word));
             case ("--set-json", [_, _]):
-                Array.ForEach(BetweenAssignments().Split(word), one => Put(values, one.Split('=')[0], Json(one.Split('=', 2)[^1])));
+                Array.ForEach(BetweenAssignments().Split(word), one =>
+                    Put(values, one.Split('=')[0], Json(one.Split('=', 2)[^1]))
+                );
                 break;
             case ("--set-file", [_, _]):
                 Array.ForEach(word.Split(','), one => Put(values, one.Split('=')[0], contentOf(one.Split('=', 2)[^1])));
@@ -57,7 +59,14 @@ internal static partial class HelmValues
     {
         foreach (Match assignment in Assignment().Matches(assignments))
         {
-            Set(values, assignment.Groups[1].Value, assignment.Groups[2].Success ? assignment.Groups[2].Value : throw new EvaluationException("a key of --set has no value"), asText);
+            Set(
+                values,
+                assignment.Groups[1].Value,
+                assignment.Groups[2].Success
+                    ? assignment.Groups[2].Value
+                    : throw new EvaluationException("a key of --set has no value"),
+                asText
+            );
         }
     }
 
@@ -91,13 +100,17 @@ internal static partial class HelmValues
     }
 
     private static object? Typed(string text, bool asText) =>
-        text is ['{', .. var items, '}'] ? items.Split(',').Select(item => new Value(Scalar(item, asText))).ToList() : Scalar(text, asText);
+        text is ['{', .. var items, '}']
+            ? items.Split(',').Select(item => new Value(Scalar(item, asText))).ToList()
+            : Scalar(text, asText);
 
     private static object? Scalar(string text, bool asText) =>
         asText ? Unescape(text)
         : text == "null" ? null
         : bool.TryParse(text, out var flag) ? flag
-        : text is not ['0', _, ..] && long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number
+        : text is not ['0', _, ..]
+        && long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+            ? number
         : Unescape(text);
 
     private static string Unescape(string text) => Escape().Replace(text, "$1");

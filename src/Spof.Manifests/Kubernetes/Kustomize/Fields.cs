@@ -15,16 +15,28 @@ internal sealed record Field(Value Value, Action<Value> Set)
 internal static partial class Fields
 {
     /// <summary>A field spec: keys with slashes between them, which lead through every list on the way.</summary>
-    public static List<Field> BySpec(Value node, string path, bool creates = false) => Follow(
-        node, path.Replace("[]", "", StringComparison.Ordinal).Replace(@"\/", "\0", StringComparison.Ordinal).Split('/', StringSplitOptions.RemoveEmptyEntries),
-        (at, key) => (at.Value.Data is List<Value> ? ItemsOf(at.Value) : [at]).SelectMany(item => Key(item, key.Replace('\0', '/'), creates)));
+    public static List<Field> BySpec(Value node, string path, bool creates = false) =>
+        Follow(
+            node,
+            path.Replace("[]", "", StringComparison.Ordinal)
+                .Replace(@"\/", "\0", StringComparison.Ordinal)
+                .Split('/', StringSplitOptions.RemoveEmptyEntries),
+            (at, key) =>
+                (at.Value.Data is List<Value> ? ItemsOf(at.Value) : [at]).SelectMany(item =>
+                    Key(item, key.Replace('\0', '/'), creates)
+                )
+        );
 
     /// <summary>A field path of a replacement or a variable: <c>spec.containers.[name=api].args.0</c>.</summary>
     public static List<Field> ByPath(Value node, string path, bool creates = false) =>
-        Follow(node, [.. Step().Matches(path).Select(m => m.Groups[1].Value.Replace(@"\.", ".", StringComparison.Ordinal))], (at, step) =>
-            step.Split('=', 2) is [var key, var wanted] ? Matching(at, key, wanted, creates)
-            : at.Value.Data is List<Value> ? ItemsOf(at.Value).Where((_, i) => step == "*" || step == $"{i}")
-            : Key(at, step, creates));
+        Follow(
+            node,
+            [.. Step().Matches(path).Select(m => m.Groups[1].Value.Replace(@"\.", ".", StringComparison.Ordinal))],
+            (at, step) =>
+                step.Split('=', 2) is [var key, var wanted] ? Matching(at, key, wanted, creates)
+                : at.Value.Data is List<Value> ? ItemsOf(at.Value).Where((_, i) => step == "*" || step == $"{i}")
+                : Key(at, step, creates)
+        );
 
     /// <summary>Every map of an object with the key that it, or its list, stands under.</summary>
     public static void VisitMaps(Value node, Action<string, Value> visit, string key = "")
@@ -46,11 +58,15 @@ internal static partial class Fields
         }
     }
 
-    private static List<Field> Follow(Value node, string[] steps, Func<Field, string, IEnumerable<Field>> next) => steps.Length > Budget.MaxDepth
-        ? throw EvaluationException.TooDeep()
-        : steps.Aggregate(new List<Field> { new(node, _ => { }) }, (found, step) => [.. found.SelectMany(at => next(at, step))]);
+    private static List<Field> Follow(Value node, string[] steps, Func<Field, string, IEnumerable<Field>> next) =>
+        steps.Length > Budget.MaxDepth
+            ? throw EvaluationException.TooDeep()
+            : steps.Aggregate(new List<Field> { new(node, _ => { }) }, (found, step) =>
+                [.. found.SelectMany(at => next(at, step))]
+            );
 
-    private static IEnumerable<Field> ItemsOf(Value list) => list.Items.Select((item, i) => new Field(item, value => list.Items[i] = value));
+    private static IEnumerable<Field> ItemsOf(Value list) =>
+        list.Items.Select((item, i) => new Field(item, value => list.Items[i] = value));
 
     private static Field[] Key(Field at, string key, bool creates)
     {

@@ -12,14 +12,56 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
     private static readonly string[] FileNames = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
     /// <summary>Keys in whose values <c>vars</c> are put without being configured.</summary>
-    private static readonly string[] VariablePlaces = ["command", "args", "value", "mountPath", "labels", "annotations", "host", "hosts", "secretName", "server"];
+    private static readonly string[] VariablePlaces =
+    [
+        "command",
+        "args",
+        "value",
+        "mountPath",
+        "labels",
+        "annotations",
+        "host",
+        "hosts",
+        "secretName",
+        "server",
+    ];
 
     /// <summary>Kustomize refuses any other, in whatever case it is written.</summary>
     private static readonly string[] KnownFields =
     [
-        "apiVersion", "kind", "metadata", "openapi", "resources", "bases", "components", "crds", "configurations", "configMapGenerator", "secretGenerator", "generatorOptions", "helmCharts", "helmGlobals",
-        "generators", "patches", "patchesStrategicMerge", "patchesJson6902", "namespace", "namePrefix", "nameSuffix", "labels", "commonLabels", "commonAnnotations", "replicas", "images", "imageTags",
-        "replacements", "transformers", "vars", "validators", "sortOptions", "buildMetadata",
+        "apiVersion",
+        "kind",
+        "metadata",
+        "openapi",
+        "resources",
+        "bases",
+        "components",
+        "crds",
+        "configurations",
+        "configMapGenerator",
+        "secretGenerator",
+        "generatorOptions",
+        "helmCharts",
+        "helmGlobals",
+        "generators",
+        "patches",
+        "patchesStrategicMerge",
+        "patchesJson6902",
+        "namespace",
+        "namePrefix",
+        "nameSuffix",
+        "labels",
+        "commonLabels",
+        "commonAnnotations",
+        "replicas",
+        "images",
+        "imageTags",
+        "replacements",
+        "transformers",
+        "vars",
+        "validators",
+        "sortOptions",
+        "buildMetadata",
     ];
 
     private readonly HashSet<string> _open = [];
@@ -31,7 +73,8 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
     public static bool IsKustomization(string path) => FileNames.Contains(RootedPath.FileName(path));
 
     /// <summary>Path of the kustomization of a folder; null where it has none.</summary>
-    public static string? FileIn(string? folder, FileSet files) => folder is null ? null : FileNames.Select(name => RootedPath.Join(folder, name)).FirstOrDefault(files.Contains);
+    public static string? FileIn(string? folder, FileSet files) =>
+        folder is null ? null : FileNames.Select(name => RootedPath.Join(folder, name)).FirstOrDefault(files.Contains);
 
     /// <summary>The objects of a kustomization, which need not stand in a file.</summary>
     /// <param name="kustomization">Its content, with a position.</param>
@@ -48,8 +91,15 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
             resources.FindAll(_ => _variables.Count > 0).ForEach(ExpandVariables);
             rendering.Gaps.AddRange(NameReferences.DeadLinks(resources));
         });
-        resources.FindAll(r => !r.Node["metadata"]["annotations"].IsTrue()).ForEach(r => r.Node["metadata"].Entries.Remove("annotations"));
-        return [.. resources.Select(r => r.Node).Where(o => o["metadata"]["annotations"]["config.kubernetes.io/local-config"].Text is null or "false")];
+        resources
+            .FindAll(r => !r.Node["metadata"]["annotations"].IsTrue())
+            .ForEach(r => r.Node["metadata"].Entries.Remove("annotations"));
+        return
+        [
+            .. resources
+                .Select(r => r.Node)
+                .Where(o => o["metadata"]["annotations"]["config.kubernetes.io/local-config"].Text is null or "false"),
+        ];
     }
 
     private IEnumerable<Value> Configured(string transformer) => _configurations.SelectMany(c => c[transformer].Items);
@@ -79,13 +129,21 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         Each("images imageTags", transformers.SetImage);
         Each("replacements", transformers.Replace);
         Each("transformers", RunBuiltIn);
-        Each("vars", entry => _variables[entry["name"].Text ?? ""] = (
-            resources.Find(r => r.IsSelectedBy(entry["objref"])) ?? throw new EvaluationException("no object matches the variable"),
-            entry["fieldref"].Or(entry["fieldRef"]).Entries.Values.FirstOrDefault()?.Text ?? "metadata.name"));
+        Each("vars", entry =>
+            _variables[entry["name"].Text ?? ""] = (
+                resources.Find(r => r.IsSelectedBy(entry["objref"]))
+                    ?? throw new EvaluationException("no object matches the variable"),
+                entry["fieldref"].Or(entry["fieldRef"]).Entries.Values.FirstOrDefault()?.Text ?? "metadata.name"
+            )
+        );
 
         void RunBuiltIn(Value entry)
         {
-            foreach (var plugIn in entry.Text?.Contains('\n') == true ? YamlConversion.Parse(entry) : Load(entry, folder, [], ifAbsent: GapKind.Error).ConvertAll(r => r.Node))
+            foreach (
+                var plugIn in entry.Text?.Contains('\n') == true
+                    ? YamlConversion.Parse(entry)
+                    : Load(entry, folder, [], ifAbsent: GapKind.Error).ConvertAll(r => r.Node)
+            )
             {
                 Accumulate(AsKustomization(plugIn) with { At = plugIn.At ?? kustomization.At }, folder, resources);
             }
@@ -93,8 +151,13 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
 
         void Each(string fields, Action<Value> step)
         {
-            foreach (var entry in fields.Split(' ').SelectMany(f => kustomization.Entries.Where(e => e.Key.Equals(f, StringComparison.OrdinalIgnoreCase)))
-                .SelectMany(e => e.Value.Data as List<Value> ?? [e.Value]).Where(e => e.IsTrue() && !_lacksBase))
+            foreach (
+                var entry in fields
+                    .Split(' ')
+                    .SelectMany(f => kustomization.Entries.Where(e => e.Key.Equals(f, StringComparison.OrdinalIgnoreCase)))
+                    .SelectMany(e => e.Value.Data as List<Value> ?? [e.Value])
+                    .Where(e => e.IsTrue() && !_lacksBase)
+            )
             {
                 rendering.Try(entry.At ?? kustomization.At!, () =>
                 {
@@ -113,7 +176,12 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
             return item => MergeKeys.Of(item, schema);
         }
 
-        rendering.Gaps.Add(new Gap(path.At!, "Kustomize: this schema is not in the scanned files; the lists of custom resources are patched as those of built-in kinds."));
+        rendering.Gaps.Add(
+            new Gap(
+                path.At!,
+                "Kustomize: this schema is not in the scanned files; the lists of custom resources are patched as those of built-in kinds."
+            )
+        );
         return _ => MergeKeys.Usual;
     }
 
@@ -128,11 +196,18 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         else if (path is null && entry.Text?.StartsWith("..", StringComparison.Ordinal) == true)
         {
             _lacksBase = true;
-            throw new EvaluationException("what is taken in here lies outside the scanned folder; scan the folder that holds both, and choose the overlay with --environment");
+            throw new EvaluationException(
+                "what is taken in here lies outside the scanned folder; scan the folder that holds both, and choose the overlay with --environment"
+            );
         }
         else if (rendering.Open(FileIn(path, rendering.Files)) is not { } file)
         {
-            rendering.Gaps.Add(new Gap(entry.At!, "Kustomize: what is taken in here is not in the scanned files.", ifAbsent) { Deploys = "Kustomize" });
+            rendering.Gaps.Add(
+                new Gap(entry.At!, "Kustomize: what is taken in here is not in the scanned files.", ifAbsent)
+                {
+                    Deploys = "Kustomize",
+                }
+            );
         }
         else if (_open.Count < Budget.MaxDepth && _open.Add(file.Path))
         {
@@ -140,8 +215,15 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
             {
                 rendering.Gaps.AddRange(
                     from field in kustomization.Entries
-                    where kustomization.Group is "" or "kustomize.config.k8s.io" && !KnownFields.Contains(field.Key, StringComparer.OrdinalIgnoreCase)
-                    select new Gap(field.Value.KeyAt ?? file.Start, "Kustomize: this field of a kustomization is not known.", GapKind.Error));
+                    where
+                        kustomization.Group is "" or "kustomize.config.k8s.io"
+                        && !KnownFields.Contains(field.Key, StringComparer.OrdinalIgnoreCase)
+                    select new Gap(
+                        field.Value.KeyAt ?? file.Start,
+                        "Kustomize: this field of a kustomization is not known.",
+                        GapKind.Error
+                    )
+                );
                 Accumulate(kustomization, file.Folder, resources);
             }
 
@@ -156,34 +238,62 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
     }
 
     /// <summary>The configuration of a built-in plug-in, as the fields that mean the same.</summary>
-    private static Value AsKustomization(Value plugIn) => plugIn.ObjectKind switch
-    {
-        "PatchTransformer" or "PatchJson6902Transformer" => Value.MapOf(("patches", Helm.HelmValues.Overlay(Value.MapOf(("patch", plugIn["jsonOp"])), plugIn))),
-        "PatchStrategicMergeTransformer" => Value.MapOf(("patches", Value.ListOf(plugIn["paths"].Items.Append(plugIn["patches"])))),
-        "NamespaceTransformer" when plugIn["unsetOnly"].Data is not true => Value.MapOf(("namespace", plugIn.Namespace)),
-        "PrefixSuffixTransformer" or "PrefixTransformer" or "SuffixTransformer" when plugIn["fieldSpecs"].Items.TrueForAll(s => s["path"].Text == "metadata/name" && s["kind"].IsNull) =>
-            Value.MapOf(("namePrefix", plugIn["prefix"]), ("nameSuffix", plugIn["suffix"])),
-        "LabelTransformer" => Value.MapOf(("labels", Value.MapOf(("pairs", plugIn["labels"]), ("fields", plugIn["fieldSpecs"])))),
-        "AnnotationsTransformer" => Value.MapOf(("commonAnnotations", plugIn["annotations"])),
-        "ReplicaCountTransformer" => Value.MapOf(("replicas", plugIn["replica"])),
-        "ImageTagTransformer" => Value.MapOf(("images", plugIn["imageTag"])),
-        "ReplacementTransformer" => Value.MapOf(("replacements", plugIn["replacements"])),
-        "HelmChartInflationGenerator" => Value.MapOf(("helmCharts", plugIn)),
-        "ConfigMapGenerator" => Value.MapOf(("configMapGenerator", Helm.HelmValues.Overlay(plugIn, plugIn["metadata"]))),
-        "SecretGenerator" => Value.MapOf(("secretGenerator", Helm.HelmValues.Overlay(plugIn, plugIn["metadata"]))),
-        _ => throw new EvaluationException("this plug-in is not run", plugIn.At),
-    };
+    private static Value AsKustomization(Value plugIn) =>
+        plugIn.ObjectKind switch
+        {
+            "PatchTransformer" or "PatchJson6902Transformer" => Value.MapOf(
+                ("patches", Helm.HelmValues.Overlay(Value.MapOf(("patch", plugIn["jsonOp"])), plugIn))
+            ),
+            "PatchStrategicMergeTransformer" => Value.MapOf(
+                ("patches", Value.ListOf(plugIn["paths"].Items.Append(plugIn["patches"])))
+            ),
+            "NamespaceTransformer" when plugIn["unsetOnly"].Data is not true => Value.MapOf(("namespace", plugIn.Namespace)),
+            "PrefixSuffixTransformer"
+            or "PrefixTransformer"
+            or "SuffixTransformer"
+                when plugIn["fieldSpecs"].Items.TrueForAll(s => s["path"].Text == "metadata/name" && s["kind"].IsNull) =>
+                Value.MapOf(("namePrefix", plugIn["prefix"]), ("nameSuffix", plugIn["suffix"])),
+            "LabelTransformer" => Value.MapOf(
+                ("labels", Value.MapOf(("pairs", plugIn["labels"]), ("fields", plugIn["fieldSpecs"])))
+            ),
+            "AnnotationsTransformer" => Value.MapOf(("commonAnnotations", plugIn["annotations"])),
+            "ReplicaCountTransformer" => Value.MapOf(("replicas", plugIn["replica"])),
+            "ImageTagTransformer" => Value.MapOf(("images", plugIn["imageTag"])),
+            "ReplacementTransformer" => Value.MapOf(("replacements", plugIn["replacements"])),
+            "HelmChartInflationGenerator" => Value.MapOf(("helmCharts", plugIn)),
+            "ConfigMapGenerator" => Value.MapOf(("configMapGenerator", Helm.HelmValues.Overlay(plugIn, plugIn["metadata"]))),
+            "SecretGenerator" => Value.MapOf(("secretGenerator", Helm.HelmValues.Overlay(plugIn, plugIn["metadata"]))),
+            _ => throw new EvaluationException("this plug-in is not run", plugIn.At),
+        };
 
     private void ExpandVariables(Resource resource)
     {
-        var places = Configured("varReference").Where(resource.IsSelectedBy).SelectMany(spec => Fields.BySpec(resource.Node, spec["path"].Text ?? "")).ToList();
+        var places = Configured("varReference")
+            .Where(resource.IsSelectedBy)
+            .SelectMany(spec => Fields.BySpec(resource.Node, spec["path"].Text ?? ""))
+            .ToList();
         Fields.VisitMaps(
             resource.Node.Group.Contains('.') && resource.Kind != "Ingress" ? resource.Node["metadata"] : resource.Node,
-            (under, map) => places.AddRange(VariablePlaces.Where(key => under != "data" && map.Entries.ContainsKey(key)).Select(key => Field.InMap(map, key))));
-        places.ForEach(place => place.Set(place.Value.Copy(scalar => scalar.Data is string text ? scalar with { Data = Variable().Replace(text, ValueOf) } : scalar)));
+            (under, map) =>
+                places.AddRange(
+                    VariablePlaces
+                        .Where(key => under != "data" && map.Entries.ContainsKey(key))
+                        .Select(key => Field.InMap(map, key))
+                )
+        );
+        places.ForEach(place =>
+            place.Set(
+                place.Value.Copy(scalar =>
+                    scalar.Data is string text ? scalar with { Data = Variable().Replace(text, ValueOf) } : scalar
+                )
+            )
+        );
 
-        string ValueOf(Match name) => _variables.TryGetValue(name.Groups[1].Value, out var variable) && Fields.ByPath(variable.Source.Node, variable.Path) is [var field]
-            ? rendering.Budget.Walk(field.Value).Text ?? name.Value : name.Value;
+        string ValueOf(Match name) =>
+            _variables.TryGetValue(name.Groups[1].Value, out var variable)
+            && Fields.ByPath(variable.Source.Node, variable.Path) is [var field]
+                ? rendering.Budget.Walk(field.Value).Text ?? name.Value
+                : name.Value;
     }
 
     [GeneratedRegex(@"\$\(([^()]+)\)")]

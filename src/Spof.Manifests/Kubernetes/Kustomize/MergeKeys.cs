@@ -10,11 +10,23 @@ internal abstract record MergeKeys
 
     /// <summary>Kustomize knows none of a custom resource.</summary>
     public static MergeKeys Of(Value item) =>
-        !item.Group.Contains('.') || (item.Group.EndsWith(".k8s.io", StringComparison.Ordinal) && item.Group != "gateway.networking.k8s.io") ? Usual : new BySchema(Value.Null, Value.Null);
+        !item.Group.Contains('.')
+        || (item.Group.EndsWith(".k8s.io", StringComparison.Ordinal) && item.Group != "gateway.networking.k8s.io")
+            ? Usual
+            : new BySchema(Value.Null, Value.Null);
 
     /// <summary>A schema of OpenAPI takes the place of all that Kustomize knows, also of the built-in kinds.</summary>
-    public static MergeKeys Of(Value item, Value schema) => new BySchema(schema["definitions"], schema["definitions"].Entries.Values.FirstOrDefault(
-        type => type["x-kubernetes-group-version-kind"].Items.Exists(id => id.ObjectKind == item.ObjectKind && (id["group"].Text ?? "") == item.Group), Value.Null));
+    public static MergeKeys Of(Value item, Value schema) =>
+        new BySchema(
+            schema["definitions"],
+            schema["definitions"]
+                .Entries.Values.FirstOrDefault(
+                    type =>
+                        type["x-kubernetes-group-version-kind"]
+                            .Items.Exists(id => id.ObjectKind == item.ObjectKind && (id["group"].Text ?? "") == item.Group),
+                    Value.Null
+                )
+        );
 
     public abstract MergeKeys Below(string field);
 
@@ -29,27 +41,41 @@ internal abstract record MergeKeys
 
         public override MergeKeys OfItems() => Usual;
 
-        public override string? KeyOf(List<Value> items) => Field switch
-        {
-            "containers" or "initContainers" or "ephemeralContainers" or "env" or "volumes" or "imagePullSecrets" or "secrets" or "webhooks" => "name",
-            "volumeMounts" => "mountPath",
-            "volumeDevices" => "devicePath",
-            "hostAliases" => "ip",
-            "topologySpreadConstraints" => "topologyKey",
-            "ports" => items.Exists(i => !i["containerPort"].IsNull) ? "containerPort" : "port",
-            _ => null,
-        };
+        public override string? KeyOf(List<Value> items) =>
+            Field switch
+            {
+                "containers"
+                or "initContainers"
+                or "ephemeralContainers"
+                or "env"
+                or "volumes"
+                or "imagePullSecrets"
+                or "secrets"
+                or "webhooks" => "name",
+                "volumeMounts" => "mountPath",
+                "volumeDevices" => "devicePath",
+                "hostAliases" => "ip",
+                "topologySpreadConstraints" => "topologyKey",
+                "ports" => items.Exists(i => !i["containerPort"].IsNull) ? "containerPort" : "port",
+                _ => null,
+            };
     }
 
     private sealed record BySchema(Value Definitions, Value Type) : MergeKeys
     {
         private Value Resolved => Type["$ref"].Text is { } reference ? Definitions[reference.Split('/')[^1]] : Type;
 
-        public override MergeKeys Below(string field) => this with { Type = Resolved["properties"][field].Or(Resolved["additionalProperties"]) };
+        public override MergeKeys Below(string field) =>
+            this with
+            {
+                Type = Resolved["properties"][field].Or(Resolved["additionalProperties"]),
+            };
 
         public override MergeKeys OfItems() => this with { Type = Resolved["items"] };
 
         public override string? KeyOf(List<Value> items) =>
-            Resolved["x-kubernetes-patch-strategy"].Text?.Split(',').Contains("merge") == true ? Resolved["x-kubernetes-patch-merge-key"].Text : null;
+            Resolved["x-kubernetes-patch-strategy"].Text?.Split(',').Contains("merge") == true
+                ? Resolved["x-kubernetes-patch-merge-key"].Text
+                : null;
     }
 }

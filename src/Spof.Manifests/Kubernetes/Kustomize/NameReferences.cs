@@ -6,21 +6,39 @@ namespace Spof.Manifests.Kubernetes.Kustomize;
 internal static class NameReferences
 {
     /// <summary>By the key that a map stands under: its key that holds a name, and the kind that is meant; null where the map says the kind.</summary>
-    private static readonly ILookup<string, (string Under, string Key, string? Kind)> BuiltIn = new (string Under, string Key, string? Kind)[]
+    private static readonly ILookup<string, (string Under, string Key, string? Kind)> BuiltIn = new (
+        string Under,
+        string Key,
+        string? Kind
+    )[]
     {
-        ("configMap", "name", "ConfigMap"), ("configMapRef", "name", "ConfigMap"), ("configMapKeyRef", "name", "ConfigMap"),
-        ("secret", "name", "Secret"), ("secret", "secretName", "Secret"), ("secretRef", "name", "Secret"), ("secretKeyRef", "name", "Secret"),
-        ("imagePullSecrets", "name", "Secret"), ("tls", "secretName", "Secret"),
-        ("service", "name", "Service"), ("backend", "serviceName", "Service"), ("spec", "serviceName", "Service"),
-        ("persistentVolumeClaim", "claimName", "PersistentVolumeClaim"), ("spec", "volumeName", "PersistentVolume"), ("spec", "storageClassName", "StorageClass"),
-        ("spec", "serviceAccountName", "ServiceAccount"), ("spec", "priorityClassName", "PriorityClass"), ("scaleTargetRef", "name", null),
+        ("configMap", "name", "ConfigMap"),
+        ("configMapRef", "name", "ConfigMap"),
+        ("configMapKeyRef", "name", "ConfigMap"),
+        ("secret", "name", "Secret"),
+        ("secret", "secretName", "Secret"),
+        ("secretRef", "name", "Secret"),
+        ("secretKeyRef", "name", "Secret"),
+        ("imagePullSecrets", "name", "Secret"),
+        ("tls", "secretName", "Secret"),
+        ("service", "name", "Service"),
+        ("backend", "serviceName", "Service"),
+        ("spec", "serviceName", "Service"),
+        ("persistentVolumeClaim", "claimName", "PersistentVolumeClaim"),
+        ("spec", "volumeName", "PersistentVolume"),
+        ("spec", "storageClassName", "StorageClass"),
+        ("spec", "serviceAccountName", "ServiceAccount"),
+        ("spec", "priorityClassName", "PriorityClass"),
+        ("scaleTargetRef", "name", null),
     }.ToLookup(r => r.Under);
 
     /// <param name="resources">The objects.</param>
     /// <param name="configured">Entries of <c>nameReference</c>; without one, nothing in a custom resource follows.</param>
     public static void Update(List<Resource> resources, IEnumerable<Value> configured)
     {
-        var renamed = resources.SelectMany(r => r.Earlier.Where(id => id.Name != r.Node.Name), (r, id) => (Old: (r.Kind, id.Name), r.Node)).ToLookup(r => r.Old, r => r.Node);
+        var renamed = resources
+            .SelectMany(r => r.Earlier.Where(id => id.Name != r.Node.Name), (r, id) => (Old: (r.Kind, id.Name), r.Node))
+            .ToLookup(r => r.Old, r => r.Node);
         var present = resources.Select(r => (r.Kind, r.Node.Name, r.Node.Namespace)).ToHashSet();
         foreach (var resource in renamed.Count == 0 ? [] : resources)
         {
@@ -35,7 +53,12 @@ internal static class NameReferences
                 });
             }
 
-            foreach (var (kind, spec) in configured.SelectMany(c => c["fieldSpecs"].Items.Where(resource.IsSelectedBy), (c, spec) => (c.ObjectKind, spec)))
+            foreach (
+                var (kind, spec) in configured.SelectMany(
+                    c => c["fieldSpecs"].Items.Where(resource.IsSelectedBy),
+                    (c, spec) => (c.ObjectKind, spec)
+                )
+            )
             {
                 Fields.BySpec(resource.Node, spec["path"].Text ?? "").ForEach(field => Follow(field, kind));
             }
@@ -43,7 +66,11 @@ internal static class NameReferences
             void Follow(Field field, string kind)
             {
                 var ns = KindCatalog.IsClusterWide(kind) ? "default" : resource.Node.Namespace;
-                if (field.Value.Text is { } name && !present.Contains((kind, name, ns)) && renamed[(kind, name)].FirstOrDefault(o => o.Namespace == ns) is { } meant)
+                if (
+                    field.Value.Text is { } name
+                    && !present.Contains((kind, name, ns))
+                    && renamed[(kind, name)].FirstOrDefault(o => o.Namespace == ns) is { } meant
+                )
                 {
                     field.SetText(meant.Name);
                 }
@@ -55,13 +82,23 @@ internal static class NameReferences
     public static IEnumerable<Gap> DeadLinks(List<Resource> resources)
     {
         var services = resources.FindAll(r => r.Kind == "Service");
-        var gone = services.SelectMany(s => s.Earlier, (s, id) => (Old: id.Name, New: s.Node.Name)).ExceptBy(services.Select(s => s.Node.Name), s => s.Old).ToDictionary();
-        return
-            from resource in gone.Count == 0 ? [] : resources
-            from setting in resource.Kind == "ConfigMap" ? resource.Node["data"].Entries.Select(e => (e.Key, e.Value))
-                : Fields.BySpec(resource.Node, "spec/template/spec/containers/env").SelectMany(f => f.Value.Items).Select(e => (Key: e["name"].Text ?? "", Value: e["value"]))
+        var gone = services
+            .SelectMany(s => s.Earlier, (s, id) => (Old: id.Name, New: s.Node.Name))
+            .ExceptBy(services.Select(s => s.Node.Name), s => s.Old)
+            .ToDictionary();
+        return from resource in gone.Count == 0 ? [] : resources
+            from setting in resource.Kind == "ConfigMap"
+                ? resource.Node["data"].Entries.Select(e => (e.Key, e.Value))
+                : Fields
+                    .BySpec(resource.Node, "spec/template/spec/containers/env")
+                    .SelectMany(f => f.Value.Items)
+                    .Select(e => (Key: e["name"].Text ?? "", Value: e["value"]))
             from endpoint in SettingFactory.Create(setting.Key, setting.Value.Text ?? "", []).Endpoints
             where gone.ContainsKey(endpoint.Host) && setting.Value.At is not null
-            select new Gap(setting.Value.At!, $"Kustomize renames the Service '{endpoint.Host}' to '{gone[endpoint.Host]}', but not the host in this value.", GapKind.Error);
+            select new Gap(
+                setting.Value.At!,
+                $"Kustomize renames the Service '{endpoint.Host}' to '{gone[endpoint.Host]}', but not the host in this value.",
+                GapKind.Error
+            );
     }
 }

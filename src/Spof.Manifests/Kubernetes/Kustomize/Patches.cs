@@ -26,7 +26,14 @@ internal static class Patches
     /// <summary>The value that stood there.</summary>
     private static Value Change(Value target, Value pointer, string? operation, Value value)
     {
-        string[] steps = [.. (pointer.Text ?? "").Split('/').Skip(1).Select(s => s.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal)).DefaultIfEmpty("")];
+        string[] steps =
+        [
+            .. (pointer.Text ?? "")
+                .Split('/')
+                .Skip(1)
+                .Select(s => s.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal))
+                .DefaultIfEmpty(""),
+        ];
         var (parent, key) = (steps[..^1].Aggregate(target, Child), steps[^1]);
         var (before, index) = (Child(parent, key), IndexOf(parent, key));
         switch (operation, parent.Data)
@@ -53,7 +60,12 @@ internal static class Patches
 
     private static Value Child(Value parent, string key) => parent.Items.ElementAtOrDefault(IndexOf(parent, key)) ?? parent[key];
 
-    private static int IndexOf(Value list, string key) => key == "-" ? list.Items.Count : int.TryParse(key, out var index) ? index < 0 ? list.Items.Count + index : index : -1;
+    private static int IndexOf(Value list, string key) =>
+        key == "-" ? list.Items.Count
+        : int.TryParse(key, out var index)
+            ? index < 0 ? list.Items.Count + index
+                : index
+        : -1;
 
     /// <summary>The object with the patch merged in; null where the patch deletes it.</summary>
     public static Value? Merge(Value target, Value patch, MergeKeys keys)
@@ -95,6 +107,10 @@ internal static class Patches
         }
 
         var (known, named) = (items.ToLookup(i => i[key].Text), stated.Select(p => p[key].Text).ToHashSet());
-        return [.. stated.Select(p => Merge(known[p[key].Text].FirstOrDefault(Value.Null), p, keys.OfItems())).OfType<Value>(), .. items.Where(i => !named.Contains(i[key].Text))];
+        return
+        [
+            .. stated.Select(p => Merge(known[p[key].Text].FirstOrDefault(Value.Null), p, keys.OfItems())).OfType<Value>(),
+            .. items.Where(i => !named.Contains(i[key].Text)),
+        ];
     }
 }

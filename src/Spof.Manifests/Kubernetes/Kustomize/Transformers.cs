@@ -9,16 +9,34 @@ namespace Spof.Manifests.Kubernetes.Kustomize;
 /// <param name="configured">Further field specs of a transformer, by its name.</param>
 /// <param name="keysOf">How the lists of an object are patched.</param>
 /// <param name="rendering">The build.</param>
-internal sealed class Transformers(string folder, List<Resource> resources, Func<string, IEnumerable<Value>> configured, Func<Value, MergeKeys> keysOf, Rendering rendering)
+internal sealed class Transformers(
+    string folder,
+    List<Resource> resources,
+    Func<string, IEnumerable<Value>> configured,
+    Func<Value, MergeKeys> keysOf,
+    Rendering rendering
+)
 {
-    private static readonly string[] PodOwners = ["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Job"];
+    private static readonly string[] PodOwners =
+    [
+        "Deployment",
+        "StatefulSet",
+        "DaemonSet",
+        "ReplicaSet",
+        "ReplicationController",
+        "Job",
+    ];
 
     /// <summary>Selectors that get common labels where they exist.</summary>
     private static readonly string[] SchedulingSelectors =
     [
         .. from kind in new[] { "podAffinity", "podAntiAffinity" }
-           from term in new[] { "requiredDuringSchedulingIgnoredDuringExecution", "preferredDuringSchedulingIgnoredDuringExecution/podAffinityTerm" }
-           select $"spec/template/spec/affinity/{kind}/{term}/labelSelector/matchLabels",
+        from term in new[]
+        {
+            "requiredDuringSchedulingIgnoredDuringExecution",
+            "preferredDuringSchedulingIgnoredDuringExecution/podAffinityTerm",
+        }
+        select $"spec/template/spec/affinity/{kind}/{term}/labelSelector/matchLabels",
         "spec/template/spec/topologySpreadConstraints/labelSelector/matchLabels",
     ];
 
@@ -26,7 +44,11 @@ internal sealed class Transformers(string folder, List<Resource> resources, Func
     {
         foreach (var patch in PatchesOf(entry).SelectMany(p => ObjectValues.ObjectsIn(p).DefaultIfEmpty(p)))
         {
-            foreach (var target in entry["target"].IsNull ? Required(r => r.IsMeantBy(patch), "the patch") : resources.FindAll(r => r.IsSelectedBy(entry["target"])))
+            foreach (
+                var target in entry["target"].IsNull
+                    ? Required(r => r.IsMeantBy(patch), "the patch")
+                    : resources.FindAll(r => r.IsSelectedBy(entry["target"]))
+            )
             {
                 target.Earlier.Add((target.Node.Name, target.Node.Namespace));
                 if (rendering.Budget.Walk(patch).Map is not null)
@@ -64,18 +86,33 @@ internal sealed class Transformers(string folder, List<Resource> resources, Func
     public void Label(Value entry)
     {
         var withSelectors = entry["includeSelectors"].Data is true;
-        AddPairs(entry["pairs"], [.. Metadata("labels", withSelectors || entry["includeTemplates"].Data is true), .. BySpecs(entry["fields"].Items)]);
-        AddPairs(entry["pairs"], withSelectors ? [.. resources.SelectMany(r => Selectors(r.Node)), .. Configured("commonLabels")] : []);
+        AddPairs(
+            entry["pairs"],
+            [.. Metadata("labels", withSelectors || entry["includeTemplates"].Data is true), .. BySpecs(entry["fields"].Items)]
+        );
+        AddPairs(
+            entry["pairs"],
+            withSelectors ? [.. resources.SelectMany(r => Selectors(r.Node)), .. Configured("commonLabels")] : []
+        );
     }
 
     public void Annotate(Value pairs) => AddPairs(pairs, [.. Metadata("annotations", withTemplates: true)]);
 
     public void SetReplicas(Value entry)
     {
-        var specs = configured("replicas").Append(Value.MapOf(("kind", "Deployment|StatefulSet|ReplicaSet|ReplicationController"), ("path", "spec/replicas"))).ToList();
-        foreach (var resource in Required(r => r.IsOrWasCalled(entry["name"].Text) && specs.Exists(r.IsSelectedBy), "the entry of 'replicas'"))
+        var specs = configured("replicas")
+            .Append(Value.MapOf(("kind", "Deployment|StatefulSet|ReplicaSet|ReplicationController"), ("path", "spec/replicas")))
+            .ToList();
+        foreach (
+            var resource in Required(
+                r => r.IsOrWasCalled(entry["name"].Text) && specs.Exists(r.IsSelectedBy),
+                "the entry of 'replicas'"
+            )
+        )
         {
-            Fields.BySpec(resource.Node, specs.Find(resource.IsSelectedBy)!["path"].Text ?? "", creates: true).ForEach(field => field.Set(entry["count"].Or(0L)));
+            Fields
+                .BySpec(resource.Node, specs.Find(resource.IsSelectedBy)!["path"].Text ?? "", creates: true)
+                .ForEach(field => field.Set(entry["count"].Or(0L)));
         }
     }
 
@@ -84,10 +121,13 @@ internal sealed class Transformers(string folder, List<Resource> resources, Func
         var images = Configured("images");
         foreach (var resource in resources.Where(r => r.Kind != "CustomResourceDefinition"))
         {
-            Fields.VisitMaps(resource.Node, (under, map) => images.AddRange(under is "containers" or "initContainers" ? [Field.InMap(map, "image")] : []));
+            Fields.VisitMaps(resource.Node, (under, map) =>
+                images.AddRange(under is "containers" or "initContainers" ? [Field.InMap(map, "image")] : [])
+            );
         }
 
-        var version = (entry["newTag"].Text is { } tag ? ":" + tag : "") + (entry["digest"].Text is { } digest ? "@" + digest : "");
+        var version =
+            (entry["newTag"].Text is { } tag ? ":" + tag : "") + (entry["digest"].Text is { } digest ? "@" + digest : "");
         foreach (var image in images)
         {
             var text = image.Value.Text ?? "";
@@ -101,7 +141,11 @@ internal sealed class Transformers(string folder, List<Resource> resources, Func
 
     public void Replace(Value entry)
     {
-        foreach (var replacement in entry["path"].IsNull ? [entry] : rendering.Documents(rendering.Open(folder, entry["path"])).SelectMany(d => d.Map is null ? d.Items : [d]))
+        foreach (
+            var replacement in entry["path"].IsNull
+                ? [entry]
+                : rendering.Documents(rendering.Open(folder, entry["path"])).SelectMany(d => d.Map is null ? d.Items : [d])
+        )
         {
             var value = replacement["sourceValue"].IsNull ? SourceOf(replacement["source"]) : replacement["sourceValue"];
             var places =
@@ -123,12 +167,18 @@ internal sealed class Transformers(string folder, List<Resource> resources, Func
     {
         try
         {
-            return YamlConversion.Parse(!entry["patch"].IsNull || entry.Text?.Contains(": ", StringComparison.Ordinal) == true ? entry["patch"].Or(entry) : TextOf(entry["path"].Or(entry)));
+            return YamlConversion.Parse(
+                !entry["patch"].IsNull || entry.Text?.Contains(": ", StringComparison.Ordinal) == true
+                    ? entry["patch"].Or(entry)
+                    : TextOf(entry["path"].Or(entry))
+            );
         }
         catch (EvaluationException)
         {
             var open = new Value(null, entry.At) { Unknown = new("a patch that cannot be read may set it") };
-            resources.FindAll(r => ObjectReader.IsController(r.Kind) && r.IsSelectedBy(entry["target"])).ForEach(r => r.Node.Section("spec").Entries["replicas"] = open);
+            resources
+                .FindAll(r => ObjectReader.IsController(r.Kind) && r.IsSelectedBy(entry["target"]))
+                .ForEach(r => r.Node.Section("spec").Entries["replicas"] = open);
             throw;
         }
     }
@@ -153,16 +203,33 @@ internal sealed class Transformers(string folder, List<Resource> resources, Func
             text = string.Join(delimiter, parts.Take(index).Append(text).Concat(parts.Skip(index + 1)));
         }
 
-        return value with { Data = old.Data is string ? text : YamlConversion.Resolve(text, isHelm: false), At = old.At is { } at ? at with { ValueAt = value.At } : value.At };
+        return value with
+        {
+            Data = old.Data is string ? text : YamlConversion.Resolve(text, isHelm: false),
+            At = old.At is { } at ? at with { ValueAt = value.At } : value.At,
+        };
     }
 
     private static int IndexIn(Value options) => (int)(options["index"].Data as long? ?? 0);
 
     private Value SourceOf(Value source)
     {
-        var found = Fields.ByPath(Required(r => r.IsSelectedBy(source), "the source of the replacement")[0].Node, source["fieldPath"].Text ?? "metadata.name");
-        var value = rendering.Budget.Walk(found.FirstOrDefault()?.Value ?? throw new EvaluationException("the source of the replacement has no such field", source.At)).Copy();
-        return source["options"]["delimiter"].Text is { } delimiter ? value with { Data = value.Text?.Split(delimiter).ElementAtOrDefault(IndexIn(source["options"])) } : value;
+        var found = Fields.ByPath(
+            Required(r => r.IsSelectedBy(source), "the source of the replacement")[0].Node,
+            source["fieldPath"].Text ?? "metadata.name"
+        );
+        var value = rendering
+            .Budget.Walk(
+                found.FirstOrDefault()?.Value
+                    ?? throw new EvaluationException("the source of the replacement has no such field", source.At)
+            )
+            .Copy();
+        return source["options"]["delimiter"].Text is { } delimiter
+            ? value with
+            {
+                Data = value.Text?.Split(delimiter).ElementAtOrDefault(IndexIn(source["options"])),
+            }
+            : value;
     }
 
     private List<Resource> Required(Predicate<Resource> isMeant, string what) =>
@@ -173,8 +240,16 @@ internal sealed class Transformers(string folder, List<Resource> resources, Func
     {
         var node = target.Node;
         var identity = Value.MapOf(
-            ("apiVersion", node["apiVersion"]), ("kind", (options["allowKindChange"].Data is true ? patch : node)["kind"]),
-            ("metadata", Value.MapOf(("name", (options["allowNameChange"].Data is true ? patch : node)["metadata"]["name"]), ("namespace", node["metadata"]["namespace"]))));
+            ("apiVersion", node["apiVersion"]),
+            ("kind", (options["allowKindChange"].Data is true ? patch : node)["kind"]),
+            (
+                "metadata",
+                Value.MapOf(
+                    ("name", (options["allowNameChange"].Data is true ? patch : node)["metadata"]["name"]),
+                    ("namespace", node["metadata"]["namespace"])
+                )
+            )
+        );
         if (Patches.Merge(node, HelmValues.Overlay(patch, identity), keysOf(node)) is { } merged)
         {
             target.Node = merged;
@@ -185,25 +260,50 @@ internal sealed class Transformers(string folder, List<Resource> resources, Func
         }
     }
 
-    private void AddPairs(Value pairs, List<Field> maps) => maps.ForEach(map => map.Set(HelmValues.Overlay(map.Value, rendering.Budget.Walk(pairs))));
+    private void AddPairs(Value pairs, List<Field> maps) =>
+        maps.ForEach(map => map.Set(HelmValues.Overlay(map.Value, rendering.Budget.Walk(pairs))));
 
     private IEnumerable<Field> Metadata(string field, bool withTemplates) =>
         from resource in resources
-        from owner in !withTemplates ? [""] : resource.Kind == "CronJob" ? ["", "spec/jobTemplate", "spec/jobTemplate/spec/template"] : PodOwners.Contains(resource.Kind) ? ["", "spec/template"] : new[] { "" }
+        from owner in !withTemplates ? [""]
+        : resource.Kind == "CronJob" ? ["", "spec/jobTemplate", "spec/jobTemplate/spec/template"]
+        : PodOwners.Contains(resource.Kind) ? ["", "spec/template"]
+        : new[] { "" }
         from map in Fields.BySpec(resource.Node, $"{owner}/metadata/{field}", creates: true)
         select map;
 
-    private static IEnumerable<Field> Selectors(Value node) => node.ObjectKind switch
-    {
-        "Service" or "ReplicationController" when node.Group.Length == 0 => Fields.BySpec(node, "spec/selector", creates: true),
-        "Deployment" or "StatefulSet" => [.. Fields.BySpec(node, "spec/selector/matchLabels", creates: true), .. SchedulingSelectors.SelectMany(path => Fields.BySpec(node, path))],
-        "DaemonSet" or "ReplicaSet" or "Job" or "PodDisruptionBudget" => Fields.BySpec(node, "spec/selector/matchLabels", creates: node.ObjectKind.EndsWith("Set", StringComparison.Ordinal)),
-        "NetworkPolicy" => new[] { "spec", "spec/ingress/from", "spec/egress/to" }.SelectMany(path => Fields.BySpec(node, path + "/podSelector/matchLabels")),
-        _ => [],
-    };
+    private static IEnumerable<Field> Selectors(Value node) =>
+        node.ObjectKind switch
+        {
+            "Service" or "ReplicationController" when node.Group.Length == 0 => Fields.BySpec(
+                node,
+                "spec/selector",
+                creates: true
+            ),
+            "Deployment" or "StatefulSet" =>
+            [
+                .. Fields.BySpec(node, "spec/selector/matchLabels", creates: true),
+                .. SchedulingSelectors.SelectMany(path => Fields.BySpec(node, path)),
+            ],
+            "DaemonSet" or "ReplicaSet" or "Job" or "PodDisruptionBudget" => Fields.BySpec(
+                node,
+                "spec/selector/matchLabels",
+                creates: node.ObjectKind.EndsWith("Set", StringComparison.Ordinal)
+            ),
+            "NetworkPolicy" => new[] { "spec", "spec/ingress/from", "spec/egress/to" }.SelectMany(path =>
+                Fields.BySpec(node, path + "/podSelector/matchLabels")
+            ),
+            _ => [],
+        };
 
     private List<Field> Configured(string transformer) => BySpecs(configured(transformer));
 
     private List<Field> BySpecs(IEnumerable<Value> specs) =>
-        [.. specs.SelectMany(spec => resources.Where(r => r.IsSelectedBy(spec)).SelectMany(r => Fields.BySpec(r.Node, spec["path"].Text ?? "", spec["create"].Data is true)))];
+        [
+            .. specs.SelectMany(spec =>
+                resources
+                    .Where(r => r.IsSelectedBy(spec))
+                    .SelectMany(r => Fields.BySpec(r.Node, spec["path"].Text ?? "", spec["create"].Data is true))
+            ),
+        ];
 }

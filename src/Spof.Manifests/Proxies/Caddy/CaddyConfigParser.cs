@@ -75,9 +75,15 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
             var text = collector.Expand(addresses[0].TrimEnd(',')).Text;
             var isPortOnly = text.StartsWith(':');
             _host = isPortOnly || addresses.Length > 1 ? null : address?.Host;
-            _port = isPortOnly ? BackendAddress.ListenPort(text)
+            _port =
+                isPortOnly ? BackendAddress.ListenPort(text)
                 : addresses.Length > 1 ? null
-                : address?.Port ?? (address?.Scheme == "http" ? 80 : address is null ? null : 443);
+                : address?.Port
+                    ?? (
+                        address?.Scheme == "http" ? 80
+                        : address is null ? null
+                        : 443
+                    );
         }
 
         private void Block(string? path, int depth)
@@ -196,10 +202,24 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
                 }
             }
 
-            var settings = lines.Take(first.._at).Select(l => l.Words).Where(words => words.Length > 0).ToLookup(words => words[0], StringComparer.Ordinal);
+            var settings = lines
+                .Take(first.._at)
+                .Select(l => l.Words)
+                .Where(words => words.Length > 0)
+                .ToLookup(words => words[0], StringComparer.Ordinal);
             var weakness = backends.Count < 2 ? null : FailoverOf(settings);
-            var asksFirstAlone = weakness?.Kind == WeaknessKind.NoFailover && settings["lb_policy"].Any(words => words is [_, "first", ..]);
-            collector.AddRoute(_port, _host, path, asksFirstAlone ? backends[..1] : backends, reason, line.At, "reverse_proxy", weakness: weakness);
+            var asksFirstAlone =
+                weakness?.Kind == WeaknessKind.NoFailover && settings["lb_policy"].Any(words => words is [_, "first", ..]);
+            collector.AddRoute(
+                _port,
+                _host,
+                path,
+                asksFirstAlone ? backends[..1] : backends,
+                reason,
+                line.At,
+                "reverse_proxy",
+                weakness: weakness
+            );
         }
 
         private static Weakness? FailoverOf(ILookup<string, string[]> settings)
@@ -212,8 +232,18 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
             var triesAnother = policy.EndsWith("round_robin", StringComparison.Ordinal)
                 ? settings.Contains("lb_try_duration") || settings.Contains("lb_retries")
                 : policy is "random" or "random_choose" or "least_conn" && settings.Contains("lb_try_duration");
-            return settings.Contains("health_uri") || settings.Contains("health_path") || settings.Contains("health_port") || settings.Contains("import") ? null
-                : remembers || triesAnother ? BackendFailover.Partial("Caddy", remembers && settings.Contains("response_header_timeout"), remembers && settings.Contains("unhealthy_status"), fix)
+            return settings.Contains("health_uri")
+                || settings.Contains("health_path")
+                || settings.Contains("health_port")
+                || settings.Contains("import")
+                    ? null
+                : remembers || triesAnother
+                    ? BackendFailover.Partial(
+                        "Caddy",
+                        remembers && settings.Contains("response_header_timeout"),
+                        remembers && settings.Contains("unhealthy_status"),
+                        fix
+                    )
                 : BackendFailover.None("Caddy", fix);
         }
 
@@ -226,7 +256,9 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
             }
 
             taken = 1;
-            return first[0] == '@' ? _matchers.GetValueOrDefault(first) : first == "*" ? null : first;
+            return first[0] == '@' ? _matchers.GetValueOrDefault(first)
+                : first == "*" ? null
+                : first;
         }
 
         private void SkipBlock()
@@ -238,6 +270,15 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
         }
 
         private static bool IsDirective(string word) =>
-            word is "reverse_proxy" or "file_server" or "respond" or "redir" or "handle" or "route" or "import" or "root" or "encode";
+            word
+                is "reverse_proxy"
+                    or "file_server"
+                    or "respond"
+                    or "redir"
+                    or "handle"
+                    or "route"
+                    or "import"
+                    or "root"
+                    or "encode";
     }
 }

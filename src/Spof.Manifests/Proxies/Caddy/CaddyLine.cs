@@ -45,16 +45,27 @@ internal sealed record CaddyLine(string[] Words, bool Opens, bool Closes, Source
     {
         var result = new StringBuilder(text.Length);
         var at = 0;
-        for (var open = text.IndexOf('{'); open >= 0 && text.IndexOf('}', open) is var close and >= 0; open = text.IndexOf('{', at))
+        for (
+            var open = text.IndexOf('{');
+            open >= 0 && text.IndexOf('}', open) is var close and >= 0;
+            open = text.IndexOf('{', at)
+        )
         {
             var name = text.AsSpan((open + 1)..close);
-            var length = name.StartsWith("$", StringComparison.Ordinal) ? 1 : name.StartsWith("env.", StringComparison.Ordinal) ? 4 : 0;
+            var length =
+                name.StartsWith("$", StringComparison.Ordinal) ? 1
+                : name.StartsWith("env.", StringComparison.Ordinal) ? 4
+                : 0;
             if (length == 0)
             {
                 break;
             }
 
-            result.Append(text, at, open - at).Append("${").Append(name[length..].ToString().Replace(":", ":-", StringComparison.Ordinal)).Append('}');
+            result
+                .Append(text, at, open - at)
+                .Append("${")
+                .Append(name[length..].ToString().Replace(":", ":-", StringComparison.Ordinal))
+                .Append('}');
             at = close + 1;
         }
 

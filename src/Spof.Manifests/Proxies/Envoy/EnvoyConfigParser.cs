@@ -6,10 +6,11 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
     public string Format => "envoy";
 
     public bool Claims(string fileName, string text) =>
-        (fileName.EndsWith(".yaml", StringComparison.OrdinalIgnoreCase)
+        (
+            fileName.EndsWith(".yaml", StringComparison.OrdinalIgnoreCase)
             || fileName.EndsWith(".yml", StringComparison.OrdinalIgnoreCase)
-            || fileName.EndsWith(".json", StringComparison.OrdinalIgnoreCase))
-        && text.Contains("static_resources", StringComparison.Ordinal);
+            || fileName.EndsWith(".json", StringComparison.OrdinalIgnoreCase)
+        ) && text.Contains("static_resources", StringComparison.Ordinal);
 
     public ProxyRoutes Parse(ProxyConfigSource source)
     {
@@ -88,8 +89,11 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                 foreach (var route in virtualHost["routes"]?.Items ?? [])
                 {
                     var match = route["match"];
-                    var path = match?["prefix"]?.Text ?? match?["path"]?.Text
-                        ?? match?["path_separated_prefix"]?.Text ?? match?["regex"]?.Text ?? match?.Find("safe_regex", "regex")?.Text;
+                    var path = match?["prefix"]?.Text
+                        ?? match?["path"]?.Text
+                        ?? match?["path_separated_prefix"]?.Text
+                        ?? match?["regex"]?.Text
+                        ?? match?.Find("safe_regex", "regex")?.Text;
                     if (route["route"] is { } action)
                     {
                         AddListener(port, host, path, action, At(route), ClientOf(action, virtualHost));
@@ -102,12 +106,22 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
             }
         }
 
-        private void AddListener(int? port, string? host, string? path, YamlNode action, SourcePosition at, Resilience? client = null)
+        private void AddListener(
+            int? port,
+            string? host,
+            string? path,
+            YamlNode action,
+            SourcePosition at,
+            Resilience? client = null
+        )
         {
             var backends = new List<BackendDeclaration>();
             string? reason = null;
-            var names = (action.Find("weighted_clusters", "clusters")?.Items ?? []).Select(c => c["name"]?.Text)
-                .Append(action["cluster"]?.Text).OfType<string>().ToList();
+            var names = (action.Find("weighted_clusters", "clusters")?.Items ?? [])
+                .Select(c => c["name"]?.Text)
+                .Append(action["cluster"]?.Text)
+                .OfType<string>()
+                .ToList();
             if (names.Count == 0)
             {
                 reason = "the route takes its cluster from the request";
@@ -125,18 +139,40 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
                 }
             }
 
-            var weakness = reason is null && backends.Count > 0 && names is [var only] ? FailoverOf(_clusters[only], action, client, backends) : null;
+            var weakness =
+                reason is null && backends.Count > 0 && names is [var only]
+                    ? FailoverOf(_clusters[only], action, client, backends)
+                    : null;
             collector.AddRoute(
-                port, host, path, backends, reason, at, path is null ? $"cluster {string.Join(", ", names)}" : $"route {path}", client, action["prefix_rewrite"]?.Text,
-                isSplit: names.Count > 1 && names.Count == backends.Count, weakness: weakness);
+                port,
+                host,
+                path,
+                backends,
+                reason,
+                at,
+                path is null ? $"cluster {string.Join(", ", names)}" : $"route {path}",
+                client,
+                action["prefix_rewrite"]?.Text,
+                isSplit: names.Count > 1 && names.Count == backends.Count,
+                weakness: weakness
+            );
         }
 
         /// <summary>By the documentation of Envoy (health checking, outlier detection, priority levels), not run: without either, every endpoint counts as healthy.</summary>
-        private static Weakness? FailoverOf(YamlNode cluster, YamlNode action, Resilience? client, List<BackendDeclaration> backends)
+        private static Weakness? FailoverOf(
+            YamlNode cluster,
+            YamlNode action,
+            Resilience? client,
+            List<BackendDeclaration> backends
+        )
         {
             var fix = BackendFailover.HealthCheck("Give the cluster 'health_checks' or 'outlier_detection'.");
             return cluster["health_checks"] is not null || cluster["outlier_detection"] is not null ? null
-                : backends.Count == 1 || ((client?.HasRetry == true || action["max_connect_attempts"]?.Integer > 1) && backends.Count(b => !b.IsBackup) > 1)
+                : backends.Count == 1
+                || (
+                    (client?.HasRetry == true || action["max_connect_attempts"]?.Integer > 1)
+                    && backends.Count(b => !b.IsBackup) > 1
+                )
                     ? BackendFailover.Partial("Envoy", noticesFrozen: false, noticesErrors: false, fix)
                 : BackendFailover.None("Envoy", fix);
         }
@@ -147,13 +183,28 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
             const double DefaultSeconds = 15;
             var timeout = action["timeout"];
             var retry = action["retry_policy"] ?? virtualHost["retry_policy"];
-            var attempts = retry?["retry_on"] is null ? 1 : retry["num_retries"] is { } count ? count.Integer + 1 : 2;
-            var total = timeout is null ? DefaultSeconds : DurationText.Seconds(timeout.Text) is { } seconds ? seconds == 0 ? double.PositiveInfinity : seconds : default(double?);
+            var attempts =
+                retry?["retry_on"] is null ? 1
+                : retry["num_retries"] is { } count ? count.Integer + 1
+                : 2;
+            var total =
+                timeout is null ? DefaultSeconds
+                : DurationText.Seconds(timeout.Text) is { } seconds
+                    ? seconds == 0 ? double.PositiveInfinity
+                        : seconds
+                : default(double?);
             var single = retry?["per_try_timeout"] is { } each ? DurationText.Seconds(each.Text) : total;
             return Forwarding.ResilienceOfProxy(
-                single, attempts, timeout is null ? "envoy route timeout" : null,
-                new[] { timeout is null ? null : Forwarding.At(At(timeout), $"timeout: {timeout.Text}"), retry is null ? null : Forwarding.At(At(retry), "retry_policy") }.OfType<Evidence>(),
-                total);
+                single,
+                attempts,
+                timeout is null ? "envoy route timeout" : null,
+                new[]
+                {
+                    timeout is null ? null : Forwarding.At(At(timeout), $"timeout: {timeout.Text}"),
+                    retry is null ? null : Forwarding.At(At(retry), "retry_policy"),
+                }.OfType<Evidence>(),
+                total
+            );
         }
 
         private string? Endpoints(YamlNode cluster, List<BackendDeclaration> backends)
@@ -197,7 +248,9 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
         }
 
         private int? Port(YamlNode? node) =>
-            node?.Text is { } text && int.TryParse(collector.Expand(text).Text, out var port) && port is > 0 and < 65536 ? port : null;
+            node?.Text is { } text && int.TryParse(collector.Expand(text).Text, out var port) && port is > 0 and < 65536
+                ? port
+                : null;
 
         private SourcePosition At(YamlNode node) => collector.Source.Origin.Within(node.Line, node.Column);
     }

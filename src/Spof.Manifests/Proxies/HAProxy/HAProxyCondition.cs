@@ -7,7 +7,10 @@ namespace Spof.Manifests.Proxies.HAProxy;
 internal sealed class HAProxyCondition
 {
     private readonly bool _isUnless;
-    private readonly List<List<(IReadOnlyList<HAProxyTest> AnyOf, bool IsNot)>> _alternatives = [[]];
+    private readonly List<List<(IReadOnlyList<HAProxyTest> AnyOf, bool IsNot)>> _alternatives =
+    [
+        [],
+    ];
 
     /// <param name="words">The words after the rule itself; none for a rule that always applies.</param>
     /// <param name="lists">Access lists by name; several lines of one name hold when one of them does.</param>
@@ -62,7 +65,9 @@ internal sealed class HAProxyCondition
     /// <summary>Whether the rule applies to the requests to a host and below a path; null where it does to some of them.</summary>
     public bool? Applies(string? host, string? path)
     {
-        var holds = Any(_alternatives.Select(a => All(a.Select(t => Not(t.IsNot, Any(t.AnyOf.Select(test => test.Holds(host, path))))))));
+        var holds = Any(
+            _alternatives.Select(a => All(a.Select(t => Not(t.IsNot, Any(t.AnyOf.Select(test => test.Holds(host, path)))))))
+        );
         return Not(_isUnless, holds);
     }
 

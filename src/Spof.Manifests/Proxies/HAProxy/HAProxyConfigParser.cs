@@ -14,8 +14,22 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
 
     private static readonly string[] Other =
     [
-        "global", "defaults", "userlist", "peers", "mailers", "resolvers", "cache", "program", "http-errors", "ring", "fcgi-app",
-        "log-forward", "crt-store", "log-profile", "traces", "acme",
+        "global",
+        "defaults",
+        "userlist",
+        "peers",
+        "mailers",
+        "resolvers",
+        "cache",
+        "program",
+        "http-errors",
+        "ring",
+        "fcgi-app",
+        "log-forward",
+        "crt-store",
+        "log-profile",
+        "traces",
+        "acme",
     ];
 
     public string Format => "haproxy";
@@ -23,7 +37,8 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
     public bool Claims(string fileName, string text)
     {
         var name = RootedPath.FileName(fileName);
-        var isNamedSo = name.Contains("haproxy", StringComparison.OrdinalIgnoreCase)
+        var isNamedSo =
+            name.Contains("haproxy", StringComparison.OrdinalIgnoreCase)
             || name.EndsWith(".cfg", StringComparison.OrdinalIgnoreCase);
         return isNamedSo && Section().IsMatch(text);
     }
@@ -34,7 +49,10 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
         var sections = Sections(source, collector);
         var backends = new Dictionary<string, HAProxySection>(StringComparer.Ordinal);
         // A folder of files is one configuration: a backend may stand beside the frontend.
-        var beside = source.Include("*.cfg").Where(f => f.FileName != source.FileName).SelectMany(f => Sections(source with { Text = f.Text, Origin = f.Origin }, collector));
+        var beside = source
+            .Include("*.cfg")
+            .Where(f => f.FileName != source.FileName)
+            .SelectMany(f => Sections(source with { Text = f.Text, Origin = f.Origin }, collector));
         foreach (var section in sections.Concat(beside).Where(s => s.Kind is "backend" or "listen"))
         {
             backends.TryAdd(section.Name, section);
@@ -65,7 +83,10 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
             }
             else if (Proxying.Contains(line.Keyword))
             {
-                current = new HAProxySection(line.Keyword, line.Words.Length > 1 ? line.Words[1] : "", line.At) { Limits = defaults ?? HAProxyLimits.None };
+                current = new HAProxySection(line.Keyword, line.Words.Length > 1 ? line.Words[1] : "", line.At)
+                {
+                    Limits = defaults ?? HAProxyLimits.None,
+                };
                 sections.Add(current);
                 // The old form: listen NAME ADDRESS
                 if (line is { Keyword: "listen" or "frontend", Words: [_, _, var address, ..] } && address.Contains(':'))
@@ -136,10 +157,19 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
     }
 
     private static void Server(
-        HAProxySection section, string address, string[] options, SourcePosition at, RouteCollector collector)
+        HAProxySection section,
+        string address,
+        string[] options,
+        SourcePosition at,
+        RouteCollector collector
+    )
     {
-        if (options.Contains("disabled") || options.AsSpan().IndexOf(["weight", "0"]) >= 0
-            || address.StartsWith("unix@", StringComparison.Ordinal) || address.StartsWith('/'))
+        if (
+            options.Contains("disabled")
+            || options.AsSpan().IndexOf(["weight", "0"]) >= 0
+            || address.StartsWith("unix@", StringComparison.Ordinal)
+            || address.StartsWith('/')
+        )
         {
             return;
         }
@@ -154,7 +184,13 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
         if (collector.Backend(text, options.Contains("backup"), at) is { } backend)
         {
             section.Servers.Add(backend);
-            if (!backend.IsBackup && (options.Contains("no-check") || !(section.Limits.ChecksServers || options.Contains("check") || options.Contains("track"))))
+            if (
+                !backend.IsBackup
+                && (
+                    options.Contains("no-check")
+                    || !(section.Limits.ChecksServers || options.Contains("check") || options.Contains("track"))
+                )
+            )
             {
                 section.Unchecked.Add(backend);
             }

@@ -29,18 +29,22 @@ internal sealed record HAProxyLimits(bool IsHttp, HAProxyLine? Server, HAProxyLi
     public bool ChecksPages { get; private init; }
 
     /// <summary>With what a line adds; the same where it speaks of something else.</summary>
-    public HAProxyLimits With(HAProxyLine line) => line.Words switch
-    {
-        ["mode", var mode, ..] => this with { IsHttp = mode == "http" },
-        ["timeout", "server", _, ..] => this with { Server = line },
-        ["retries", _, ..] => this with { Retries = line },
-        ["retry-on", ..] => this with { RetryOn = line },
-        ["option", "httpchk" or "tcp-check" or "external-check", ..] => this with { ChecksPages = true },
-        ["option", "redispatch", ..] => this with { Redispatches = true },
-        ["no", "option", "redispatch", ..] => this with { Redispatches = false },
-        ["default-server", .. var options] => this with { ChecksServers = (ChecksServers || options.Contains("check")) && !options.Contains("no-check") },
-        _ => this,
-    };
+    public HAProxyLimits With(HAProxyLine line) =>
+        line.Words switch
+        {
+            ["mode", var mode, ..] => this with { IsHttp = mode == "http" },
+            ["timeout", "server", _, ..] => this with { Server = line },
+            ["retries", _, ..] => this with { Retries = line },
+            ["retry-on", ..] => this with { RetryOn = line },
+            ["option", "httpchk" or "tcp-check" or "external-check", ..] => this with { ChecksPages = true },
+            ["option", "redispatch", ..] => this with { Redispatches = true },
+            ["no", "option", "redispatch", ..] => this with { Redispatches = false },
+            ["default-server", .. var options] => this with
+            {
+                ChecksServers = (ChecksServers || options.Contains("check")) && !options.Contains("no-check"),
+            },
+            _ => this,
+        };
 
     public Resilience? ToClient()
     {
@@ -49,13 +53,18 @@ internal sealed record HAProxyLimits(bool IsHttp, HAProxyLine? Server, HAProxyLi
             return null;
         }
 
-        var retries = Retries is null ? DefaultRetries
-            : int.TryParse(Retries.Words[1], NumberStyles.None, CultureInfo.InvariantCulture, out var stated) ? stated : default(int?);
+        var retries =
+            Retries is null ? DefaultRetries
+            : int.TryParse(Retries.Words[1], NumberStyles.None, CultureInfo.InvariantCulture, out var stated) ? stated
+            : default(int?);
         var repeats = RetryOn?.Words.Skip(1).Any(e => e is not ("none" or "conn-failure")) == true;
         return Forwarding.ResilienceOfProxy(
             Server is null ? double.PositiveInfinity : DurationText.Seconds(Server.Words[2], Unit),
             repeats ? retries + 1 : 1,
             null,
-            new[] { Server, repeats ? Retries : null, RetryOn }.OfType<HAProxyLine>().Select(l => Forwarding.At(l.At, string.Join(' ', l.Words))));
+            new[] { Server, repeats ? Retries : null, RetryOn }
+                .OfType<HAProxyLine>()
+                .Select(l => Forwarding.At(l.At, string.Join(' ', l.Words)))
+        );
     }
 }

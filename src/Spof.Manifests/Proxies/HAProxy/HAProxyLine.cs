@@ -21,12 +21,20 @@ internal sealed partial record HAProxyLine(string[] Words, SourcePosition At)
             }
 
             var column = line.Length - line.AsSpan().TrimStart().Length + 1;
-            yield return (new HAProxyLine([.. words], origin.Within(number, column)), line.Contains("{{", StringComparison.Ordinal));
+            yield return (
+                new HAProxyLine([.. words], origin.Within(number, column)),
+                line.Contains("{{", StringComparison.Ordinal)
+            );
         }
     }
 
     private static List<string> Split(string line) =>
-        [.. WordOrComment().Matches(line).Select(word => string.Concat(word.Groups["text"].Captures)).Where(word => word.Length > 0)];
+        [
+            .. WordOrComment()
+                .Matches(line)
+                .Select(word => string.Concat(word.Groups["text"].Captures))
+                .Where(word => word.Length > 0),
+        ];
 
     [GeneratedRegex("""#.*|(?>"(?<text>[^"]*)"?|'(?<text>[^']*)'?|\\(?<text>.)|(?<text>[^\s\uFEFF#"'\\]+|\\))+""")]
     private static partial Regex WordOrComment();

@@ -21,9 +21,12 @@ internal sealed class HAProxyRouting
     public HAProxyRouting(HAProxySection section, IReadOnlyDictionary<string, HAProxySection> backends, RouteCollector collector)
     {
         (_section, _backends, _collector) = (section, backends, collector);
-        _rules = section.Uses.ConvertAll(u => (u.Backend, new HAProxyCondition(u.Condition, section.AccessLists), AnswerOf(u.Backend, u.At, "use_backend")));
-        _default = section.Servers.Count > 0 || section.UnknownReason is not null
-            ? new Answer(section, section.At, $"{section.Kind} {section.Name}")
+        _rules = section.Uses.ConvertAll(u =>
+            (u.Backend, new HAProxyCondition(u.Condition, section.AccessLists), AnswerOf(u.Backend, u.At, "use_backend"))
+        );
+        _default =
+            section.Servers.Count > 0 || section.UnknownReason is not null
+                ? new Answer(section, section.At, $"{section.Kind} {section.Name}")
             : section.DefaultBackend is { } name ? AnswerOf(name, section.DefaultBackendAt!, "default_backend")
             : null;
     }
@@ -43,7 +46,12 @@ internal sealed class HAProxyRouting
         var paths = Values(tests, TestSubject.Path, TestSubject.PathStart);
         if (hosts.Count + paths.Count > MaxValues)
         {
-            _collector.AddGap(new Gap(_section.At, $"haproxy: '{_section.Name}' tells more than {MaxValues} hosts and paths apart; the further ones are not read"));
+            _collector.AddGap(
+                new Gap(
+                    _section.At,
+                    $"haproxy: '{_section.Name}' tells more than {MaxValues} hosts and paths apart; the further ones are not read"
+                )
+            );
             (hosts, paths) = ([.. hosts.Take(MaxValues / 2)], [.. paths.Take(MaxValues / 2)]);
         }
 
@@ -109,22 +117,39 @@ internal sealed class HAProxyRouting
     private void AddRoute(int? port, string? host, string? path, List<(Answer Answer, bool IsBackup)> answers)
     {
         var main = answers.FindLast(a => !a.IsBackup).Answer ?? answers[^1].Answer;
-        var backends = answers.SelectMany(a => a.Answer.Backend.AskedServers, (a, server) => a.IsBackup ? server with { IsBackup = true } : server);
+        var backends = answers.SelectMany(
+            a => a.Answer.Backend.AskedServers,
+            (a, server) => a.IsBackup ? server with { IsBackup = true } : server
+        );
         _collector.AddRoute(
-            port, host, path, backends, answers.Select(a => a.Answer.Backend.UnknownReason).FirstOrDefault(r => r is not null), main.At, main.Text, main.Backend.Limits.ToClient(),
-            isSplit: answers.Count(a => !a.IsBackup) > 1, weakness: answers.Count == 1 ? main.Backend.Weakness : null);
+            port,
+            host,
+            path,
+            backends,
+            answers.Select(a => a.Answer.Backend.UnknownReason).FirstOrDefault(r => r is not null),
+            main.At,
+            main.Text,
+            main.Backend.Limits.ToClient(),
+            isSplit: answers.Count(a => !a.IsBackup) > 1,
+            weakness: answers.Count == 1 ? main.Backend.Weakness : null
+        );
     }
 
     private Answer AnswerOf(string name, SourcePosition at, string keyword)
     {
         var text = $"{keyword} {name}";
         return new Answer(
-            _backends.TryGetValue(name, out var backend) ? backend : new HAProxySection("backend", name, at)
-            {
-                UnknownReason = name.Contains("%[", StringComparison.Ordinal) ? "the backend is chosen by each request" : $"there is no backend '{name}' in the file",
-            },
+            _backends.TryGetValue(name, out var backend)
+                ? backend
+                : new HAProxySection("backend", name, at)
+                {
+                    UnknownReason = name.Contains("%[", StringComparison.Ordinal)
+                        ? "the backend is chosen by each request"
+                        : $"there is no backend '{name}' in the file",
+                },
             at,
-            text);
+            text
+        );
     }
 
     /// <summary>What answers when a rule applies; two are equal when they are the same rule.</summary>

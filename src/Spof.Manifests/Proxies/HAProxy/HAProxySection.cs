@@ -22,11 +22,16 @@ internal sealed class HAProxySection(string kind, string name, SourcePosition at
     /// <summary>
     /// Those that decide: without a check a server that is lost keeps its share of the requests, and its backup never gets one (run with HAProxy 2.6.12 and 3.4.0).
     /// </summary>
-    public IReadOnlyList<BackendDeclaration> AskedServers => NoticesLosses ? Servers : Limits.Redispatches ? Servers.FindAll(s => !s.IsBackup) : Unchecked;
+    public IReadOnlyList<BackendDeclaration> AskedServers =>
+        NoticesLosses ? Servers
+        : Limits.Redispatches ? Servers.FindAll(s => !s.IsBackup)
+        : Unchecked;
 
     /// <summary>What keeps a server from taking over the requests of another; null where nothing does.</summary>
-    public Weakness? Weakness => Servers.Count < 2 || UnknownReason is not null ? null
-        : !NoticesLosses && (!Limits.Redispatches || AskedServers.Count == 1) ? BackendFailover.None("HAProxy", Limits.IsHttp ? CheckPages : new("Add 'check' to each server."))
+    public Weakness? Weakness =>
+        Servers.Count < 2 || UnknownReason is not null ? null
+        : !NoticesLosses && (!Limits.Redispatches || AskedServers.Count == 1)
+            ? BackendFailover.None("HAProxy", Limits.IsHttp ? CheckPages : new("Add 'check' to each server."))
         : !Limits.IsHttp || (NoticesLosses && Limits.ChecksPages) ? null
         : BackendFailover.Partial("HAProxy", noticesFrozen: false, noticesErrors: false, CheckPages);
 

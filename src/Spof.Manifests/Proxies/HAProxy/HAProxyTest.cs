@@ -50,7 +50,10 @@ internal sealed record HAProxyTest(TestSubject Subject, ImmutableArray<string> V
 
         var name = sample.Split(',', '(')[0];
         var ending = name[(name.LastIndexOf('_') + 1)..];
-        match = match.Length > 0 ? match : ending is "beg" or "dir" or "end" or "sub" or "dom" or "reg" ? ending : "str";
+        match =
+            match.Length > 0 ? match
+            : ending is "beg" or "dir" or "end" or "sub" or "dom" or "reg" ? ending
+            : "str";
         if (name is "always_true" or "true")
         {
             return new HAProxyTest(TestSubject.Always, []);
@@ -63,29 +66,42 @@ internal sealed record HAProxyTest(TestSubject Subject, ImmutableArray<string> V
 
         if (values.Count > 0 && IsHost(sample, name))
         {
-            Func<string, string>? pattern = match switch { "str" => v => v, "dom" or "end" => v => "*" + v, "beg" => v => v + "*", _ => null };
-            return pattern is null ? new HAProxyTest(TestSubject.Other, []) : new HAProxyTest(TestSubject.Host, [.. values.Select(pattern)]);
+            Func<string, string>? pattern = match switch
+            {
+                "str" => v => v,
+                "dom" or "end" => v => "*" + v,
+                "beg" => v => v + "*",
+                _ => null,
+            };
+            return pattern is null
+                ? new HAProxyTest(TestSubject.Other, [])
+                : new HAProxyTest(TestSubject.Host, [.. values.Select(pattern)]);
         }
 
         var isPath = values.Count > 0 && name is "path" or "path_beg" or "path_dir" or "url" or "url_beg" or "url_dir" or "pathq";
         return (isPath, match) switch
         {
-            (true, "beg" or "dir") => new HAProxyTest(TestSubject.PathStart, [.. values.Select(v => v.StartsWith('/') ? v : "/" + v)]),
+            (true, "beg" or "dir") => new HAProxyTest(
+                TestSubject.PathStart,
+                [.. values.Select(v => v.StartsWith('/') ? v : "/" + v)]
+            ),
             (true, "str") => new HAProxyTest(TestSubject.Path, values.ToImmutable()),
             _ => new HAProxyTest(TestSubject.Other, []),
         };
     }
 
     /// <summary>Whether it holds for the requests to a host and below a path, null for those that nothing names; null where that does not tell.</summary>
-    public bool? Holds(string? host, string? path) => Subject switch
-    {
-        TestSubject.Always => true,
-        TestSubject.Host => host is not null && Values.Contains(host, StringComparer.OrdinalIgnoreCase),
-        TestSubject.Path => path is not null && Values.Contains(path),
-        TestSubject.PathStart => path is not null && Values.Any(v => path.StartsWith(v, StringComparison.Ordinal)),
-        _ => null,
-    };
+    public bool? Holds(string? host, string? path) =>
+        Subject switch
+        {
+            TestSubject.Always => true,
+            TestSubject.Host => host is not null && Values.Contains(host, StringComparer.OrdinalIgnoreCase),
+            TestSubject.Path => path is not null && Values.Contains(path),
+            TestSubject.PathStart => path is not null && Values.Any(v => path.StartsWith(v, StringComparison.Ordinal)),
+            _ => null,
+        };
 
     private static bool IsHost(string sample, string name) =>
-        (name.Contains("hdr", StringComparison.Ordinal) && sample.Contains("(host)", StringComparison.Ordinal)) || name is "req_ssl_sni" or "req.ssl_sni" or "ssl_fc_sni";
+        (name.Contains("hdr", StringComparison.Ordinal) && sample.Contains("(host)", StringComparison.Ordinal))
+        || name is "req_ssl_sni" or "req.ssl_sni" or "ssl_fc_sni";
 }

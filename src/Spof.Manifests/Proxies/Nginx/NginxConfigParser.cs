@@ -14,18 +14,30 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
 
     /// <summary>Files that every nginx image brings and that route nothing.</summary>
     private static readonly string[] StockIncludes =
-        ["mime.types", "fastcgi_params", "fastcgi.conf", "uwsgi_params", "scgi_params", "proxy_params", "koi-win", "koi-utf", "win-utf"];
+    [
+        "mime.types",
+        "fastcgi_params",
+        "fastcgi.conf",
+        "uwsgi_params",
+        "scgi_params",
+        "proxy_params",
+        "koi-win",
+        "koi-utf",
+        "win-utf",
+    ];
 
     public string Format => "nginx";
 
     public bool Claims(string fileName, string text)
     {
         var name = RootedPath.FileName(fileName);
-        var isNamedSo = name.Contains("nginx", StringComparison.OrdinalIgnoreCase)
+        var isNamedSo =
+            name.Contains("nginx", StringComparison.OrdinalIgnoreCase)
             || name.EndsWith(".conf", StringComparison.OrdinalIgnoreCase)
             || name.EndsWith(".template", StringComparison.OrdinalIgnoreCase)
             || name is "default";
-        return isNamedSo && (ServerBlock().IsMatch(text) || (text.Contains("http", StringComparison.Ordinal) && HttpBlock().IsMatch(text)));
+        return isNamedSo
+            && (ServerBlock().IsMatch(text) || (text.Contains("http", StringComparison.Ordinal) && HttpBlock().IsMatch(text)));
     }
 
     /// <summary>
@@ -34,13 +46,28 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
     /// </summary>
     public IReadOnlyList<IncludedConfig> Configurations(IReadOnlyList<IncludedConfig> claimed)
     {
-        if (claimed.FirstOrDefault(f => f.FileName.EndsWith("/nginx.conf", StringComparison.Ordinal) && !f.FileName.Contains("/conf.d/", StringComparison.Ordinal)) is { } main)
+        if (
+            claimed.FirstOrDefault(f =>
+                f.FileName.EndsWith("/nginx.conf", StringComparison.Ordinal)
+                && !f.FileName.Contains("/conf.d/", StringComparison.Ordinal)
+            ) is
+            { } main
+        )
         {
             return [main];
         }
 
         var rendered = claimed.Where(f => !f.FileName.EndsWith(".template", StringComparison.Ordinal)).ToList();
-        return rendered.Count == 0 ? [] : [new IncludedConfig("/etc/nginx/nginx.conf", string.Concat(rendered.Select(f => $"include {f.FileName}; ")), rendered[0].Origin)];
+        return rendered.Count == 0
+            ? []
+            :
+            [
+                new IncludedConfig(
+                    "/etc/nginx/nginx.conf",
+                    string.Concat(rendered.Select(f => $"include {f.FileName}; ")),
+                    rendered[0].Origin
+                ),
+            ];
     }
 
     public ProxyRoutes Parse(ProxyConfigSource source)
@@ -99,7 +126,9 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
                 }
 
                 includes++;
-                read.AddRange(WithIncludes(NginxSyntax.Read(file.Text, file.Origin, collector.AddGap), depth + 1, [.. open, file.FileName]));
+                read.AddRange(
+                    WithIncludes(NginxSyntax.Read(file.Text, file.Origin, collector.AddGap), depth + 1, [.. open, file.FileName])
+                );
             }
 
             return read;

@@ -5,7 +5,12 @@ namespace Spof.Manifests.Proxies.Nginx;
 /// <param name="Arguments">The other words, quotes removed.</param>
 /// <param name="Block">Directives inside its braces; null for a simple directive.</param>
 /// <param name="At">Where it stands.</param>
-internal sealed record NginxDirective(string Name, IReadOnlyList<string> Arguments, IReadOnlyList<NginxDirective>? Block, SourcePosition At)
+internal sealed record NginxDirective(
+    string Name,
+    IReadOnlyList<string> Arguments,
+    IReadOnlyList<NginxDirective>? Block,
+    SourcePosition At
+)
 {
     public string? First => Arguments.Count > 0 ? Arguments[0] : null;
 }

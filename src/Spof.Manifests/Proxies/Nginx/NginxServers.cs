@@ -33,7 +33,10 @@ internal sealed class NginxServers(RouteCollector collector)
     }
 
     private (List<BackendDeclaration> Backends, string? UnknownReason) Target(
-        NginxDirective pass, IReadOnlyDictionary<string, string> set, bool isBackup)
+        NginxDirective pass,
+        IReadOnlyDictionary<string, string> set,
+        bool isBackup
+    )
     {
         if (pass.First is not { } written)
         {
@@ -91,7 +94,8 @@ internal sealed class NginxServers(RouteCollector collector)
         return (backends, reason);
     }
 
-    private NginxDirective? UpstreamOf(BackendDeclaration backend) => _upstreams.Values.FirstOrDefault(u => u.Block!.Any(d => d.At == backend.At.At));
+    private NginxDirective? UpstreamOf(BackendDeclaration backend) =>
+        _upstreams.Values.FirstOrDefault(u => u.Block!.Any(d => d.At == backend.At.At));
 
     /// <summary>In "http://api:80$request_uri" the path of the request follows the port at once.</summary>
     private static string WithoutRequestPath(string text)
@@ -117,7 +121,8 @@ internal sealed class NginxServers(RouteCollector collector)
         // Longer names first, so that $api does not eat the start of $api_host.
         foreach (var (name, value) in set.OrderByDescending(s => s.Key.Length))
         {
-            text = text.Replace("${" + name + "}", value, StringComparison.Ordinal).Replace("$" + name, value, StringComparison.Ordinal);
+            text = text.Replace("${" + name + "}", value, StringComparison.Ordinal)
+                .Replace("$" + name, value, StringComparison.Ordinal);
         }
 
         return text;
@@ -125,7 +130,12 @@ internal sealed class NginxServers(RouteCollector collector)
 
     // "http": the directives that hold for all servers of the protocol; null for a stream of bytes, which knows no requests.
     private sealed class Server(
-        NginxServers servers, RouteCollector routes, IReadOnlyList<NginxDirective> block, IReadOnlyList<NginxDirective>? http, SourcePosition at)
+        NginxServers servers,
+        RouteCollector routes,
+        IReadOnlyList<NginxDirective> block,
+        IReadOnlyList<NginxDirective>? http,
+        SourcePosition at
+    )
     {
         private readonly Dictionary<string, NginxDirective> _named = new(StringComparer.Ordinal);
         private int? _port;
@@ -133,8 +143,12 @@ internal sealed class NginxServers(RouteCollector collector)
 
         public void Read()
         {
-            var ports = block.Where(d => d is { Name: "listen", First: not null })
-                .Select(d => BackendAddress.ListenPort(routes.Expand(d.First!).Text)).OfType<int>().Distinct().ToList();
+            var ports = block
+                .Where(d => d is { Name: "listen", First: not null })
+                .Select(d => BackendAddress.ListenPort(routes.Expand(d.First!).Text))
+                .OfType<int>()
+                .Distinct()
+                .ToList();
             _port = ports.Count switch
             {
                 1 => ports[0],
@@ -142,7 +156,9 @@ internal sealed class NginxServers(RouteCollector collector)
                 _ => null,
             };
             var hosts = block.FirstOrDefault(d => d.Name == "server_name")?.Arguments ?? [];
-            _host = hosts.FirstOrDefault(h => h.Length > 0 && h != "_" && h != "localhost" && !h.StartsWith('~') && !h.Contains('$'));
+            _host = hosts.FirstOrDefault(h =>
+                h.Length > 0 && h != "_" && h != "localhost" && !h.StartsWith('~') && !h.Contains('$')
+            );
             foreach (var location in block.Where(IsLocation).Where(l => Path(l).StartsWith('@')))
             {
                 _named[Path(location)] = location;
@@ -183,7 +199,11 @@ internal sealed class NginxServers(RouteCollector collector)
                 {
                     AddLocation(path, pass, set, [inner, .. around], location.At);
                 }
-                else if (TriedLast(inner) is { } named && _named.TryGetValue(named, out var fallback) && Pass(fallback.Block!) is { } later)
+                else if (
+                    TriedLast(inner) is { } named
+                    && _named.TryGetValue(named, out var fallback)
+                    && Pass(fallback.Block!) is { } later
+                )
                 {
                     AddLocation(path, later, Sets(fallback.Block!, outer), [inner, fallback.Block!, .. around], location.At);
                 }
@@ -199,13 +219,23 @@ internal sealed class NginxServers(RouteCollector collector)
         }
 
         private void AddLocation(
-            string? path, NginxDirective pass, IReadOnlyDictionary<string, string> set, IReadOnlyList<IReadOnlyList<NginxDirective>> scopes,
-            SourcePosition routeAt)
+            string? path,
+            NginxDirective pass,
+            IReadOnlyDictionary<string, string> set,
+            IReadOnlyList<IReadOnlyList<NginxDirective>> scopes,
+            SourcePosition routeAt
+        )
         {
             var (backends, reason) = servers.Target(pass, set, isBackup: false);
             var client = http is null ? null : NginxLimits.LimitsOfPass(pass, [.. scopes, http], backends.Count);
-            var weakness = http is null || backends.Count < 2 ? null : NginxLimits.FailoverOfPass(pass, [.. scopes, http], servers.UpstreamOf(backends[0]));
-            foreach (var errorPage in scopes[0].Where(d => d.Name == "error_page" && d.Arguments.Any(a => a is "502" or "503" or "504")))
+            var weakness =
+                http is null || backends.Count < 2
+                    ? null
+                    : NginxLimits.FailoverOfPass(pass, [.. scopes, http], servers.UpstreamOf(backends[0]));
+            foreach (
+                var errorPage in scopes[0]
+                    .Where(d => d.Name == "error_page" && d.Arguments.Any(a => a is "502" or "503" or "504"))
+            )
             {
                 if (_named.TryGetValue(errorPage.Arguments[^1], out var fallback) && Pass(fallback.Block!) is { } second)
                 {
@@ -220,7 +250,18 @@ internal sealed class NginxServers(RouteCollector collector)
             }
             else
             {
-                routes.AddRoute(_port, _host, path, backends, reason, routeAt, path is null ? $"server :{_port}" : $"location {path}", client, SentPath(pass, scopes[0]), weakness: weakness);
+                routes.AddRoute(
+                    _port,
+                    _host,
+                    path,
+                    backends,
+                    reason,
+                    routeAt,
+                    path is null ? $"server :{_port}" : $"location {path}",
+                    client,
+                    SentPath(pass, scopes[0]),
+                    weakness: weakness
+                );
             }
         }
 
@@ -230,20 +271,28 @@ internal sealed class NginxServers(RouteCollector collector)
             var address = pass.Arguments.Count > 0 ? pass.Arguments[0] : "";
             var host = address.IndexOf("://", StringComparison.Ordinal) + 3;
             var slash = pass.Name == "proxy_pass" && host >= 3 ? address.IndexOf('/', host) : -1;
-            return RewrittenPath.Start(slash >= 0 ? address[slash..] : block.FirstOrDefault(d => d is { Name: "rewrite", Arguments.Count: > 1 })?.Arguments[1]);
+            return RewrittenPath.Start(
+                slash >= 0
+                    ? address[slash..]
+                    : block.FirstOrDefault(d => d is { Name: "rewrite", Arguments.Count: > 1 })?.Arguments[1]
+            );
         }
 
         /// <summary>The pass directive of a block, also inside an <c>if</c> or <c>limit_except</c>.</summary>
         private static NginxDirective? Pass(IReadOnlyList<NginxDirective> block) =>
             block.FirstOrDefault(d => Passes.Contains(d.Name))
-            ?? block.Where(d => d is { Name: "if" or "limit_except", Block: not null })
-                .SelectMany(d => d.Block!).FirstOrDefault(d => Passes.Contains(d.Name));
+            ?? block
+                .Where(d => d is { Name: "if" or "limit_except", Block: not null })
+                .SelectMany(d => d.Block!)
+                .FirstOrDefault(d => Passes.Contains(d.Name));
 
         private static string? TriedLast(IReadOnlyList<NginxDirective> block) =>
             block.FirstOrDefault(d => d.Name == "try_files" && d.Arguments.Count > 0)?.Arguments[^1];
 
         private static IReadOnlyDictionary<string, string> Sets(
-            IReadOnlyList<NginxDirective> block, IReadOnlyDictionary<string, string> outer)
+            IReadOnlyList<NginxDirective> block,
+            IReadOnlyDictionary<string, string> outer
+        )
         {
             Dictionary<string, string>? all = null;
             foreach (var set in block)
@@ -267,12 +316,13 @@ internal sealed class NginxServers(RouteCollector collector)
         private static bool IsLocation(NginxDirective directive) =>
             directive is { Name: "location", Arguments.Count: > 0, Block: not null };
 
-        private static string Path(NginxDirective location) => location.Arguments switch
-        {
-            ["=" or "^~", var path, ..] => path,
-            [['~', ..] modifier, var pattern, ..] => modifier + " " + pattern,
-            [var path, ..] => path,
-            _ => "",
-        };
+        private static string Path(NginxDirective location) =>
+            location.Arguments switch
+            {
+                ["=" or "^~", var path, ..] => path,
+                [['~', ..] modifier, var pattern, ..] => modifier + " " + pattern,
+                [var path, ..] => path,
+                _ => "",
+            };
     }
 }

@@ -7,7 +7,8 @@ internal static class NginxSyntax
 {
     private const int MaxDepth = 64;
 
-    public static List<NginxDirective> Read(string text, SourcePosition origin, Action<Gap> gap) => new Reading(text, origin, gap).Run();
+    public static List<NginxDirective> Read(string text, SourcePosition origin, Action<Gap> gap) =>
+        new Reading(text, origin, gap).Run();
 
     private sealed class Reading(string text, SourcePosition origin, Action<Gap> gap)
     {
@@ -170,7 +171,9 @@ internal static class NginxSyntax
         /// <summary>Moves to the last character of the name in braces; its closing brace is taken with it when it is there.</summary>
         private void SkipVariableName()
         {
-            while (_at + 1 < text.Length && (char.IsAsciiLetterOrDigit(text[_at + 1]) || text[_at + 1] is '_' or '-' or ':' or '.'))
+            while (
+                _at + 1 < text.Length && (char.IsAsciiLetterOrDigit(text[_at + 1]) || text[_at + 1] is '_' or '-' or ':' or '.')
+            )
             {
                 _at++;
             }
@@ -186,7 +189,12 @@ internal static class NginxSyntax
             var depth = 0;
             while (_at < text.Length)
             {
-                depth += text[_at] switch { '{' => 1, '}' => -1, _ => 0 };
+                depth += text[_at] switch
+                {
+                    '{' => 1,
+                    '}' => -1,
+                    _ => 0,
+                };
                 Advance();
                 if (depth == 0)
                 {

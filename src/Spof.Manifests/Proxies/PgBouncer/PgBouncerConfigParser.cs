@@ -6,25 +6,57 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
     private const int DefaultPort = 6432;
 
     private static readonly Weakness HostList = new(
-        WeaknessKind.PartialFailover, "PgBouncer takes the hosts of a list in turn, whichever is the primary, and clients wait or fail while it tries one that is away.",
-        new("Give PgBouncer one name that follows the primary."));
+        WeaknessKind.PartialFailover,
+        "PgBouncer takes the hosts of a list in turn, whichever is the primary, and clients wait or fail while it tries one that is away.",
+        new("Give PgBouncer one name that follows the primary.")
+    );
 
     public string Format => "pgbouncer";
 
-    public bool Claims(string fileName, string text) => fileName.EndsWith(".ini", StringComparison.Ordinal) && text.Contains("[databases]", StringComparison.Ordinal);
+    public bool Claims(string fileName, string text) =>
+        fileName.EndsWith(".ini", StringComparison.Ordinal) && text.Contains("[databases]", StringComparison.Ordinal);
 
     public ProxyRoutes Parse(ProxyConfigSource source)
     {
         var collector = new RouteCollector(source);
-        var lines = source.Text.Split('\n').Select((text, i) => (Words: text.Split([' ', '\t', '\r', '=', '\''], StringSplitOptions.RemoveEmptyEntries), At: source.Origin.Within(i + 1, 1)))
-            .Where(l => l.Words is [[not (';' or '#'), ..], ..]).ToList();
-        var port = lines.Find(l => l.Words[0] == "listen_port").Words is [_, var stated] ? BackendAddress.ListenPort(stated) : DefaultPort;
-        var databases = lines.SkipWhile(l => l.Words[0] != "[databases]").Skip(1).TakeWhile(l => l.Words[0][0] != '[')
-            .Select(l => (Hosts: collector.Expand(l.Words.SkipWhile(w => w != "host").ElementAtOrDefault(1) ?? "").Text, l.At)).DistinctBy(d => d.Hosts).ToList();
-        var backends = databases.SelectMany(d => d.Hosts.Split(',').Select(host => collector.Backend(host, isBackup: false, d.At))).ToList();
-        var reason = databases.Count != 1 ? "which of its databases a client asks for is not followed" : backends.Contains(null) ? "the host cannot be read" : null;
+        var lines = source
+            .Text.Split('\n')
+            .Select(
+                (text, i) =>
+                    (
+                        Words: text.Split([' ', '\t', '\r', '=', '\''], StringSplitOptions.RemoveEmptyEntries),
+                        At: source.Origin.Within(i + 1, 1)
+                    )
+            )
+            .Where(l => l.Words is [[not (';' or '#'), ..], ..])
+            .ToList();
+        var port = lines.Find(l => l.Words[0] == "listen_port").Words is [_, var stated]
+            ? BackendAddress.ListenPort(stated)
+            : DefaultPort;
+        var databases = lines
+            .SkipWhile(l => l.Words[0] != "[databases]")
+            .Skip(1)
+            .TakeWhile(l => l.Words[0][0] != '[')
+            .Select(l => (Hosts: collector.Expand(l.Words.SkipWhile(w => w != "host").ElementAtOrDefault(1) ?? "").Text, l.At))
+            .DistinctBy(d => d.Hosts)
+            .ToList();
+        var backends = databases
+            .SelectMany(d => d.Hosts.Split(',').Select(host => collector.Backend(host, isBackup: false, d.At)))
+            .ToList();
+        var reason =
+            databases.Count != 1 ? "which of its databases a client asks for is not followed"
+            : backends.Contains(null) ? "the host cannot be read"
+            : null;
         collector.AddRoute(
-            port, null, null, backends.OfType<BackendDeclaration>(), reason, source.Origin, "databases", weakness: reason is null && backends.Count > 1 ? HostList : null);
+            port,
+            null,
+            null,
+            backends.OfType<BackendDeclaration>(),
+            reason,
+            source.Origin,
+            "databases",
+            weakness: reason is null && backends.Count > 1 ? HostList : null
+        );
         return collector.ToRoutes();
     }
 }

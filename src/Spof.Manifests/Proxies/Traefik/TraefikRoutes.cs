@@ -17,7 +17,9 @@ internal sealed class TraefikRoutes
     {
         var start = new SourcePosition("traefik", 1);
         _settings = new(start);
-        _collector = new(new ProxyConfigSource("traefik", "", start, proxy.Scope, proxy.WorkloadId) { Environment = proxy.Variable });
+        _collector = new(
+            new ProxyConfigSource("traefik", "", start, proxy.Scope, proxy.WorkloadId) { Environment = proxy.Variable }
+        );
     }
 
     /// <summary>Null where no router is found.</summary>
@@ -50,7 +52,10 @@ internal sealed class TraefikRoutes
 
     private void IncludeFile(IncludedConfig file, Action<string, string> onRead)
     {
-        if (FileNames.IsYaml(file.FileName) && YamlReader.Read(file.Origin.Path, file.Text) is { Errors: [], Documents: [var document] })
+        if (
+            FileNames.IsYaml(file.FileName)
+            && YamlReader.Read(file.Origin.Path, file.Text) is { Errors: [], Documents: [var document] }
+        )
         {
             onRead(file.Origin.Path, "traefik");
             _settings.Include(document, file.Origin);
@@ -67,7 +72,12 @@ internal sealed class TraefikRoutes
         var own = new TraefikSettings(_settings.At);
         var labels = container.Labels.Where(l => l.Key.StartsWith(LabelStart, StringComparison.OrdinalIgnoreCase)).ToList();
         labels.ForEach(l => own.Set(l.Key[LabelStart.Length..], l.Value, l.At));
-        if ("false".Equals((own["enable"] ?? _settings["providers.docker.exposedByDefault"])?.Text, StringComparison.OrdinalIgnoreCase))
+        if (
+            "false".Equals(
+                (own["enable"] ?? _settings["providers.docker.exposedByDefault"])?.Text,
+                StringComparison.OrdinalIgnoreCase
+            )
+        )
         {
             return;
         }
@@ -81,7 +91,11 @@ internal sealed class TraefikRoutes
             foreach (var balancer in services.Select(name => $"{protocol}.services.{name}.loadBalancer"))
             {
                 var port = own[$"{balancer}.server.port"];
-                _settings.Set($"{balancer}.servers.{key}.container", port is null ? host : $"{host}:{port.Text}", (port ?? own[protocol]!).At);
+                _settings.Set(
+                    $"{balancer}.servers.{key}.container",
+                    port is null ? host : $"{host}:{port.Text}",
+                    (port ?? own[protocol]!).At
+                );
                 if (container.HasHealthCheck)
                 {
                     _settings.Set($"{balancer}.servers.{key}.checked", null, own[protocol]!.At);
@@ -98,25 +112,65 @@ internal sealed class TraefikRoutes
     private void AddRouters(string protocol)
     {
         var (services, middlewares) = (_settings.PartsOf($"{protocol}.services"), _settings.PartsOf($"{protocol}.middlewares"));
-        foreach (var (name, router) in _settings.PartsOf($"{protocol}.routers").Where(r => r.Value["service"]?.Text?.EndsWith("@internal", StringComparison.Ordinal) != true))
+        foreach (
+            var (name, router) in _settings
+                .PartsOf($"{protocol}.routers")
+                .Where(r => r.Value["service"]?.Text?.EndsWith("@internal", StringComparison.Ordinal) != true)
+        )
         {
-            var steps = (router["middlewares"]?.Names ?? []).Select(middlewares.GetValueOrDefault).OfType<TraefikSettings>().ToList();
-            var port = router["entryPoints"]?.Names.ToArray() is [var entry] ? BackendAddress.ListenPort(_settings[$"entryPoints.{entry}.address"]?.Text ?? "") : null;
+            var steps = (router["middlewares"]?.Names ?? [])
+                .Select(middlewares.GetValueOrDefault)
+                .OfType<TraefikSettings>()
+                .ToList();
+            var port = router["entryPoints"]?.Names.ToArray() is [var entry]
+                ? BackendAddress.ListenPort(_settings[$"entryPoints.{entry}.address"]?.Text ?? "")
+                : null;
             var rule = router["rule"]?.Text ?? "";
             var path = protocol == "http" ? Matched(rule, "PathPrefix") ?? Matched(rule, "Path") ?? "/" : null;
-            var stripped = steps.SelectMany(s => s["stripPrefix.prefixes"]?.Names ?? []).FirstOrDefault(p => path?.StartsWith(p, StringComparison.Ordinal) == true);
+            var stripped = steps
+                .SelectMany(s => s["stripPrefix.prefixes"]?.Names ?? [])
+                .FirstOrDefault(p => path?.StartsWith(p, StringComparison.Ordinal) == true);
             var service = Named(router["service"]);
             var main = Named(service?["failover.service"]);
-            TraefikSettings?[] parts = main is not null ? [main, Named(service!["failover.fallback"])]
-                : service?["weighted"] is { } weighted ? [.. weighted.PartsOf("services").Values.Where(s => s["weight"]?.Text != "0").Select(s => Named(s["name"]))]
+            TraefikSettings?[] parts =
+                main is not null ? [main, Named(service!["failover.fallback"])]
+                : service?["weighted"] is { } weighted
+                    ? [.. weighted.PartsOf("services").Values.Where(s => s["weight"]?.Text != "0").Select(s => Named(s["name"]))]
                 : [Named(service?["mirroring.service"]) ?? service];
-            var backends = parts.SelectMany(part => (part?.PartsOf("loadBalancer.servers").Values.AsEnumerable() ?? []).Select(server => _collector.Backend(
-                (server["url"] ?? server["address"] ?? server["container"])?.Text ?? "", isBackup: main is not null && part != main, server.At)).DefaultIfEmpty()).ToList();
-            var reason = backends.Contains(null) || backends.Count == 0 ? "the servers of its service are not all in the scanned files" : null;
+            var backends = parts
+                .SelectMany(part =>
+                    (part?.PartsOf("loadBalancer.servers").Values.AsEnumerable() ?? [])
+                        .Select(server =>
+                            _collector.Backend(
+                                (server["url"] ?? server["address"] ?? server["container"])?.Text ?? "",
+                                isBackup: main is not null && part != main,
+                                server.At
+                            )
+                        )
+                        .DefaultIfEmpty()
+                )
+                .ToList();
+            var reason =
+                backends.Contains(null) || backends.Count == 0
+                    ? "the servers of its service are not all in the scanned files"
+                    : null;
             _collector.AddRoute(
-                port, Matched(rule, "Host"), path, backends.OfType<BackendDeclaration>(), reason, router.At, $"router {name}",
+                port,
+                Matched(rule, "Host"),
+                path,
+                backends.OfType<BackendDeclaration>(),
+                reason,
+                router.At,
+                $"router {name}",
                 sentPath: stripped is null ? null : "/" + path![stripped.Length..].TrimStart('/'),
-                weakness: reason is null ? FailoverOf(service!, main is null ? [.. parts.OfType<TraefikSettings>()] : [main], steps.Exists(s => s["retry"] is not null)) : null);
+                weakness: reason is null
+                    ? FailoverOf(
+                        service!,
+                        main is null ? [.. parts.OfType<TraefikSettings>()] : [main],
+                        steps.Exists(s => s["retry"] is not null)
+                    )
+                    : null
+            );
         }
 
         TraefikSettings? Named(TraefikSettings? name) => services.GetValueOrDefault(name?.Names.FirstOrDefault() ?? "");
@@ -125,17 +179,31 @@ internal sealed class TraefikRoutes
     /// <summary>A weighted service learns of its parts only where it has a check of its own. A container that has ended, or fails its own check, is taken out by the engine.</summary>
     private static Weakness? FailoverOf(TraefikSettings service, TraefikSettings[] parts, bool retries)
     {
-        var isBlind = parts.Length > 1 && service["weighted.healthCheck"] is null && parts.Any(p => p.PartsOf("loadBalancer.servers").Count == 1);
-        var fix = BackendFailover.HealthCheck($"Give the load balancer a 'healthCheck'{(isBlind ? ", and the weighted service 'healthCheck: {}'" : "")}.");
+        var isBlind =
+            parts.Length > 1
+            && service["weighted.healthCheck"] is null
+            && parts.Any(p => p.PartsOf("loadBalancer.servers").Count == 1);
+        var fix = BackendFailover.HealthCheck(
+            $"Give the load balancer a 'healthCheck'{(isBlind ? ", and the weighted service 'healthCheck: {}'" : "")}."
+        );
         var servers = service.PartsOf("loadBalancer.servers").Values;
-        var passesOverRefusal = (retries && service["failover"] is null && parts.All(p => p["loadBalancer.sticky"] is null))
-            || service["loadBalancer.passiveHealthCheck"] is not null || servers.Any(s => s["container"] is not null) || (service["failover"] is null && parts.Sum(p => p.PartsOf("loadBalancer.servers").Count) == 1);
-        return (!isBlind && parts.All(p => p["loadBalancer.healthCheck"] is not null)) || (servers.Count > 0 && servers.All(s => s["checked"] is not null)) ? null
+        var passesOverRefusal =
+            (retries && service["failover"] is null && parts.All(p => p["loadBalancer.sticky"] is null))
+            || service["loadBalancer.passiveHealthCheck"] is not null
+            || servers.Any(s => s["container"] is not null)
+            || (service["failover"] is null && parts.Sum(p => p.PartsOf("loadBalancer.servers").Count) == 1);
+        return (!isBlind && parts.All(p => p["loadBalancer.healthCheck"] is not null))
+            || (servers.Count > 0 && servers.All(s => s["checked"] is not null))
+                ? null
             : passesOverRefusal ? BackendFailover.Partial("Traefik", noticesFrozen: false, noticesErrors: false, fix)
             : BackendFailover.None("Traefik", fix);
     }
 
     /// <summary>The argument of a matcher that the rule has once, and does not negate.</summary>
     private static string? Matched(string rule, string matcher) =>
-        rule.Split(matcher + "(") is [not [.., '!'], var rest] && rest.Split('`', '"') is ["", var argument, ..] && !argument.Contains('$') ? argument : null;
+        rule.Split(matcher + "(") is [not [.., '!'], var rest]
+        && rest.Split('`', '"') is ["", var argument, ..]
+        && !argument.Contains('$')
+            ? argument
+            : null;
 }

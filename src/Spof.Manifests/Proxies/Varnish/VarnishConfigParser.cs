@@ -7,28 +7,64 @@ internal sealed partial class VarnishConfigParser : IProxyConfigParser
 {
     public string Format => "varnish";
 
-    public bool Claims(string fileName, string text) => fileName.EndsWith(".vcl", StringComparison.Ordinal) && text.Contains(".host", StringComparison.Ordinal);
+    public bool Claims(string fileName, string text) =>
+        fileName.EndsWith(".vcl", StringComparison.Ordinal) && text.Contains(".host", StringComparison.Ordinal);
 
     public ProxyRoutes Parse(ProxyConfigSource source)
     {
         var collector = new RouteCollector(source);
-        var tokens = source.Text.Split('\n').SelectMany((line, i) => Token().Matches(line).Select(m => (Text: m.Value, Line: i + 1))).Where(t => t.Text[0] is not ('#' or '/')).ToArray();
+        var tokens = source
+            .Text.Split('\n')
+            .SelectMany((line, i) => Token().Matches(line).Select(m => (Text: m.Value, Line: i + 1)))
+            .Where(t => t.Text[0] is not ('#' or '/'))
+            .ToArray();
         var pairs = tokens.Zip(tokens.Skip(1), (one, next) => (Word: one.Text, Value: next.Text.Trim('"'), one.Line)).ToArray();
         var owner = "";
         var settings = pairs.ToLookup(p => owner = p.Word is "backend" or "sub" or "probe" ? $"{p.Word} {p.Value}" : owner);
         var after = pairs.ToLookup(p => p.Word, p => p.Value);
-        string[] chosen = [.. after["req.backend_hint"].Concat(after["bereq.backend"]).Select(name => name.Split('.')[0]).Distinct()];
-        var name = chosen.FirstOrDefault() ?? (after["backend"].Contains("default") ? "default" : after["backend"].FirstOrDefault() ?? "");
-        var members = after[$"{name}.add_backend"].DefaultIfEmpty(name).Select(member => settings[$"backend {member}"].ToLookup(p => p.Word)).ToList();
+        string[] chosen =
+        [
+            .. after["req.backend_hint"].Concat(after["bereq.backend"]).Select(name => name.Split('.')[0]).Distinct(),
+        ];
+        var name = chosen.FirstOrDefault()
+            ?? (after["backend"].Contains("default") ? "default" : after["backend"].FirstOrDefault() ?? "");
+        var members = after[$"{name}.add_backend"]
+            .DefaultIfEmpty(name)
+            .Select(member => settings[$"backend {member}"].ToLookup(p => p.Word))
+            .ToList();
         var isFallback = after[name].Contains("directors.fallback");
-        var backends = members.Select((m, i) => m[".host"].Select(host => collector.Backend(
-            collector.Expand($"{host.Value}:{m[".port"].FirstOrDefault().Value}").Text, isFallback && i > 0, source.Origin.Within(host.Line, 1))).FirstOrDefault()).ToList();
+        var backends = members
+            .Select(
+                (m, i) =>
+                    m[".host"]
+                        .Select(host =>
+                            collector.Backend(
+                                collector.Expand($"{host.Value}:{m[".port"].FirstOrDefault().Value}").Text,
+                                isFallback && i > 0,
+                                source.Origin.Within(host.Line, 1)
+                            )
+                        )
+                        .FirstOrDefault()
+            )
+            .ToList();
         var isProbed = after["probe"].Contains("default") || members.SkipLast(isFallback ? 1 : 0).All(m => m.Contains(".probe"));
-        var reason = backends.Contains(null) ? "the address of a backend cannot be read"
-            : after["backend"].Count() > members.Count && chosen.Length > 0 ? "the program chooses among its backends by the request" : null;
+        var reason =
+            backends.Contains(null) ? "the address of a backend cannot be read"
+            : after["backend"].Count() > members.Count && chosen.Length > 0
+                ? "the program chooses among its backends by the request"
+            : null;
         collector.AddRoute(
-            null, null, "/", backends.OfType<BackendDeclaration>(), reason, source.Origin, $"backend {name}",
-            weakness: members.Count < 2 || isProbed ? null : BackendFailover.None("Varnish", BackendFailover.HealthCheck("Give each backend a '.probe'.")));
+            null,
+            null,
+            "/",
+            backends.OfType<BackendDeclaration>(),
+            reason,
+            source.Origin,
+            $"backend {name}",
+            weakness: members.Count < 2 || isProbed
+                ? null
+                : BackendFailover.None("Varnish", BackendFailover.HealthCheck("Give each backend a '.probe'."))
+        );
         return collector.ToRoutes();
     }
 

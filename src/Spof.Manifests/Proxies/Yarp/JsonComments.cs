@@ -6,7 +6,10 @@ namespace Spof.Manifests.Proxies.Yarp;
 internal static partial class JsonComments
 {
     public static string Blank(string text) =>
-        TextOrComment().Replace(text, found => found.ValueSpan[0] == '"' ? found.Value : string.Concat(found.Value.Select(c => c is '\n' or '\r' ? c : ' ')));
+        TextOrComment()
+            .Replace(text, found =>
+                found.ValueSpan[0] == '"' ? found.Value : string.Concat(found.Value.Select(c => c is '\n' or '\r' ? c : ' '))
+            );
 
     [GeneratedRegex("""(?:"(?>[^"\\]+|\\.)*"?)|//[^\n]*|/\*.*?(?:\*/|\z)""", RegexOptions.Singleline)]
     private static partial Regex TextOrComment();

@@ -8,7 +8,9 @@ internal static class YarpAddresses
     public static ImmutableDictionary<string, Variable> AsVariables(string path, string text)
     {
         var variables = ImmutableDictionary.CreateBuilder<string, Variable>(StringComparer.Ordinal);
-        foreach (var (section, _, settings) in YamlReader.Read(path, JsonComments.Blank(text)).Documents.SelectMany(d => d.Entries))
+        foreach (
+            var (section, _, settings) in YamlReader.Read(path, JsonComments.Blank(text)).Documents.SelectMany(d => d.Entries)
+        )
         {
             foreach (var (cluster, _, clusterNode) in settings["Clusters"]?.Entries ?? [])
             {
@@ -17,7 +19,12 @@ internal static class YarpAddresses
                     var name = $"{section}__Clusters__{cluster}__HealthCheck__{kind}__Enabled";
                     if (check["Enabled"] is { Text: { } isOn } node)
                     {
-                        variables[name] = new Variable(name, isOn, null, new Evidence(EvidenceLayer.Config, node.At, $"{cluster}: {kind}"));
+                        variables[name] = new Variable(
+                            name,
+                            isOn,
+                            null,
+                            new Evidence(EvidenceLayer.Config, node.At, $"{cluster}: {kind}")
+                        );
                     }
                 }
 

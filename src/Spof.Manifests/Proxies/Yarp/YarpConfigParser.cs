@@ -12,7 +12,9 @@ internal sealed class YarpConfigParser : IProxyConfigParser
 
     public bool Claims(string fileName, string text) =>
         fileName.EndsWith(".json", StringComparison.OrdinalIgnoreCase)
-        && Array.Exists(["ReverseProxy", "Destinations", "HealthCheck"], key => text.Contains($"\"{key}\"", StringComparison.Ordinal))
+        && Array.Exists(["ReverseProxy", "Destinations", "HealthCheck"], key =>
+            text.Contains($"\"{key}\"", StringComparison.Ordinal)
+        )
         && text.Contains("\"Clusters\"", StringComparison.Ordinal);
 
     public ProxyRoutes Parse(ProxyConfigSource source)
@@ -66,25 +68,44 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             }
 
             var path = match is null ? null : Key(match, "Path")?.Text;
-            collector.AddRoute(null, host, path, backends, reason, at, $"route {name}", client, SentPath(route, "/" + path?.TrimStart('/')), weakness: weakness);
+            collector.AddRoute(
+                null,
+                host,
+                path,
+                backends,
+                reason,
+                at,
+                $"route {name}",
+                client,
+                SentPath(route, "/" + path?.TrimStart('/')),
+                weakness: weakness
+            );
         }
     }
 
     private static Weakness? FailoverOf(YamlNode cluster, string prefix, Resilience client, RouteCollector collector)
     {
         var fix = BackendFailover.HealthCheck("Switch on 'HealthCheck:Active' for the cluster.");
-        var (isActive, isPassive) = (Is("true", "HealthCheck", "Active", "Enabled"), Is("true", "HealthCheck", "Passive", "Enabled"));
+        var (isActive, isPassive) = (
+            Is("true", "HealthCheck", "Active", "Enabled"),
+            Is("true", "HealthCheck", "Passive", "Enabled")
+        );
         return !isActive && !isPassive ? BackendFailover.None("YARP", fix)
             : Is("true", "SessionAffinity", "Enabled") && Is("Return503Error", "SessionAffinity", "FailurePolicy")
-                ? new(WeaknessKind.NoFailover, "YARP answers 503 to all whose session is bound to it.",
-                    new("Set 'SessionAffinity:FailurePolicy' to 'Redistribute', and keep sessions in a shared store."))
+                ? new(
+                    WeaknessKind.NoFailover,
+                    "YARP answers 503 to all whose session is bound to it.",
+                    new("Set 'SessionAffinity:FailurePolicy' to 'Redistribute', and keep sessions in a shared store.")
+                )
             : isActive ? null
             : BackendFailover.Partial("YARP", client.TimeoutSeconds <= BackendFailover.Patience, noticesErrors: false, fix);
 
-        bool Is(string value, params string[] path) => value.Equals(
-            collector.Source.Environment($"{prefix}__{string.Join("__", path)}")?.Text
-                ?? path.Aggregate((YamlNode?)cluster, (node, key) => node is null ? null : Key(node, key))?.Text,
-            StringComparison.OrdinalIgnoreCase);
+        bool Is(string value, params string[] path) =>
+            value.Equals(
+                collector.Source.Environment($"{prefix}__{string.Join("__", path)}")?.Text
+                    ?? path.Aggregate((YamlNode?)cluster, (node, key) => node is null ? null : Key(node, key))?.Text,
+                StringComparison.OrdinalIgnoreCase
+            );
     }
 
     private static string? SentPath(YamlNode route, string path)
@@ -92,7 +113,10 @@ internal sealed class YarpConfigParser : IProxyConfigParser
         var start = RewrittenPath.Start(path)!;
         foreach (var transform in Key(route, "Transforms")?.Items ?? [])
         {
-            if (Key(transform, "PathRemovePrefix")?.Text is { } removed && start.StartsWith(removed, StringComparison.OrdinalIgnoreCase))
+            if (
+                Key(transform, "PathRemovePrefix")?.Text is { } removed
+                && start.StartsWith(removed, StringComparison.OrdinalIgnoreCase)
+            )
             {
                 return "/" + start[removed.Length..].TrimStart('/');
             }
@@ -115,16 +139,27 @@ internal sealed class YarpConfigParser : IProxyConfigParser
     private static Resilience ClientOf(YamlNode route, YamlNode cluster, RouteCollector collector)
     {
         const double DefaultSeconds = 100;
-        var (name, stated) = Key(route, "Timeout") is { } own ? ("Timeout", own)
+        var (name, stated) = Key(route, "Timeout") is { } own
+            ? ("Timeout", own)
             : ("ActivityTimeout", Key(cluster, "HttpRequest") is { } request ? Key(request, "ActivityTimeout") : null);
         return Forwarding.ResilienceOfProxy(
-            stated is null ? DefaultSeconds : TimeSpan.TryParse(stated.Text, CultureInfo.InvariantCulture, out var time) ? time.TotalSeconds : null,
+            stated is null ? DefaultSeconds
+                : TimeSpan.TryParse(stated.Text, CultureInfo.InvariantCulture, out var time) ? time.TotalSeconds
+                : null,
             1,
             stated is null ? "YARP ActivityTimeout" : null,
-            stated is null ? [] : [Forwarding.At(collector.Source.Origin.Within(stated.Line, stated.Column), $"{name} {stated.Text}")]);
+            stated is null
+                ? []
+                : [Forwarding.At(collector.Source.Origin.Within(stated.Line, stated.Column), $"{name} {stated.Text}")]
+        );
     }
 
-    private static string? Destinations(YamlNode cluster, string prefix, List<BackendDeclaration> backends, RouteCollector collector)
+    private static string? Destinations(
+        YamlNode cluster,
+        string prefix,
+        List<BackendDeclaration> backends,
+        RouteCollector collector
+    )
     {
         string? reason = null;
         foreach (var (name, _, destination) in Key(cluster, "Destinations")?.Entries ?? [])

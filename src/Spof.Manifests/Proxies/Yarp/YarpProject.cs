@@ -15,7 +15,13 @@ internal static class YarpProject
     /// <param name="reading">The scan; the settings become an input.</param>
     /// <returns>Null when the project has no routes in its settings.</returns>
     public static ProxyRoutes? Read(
-        string folder, YarpConfigParser parser, string scope, string workloadId, Func<string, Variable?> variables, ManifestReading reading)
+        string folder,
+        YarpConfigParser parser,
+        string scope,
+        string workloadId,
+        Func<string, Variable?> variables,
+        ManifestReading reading
+    )
     {
         var path = RootedPath.Join(folder, "appsettings.json");
         if (reading.Files.Open(path) is not { } file || !parser.Claims(path, file.Text))
@@ -25,15 +31,21 @@ internal static class YarpProject
 
         reading.AddInput(path, parser.Format);
         var overlay = Overlay(folder, parser, variables, reading);
-        return parser.Parse(new ProxyConfigSource(path, file.Text, file.Start, scope, workloadId)
-        {
-            Environment = name => variables(name) ?? overlay.GetValueOrDefault(name),
-        });
+        return parser.Parse(
+            new ProxyConfigSource(path, file.Text, file.Start, scope, workloadId)
+            {
+                Environment = name => variables(name) ?? overlay.GetValueOrDefault(name),
+            }
+        );
     }
 
     /// <summary>Addresses that the appsettings of the container's environment set, as variables that would set them.</summary>
     private static IReadOnlyDictionary<string, Variable> Overlay(
-        string folder, YarpConfigParser parser, Func<string, Variable?> variables, ManifestReading reading)
+        string folder,
+        YarpConfigParser parser,
+        Func<string, Variable?> variables,
+        ManifestReading reading
+    )
     {
         var environment = Known("ASPNETCORE_ENVIRONMENT") ?? Known("DOTNET_ENVIRONMENT") ?? "Production";
         var path = RootedPath.Join(folder, $"appsettings.{environment}.json");

@@ -19,11 +19,13 @@ internal static class Branches
 
         return firstPart.Parent switch
         {
-            IfStatementSyntax { Else: { } otherwise } choice => firstPart == choice.Statement ? otherwise.Span.Contains(second.Span)
+            IfStatementSyntax { Else: { } otherwise } choice => firstPart == choice.Statement
+                ? otherwise.Span.Contains(second.Span)
                 : firstPart == otherwise && choice.Statement.Span.Contains(second.Span),
             ConditionalExpressionSyntax choice => firstPart != choice.Condition && !choice.Condition.Span.Contains(second.Span),
             SwitchStatementSyntax choice => firstPart is SwitchSectionSyntax && !choice.Expression.Span.Contains(second.Span),
-            SwitchExpressionSyntax choice => firstPart is SwitchExpressionArmSyntax && !choice.GoverningExpression.Span.Contains(second.Span),
+            SwitchExpressionSyntax choice => firstPart is SwitchExpressionArmSyntax
+                && !choice.GoverningExpression.Span.Contains(second.Span),
             BlockSyntax => IsGuard(firstPart, first),
             CompilationUnitSyntax => firstPart is GlobalStatementSyntax { Statement: var statement } && IsGuard(statement, first),
             _ => false,
@@ -33,11 +35,19 @@ internal static class Branches
     /// <summary>True when it depends on a condition of its function whether the place runs.</summary>
     public static bool IsConditional(SyntaxNode node)
     {
-        for (var at = node; at.Parent is { } parent and not (MemberDeclarationSyntax or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax); at = parent)
+        for (
+            var at = node;
+            at.Parent
+                is { } parent
+                    and not (MemberDeclarationSyntax or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax);
+            at = parent
+        )
         {
-            if (parent is IfStatementSyntax choice ? at != choice.Condition
+            if (
+                parent is IfStatementSyntax choice ? at != choice.Condition
                 : parent is ConditionalExpressionSyntax conditional ? at != conditional.Condition
-                : parent is SwitchSectionSyntax or SwitchExpressionArmSyntax or CatchClauseSyntax)
+                : parent is SwitchSectionSyntax or SwitchExpressionArmSyntax or CatchClauseSyntax
+            )
             {
                 return true;
             }

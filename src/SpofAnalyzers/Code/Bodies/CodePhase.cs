@@ -7,15 +7,31 @@ internal static class CodePhase
 
     private static readonly HashSet<string> HostBuilding = new(StringComparer.Ordinal)
     {
-        "IServiceCollection", "IHostApplicationBuilder", "HostApplicationBuilder", "WebApplicationBuilder", "IHostBuilder", "IWebHostBuilder",
-        "WebApplication", "IApplicationBuilder", "IHost", "IWebHost",
+        "IServiceCollection",
+        "IHostApplicationBuilder",
+        "HostApplicationBuilder",
+        "WebApplicationBuilder",
+        "IHostBuilder",
+        "IWebHostBuilder",
+        "WebApplication",
+        "IApplicationBuilder",
+        "IHost",
+        "IWebHost",
     };
 
     /// <summary>Methods that run the lambda they are given at once.</summary>
     private static readonly HashSet<string> RunAtOnce = new(StringComparer.Ordinal)
     {
-        "ConfigureServices", "ConfigureAppConfiguration", "ConfigureHostConfiguration", "ConfigureWebHostDefaults", "ConfigureWebHost", "Run", "Execute",
-        "ExecuteAsync", "ForEach", "Invoke",
+        "ConfigureServices",
+        "ConfigureAppConfiguration",
+        "ConfigureHostConfiguration",
+        "ConfigureWebHostDefaults",
+        "ConfigureWebHost",
+        "Run",
+        "Execute",
+        "ExecuteAsync",
+        "ForEach",
+        "Invoke",
     };
 
     public static UsePhase PhaseOfOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
@@ -38,14 +54,27 @@ internal static class CodePhase
             member = outer;
         }
 
-        return member.Name is "StartAsync" or "StartingAsync" ? ReferenceEquals(member, symbol) ? UsePhase.Startup : UsePhase.Background
-            : member is not IMethodSymbol { DeclaredAccessibility: Accessibility.Public or Accessibility.Internal, MethodKind: MethodKind.Ordinary } method
-                || callersOf(method).All(c => SymbolsAcross.Comparer.Equals(c.EnclosingSymbol()?.ContainingType, type))
+        return member.Name is "StartAsync" or "StartingAsync"
+            ? ReferenceEquals(member, symbol)
+                ? UsePhase.Startup
+                : UsePhase.Background
+            : member
+                is not IMethodSymbol
+                {
+                    DeclaredAccessibility: Accessibility.Public or Accessibility.Internal,
+                    MethodKind: MethodKind.Ordinary
+                } method
+            || callersOf(method).All(c => SymbolsAcross.Comparer.Equals(c.EnclosingSymbol()?.ContainingType, type))
                 ? UsePhase.Background
-            : UsePhase.Request;
+                : UsePhase.Request;
     }
 
-    private static UsePhase PhaseOfOperation(IOperation operation, FactContext context, CancellationToken cancellationToken, int callers)
+    private static UsePhase PhaseOfOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken,
+        int callers
+    )
     {
         if (operation.Ancestors().OfType<IAnonymousFunctionOperation>().FirstOrDefault(l => !RunsAtOnce(l)) is { } lambda)
         {
@@ -62,9 +91,15 @@ internal static class CodePhase
 
     private static UsePhase OfMethod(IMethodSymbol method, FactContext context, CancellationToken cancellationToken, int callers)
     {
-        if (method.MethodKind == MethodKind.StaticConstructor || method.Name is "<Main>$" or "Main"
-            || (method.ContainingType.Name.StartsWith("Startup", StringComparison.Ordinal) && method.Name is "ConfigureServices" or "Configure")
-            || (method.Extended() is { Type.Name: var extended } && HostBuilding.Contains(extended)))
+        if (
+            method.MethodKind == MethodKind.StaticConstructor
+            || method.Name is "<Main>$" or "Main"
+            || (
+                method.ContainingType.Name.StartsWith("Startup", StringComparison.Ordinal)
+                && method.Name is "ConfigureServices" or "Configure"
+            )
+            || (method.Extended() is { Type.Name: var extended } && HostBuilding.Contains(extended))
+        )
         {
             return UsePhase.Startup;
         }
@@ -81,18 +116,25 @@ internal static class CodePhase
 
         if (method.MethodKind == MethodKind.Constructor)
         {
-            return MethodCalls.CallsInCompilation(context).SingleCreation(method.ContainingType, cancellationToken) is { } creation
-                ? PhaseOfOperation(creation, context, cancellationToken, callers - 1) : UsePhase.Request;
+            return
+                MethodCalls.CallsInCompilation(context).SingleCreation(method.ContainingType, cancellationToken) is { } creation
+                ? PhaseOfOperation(creation, context, cancellationToken, callers - 1)
+                : UsePhase.Request;
         }
 
         return MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is { } call
-            ? PhaseOfOperation(call, context, cancellationToken, callers - 1) : UsePhase.Request;
+            ? PhaseOfOperation(call, context, cancellationToken, callers - 1)
+            : UsePhase.Request;
     }
 
     /// <summary><c>app.Lifetime.ApplicationStarted.Register(…)</c>: the host has started, and nobody waits for it.</summary>
     private static bool RunsBesideRequests(IAnonymousFunctionOperation lambda) =>
         lambda.ReceivingCall() is { TargetMethod.Name: "Register", Instance: { } token }
-        && token.Core() is IPropertyReferenceOperation { Property.Name: "ApplicationStarted" or "ApplicationStopping" or "ApplicationStopped" };
+        && token.Core()
+            is IPropertyReferenceOperation
+            {
+                Property.Name: "ApplicationStarted" or "ApplicationStopping" or "ApplicationStopped"
+            };
 
     private static bool RunsAtOnce(IAnonymousFunctionOperation lambda)
     {
@@ -124,7 +166,8 @@ internal static class CodePhase
 
     /// <summary>True for a hosted service, also where the library that declares the base is absent.</summary>
     public static bool IsHosted(INamedTypeSymbol? type) =>
-        type is not null && (type.AllInterfaces.Any(i => i.Name == "IHostedService") || type.BaseType?.Name is "BackgroundService");
+        type is not null
+        && (type.AllInterfaces.Any(i => i.Name == "IHostedService") || type.BaseType?.Name is "BackgroundService");
 }
 
 [Flags]

@@ -3,7 +3,10 @@ namespace SpofAnalyzers.Code;
 /// <summary>Proves that code runs in development only: the arm of an environment check, a block under <c>#if DEBUG</c>, or what only design tools call.</summary>
 internal static class DevelopmentOnly
 {
-    private static readonly HashSet<string> Environments = new(FactOptions.DevelopmentEnvironments, StringComparer.OrdinalIgnoreCase);
+    private static readonly HashSet<string> Environments = new(
+        FactOptions.DevelopmentEnvironments,
+        StringComparer.OrdinalIgnoreCase
+    );
 
     /// <summary>True when every way to the operation needs a development environment.</summary>
     public static bool Covers(IOperation operation)
@@ -54,17 +57,24 @@ internal static class DevelopmentOnly
                 return !IsTrueInDevelopmentOnly(not.Operand);
             case IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd } and:
                 // "development and x" is development only; "not development and x" says nothing about the other arm.
-                return IsTrueInDevelopmentOnly(and.LeftOperand) == true || IsTrueInDevelopmentOnly(and.RightOperand) == true ? true : null;
+                return IsTrueInDevelopmentOnly(and.LeftOperand) == true || IsTrueInDevelopmentOnly(and.RightOperand) == true
+                    ? true
+                    : null;
             case IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalOr } or:
                 var left = IsTrueInDevelopmentOnly(or.LeftOperand);
                 return left is not null && left == IsTrueInDevelopmentOnly(or.RightOperand) ? left : null;
             case IBinaryOperation { OperatorKind: BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals } equals:
-                return ComparesEnvironment(equals.LeftOperand, equals.RightOperand) || ComparesEnvironment(equals.RightOperand, equals.LeftOperand)
-                    ? equals.OperatorKind == BinaryOperatorKind.Equals : null;
+                return
+                    ComparesEnvironment(equals.LeftOperand, equals.RightOperand)
+                    || ComparesEnvironment(equals.RightOperand, equals.LeftOperand)
+                    ? equals.OperatorKind == BinaryOperatorKind.Equals
+                    : null;
             case IInvocationOperation call:
                 return Call(call);
             case ILocalReferenceOperation local:
-                return LocalWrites.Single(local) is { } written && written is not ILocalReferenceOperation ? IsTrueInDevelopmentOnly(written) : null;
+                return LocalWrites.Single(local) is { } written && written is not ILocalReferenceOperation
+                    ? IsTrueInDevelopmentOnly(written)
+                    : null;
             case IPropertyReferenceOperation { Property.Name: "IsDevelopment" }:
                 return true;
             default:
@@ -81,11 +91,20 @@ internal static class DevelopmentOnly
             case "IsProduction":
                 return null;
             case "IsEnvironment":
-                var name = call.Arguments.Select(a => a.Value.ConstantValue).FirstOrDefault(c => c is { HasValue: true, Value: string }).Value as string;
+                var name =
+                    call.Arguments.Select(a => a.Value.ConstantValue)
+                        .FirstOrDefault(c => c is { HasValue: true, Value: string })
+                        .Value as string;
                 return name is not null && Environments.Contains(name) ? true : null;
             case "Equals":
-                var operands = call.Instance is null ? call.Arguments.Select(a => a.Value).ToArray() : [call.Instance, .. call.Arguments.Select(a => a.Value)];
-                return operands.Length >= 2 && (ComparesEnvironment(operands[0], operands[1]) || ComparesEnvironment(operands[1], operands[0])) ? true : null;
+                var operands = call.Instance is null
+                    ? call.Arguments.Select(a => a.Value).ToArray()
+                    : [call.Instance, .. call.Arguments.Select(a => a.Value)];
+                return
+                    operands.Length >= 2
+                    && (ComparesEnvironment(operands[0], operands[1]) || ComparesEnvironment(operands[1], operands[0]))
+                    ? true
+                    : null;
             default:
                 return null;
         }
@@ -94,9 +113,14 @@ internal static class DevelopmentOnly
     /// <summary><c>env.EnvironmentName == "Development"</c>.</summary>
     private static bool ComparesEnvironment(IOperation environment, IOperation name)
     {
-        var isEnvironment = environment is IPropertyReferenceOperation { Property.Name: "EnvironmentName" }
-            || (environment is IInvocationOperation { TargetMethod.Name: "GetEnvironmentVariable" } call
-                && call.Arguments.Length > 0 && call.Arguments[0].Value.ConstantValue is { HasValue: true, Value: "ASPNETCORE_ENVIRONMENT" or "DOTNET_ENVIRONMENT" });
+        var isEnvironment =
+            environment is IPropertyReferenceOperation { Property.Name: "EnvironmentName" }
+            || (
+                environment is IInvocationOperation { TargetMethod.Name: "GetEnvironmentVariable" } call
+                && call.Arguments.Length > 0
+                && call.Arguments[0].Value.ConstantValue
+                    is { HasValue: true, Value: "ASPNETCORE_ENVIRONMENT" or "DOTNET_ENVIRONMENT" }
+            );
         return isEnvironment && name.ConstantValue is { HasValue: true, Value: string text } && Environments.Contains(text);
     }
 
@@ -110,8 +134,14 @@ internal static class DevelopmentOnly
                 return false;
             }
 
-            if (before is IConditionalOperation { WhenFalse: null } guard && IsTrueInDevelopmentOnly(guard.Condition) == false
-                && guard.WhenTrue is IReturnOperation or IThrowOperation or IBlockOperation { Operations: [.., IReturnOperation or IThrowOperation] })
+            if (
+                before is IConditionalOperation { WhenFalse: null } guard
+                && IsTrueInDevelopmentOnly(guard.Condition) == false
+                && guard.WhenTrue
+                    is IReturnOperation
+                        or IThrowOperation
+                        or IBlockOperation { Operations: [.., IReturnOperation or IThrowOperation] }
+            )
             {
                 return true;
             }
@@ -130,7 +160,11 @@ internal static class DevelopmentOnly
         }
 
         var open = new Stack<bool>();
-        for (var directive = root.GetFirstDirective(); directive is not null && directive.SpanStart < node.SpanStart; directive = directive.GetNextDirective())
+        for (
+            var directive = root.GetFirstDirective();
+            directive is not null && directive.SpanStart < node.SpanStart;
+            directive = directive.GetNextDirective()
+        )
         {
             switch (directive)
             {
@@ -151,18 +185,22 @@ internal static class DevelopmentOnly
     }
 
     private static bool IsElseOfNotDebug(ElseDirectiveTriviaSyntax @else) =>
-        @else.GetRelatedDirectives().OfType<IfDirectiveTriviaSyntax>().FirstOrDefault() is { } start && IsDebug(start.Condition, false);
+        @else.GetRelatedDirectives().OfType<IfDirectiveTriviaSyntax>().FirstOrDefault() is { } start
+        && IsDebug(start.Condition, false);
 
-    private static bool IsDebug(ExpressionSyntax condition, bool wanted) => condition switch
-    {
-        IdentifierNameSyntax name => wanted && name.Identifier.ValueText == "DEBUG",
-        PrefixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.LogicalNotExpression } not => IsDebug(not.Operand, !wanted),
-        ParenthesizedExpressionSyntax parenthesized => IsDebug(parenthesized.Expression, wanted),
-        _ => false,
-    };
+    private static bool IsDebug(ExpressionSyntax condition, bool wanted) =>
+        condition switch
+        {
+            IdentifierNameSyntax name => wanted && name.Identifier.ValueText == "DEBUG",
+            PrefixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.LogicalNotExpression } not => IsDebug(not.Operand, !wanted),
+            ParenthesizedExpressionSyntax parenthesized => IsDebug(parenthesized.Expression, wanted),
+            _ => false,
+        };
 
     /// <summary>True in a factory that only the EF Core tools call, and in migrations. An interface that is not at hand is read as the base class.</summary>
     private static bool IsDesignTime(IOperation operation) =>
-        operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>() is { BaseList: not null } && operation.EnclosingSymbol()?.ContainingType is { } type
-        && type.AllInterfaces.Append(type.BaseType).Any(t => t?.Name is "IDesignTimeDbContextFactory" or "IDesignTimeServices" or "Migration");
+        operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>() is { BaseList: not null }
+        && operation.EnclosingSymbol()?.ContainingType is { } type
+        && type.AllInterfaces.Append(type.BaseType)
+            .Any(t => t?.Name is "IDesignTimeDbContextFactory" or "IDesignTimeServices" or "Migration");
 }

@@ -5,7 +5,12 @@ internal static class ServedCode
 {
     public static bool Contains(IOperation operation, FactContext context)
     {
-        if (operation.Ancestors().OfType<IAnonymousFunctionOperation>().Any(l => l.ReceivingCall()?.TargetMethod.Extends("IEndpointRouteBuilder") == true))
+        if (
+            operation
+                .Ancestors()
+                .OfType<IAnonymousFunctionOperation>()
+                .Any(l => l.ReceivingCall()?.TargetMethod.Extends("IEndpointRouteBuilder") == true)
+        )
         {
             return true;
         }
@@ -17,7 +22,11 @@ internal static class ServedCode
         }
 
         return symbol is IMethodSymbol { MethodKind: MethodKind.Ordinary, ContainingType: { } type } method
-            && ((CodePhase.IsHosted(type) && method.Name is not ("StartAsync" or "StartingAsync" or "StopAsync" or "StoppedAsync"))
-                || context.IsOrInherits(type, "Microsoft.AspNetCore.Mvc.ControllerBase"));
+            && (
+                (
+                    CodePhase.IsHosted(type)
+                    && method.Name is not ("StartAsync" or "StartingAsync" or "StopAsync" or "StoppedAsync")
+                ) || context.IsOrInherits(type, "Microsoft.AspNetCore.Mvc.ControllerBase")
+            );
     }
 }

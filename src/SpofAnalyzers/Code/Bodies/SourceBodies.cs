@@ -26,7 +26,9 @@ internal sealed class SourceBodies
                     node = forgiven.Operand;
                     break;
                 default:
-                    return IsKnown(node.SyntaxTree) ? _context.Model(node.SyntaxTree).GetOperation(node, cancellationToken) : null;
+                    return IsKnown(node.SyntaxTree)
+                        ? _context.Model(node.SyntaxTree).GetOperation(node, cancellationToken)
+                        : null;
             }
         }
     }
@@ -36,9 +38,11 @@ internal sealed class SourceBodies
     {
         foreach (var reference in (method.ReducedFrom ?? method).OriginalDefinition.DeclaringSyntaxReferences)
         {
-            if (reference.GetSyntax(cancellationToken) is var declaration
+            if (
+                reference.GetSyntax(cancellationToken) is var declaration
                 && declaration is BaseMethodDeclarationSyntax or LocalFunctionStatementSyntax or AccessorDeclarationSyntax
-                && At(declaration, cancellationToken) is { } body)
+                && At(declaration, cancellationToken) is { } body
+            )
             {
                 return body;
             }
@@ -55,22 +59,37 @@ internal sealed class SourceBodies
             return BodyOfMethod(method, cancellationToken);
         }
 
-        var classes = _context.Sources.ThatMayName(contract).SelectMany(c => c.SyntaxTrees).SelectMany(t => NameMentions.MentionsOfName(contract.Name, t, cancellationToken))
-            .Select(m => (m.Parent as BaseTypeSyntax)?.Parent?.Parent).OfType<TypeDeclarationSyntax>().ToList();
-        return classes is [var only] && _context.Model(only.SyntaxTree).GetDeclaredSymbol(only, cancellationToken)?.FindImplementationForInterfaceMember(method.ConstructedFrom) is IMethodSymbol found
-            ? BodyOfMethod(found, cancellationToken) : null;
+        var classes = _context
+            .Sources.ThatMayName(contract)
+            .SelectMany(c => c.SyntaxTrees)
+            .SelectMany(t => NameMentions.MentionsOfName(contract.Name, t, cancellationToken))
+            .Select(m => (m.Parent as BaseTypeSyntax)?.Parent?.Parent)
+            .OfType<TypeDeclarationSyntax>()
+            .ToList();
+        return
+            classes is [var only]
+            && _context
+                .Model(only.SyntaxTree)
+                .GetDeclaredSymbol(only, cancellationToken)
+                ?.FindImplementationForInterfaceMember(method.ConstructedFrom)
+                is IMethodSymbol found
+            ? BodyOfMethod(found, cancellationToken)
+            : null;
     }
 
     /// <summary>Body of the function that a delegate value names (lambda, method group); null when it is not visible.</summary>
-    public IOperation? OfDelegate(IOperation value, CancellationToken cancellationToken) => value.Core() switch
-    {
-        IDelegateCreationOperation creation => OfDelegate(creation.Target, cancellationToken),
-        IAnonymousFunctionOperation function => function.Body,
-        IMethodReferenceOperation method => BodyOfMethod(method.Method, cancellationToken),
-        ILocalReferenceOperation local when Initializer(local.Local, cancellationToken) is { } initializer =>
-            OfDelegate(initializer, cancellationToken),
-        _ => null,
-    };
+    public IOperation? OfDelegate(IOperation value, CancellationToken cancellationToken) =>
+        value.Core() switch
+        {
+            IDelegateCreationOperation creation => OfDelegate(creation.Target, cancellationToken),
+            IAnonymousFunctionOperation function => function.Body,
+            IMethodReferenceOperation method => BodyOfMethod(method.Method, cancellationToken),
+            ILocalReferenceOperation local when Initializer(local.Local, cancellationToken) is { } initializer => OfDelegate(
+                initializer,
+                cancellationToken
+            ),
+            _ => null,
+        };
 
     /// <summary>Value that a local, field or property is declared with; null when it has none in source.</summary>
     public IOperation? Initializer(ISymbol symbol, CancellationToken cancellationToken)
@@ -102,13 +121,22 @@ internal sealed class SourceBodies
                 continue;
             }
 
-            foreach (var assignment in reference.GetSyntax(cancellationToken).DescendantNodes().OfType<AssignmentExpressionSyntax>())
+            foreach (
+                var assignment in reference.GetSyntax(cancellationToken).DescendantNodes().OfType<AssignmentExpressionSyntax>()
+            )
             {
-                var left = assignment.Left is MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax, Name: var name } ? name : assignment.Left;
-                if (left is IdentifierNameSyntax identifier
+                var left = assignment.Left is MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax, Name: var name }
+                    ? name
+                    : assignment.Left;
+                if (
+                    left is IdentifierNameSyntax identifier
                     && identifier.Identifier.ValueText == member.Name
-                    && SymbolsAcross.Comparer.Equals(_context.Model(reference.SyntaxTree).GetSymbolInfo(identifier, cancellationToken).Symbol, member)
-                    && At(assignment.Right, cancellationToken) is { } value)
+                    && SymbolsAcross.Comparer.Equals(
+                        _context.Model(reference.SyntaxTree).GetSymbolInfo(identifier, cancellationToken).Symbol,
+                        member
+                    )
+                    && At(assignment.Right, cancellationToken) is { } value
+                )
                 {
                     yield return value;
                 }

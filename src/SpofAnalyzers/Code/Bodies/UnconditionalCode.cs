@@ -44,17 +44,25 @@ internal static class UnconditionalCode
         }
 
         return symbol is IMethodSymbol method
-            && (IsCalledByHost(method)
-                || (callers > 0 && Caller(method, context, cancellationToken) is { } call && Contains(call, context, cancellationToken, callers - 1)));
+            && (
+                IsCalledByHost(method)
+                || (
+                    callers > 0
+                    && Caller(method, context, cancellationToken) is { } call
+                    && Contains(call, context, cancellationToken, callers - 1)
+                )
+            );
     }
 
-    private static bool IsChoice(IOperation at, IOperation below) => at switch
-    {
-        IConditionalOperation conditional => below != conditional.Condition,
-        ICoalesceOperation coalesce => below != coalesce.Value,
-        ISwitchCaseOperation or ISwitchExpressionArmOperation or ICatchClauseOperation or ICoalesceAssignmentOperation => true,
-        _ => false,
-    };
+    private static bool IsChoice(IOperation at, IOperation below) =>
+        at switch
+        {
+            IConditionalOperation conditional => below != conditional.Condition,
+            ICoalesceOperation coalesce => below != coalesce.Value,
+            ISwitchCaseOperation or ISwitchExpressionArmOperation or ICatchClauseOperation or ICoalesceAssignmentOperation =>
+                true,
+            _ => false,
+        };
 
     /// <summary><c>if (…) return;</c> before the statement; a check that throws chooses nothing.</summary>
     private static bool MayLeaveBefore(IBlockOperation block, IOperation statement)

@@ -7,7 +7,11 @@ namespace SpofAnalyzers.Code;
 internal static class CallSearch
 {
     /// <summary>Calls of methods with that name, by file and position.</summary>
-    public static IEnumerable<IInvocationOperation> CallsByName(string name, FactContext context, CancellationToken cancellationToken)
+    public static IEnumerable<IInvocationOperation> CallsByName(
+        string name,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
@@ -32,10 +36,14 @@ internal static class CallSearch
 
     /// <summary>True when some code writes one of the names as an identifier; nothing is bound.</summary>
     public static bool Mentions(FactContext context, CancellationToken cancellationToken, params string[] names) =>
-        names.Any(name => context.Compilation.SyntaxTrees.Any(tree => NameMentions.MentionsOfName(name, tree, cancellationToken).Any()));
+        names.Any(name =>
+            context.Compilation.SyntaxTrees.Any(tree => NameMentions.MentionsOfName(name, tree, cancellationToken).Any())
+        );
 
     /// <summary>True when some file has that word, in a string too; a word is what stands between dots and other signs.</summary>
     public static bool Says(string word, FactContext context, CancellationToken cancellationToken) =>
-        context.Compilation.SyntaxTrees.Any(tree => TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention(word)
-            && tree.GetText(cancellationToken).ToString().IndexOf(word, StringComparison.Ordinal) >= 0);
+        context.Compilation.SyntaxTrees.Any(tree =>
+            TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention(word)
+            && tree.GetText(cancellationToken).ToString().IndexOf(word, StringComparison.Ordinal) >= 0
+        );
 }

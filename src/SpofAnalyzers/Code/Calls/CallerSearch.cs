@@ -37,13 +37,28 @@ internal sealed class CallerSearch
         return found;
     }
 
-    private Dictionary<ISymbol, List<IInvocationOperation>> CallsIn(Compilation compilation, string name, CancellationToken cancellationToken)
+    private Dictionary<ISymbol, List<IInvocationOperation>> CallsIn(
+        Compilation compilation,
+        string name,
+        CancellationToken cancellationToken
+    )
     {
         return _byName.GetOrAdd((name, compilation), _ =>
-            Bind(name, compilation == _context.Compilation ? _trees : compilation.SyntaxTrees.Where(t => TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(name)), cancellationToken));
+            Bind(
+                name,
+                compilation == _context.Compilation
+                    ? _trees
+                    : compilation.SyntaxTrees.Where(t => TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(name)),
+                cancellationToken
+            )
+        );
     }
 
-    private Dictionary<ISymbol, List<IInvocationOperation>> Bind(string name, IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken)
+    private Dictionary<ISymbol, List<IInvocationOperation>> Bind(
+        string name,
+        IEnumerable<SyntaxTree> trees,
+        CancellationToken cancellationToken
+    )
     {
         var calls = new Dictionary<ISymbol, List<IInvocationOperation>>(SymbolsAcross.Comparer!);
         foreach (var tree in trees)

@@ -26,15 +26,24 @@ internal sealed class MethodCalls
     /// <summary>All calls of a method, or all creations of a type; none when there are very many, or when code that is not known may do so too.</summary>
     public IReadOnlyList<IOperation> All(ISymbol called, CancellationToken cancellationToken)
     {
-        var definition = called is IMethodSymbol method ? (method.ReducedFrom ?? method).OriginalDefinition : called.OriginalDefinition;
+        var definition = called is IMethodSymbol method
+            ? (method.ReducedFrom ?? method).OriginalDefinition
+            : called.OriginalDefinition;
         return _found.GetOrAdd(definition, _ =>
-            definition is IMethodSymbol found ? Calls(found, cancellationToken) : Creations((INamedTypeSymbol)definition, cancellationToken));
+            definition is IMethodSymbol found
+                ? Calls(found, cancellationToken)
+                : Creations((INamedTypeSymbol)definition, cancellationToken)
+        );
     }
 
     /// <summary>The argument that a call or creation passes for a parameter.</summary>
     public static IOperation? Argument(IOperation call, int ordinal)
     {
-        foreach (var argument in call is IInvocationOperation invocation ? invocation.Arguments : ((IObjectCreationOperation)call).Arguments)
+        foreach (
+            var argument in call is IInvocationOperation invocation
+                ? invocation.Arguments
+                : ((IObjectCreationOperation)call).Arguments
+        )
         {
             if (argument.Parameter?.Ordinal == ordinal && argument.ArgumentKind != ArgumentKind.DefaultValue)
             {
@@ -48,24 +57,46 @@ internal sealed class MethodCalls
     private IReadOnlyList<IOperation> Calls(IMethodSymbol method, CancellationToken cancellationToken)
     {
         var isOrdinary = method.MethodKind is MethodKind.Ordinary or MethodKind.LocalFunction;
-        return !isOrdinary || method.IsVirtual || method.IsOverride || method.IsAbstract || method.DeclaringSyntaxReferences.IsEmpty || !IsClosed(method)
+        return
+            !isOrdinary
+            || method.IsVirtual
+            || method.IsOverride
+            || method.IsAbstract
+            || method.DeclaringSyntaxReferences.IsEmpty
+            || !IsClosed(method)
             ? []
             : Bound(
                 Trees(method).SelectMany(t => TreeNames.NamesInFile(t, cancellationToken).Calls(method.Name)),
-                o => o is IInvocationOperation call && SymbolsAcross.Comparer.Equals((call.TargetMethod.ReducedFrom ?? call.TargetMethod).OriginalDefinition, method),
-                cancellationToken);
+                o =>
+                    o is IInvocationOperation call
+                    && SymbolsAcross.Comparer.Equals(
+                        (call.TargetMethod.ReducedFrom ?? call.TargetMethod).OriginalDefinition,
+                        method
+                    ),
+                cancellationToken
+            );
     }
 
     private IReadOnlyList<IOperation> Creations(INamedTypeSymbol type, CancellationToken cancellationToken) =>
         !_context.Sources.IsClosed && type.DeclaredAccessibility is not (Accessibility.Private or Accessibility.Internal)
             ? []
             : Bound(
-                Trees(type).Select(t => TreeNames.NamesInFile(t, cancellationToken))
-                    .SelectMany(names => names.Creations(type.Name).Concat(names.Creations("").Where(c => c.ArgumentList?.Arguments.Count > 0))),
-                o => o is IObjectCreationOperation creation && SymbolsAcross.Comparer.Equals(creation.Type?.OriginalDefinition, type),
-                cancellationToken);
+                Trees(type)
+                    .Select(t => TreeNames.NamesInFile(t, cancellationToken))
+                    .SelectMany(names =>
+                        names.Creations(type.Name).Concat(names.Creations("").Where(c => c.ArgumentList?.Arguments.Count > 0))
+                    ),
+                o =>
+                    o is IObjectCreationOperation creation
+                    && SymbolsAcross.Comparer.Equals(creation.Type?.OriginalDefinition, type),
+                cancellationToken
+            );
 
-    private IReadOnlyList<IOperation> Bound(IEnumerable<SyntaxNode> candidates, Func<IOperation, bool> isMeant, CancellationToken cancellationToken)
+    private IReadOnlyList<IOperation> Bound(
+        IEnumerable<SyntaxNode> candidates,
+        Func<IOperation, bool> isMeant,
+        CancellationToken cancellationToken
+    )
     {
         var found = new List<IOperation>();
         var asked = 0;
@@ -85,7 +116,8 @@ internal sealed class MethodCalls
         return found;
     }
 
-    private IEnumerable<SyntaxTree> Trees(ISymbol declared) => _context.Sources.ThatMayName(declared).SelectMany(c => c.SyntaxTrees);
+    private IEnumerable<SyntaxTree> Trees(ISymbol declared) =>
+        _context.Sources.ThatMayName(declared).SelectMany(c => c.SyntaxTrees);
 
     /// <summary>An executable's methods are called by itself alone; a library's only when they are not visible outside.</summary>
     private bool IsClosed(IMethodSymbol method) =>

@@ -74,11 +74,20 @@ internal static class OperationShapes
 
     /// <summary>True for a loop that only its body ends.</summary>
     public static bool IsEndless(this ILoopOperation loop) =>
-        loop is IWhileLoopOperation { Condition.ConstantValue: { HasValue: true, Value: true } } or IForLoopOperation { Condition: null };
+        loop
+            is IWhileLoopOperation { Condition.ConstantValue: { HasValue: true, Value: true } }
+                or IForLoopOperation { Condition: null };
 
     /// <summary>True for a loop that waits between its rounds.</summary>
-    public static bool Pauses(this ILoopOperation loop) => loop.Body.InThisFunction().OfType<IInvocationOperation>().Any(
-        call => call.TargetMethod is { Name: "Delay", ContainingType.Name: "Task" } or { Name: "Sleep", ContainingType.Name: "Thread" });
+    public static bool Pauses(this ILoopOperation loop) =>
+        loop
+            .Body.InThisFunction()
+            .OfType<IInvocationOperation>()
+            .Any(call =>
+                call.TargetMethod
+                    is { Name: "Delay", ContainingType.Name: "Task" }
+                        or { Name: "Sleep", ContainingType.Name: "Thread" }
+            );
 
     /// <summary>The operation and what is inside it, without the bodies of nested lambdas and local functions.</summary>
     public static IEnumerable<IOperation> InThisFunction(this IOperation root)
@@ -100,16 +109,18 @@ internal static class OperationShapes
     }
 
     /// <summary>The method, field or property that the operation is part of.</summary>
-    public static ISymbol? EnclosingSymbol(this IOperation operation) => operation.SemanticModel?.GetEnclosingSymbol(operation.Syntax.SpanStart);
+    public static ISymbol? EnclosingSymbol(this IOperation operation) =>
+        operation.SemanticModel?.GetEnclosingSymbol(operation.Syntax.SpanStart);
 
     /// <summary>The name of the called method, or the whole creation: short enough to underline, and inside the call for a fix to find.</summary>
-    public static Location NameLocation(this IOperation operation) => operation.Syntax switch
-    {
-        InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax member } => member.Name.GetLocation(),
-        InvocationExpressionSyntax { Expression: MemberBindingExpressionSyntax member } => member.Name.GetLocation(),
-        InvocationExpressionSyntax { Expression: var expression } => expression.GetLocation(),
-        var syntax => syntax.GetLocation(),
-    };
+    public static Location NameLocation(this IOperation operation) =>
+        operation.Syntax switch
+        {
+            InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax member } => member.Name.GetLocation(),
+            InvocationExpressionSyntax { Expression: MemberBindingExpressionSyntax member } => member.Name.GetLocation(),
+            InvocationExpressionSyntax { Expression: var expression } => expression.GetLocation(),
+            var syntax => syntax.GetLocation(),
+        };
 
     /// <summary>What stands before the <c>?.</c>.</summary>
     public static IOperation? Accessed(this IConditionalAccessInstanceOperation instance)
@@ -170,7 +181,11 @@ internal static class OperationShapes
         while (length > 0 && space is { IsGlobalNamespace: false })
         {
             var start = length - space.Name.Length;
-            if (start < 0 || string.CompareOrdinal(name, start, space.Name, 0, space.Name.Length) != 0 || (start > 0 && name[start - 1] != '.'))
+            if (
+                start < 0
+                || string.CompareOrdinal(name, start, space.Name, 0, space.Name.Length) != 0
+                || (start > 0 && name[start - 1] != '.')
+            )
             {
                 return false;
             }
@@ -184,7 +199,8 @@ internal static class OperationShapes
 
     /// <summary>True for a type of that full name; compares names only.</summary>
     public static bool IsCalled(this ITypeSymbol type, string fullName) =>
-        fullName.EndsWith(type.Name, StringComparison.Ordinal) && type.ContainingType is null
+        fullName.EndsWith(type.Name, StringComparison.Ordinal)
+        && type.ContainingType is null
         && type.ContainingNamespace.IsNamed(fullName, fullName.Length - type.Name.Length - 1);
 
     /// <summary>True for a type in the namespace or one below it; compares names only.</summary>
@@ -226,13 +242,26 @@ internal static class OperationShapes
             return double.PositiveInfinity;
         }
 
-        if (value.Core() is not IInvocationOperation { TargetMethod: { ContainingType.Name: "TimeSpan", Name: var unit }, Arguments.Length: > 0 } span
-            || span.Arguments[0].Value.Core().ConstantValue is not { HasValue: true, Value: { } constant })
+        if (
+            value.Core()
+                is not IInvocationOperation
+                {
+                    TargetMethod: { ContainingType.Name: "TimeSpan", Name: var unit },
+                    Arguments.Length: > 0
+                } span
+            || span.Arguments[0].Value.Core().ConstantValue is not { HasValue: true, Value: { } constant }
+        )
         {
             return null;
         }
 
-        double? number = constant switch { int i => i, long l => l, double d => d, _ => null };
+        double? number = constant switch
+        {
+            int i => i,
+            long l => l,
+            double d => d,
+            _ => null,
+        };
         return unit switch
         {
             "FromMilliseconds" => number / 1000,
@@ -248,6 +277,7 @@ internal static class OperationShapes
 
     /// <summary>Assignments to properties with that name inside the operation, lambdas included.</summary>
     public static IEnumerable<ISimpleAssignmentOperation> AssignmentsTo(this IOperation root, string property) =>
-        root.DescendantsAndSelf().OfType<ISimpleAssignmentOperation>()
+        root.DescendantsAndSelf()
+            .OfType<ISimpleAssignmentOperation>()
             .Where(a => a.Target is IPropertyReferenceOperation target && target.Property.Name == property);
 }

@@ -10,8 +10,16 @@ internal sealed class SetupPaths(FactContext context, CallerSearch callers, Canc
     /// <summary>Types on which a host, a container or a connection is set up.</summary>
     private static readonly string[] SetupTypes =
     [
-        "IServiceCollection", "IHostApplicationBuilder", "HostApplicationBuilder", "WebApplicationBuilder", "IHostBuilder", "IWebHostBuilder",
-        "IHttpClientBuilder", "DbContextOptionsBuilder", "IMvcBuilder", "ISignalRServerBuilder",
+        "IServiceCollection",
+        "IHostApplicationBuilder",
+        "HostApplicationBuilder",
+        "WebApplicationBuilder",
+        "IHostBuilder",
+        "IWebHostBuilder",
+        "IHttpClientBuilder",
+        "DbContextOptionsBuilder",
+        "IMvcBuilder",
+        "ISignalRServerBuilder",
     ];
 
     private readonly Dictionary<IMethodSymbol, IReadOnlyList<SetupPath>> _paths = new(SymbolsAcross.Comparer!);
@@ -49,9 +57,14 @@ internal sealed class SetupPaths(FactContext context, CallerSearch callers, Canc
 
     /// <summary>True for a place of this project whose facts belong to the projects that call the set-up method around it.</summary>
     public bool IsTakenOver(SyntaxNode node) =>
-        context.Sources.Users.Count > 0 && SetupMethod(node) is { } method && OwnerOf(method) != Owner.Itself
+        context.Sources.Users.Count > 0
+        && SetupMethod(node) is { } method
+        && OwnerOf(method) != Owner.Itself
         // An overload that nobody calls goes with those that are called.
-        && method.ContainingType.GetMembers(method.Name).OfType<IMethodSymbol>().Any(overload => OwnerOf(overload) == Owner.Callers);
+        && method
+            .ContainingType.GetMembers(method.Name)
+            .OfType<IMethodSymbol>()
+            .Any(overload => OwnerOf(overload) == Owner.Callers);
 
     private IReadOnlyList<SetupPath> To(IMethodSymbol method)
     {
@@ -75,7 +88,14 @@ internal sealed class SetupPaths(FactContext context, CallerSearch callers, Canc
             }
             else if (SetupMethod(call.Syntax) is { } outer)
             {
-                paths.AddRange(To(outer).Select(p => new SetupPath(p.Call, p.Arguments.With(call), p.IsDevelopmentOnly || DevelopmentOnly.Covers(call))));
+                paths.AddRange(
+                    To(outer)
+                        .Select(p => new SetupPath(
+                            p.Call,
+                            p.Arguments.With(call),
+                            p.IsDevelopmentOnly || DevelopmentOnly.Covers(call)
+                        ))
+                );
             }
         }
 
@@ -90,11 +110,15 @@ internal sealed class SetupPaths(FactContext context, CallerSearch callers, Canc
         }
 
         _owners.Add(method, Owner.Nobody);
-        var declaring = method.DeclaringSyntaxReferences.Length > 0 ? context.Sources.OwnerOf(method.DeclaringSyntaxReferences[0].SyntaxTree) : null;
+        var declaring =
+            method.DeclaringSyntaxReferences.Length > 0
+                ? context.Sources.OwnerOf(method.DeclaringSyntaxReferences[0].SyntaxTree)
+                : null;
         var owner = Owner.Nobody;
         foreach (var call in callers.CallersOfMethod(method, cancellationToken))
         {
-            var by = declaring?.ContainsSyntaxTree(call.Syntax.SyntaxTree) != true ? Owner.Callers
+            var by =
+                declaring?.ContainsSyntaxTree(call.Syntax.SyntaxTree) != true ? Owner.Callers
                 : SetupMethod(call.Syntax) is { } outer ? OwnerOf(outer)
                 : Owner.Itself;
             owner = by > owner ? by : owner;
@@ -105,12 +129,14 @@ internal sealed class SetupPaths(FactContext context, CallerSearch callers, Canc
 
     /// <summary>The static method around a node that is given a host or container to set up; null for any other place.</summary>
     private IMethodSymbol? SetupMethod(SyntaxNode node) =>
-        node.FirstAncestorOrSelf<MethodDeclarationSyntax>() is { } method && (IsGiven(method.ParameterList) ? method.Modifiers.Any(SyntaxKind.StaticKeyword) : IsGiven(method.ExtendedBy()))
+        node.FirstAncestorOrSelf<MethodDeclarationSyntax>() is { } method
+        && (IsGiven(method.ParameterList) ? method.Modifiers.Any(SyntaxKind.StaticKeyword) : IsGiven(method.ExtendedBy()))
             ? context.Model(method.SyntaxTree).GetDeclaredSymbol(method, cancellationToken)
             : null;
 
     private static bool IsGiven(ParameterListSyntax? parameters) =>
-        parameters?.Parameters.Any(p => p.Type is { } type && TreeNames.NameOf(type) is { } name && SetupTypes.Contains(name)) == true;
+        parameters?.Parameters.Any(p => p.Type is { } type && TreeNames.NameOf(type) is { } name && SetupTypes.Contains(name))
+        == true;
 }
 
 /// <summary>One way into a set-up method.</summary>

@@ -6,7 +6,16 @@ internal static class GatewayEndpoints
     /// <summary>Calls that map one piece of code to a path, or pages, hubs and services to theirs.</summary>
     private static readonly HashSet<string> Mappings = new(StringComparer.Ordinal)
     {
-        "MapGet", "MapPost", "MapPut", "MapDelete", "MapPatch", "MapMethods", "MapHub", "MapGrpcService", "MapRazorPages", "MapRazorComponents",
+        "MapGet",
+        "MapPost",
+        "MapPut",
+        "MapDelete",
+        "MapPatch",
+        "MapMethods",
+        "MapHub",
+        "MapGrpcService",
+        "MapRazorPages",
+        "MapRazorComponents",
     };
 
     private const string Forwarding = "MapReverseProxy";
@@ -15,14 +24,23 @@ internal static class GatewayEndpoints
 
     public static bool IsGateway(FactContext context, CancellationToken cancellationToken) =>
         context.Compilation.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary
-        && context.Compilation.SyntaxTrees.Any(t => TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(Forwarding) && TreeNames.NamesInFile(t, cancellationToken).Calls(Forwarding).Count > 0);
+        && context.Compilation.SyntaxTrees.Any(t =>
+            TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(Forwarding)
+            && TreeNames.NamesInFile(t, cancellationToken).Calls(Forwarding).Count > 0
+        );
 
     /// <summary>Where the first of them is mapped, or the first controller declared; null for none.</summary>
     public static Location? First(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken) =>
-        !IsGateway(context, cancellationToken) ? null
-            : Mappings.SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken)).Where(Answers).Select(c => c.NameLocation())
+        !IsGateway(context, cancellationToken)
+            ? null
+            : Mappings
+                .SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))
+                .Where(Answers)
+                .Select(c => c.NameLocation())
                 .Concat(Controllers(context, trees, cancellationToken))
-                .OrderBy(l => l.SourceTree?.FilePath, StringComparer.Ordinal).ThenBy(l => l.SourceSpan.Start).FirstOrDefault();
+                .OrderBy(l => l.SourceTree?.FilePath, StringComparer.Ordinal)
+                .ThenBy(l => l.SourceSpan.Start)
+                .FirstOrDefault();
 
     /// <summary>True when the code runs for requests of such an endpoint only: it stands in what is mapped, or in a controller.</summary>
     public static bool Hold(SyntaxNode node, FactContext context, CancellationToken cancellationToken)
@@ -32,8 +50,10 @@ internal static class GatewayEndpoints
         {
             switch (around)
             {
-                case AnonymousFunctionExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call } }
-                    when Mappings.Contains(TreeNames.NameOf(call) ?? ""):
+                case AnonymousFunctionExpressionSyntax
+                {
+                    Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax call }
+                } when Mappings.Contains(TreeNames.NameOf(call) ?? ""):
                     return model.GetOperation(call, cancellationToken) is IInvocationOperation mapping && IsMapping(mapping);
                 case ClassDeclarationSyntax type:
                     return IsController(type, context, cancellationToken);
@@ -44,19 +64,32 @@ internal static class GatewayEndpoints
     }
 
     private static bool Answers(IInvocationOperation call) =>
-        IsMapping(call) && !DevelopmentOnly.Covers(call)
-        && !(call.Arguments.Argument("pattern")?.Unwrapped().ConstantValue is { HasValue: true, Value: string path } && HealthPath.IsHealth(path));
+        IsMapping(call)
+        && !DevelopmentOnly.Covers(call)
+        && !(
+            call.Arguments.Argument("pattern")?.Unwrapped().ConstantValue is { HasValue: true, Value: string path }
+            && HealthPath.IsHealth(path)
+        );
 
     private static bool IsMapping(IInvocationOperation call) => call.TargetMethod.Extends("IEndpointRouteBuilder");
 
-    private static IEnumerable<Location> Controllers(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken) =>
+    private static IEnumerable<Location> Controllers(
+        FactContext context,
+        IReadOnlyList<SyntaxTree> trees,
+        CancellationToken cancellationToken
+    ) =>
         from tree in trees
-        where TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention("Controller") || TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention("ControllerBase")
-        from type in tree.GetRoot(cancellationToken).DescendantNodes(n => n is not MemberDeclarationSyntax or BaseNamespaceDeclarationSyntax).OfType<ClassDeclarationSyntax>()
+        where
+            TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention("Controller")
+            || TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention("ControllerBase")
+        from type in tree.GetRoot(cancellationToken)
+            .DescendantNodes(n => n is not MemberDeclarationSyntax or BaseNamespaceDeclarationSyntax)
+            .OfType<ClassDeclarationSyntax>()
         where IsController(type, context, cancellationToken)
         select type.Identifier.GetLocation();
 
     private static bool IsController(ClassDeclarationSyntax type, FactContext context, CancellationToken cancellationToken) =>
-        type.BaseList is not null && context.Model(type.SyntaxTree).GetDeclaredSymbol(type, cancellationToken) is INamedTypeSymbol symbol
+        type.BaseList is not null
+        && context.Model(type.SyntaxTree).GetDeclaredSymbol(type, cancellationToken) is INamedTypeSymbol symbol
         && context.IsOrInherits(symbol, Controller);
 }

@@ -3,11 +3,27 @@ namespace SpofAnalyzers.Code;
 /// <summary>What the path of an endpoint says about its purpose.</summary>
 internal static class HealthPath
 {
-    private static readonly HashSet<string> Liveness = new(StringComparer.OrdinalIgnoreCase) { "live", "livez", "liveness", "alive" };
+    private static readonly HashSet<string> Liveness = new(StringComparer.OrdinalIgnoreCase)
+    {
+        "live",
+        "livez",
+        "liveness",
+        "alive",
+    };
 
     private static readonly HashSet<string> Any = new(Liveness, StringComparer.OrdinalIgnoreCase)
     {
-        "health", "healthz", "healthcheck", "healthchecks", "hc", "ready", "readyz", "readiness", "ping", "status", "heartbeat",
+        "health",
+        "healthz",
+        "healthcheck",
+        "healthchecks",
+        "hc",
+        "ready",
+        "readyz",
+        "readiness",
+        "ping",
+        "status",
+        "heartbeat",
     };
 
     /// <summary>True for a path that probes ask; one with a parameter belongs to the business of the service.</summary>

@@ -8,8 +8,16 @@ internal sealed class HostSetup
 {
     private static readonly string[] Words =
     [
-        "IServiceCollection", "Services", "IHostApplicationBuilder", "WebApplicationBuilder", "HostApplicationBuilder", "IHostBuilder", "IWebHostBuilder",
-        "CreateBuilder", "CreateDefaultBuilder", "CreateApplicationBuilder",
+        "IServiceCollection",
+        "Services",
+        "IHostApplicationBuilder",
+        "WebApplicationBuilder",
+        "HostApplicationBuilder",
+        "IHostBuilder",
+        "IWebHostBuilder",
+        "CreateBuilder",
+        "CreateDefaultBuilder",
+        "CreateApplicationBuilder",
     ];
 
     private static readonly string[] Verbs = ["Add", "Use", "Configure", "Register", "Setup", "With"];
@@ -17,7 +25,13 @@ internal sealed class HostSetup
     /// <summary>What a set-up method of a library extends when it may register anything.</summary>
     private static readonly string[] Hosts =
     [
-        "IServiceCollection", "IHostApplicationBuilder", "WebApplicationBuilder", "HostApplicationBuilder", "IHostBuilder", "IWebHostBuilder", "ConfigureHostBuilder",
+        "IServiceCollection",
+        "IHostApplicationBuilder",
+        "WebApplicationBuilder",
+        "HostApplicationBuilder",
+        "IHostBuilder",
+        "IWebHostBuilder",
+        "ConfigureHostBuilder",
         "ConfigureWebHostBuilder",
     ];
 
@@ -49,10 +63,16 @@ internal sealed class HostSetup
     /// <param name="libraries">Parts of the names of the libraries through which it would.</param>
     /// <param name="names">Names that a project in source would write.</param>
     /// <param name="cancellationToken">Stops the search.</param>
-    public bool MayConfigureElsewhere(IReadOnlyList<string> libraries, IReadOnlyList<string> names, CancellationToken cancellationToken)
+    public bool MayConfigureElsewhere(
+        IReadOnlyList<string> libraries,
+        IReadOnlyList<string> names,
+        CancellationToken cancellationToken
+    )
     {
         var seen = new HashSet<IAssemblySymbol>(SymbolEqualityComparer.Default) { _context.Compilation.Assembly };
-        var open = new Queue<IAssemblySymbol>(Methods(cancellationToken).Select(m => m.ContainingAssembly).Where(a => a is not null));
+        var open = new Queue<IAssemblySymbol>(
+            Methods(cancellationToken).Select(m => m.ContainingAssembly).Where(a => a is not null)
+        );
         while (open.Count > 0)
         {
             var assembly = open.Dequeue();
@@ -64,15 +84,21 @@ internal sealed class HostSetup
 
             var source = (_context.Compilation.GetMetadataReference(assembly) as CompilationReference)?.Compilation;
             var referenced = assembly.Modules.SelectMany(m => m.ReferencedAssemblySymbols);
-            if (source is null
-                ? assembly.Modules.SelectMany(m => m.ReferencedAssemblies).Any(r => Fits(r.Name))
-                : source.SyntaxTrees.Any(t => names.Any(TreeSummary.SummaryOfFile(t, cancellationToken).MayMention)))
+            if (
+                source is null
+                    ? assembly.Modules.SelectMany(m => m.ReferencedAssemblies).Any(r => Fits(r.Name))
+                    : source.SyntaxTrees.Any(t => names.Any(TreeSummary.SummaryOfFile(t, cancellationToken).MayMention))
+            )
             {
                 return true;
             }
 
             // A project in source refers to every library that it may use; only other projects are worth a look.
-            foreach (var next in referenced.Where(r => source is null || _context.Compilation.GetMetadataReference(r) is CompilationReference))
+            foreach (
+                var next in referenced.Where(r =>
+                    source is null || _context.Compilation.GetMetadataReference(r) is CompilationReference
+                )
+            )
             {
                 open.Enqueue(next);
             }
@@ -84,7 +110,9 @@ internal sealed class HostSetup
     }
 
     private static bool IsFramework(string assembly) =>
-        assembly.StartsWith("System", StringComparison.Ordinal) || assembly.StartsWith("Microsoft.", StringComparison.Ordinal) || assembly is "mscorlib" or "netstandard";
+        assembly.StartsWith("System", StringComparison.Ordinal)
+        || assembly.StartsWith("Microsoft.", StringComparison.Ordinal)
+        || assembly is "mscorlib" or "netstandard";
 
     private IReadOnlyCollection<IMethodSymbol> Find(CancellationToken cancellationToken)
     {
@@ -98,7 +126,9 @@ internal sealed class HostSetup
             }
 
             var names = TreeNames.NamesInFile(tree, cancellationToken);
-            foreach (var call in names.CallNames.Where(n => n != "Add" && CallVerbs.StartsWithWord(n, Verbs)).SelectMany(names.Calls))
+            foreach (
+                var call in names.CallNames.Where(n => n != "Add" && CallVerbs.StartsWithWord(n, Verbs)).SelectMany(names.Calls)
+            )
             {
                 switch (_context.Model(tree).GetOperation(call, cancellationToken))
                 {
@@ -106,7 +136,9 @@ internal sealed class HostSetup
                         methods.Add((method.ReducedFrom ?? method).OriginalDefinition);
                         break;
                     case IInvalidOperation invalid when !_hasUnbound && !DevelopmentOnly.Covers(invalid):
-                        _hasUnbound = UnboundCalls.Receiver(call, _context.Model(tree), cancellationToken) is { Name: var receiver } && Hosts.Contains(receiver);
+                        _hasUnbound =
+                            UnboundCalls.Receiver(call, _context.Model(tree), cancellationToken) is { Name: var receiver }
+                            && Hosts.Contains(receiver);
                         break;
                 }
             }
@@ -117,7 +149,8 @@ internal sealed class HostSetup
 
     private static bool IsOfBuilder(IMethodSymbol method)
     {
-        var type = (method.Extended() ?? (method.IsStatic ? method.Parameters.FirstOrDefault() : null))?.Type ?? method.ContainingType;
+        var type = (method.Extended() ?? (method.IsStatic ? method.Parameters.FirstOrDefault() : null))?.Type
+            ?? method.ContainingType;
         return type is { Name: var name } && (name.EndsWith("Builder", StringComparison.Ordinal) || name == "IServiceCollection");
     }
 }

@@ -7,7 +7,12 @@ namespace SpofAnalyzers.Code;
 /// <param name="IsTry">True when the call yields to an earlier registration.</param>
 /// <param name="IsConditional">True inside a branch.</param>
 internal sealed record ServiceRegistration(
-    INamedTypeSymbol? Service, INamedTypeSymbol Implementation, bool IsSingleton, bool IsTry, bool IsConditional);
+    INamedTypeSymbol? Service,
+    INamedTypeSymbol Implementation,
+    bool IsSingleton,
+    bool IsTry,
+    bool IsConditional
+);
 
 /// <summary>Reads registrations of the generic host's container and of Autofac.</summary>
 internal static class ServiceRegistrations
@@ -15,8 +20,18 @@ internal static class ServiceRegistrations
     /// <summary>Names at which reading starts; the container's scoped and transient forms only show that a service has an alternative.</summary>
     private static readonly string[] Names =
     [
-        "AddSingleton", "TryAddSingleton", "AddKeyedSingleton", "TryAddKeyedSingleton", "AddHostedService",
-        "AddScoped", "TryAddScoped", "AddTransient", "TryAddTransient", "Singleton", "KeyedSingleton", "SingleInstance",
+        "AddSingleton",
+        "TryAddSingleton",
+        "AddKeyedSingleton",
+        "TryAddKeyedSingleton",
+        "AddHostedService",
+        "AddScoped",
+        "TryAddScoped",
+        "AddTransient",
+        "TryAddTransient",
+        "Singleton",
+        "KeyedSingleton",
+        "SingleInstance",
     ];
 
     /// <summary>True when the word of the text is one of the names.</summary>
@@ -39,7 +54,12 @@ internal static class ServiceRegistrations
     }
 
     /// <summary>The registration whose name stands at the position, or null when it is something else or unreadable.</summary>
-    public static ServiceRegistration? Read(SyntaxNode root, int position, FactContext context, CancellationToken cancellationToken)
+    public static ServiceRegistration? Read(
+        SyntaxNode root,
+        int position,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var token = root.FindToken(position);
         var name = token.ValueText;
@@ -48,8 +68,12 @@ internal static class ServiceRegistrations
             return null;
         }
 
-        if (CallAround(token.Parent, name) is not { } call || RegistrationBranch.AsksForMemory(call)
-            || context.Model(root.SyntaxTree).GetOperation(call, cancellationToken) is not { } operation || DevelopmentOnly.Covers(operation))
+        if (
+            CallAround(token.Parent, name) is not { } call
+            || RegistrationBranch.AsksForMemory(call)
+            || context.Model(root.SyntaxTree).GetOperation(call, cancellationToken) is not { } operation
+            || DevelopmentOnly.Covers(operation)
+        )
         {
             return null;
         }
@@ -63,7 +87,13 @@ internal static class ServiceRegistrations
         };
         return implementation is null
             ? null
-            : new ServiceRegistration(service, implementation, isSingleton, name.StartsWith("Try", StringComparison.Ordinal), RegistrationBranch.IsConditional(call));
+            : new ServiceRegistration(
+                service,
+                implementation,
+                isSingleton,
+                name.StartsWith("Try", StringComparison.Ordinal),
+                RegistrationBranch.IsConditional(call)
+            );
     }
 
     private static SyntaxNode? CallAround(SyntaxNode? name, string text)
@@ -76,16 +106,25 @@ internal static class ServiceRegistrations
         switch (text)
         {
             // new ServiceDescriptor(typeof(I), typeof(C), ServiceLifetime.Singleton) and ServiceDescriptor.Describe(…)
-            case "Singleton" when name.Parent is MemberAccessExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: { } outer } }:
+            case "Singleton"
+                when name.Parent is MemberAccessExpressionSyntax { Parent: ArgumentSyntax { Parent.Parent: { } outer } }:
                 return outer as BaseObjectCreationExpressionSyntax ?? (SyntaxNode?)(outer as InvocationExpressionSyntax);
 
             // Autofac: builder.RegisterType<C>().As<I>().SingleInstance()
             case "SingleInstance":
-                for (var receiver = (name.Parent as MemberAccessExpressionSyntax)?.Expression;
-                     receiver is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access } link;
-                     receiver = access.Expression)
+                for (
+                    var receiver = (name.Parent as MemberAccessExpressionSyntax)?.Expression;
+                    receiver is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax access } link;
+                    receiver = access.Expression
+                )
                 {
-                    if (access.Name.Identifier.ValueText is "RegisterType" or "Register" or "RegisterGeneric" or "RegisterInstance")
+                    if (
+                        access.Name.Identifier.ValueText
+                        is "RegisterType"
+                            or "Register"
+                            or "RegisterGeneric"
+                            or "RegisterInstance"
+                    )
                     {
                         return link;
                     }
@@ -105,7 +144,9 @@ internal static class ServiceRegistrations
     }
 
     private static (INamedTypeSymbol? Service, INamedTypeSymbol? Implementation) Types(
-        IEnumerable<ITypeSymbol> typeArguments, IEnumerable<IArgumentOperation> arguments)
+        IEnumerable<ITypeSymbol> typeArguments,
+        IEnumerable<IArgumentOperation> arguments
+    )
     {
         INamedTypeSymbol? service = null;
         INamedTypeSymbol? implementation = null;
@@ -131,11 +172,23 @@ internal static class ServiceRegistrations
             {
                 implementation = Returned(bare) ?? implementation;
             }
-            else if (value is IDelegateCreationOperation { Target: IMethodReferenceOperation { Method.ReturnType: INamedTypeSymbol made } })
+            else if (
+                value is IDelegateCreationOperation
+                {
+                    Target: IMethodReferenceOperation { Method.ReturnType: INamedTypeSymbol made }
+                }
+            )
             {
                 implementation = Created(made) ?? implementation;
             }
-            else if (value.Type is INamedTypeSymbol { TypeKind: TypeKind.Class, SpecialType: SpecialType.None, Name: not "Type" } instance)
+            else if (
+                value.Type is INamedTypeSymbol
+                {
+                    TypeKind: TypeKind.Class,
+                    SpecialType: SpecialType.None,
+                    Name: not "Type"
+                } instance
+            )
             {
                 implementation = Created(instance) ?? implementation;
             }

@@ -19,13 +19,15 @@ internal sealed class FileImports
         }
     }
 
-    public static FileImports ImportsInCompilation(FactContext context) => context.GetOrCreate(c => new FileImports(c.Compilation));
+    public static FileImports ImportsInCompilation(FactContext context) =>
+        context.GetOrCreate(c => new FileImports(c.Compilation));
 
     /// <summary>True when the namespace is imported at the place: for all files, by the file, or by being in it.</summary>
     public bool Contain(string imported, SyntaxNode place) => _global.Contains(imported) || Around(place).Contains(imported);
 
     /// <summary>True when the namespace, or one below it, is imported at the place.</summary>
-    public bool ContainAnyBelow(string imported, SyntaxNode place) => _global.Concat(Around(place)).Any(n => IsBelow(n, imported));
+    public bool ContainAnyBelow(string imported, SyntaxNode place) =>
+        _global.Concat(Around(place)).Any(n => IsBelow(n, imported));
 
     /// <summary>False when no place of the file can have imported the namespace or one below it, nor writes it in full.</summary>
     public bool MayContainBelow(string imported, SyntaxTree tree, CancellationToken cancellationToken) =>
@@ -76,7 +78,8 @@ internal sealed class FileImports
         }
     }
 
-    public static string WithoutGlobal(string name) => name.StartsWith("global::", StringComparison.Ordinal) ? name.Substring("global::".Length) : name;
+    public static string WithoutGlobal(string name) =>
+        name.StartsWith("global::", StringComparison.Ordinal) ? name.Substring("global::".Length) : name;
 
     private static bool IsBelow(string name, string root) =>
         name.StartsWith(root, StringComparison.Ordinal) && (name.Length == root.Length || name[root.Length] == '.');

@@ -46,7 +46,8 @@ internal sealed class NameMatch
         return qualifier is null ? Imports(namespaces, written) : namespaces.Contains(FileImports.WithoutGlobal(qualifier));
     }
 
-    public bool Imports(IReadOnlyCollection<string> namespaces, SyntaxNode place) => namespaces.Any(n => _imports.Contain(n, place));
+    public bool Imports(IReadOnlyCollection<string> namespaces, SyntaxNode place) =>
+        namespaces.Any(n => _imports.Contain(n, place));
 
     /// <summary>True when a referenced package or an import of the file names the library.</summary>
     /// <param name="packages">Words in the ids of the packages.</param>
@@ -71,7 +72,11 @@ internal sealed class NameMatch
         }
 
         var type = TypeOf(on);
-        if (receivers.Length > 1 && type is IErrorTypeSymbol { Name.Length: > 0 } ? !receivers.Contains(type.Name) : !Array.Exists(receivers, r => MayBe(type, r)))
+        if (
+            receivers.Length > 1 && type is IErrorTypeSymbol { Name.Length: > 0 }
+                ? !receivers.Contains(type.Name)
+                : !Array.Exists(receivers, r => MayBe(type, r))
+        )
         {
             return false;
         }
@@ -80,17 +85,19 @@ internal sealed class NameMatch
         return meant.Length == 0 || meant.Any(isMeant);
     }
 
-    public ITypeSymbol? TypeOf(ExpressionSyntax expression) => _context.Model(expression.SyntaxTree).GetTypeInfo(expression, _cancellationToken).Type;
+    public ITypeSymbol? TypeOf(ExpressionSyntax expression) =>
+        _context.Model(expression.SyntaxTree).GetTypeInfo(expression, _cancellationToken).Type;
 
     public IOperation? Operation(SyntaxNode node) => SourceBodies.BodiesInCompilation(_context).At(node, _cancellationToken);
 
     /// <summary>What the call is made on; null for a call of a method by its bare name.</summary>
-    public static ExpressionSyntax? Receiver(InvocationExpressionSyntax call) => call.Expression switch
-    {
-        MemberAccessExpressionSyntax member => member.Expression,
-        MemberBindingExpressionSyntax binding => binding.FirstAncestorOrSelf<ConditionalAccessExpressionSyntax>()?.Expression,
-        _ => null,
-    };
+    public static ExpressionSyntax? Receiver(InvocationExpressionSyntax call) =>
+        call.Expression switch
+        {
+            MemberAccessExpressionSyntax member => member.Expression,
+            MemberBindingExpressionSyntax binding => binding.FirstAncestorOrSelf<ConditionalAccessExpressionSyntax>()?.Expression,
+            _ => null,
+        };
 
     /// <summary>The first argument, or the one with that name.</summary>
     public static ExpressionSyntax? Argument(ArgumentListSyntax? arguments, string name) =>
@@ -100,7 +107,12 @@ internal sealed class NameMatch
     /// <summary>True for a text or an address, and for a value of which nothing is known; not for a function or an object of another type.</summary>
     public bool MayBeText(ExpressionSyntax value) =>
         value is not AnonymousFunctionExpressionSyntax
-        && (TypeOf(value) is not { } type || type is IErrorTypeSymbol || type.SpecialType == SpecialType.System_String || type.Name == "Uri");
+        && (
+            TypeOf(value) is not { } type
+            || type is IErrorTypeSymbol
+            || type.SpecialType == SpecialType.System_String
+            || type.Name == "Uri"
+        );
 
     /// <summary>True for a type of that name or derived from one, and for one that is not known or derives from what is not known.</summary>
     private static bool MayBe(ITypeSymbol? type, string name)

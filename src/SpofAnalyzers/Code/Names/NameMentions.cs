@@ -11,11 +11,20 @@ internal static class NameMentions
         }
 
         var text = tree.GetText(cancellationToken).ToString();
-        for (var at = text.IndexOf(name, StringComparison.Ordinal); at >= 0; at = text.IndexOf(name, at + name.Length, StringComparison.Ordinal))
+        for (
+            var at = text.IndexOf(name, StringComparison.Ordinal);
+            at >= 0;
+            at = text.IndexOf(name, at + name.Length, StringComparison.Ordinal)
+        )
         {
             cancellationToken.ThrowIfCancellationRequested();
             var token = tree.GetRoot(cancellationToken).FindToken(at);
-            if (token.SpanStart == at && token.IsKind(SyntaxKind.IdentifierToken) && token.ValueText == name && token.Parent is SimpleNameSyntax mention)
+            if (
+                token.SpanStart == at
+                && token.IsKind(SyntaxKind.IdentifierToken)
+                && token.ValueText == name
+                && token.Parent is SimpleNameSyntax mention
+            )
             {
                 yield return mention;
             }

@@ -13,7 +13,10 @@ internal sealed class NamesInCode
     public static NamesInCode NamesInCompilation(FactContext context) => context.GetOrCreate(c => new NamesInCode(c));
 
     public bool Mentions(string name, CancellationToken cancellationToken) =>
-        _known.GetOrAdd(name, _ => _context.Compilation.SyntaxTrees.Any(t => NameMentions.MentionsOfName(name, t, cancellationToken).Any()));
+        _known.GetOrAdd(name, _ =>
+            _context.Compilation.SyntaxTrees.Any(t => NameMentions.MentionsOfName(name, t, cancellationToken).Any())
+        );
 
-    public bool MentionsAny(IEnumerable<string> names, CancellationToken cancellationToken) => names.Any(n => Mentions(n, cancellationToken));
+    public bool MentionsAny(IEnumerable<string> names, CancellationToken cancellationToken) =>
+        names.Any(n => Mentions(n, cancellationToken));
 }

@@ -21,7 +21,8 @@ internal sealed class TreeNames
         {
             switch (node)
             {
-                case UsingDirectiveSyntax { Alias.Name.Identifier.ValueText: var alias, Name: { } target } when NameOf(target) is { } name:
+                case UsingDirectiveSyntax { Alias.Name.Identifier.ValueText: var alias, Name: { } target }
+                    when NameOf(target) is { } name:
                     (aliases ??= new(StringComparer.Ordinal))[alias] = name;
                     break;
                 case InvocationExpressionSyntax call when NameOf(call) is { } name:
@@ -33,7 +34,8 @@ internal sealed class TreeNames
                 case ObjectCreationExpressionSyntax creation when NameOf(creation.Type) is { } type:
                     _creations.GetOrNew(Meant(type)).Add(creation);
                     break;
-                case AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression } assignment when NameOf(assignment) is { } member:
+                case AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression } assignment
+                    when NameOf(assignment) is { } member:
                     _assignments.GetOrNew(member).Add(assignment);
                     break;
                 case ImplicitObjectCreationExpressionSyntax creation:
@@ -63,7 +65,8 @@ internal sealed class TreeNames
     public Dictionary<string, List<InvocationExpressionSyntax>> CallsByName => _calls;
 
     /// <summary>All calls of methods, in the order in which they stand.</summary>
-    public IEnumerable<InvocationExpressionSyntax> AllCalls => _calls.Values.SelectMany(c => c).OrderBy(c => c.SpanStart).ThenByDescending(c => c.Span.Length);
+    public IEnumerable<InvocationExpressionSyntax> AllCalls =>
+        _calls.Values.SelectMany(c => c).OrderBy(c => c.SpanStart).ThenByDescending(c => c.Span.Length);
 
     public IReadOnlyList<InvocationExpressionSyntax> Calls(string name) => Named(_calls, name);
 
@@ -74,7 +77,8 @@ internal sealed class TreeNames
     public IReadOnlyList<AssignmentExpressionSyntax> Assignments(string name) => Named(_assignments, name);
 
     /// <summary>Most questions find nothing, and <c>[]</c> would be a new list for each.</summary>
-    private static IReadOnlyList<T> Named<T>(Dictionary<string, List<T>> nodes, string name) => nodes.TryGetValue(name, out var found) ? found : Array.Empty<T>();
+    private static IReadOnlyList<T> Named<T>(Dictionary<string, List<T>> nodes, string name) =>
+        nodes.TryGetValue(name, out var found) ? found : Array.Empty<T>();
 
     /// <summary>Index of the first of <see cref="Nodes"/> that begins at a position of the text or behind it.</summary>
     public int IndexAt(int position)
@@ -94,53 +98,65 @@ internal sealed class TreeNames
         (node.Parent is null ? 0 : Array.IndexOf(Nodes, node, IndexAt(node.FullSpan.Start)) + 1, IndexAt(node.FullSpan.End));
 
     /// <summary>Simple name of the called method, or null when a delegate is called.</summary>
-    public static string? NameOf(InvocationExpressionSyntax call) => call.Expression switch
-    {
-        MemberAccessExpressionSyntax member => member.Name.Identifier.ValueText,
-        SimpleNameSyntax name => name.Identifier.ValueText,
-        MemberBindingExpressionSyntax binding => binding.Name.Identifier.ValueText,
-        _ => null,
-    };
+    public static string? NameOf(InvocationExpressionSyntax call) =>
+        call.Expression switch
+        {
+            MemberAccessExpressionSyntax member => member.Name.Identifier.ValueText,
+            SimpleNameSyntax name => name.Identifier.ValueText,
+            MemberBindingExpressionSyntax binding => binding.Name.Identifier.ValueText,
+            _ => null,
+        };
 
     /// <summary>The name with what it is a member of (<c>a.Name</c>, <c>.Name</c> behind a <c>?</c>), where it is one.</summary>
-    public static ExpressionSyntax Qualified(SimpleNameSyntax name) => name.Parent switch
-    {
-        MemberAccessExpressionSyntax access when access.Name == name => access,
-        MemberBindingExpressionSyntax binding => binding,
-        _ => name,
-    };
+    public static ExpressionSyntax Qualified(SimpleNameSyntax name) =>
+        name.Parent switch
+        {
+            MemberAccessExpressionSyntax access when access.Name == name => access,
+            MemberBindingExpressionSyntax binding => binding,
+            _ => name,
+        };
 
     /// <summary>The invocation whose method the name is; null for any other use of the name.</summary>
     public static InvocationExpressionSyntax? InvocationOf(SimpleNameSyntax name) =>
-        Qualified(name) is var method && method.Parent is InvocationExpressionSyntax invocation && invocation.Expression == method ? invocation : null;
+        Qualified(name) is var method && method.Parent is InvocationExpressionSyntax invocation && invocation.Expression == method
+            ? invocation
+            : null;
 
     /// <summary>Simple name of a type, without type arguments and <c>?</c>.</summary>
-    public static string? NameOf(TypeSyntax type) => type switch
-    {
-        SimpleNameSyntax simple => simple.Identifier.ValueText,
-        QualifiedNameSyntax qualified => qualified.Right.Identifier.ValueText,
-        AliasQualifiedNameSyntax alias => alias.Name.Identifier.ValueText,
-        NullableTypeSyntax nullable => NameOf(nullable.ElementType),
-        _ => null,
-    };
+    public static string? NameOf(TypeSyntax type) =>
+        type switch
+        {
+            SimpleNameSyntax simple => simple.Identifier.ValueText,
+            QualifiedNameSyntax qualified => qualified.Right.Identifier.ValueText,
+            AliasQualifiedNameSyntax alias => alias.Name.Identifier.ValueText,
+            NullableTypeSyntax nullable => NameOf(nullable.ElementType),
+            _ => null,
+        };
 
     /// <summary>Name of the member or variable that is assigned.</summary>
-    private static string? NameOf(AssignmentExpressionSyntax assignment) => assignment.Left switch
-    {
-        MemberAccessExpressionSyntax member => member.Name.Identifier.ValueText,
-        MemberBindingExpressionSyntax binding => binding.Name.Identifier.ValueText,
-        IdentifierNameSyntax name => name.Identifier.ValueText,
-        _ => null,
-    };
+    private static string? NameOf(AssignmentExpressionSyntax assignment) =>
+        assignment.Left switch
+        {
+            MemberAccessExpressionSyntax member => member.Name.Identifier.ValueText,
+            MemberBindingExpressionSyntax binding => binding.Name.Identifier.ValueText,
+            IdentifierNameSyntax name => name.Identifier.ValueText,
+            _ => null,
+        };
 
     /// <summary>The type of a creation as it is written, of <c>Type x = new(…)</c> where the declaration names it; null where none is written.</summary>
-    public static TypeSyntax? TypeOf(BaseObjectCreationExpressionSyntax creation) => creation switch
-    {
-        ObjectCreationExpressionSyntax { Type: var type } => type,
-        { Parent: EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Parent: VariableDeclarationSyntax declaration } } } => declaration.Type,
-        { Parent: EqualsValueClauseSyntax { Parent: PropertyDeclarationSyntax property } } => property.Type,
-        { Parent: ArrowExpressionClauseSyntax { Parent: PropertyDeclarationSyntax property } } => property.Type,
-        { Parent: ArrowExpressionClauseSyntax { Parent: MethodDeclarationSyntax method } } => method.ReturnType,
-        _ => null,
-    };
+    public static TypeSyntax? TypeOf(BaseObjectCreationExpressionSyntax creation) =>
+        creation switch
+        {
+            ObjectCreationExpressionSyntax { Type: var type } => type,
+            {
+                Parent: EqualsValueClauseSyntax
+                {
+                    Parent: VariableDeclaratorSyntax { Parent: VariableDeclarationSyntax declaration }
+                }
+            } => declaration.Type,
+            { Parent: EqualsValueClauseSyntax { Parent: PropertyDeclarationSyntax property } } => property.Type,
+            { Parent: ArrowExpressionClauseSyntax { Parent: PropertyDeclarationSyntax property } } => property.Type,
+            { Parent: ArrowExpressionClauseSyntax { Parent: MethodDeclarationSyntax method } } => method.ReturnType,
+            _ => null,
+        };
 }

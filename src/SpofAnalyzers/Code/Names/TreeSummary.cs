@@ -73,9 +73,11 @@ internal sealed class TreeSummary
         return (_filter[first >> 6] & (1UL << (first & 63))) != 0 && (_filter[second >> 6] & (1UL << (second & 63))) != 0;
     }
 
-    private static (int First, int Second) Bits(uint hash) => ((int)(hash % (FilterWords * 64)), (int)((hash >> 11) % (FilterWords * 64)));
+    private static (int First, int Second) Bits(uint hash) =>
+        ((int)(hash % (FilterWords * 64)), (int)((hash >> 11) % (FilterWords * 64)));
 
-    private static bool IsWordStart(char c) => c is (>= 'a' and <= 'z') or (>= 'A' and <= 'Z') or '_' || (c > 127 && char.IsLetter(c));
+    private static bool IsWordStart(char c) =>
+        c is (>= 'a' and <= 'z') or (>= 'A' and <= 'Z') or '_' || (c > 127 && char.IsLetter(c));
 
     private static bool IsWordPart(char c) => c is >= '0' and <= '9' || IsWordStart(c);
 }

@@ -7,7 +7,12 @@ internal static class AddressResolver
     public static AddressFact Resolve(IOperation value, FactContext context, CancellationToken cancellationToken)
     {
         var fact = new AddressWalk(context, cancellationToken).Follow(value);
-        return fact.Source == AddressSource.Literal && IsLogicalName(fact.Text) ? fact with { Source = AddressSource.ServiceDiscovery } : fact;
+        return fact.Source == AddressSource.Literal && IsLogicalName(fact.Text)
+            ? fact with
+            {
+                Source = AddressSource.ServiceDiscovery,
+            }
+            : fact;
     }
 
     /// <summary>A URI whose scheme lists alternatives or whose host is one label is a name that discovery or the platform resolves.</summary>
@@ -18,7 +23,9 @@ internal static class AddressResolver
             return false;
         }
 
-        return endpoints.All(e => (e.Scheme?.IndexOf('+') > 0 && e.Scheme.StartsWith("http", StringComparison.Ordinal))
-            || HostClassifier.Classify(HostText.WithoutEndpointName(e.Host), HostContext.Empty).Class == HostClass.SingleLabel);
+        return endpoints.All(e =>
+            (e.Scheme?.IndexOf('+') > 0 && e.Scheme.StartsWith("http", StringComparison.Ordinal))
+            || HostClassifier.Classify(HostText.WithoutEndpointName(e.Host), HostContext.Empty).Class == HostClass.SingleLabel
+        );
     }
 }

@@ -20,8 +20,11 @@ internal sealed partial class AddressWalk
     {
         switch (operation)
         {
-            case IInvocationOperation { TargetMethod.Name: "GetSection" or "GetRequiredSection" } call when Receiver(call) is { } receiver:
-                return Section(receiver) is { } parent && KeyArgument(call) is { } name ? ConfigurationReads.Join(parent, name) : null;
+            case IInvocationOperation { TargetMethod.Name: "GetSection" or "GetRequiredSection" } call
+                when Receiver(call) is { } receiver:
+                return Section(receiver) is { } parent && KeyArgument(call) is { } name
+                    ? ConfigurationReads.Join(parent, name)
+                    : null;
             case IInvocationOperation { TargetMethod.Name: "GetRequiredService" or "GetService" or "Build" }:
                 return "";
             case IConditionalAccessOperation access:
@@ -33,7 +36,9 @@ internal sealed partial class AddressWalk
             case ILocalReferenceOperation local:
                 return LocalWrites.Single(local) is { } written ? Section(written) : RootUnlessSection(local.Type);
             case IFieldReferenceOperation field:
-                return Written(field.Field) is { } value && value.Unwrapped() is not IParameterReferenceOperation ? Section(value) : RootUnlessSection(field.Type);
+                return Written(field.Field) is { } value && value.Unwrapped() is not IParameterReferenceOperation
+                    ? Section(value)
+                    : RootUnlessSection(field.Type);
             case IParameterReferenceOperation parameter:
                 return Argument(parameter.Parameter) is { } passed && ConfigurationReads.IsConfiguration(passed.Unwrapped().Type)
                     ? Section(passed)
@@ -46,11 +51,16 @@ internal sealed partial class AddressWalk
     }
 
     /// <summary>A configuration that nothing narrows is taken for the root; a section that comes from elsewhere has no known name.</summary>
-    private static string? RootUnlessSection(ITypeSymbol? type) => ConfigurationReads.IsConfiguration(type) && !ConfigurationReads.IsSection(type) ? "" : null;
+    private static string? RootUnlessSection(ITypeSymbol? type) =>
+        ConfigurationReads.IsConfiguration(type) && !ConfigurationReads.IsSection(type) ? "" : null;
 
     private AddressFact Property(IPropertyReferenceOperation property)
     {
-        if (property.Arguments.Length == 1 && property.Instance is { } indexed && ConfigurationReads.IsConfiguration(indexed.Type))
+        if (
+            property.Arguments.Length == 1
+            && property.Instance is { } indexed
+            && ConfigurationReads.IsConfiguration(indexed.Type)
+        )
         {
             return Section(indexed) is { } section && FullText(property.Arguments[0].Value) is { } key
                 ? Configured(ConfigurationReads.Join(section, key), property)
@@ -60,7 +70,9 @@ internal sealed partial class AddressWalk
         switch (property.Property.Name)
         {
             case "Value" when property.Instance is { } instance && ConfigurationReads.IsConfiguration(instance.Type):
-                return Section(instance) is { Length: > 0 } own ? Configured(own, property) : Unknown("the configuration key is computed", property);
+                return Section(instance) is { Length: > 0 } own
+                    ? Configured(own, property)
+                    : Unknown("the configuration key is computed", property);
             case "AbsoluteUri" or "OriginalString" when property.Instance is { Type.Name: "Uri" } uri:
                 return Value(uri);
             case "Uri" when property.Instance is { Type.Name: "UriBuilder" } builder:
@@ -97,8 +109,13 @@ internal sealed partial class AddressWalk
 
     /// <summary>The parameter of a record that declares the property; null for all others.</summary>
     private static IParameterSymbol? DeclaredBy(IPropertySymbol property) =>
-        !property.ContainingType.IsRecord ? null : property.OriginalDefinition.ContainingType.InstanceConstructors.SelectMany(c => c.Parameters)
-            .FirstOrDefault(p => p.Name == property.Name && p.Locations.Intersect(property.OriginalDefinition.Locations).Any());
+        !property.ContainingType.IsRecord
+            ? null
+            : property
+                .OriginalDefinition.ContainingType.InstanceConstructors.SelectMany(c => c.Parameters)
+                .FirstOrDefault(p =>
+                    p.Name == property.Name && p.Locations.Intersect(property.OriginalDefinition.Locations).Any()
+                );
 
     private AddressFact Invocation(IInvocationOperation call)
     {
@@ -114,23 +131,52 @@ internal sealed partial class AddressWalk
                     ? Defaulted(Configured(ConfigurationReads.Join(parent, key), call), call)
                     : Unknown("the configuration key is computed", call);
             case "Get" when Receiver(call) is { } receiver && ConfigurationReads.IsConfiguration(receiver.Type):
-                return Section(receiver) is { Length: > 0 } own ? Configured(own, call) : Unknown("the configuration key is computed", call);
+                return Section(receiver) is { Length: > 0 } own
+                    ? Configured(own, call)
+                    : Unknown("the configuration key is computed", call);
             case "GetEnvironmentVariable" when method.ContainingType.Name == "Environment":
                 return call.Arguments.Length > 0 && FullText(call.Arguments[0].Value) is { } variable
-                    ? new AddressFact { Source = AddressSource.EnvironmentVariable, Key = variable, Location = call.Syntax.GetLocation() }
+                    ? new AddressFact
+                    {
+                        Source = AddressSource.EnvironmentVariable,
+                        Key = variable,
+                        Location = call.Syntax.GetLocation(),
+                    }
                     : Unknown("the name of the environment variable is computed", call);
-            case "Select" when call.Arguments is [var items, var selector] && ObjectSettings.Lambda(selector.Value) is
-            { Body.Operations: [IReturnOperation { ReturnedValue: IObjectCreationOperation { Arguments: [{ Value: IParameterReferenceOperation }, ..] } }] }:
+            case "Select"
+                when call.Arguments is [var items, var selector]
+                    && ObjectSettings.Lambda(selector.Value)
+                        is {
+                            Body.Operations: [
+                                IReturnOperation
+                                {
+                                    ReturnedValue: IObjectCreationOperation
+                                    {
+                                        Arguments: [{ Value: IParameterReferenceOperation }, ..]
+                                    }
+                                },
+                            ]
+                        }:
                 return Value(items.Value);
             case "ToArray" or "ToList" or "AsEnumerable" when Receiver(call) is { } list:
                 return Value(list);
-            case "Split" or "ToString" or "Trim" or "TrimEnd" or "TrimStart" or "ToLowerInvariant" or "ToLower" when call.Instance is { } instance:
+            case "Split"
+            or "ToString"
+            or "Trim"
+            or "TrimEnd"
+            or "TrimStart"
+            or "ToLowerInvariant"
+            or "ToLower" when call.Instance is { } instance:
                 return Value(instance);
-            case "Parse" or "ParseMultiple" when method.ContainingType.Name is "IPAddress" or "IPEndPoint" or "AmqpTcpEndpoint" && call.Arguments.Length > 0:
+            case "Parse"
+            or "ParseMultiple"
+                when method.ContainingType.Name is "IPAddress" or "IPEndPoint" or "AmqpTcpEndpoint" && call.Arguments.Length > 0:
                 return Value(call.Arguments[0].Value);
-            case "Join" when method.ContainingType.SpecialType == SpecialType.System_String && call.Arguments[0].Value.ConstantValue.Value is "/" or '/'
-                && call.Syntax is InvocationExpressionSyntax { ArgumentList.Arguments: [_, var start, _, ..] }
-                && SourceBodies.BodiesInCompilation(_context).At(start.Expression, _cancellationToken) is { } first:
+            case "Join"
+                when method.ContainingType.SpecialType == SpecialType.System_String
+                    && call.Arguments[0].Value.ConstantValue.Value is "/" or '/'
+                    && call.Syntax is InvocationExpressionSyntax { ArgumentList.Arguments: [_, var start, _, ..] }
+                    && SourceBodies.BodiesInCompilation(_context).At(start.Expression, _cancellationToken) is { } first:
                 return Headed("", first, call);
             case "Format" or "Concat" when method.ContainingType.SpecialType == SpecialType.System_String:
                 return Composed(call);
@@ -149,8 +195,12 @@ internal sealed partial class AddressWalk
             "GetRequiredValue" or "GetRequired" => "",
             _ => null,
         };
-        return prefix is not null && Receiver(call) is { } receiver && ConfigurationReads.IsConfiguration(receiver.Type)
-            && Section(receiver) is { } section && KeyArgument(call) is { } name
+        return
+            prefix is not null
+            && Receiver(call) is { } receiver
+            && ConfigurationReads.IsConfiguration(receiver.Type)
+            && Section(receiver) is { } section
+            && KeyArgument(call) is { } name
             ? Configured(ConfigurationReads.Join(section, prefix + name), call)
             : null;
     }
@@ -171,8 +221,12 @@ internal sealed partial class AddressWalk
     private IOperation? ReturnedBy(IInvocationOperation call)
     {
         var method = (call.TargetMethod.ReducedFrom ?? call.TargetMethod).OriginalDefinition;
-        if (method.IsVirtual || method.IsAbstract || method.IsOverride
-            || MemberWrites.WritesInCompilation(_context).Returned(method, _cancellationToken) is not { } body)
+        if (
+            method.IsVirtual
+            || method.IsAbstract
+            || method.IsOverride
+            || MemberWrites.WritesInCompilation(_context).Returned(method, _cancellationToken) is not { } body
+        )
         {
             return null;
         }
@@ -195,7 +249,9 @@ internal sealed partial class AddressWalk
 
     private AddressFact Defaulted(AddressFact fact, IInvocationOperation call)
     {
-        var fallback = call.Arguments.FirstOrDefault(a => a.Parameter?.Name == "defaultValue" && a.ArgumentKind != ArgumentKind.DefaultValue);
+        var fallback = call.Arguments.FirstOrDefault(a =>
+            a.Parameter?.Name == "defaultValue" && a.ArgumentKind != ArgumentKind.DefaultValue
+        );
         return fallback is null ? fact : WithDefault(fact, fallback.Value);
     }
 
@@ -222,5 +278,10 @@ internal sealed partial class AddressWalk
     }
 
     private static AddressFact Configured(string key, IOperation at) =>
-        new() { Source = AddressSource.ConfigurationKey, Key = key, Location = at.Syntax.GetLocation() };
+        new()
+        {
+            Source = AddressSource.ConfigurationKey,
+            Key = key,
+            Location = at.Syntax.GetLocation(),
+        };
 }

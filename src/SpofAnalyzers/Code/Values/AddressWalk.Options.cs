@@ -56,8 +56,15 @@ internal sealed partial class AddressWalk
     }
 
     /// <summary>A property of an options object that another library reads: the key is the section of the object and the name of the property.</summary>
-    public AddressFact? FollowMember(IOperation options, string property) => OptionsRoot(options.Unwrapped()) is var (section, location)
-        ? new() { Source = AddressSource.ConfigurationKey, Key = ConfigurationReads.Join(section, property), Location = location } : null;
+    public AddressFact? FollowMember(IOperation options, string property) =>
+        OptionsRoot(options.Unwrapped()) is var (section, location)
+            ? new()
+            {
+                Source = AddressSource.ConfigurationKey,
+                Key = ConfigurationReads.Join(section, property),
+                Location = location,
+            }
+            : null;
 
     private AddressFact Option(IPropertyReferenceOperation property, string section, Location location, string path)
     {
@@ -67,7 +74,9 @@ internal sealed partial class AddressWalk
     }
 
     private (string Section, Location Location)? SectionOfType(ITypeSymbol? type) =>
-        type is null || type.SpecialType != SpecialType.None ? null : OptionsSections.SectionsInCompilation(_context, _cancellationToken).SectionOfOptions(type, _cancellationToken);
+        type is null || type.SpecialType != SpecialType.None
+            ? null
+            : OptionsSections.SectionsInCompilation(_context, _cancellationToken).SectionOfOptions(type, _cancellationToken);
 
     /// <summary>The section of an expression that yields an options object, or null when it is none or not bound here.</summary>
     private (string Section, Location Location)? OptionsRoot(IOperation instance)
@@ -99,9 +108,18 @@ internal sealed partial class AddressWalk
             return (named, helper.Syntax.GetLocation());
         }
 
-        return instance is IInvocationOperation { TargetMethod: { Name: "Get" or "GetValue", ContainingType.Name: "ConfigurationBinder" } } call
-            && Receiver(call) is { } receiver && Section(receiver) is { } section
-            ? (ConfigurationReads.Join(section, call.TargetMethod.Name == "GetValue" ? KeyArgument(call) : null), call.Syntax.GetLocation())
+        return
+            instance
+                is IInvocationOperation
+                {
+                    TargetMethod: { Name: "Get" or "GetValue", ContainingType.Name: "ConfigurationBinder" }
+                } call
+            && Receiver(call) is { } receiver
+            && Section(receiver) is { } section
+            ? (
+                ConfigurationReads.Join(section, call.TargetMethod.Name == "GetValue" ? KeyArgument(call) : null),
+                call.Syntax.GetLocation()
+            )
             : null;
     }
 
@@ -110,11 +128,18 @@ internal sealed partial class AddressWalk
     {
         foreach (var reference in call.TargetMethod.OriginalDefinition.DeclaringSyntaxReferences)
         {
-            var read = reference.GetSyntax(_cancellationToken).DescendantNodes().OfType<InvocationExpressionSyntax>()
-                .FirstOrDefault(c => TreeNames.NameOf(c) == "GetSection" && c.ArgumentList.Arguments is [{ Expression: IdentifierNameSyntax }]);
+            var read = reference
+                .GetSyntax(_cancellationToken)
+                .DescendantNodes()
+                .OfType<InvocationExpressionSyntax>()
+                .FirstOrDefault(c =>
+                    TreeNames.NameOf(c) == "GetSection" && c.ArgumentList.Arguments is [{ Expression: IdentifierNameSyntax }]
+                );
             if (read?.ArgumentList.Arguments[0].Expression is IdentifierNameSyntax { Identifier.ValueText: var name })
             {
-                return call.Arguments.FirstOrDefault(a => a.Parameter?.Name == name) is { } section ? FullText(section.Value) : null;
+                return call.Arguments.FirstOrDefault(a => a.Parameter?.Name == name) is { } section
+                    ? FullText(section.Value)
+                    : null;
             }
         }
 
@@ -130,14 +155,21 @@ internal sealed partial class AddressWalk
             IInvocationOperation { TargetMethod.Name: "Get", Instance.Type: { } type } => type,
             _ => null,
         };
-        return owner is INamedTypeSymbol { Name: "IOptions" or "IOptionsMonitor" or "IOptionsSnapshot", TypeArguments: [var options] } ? options : null;
+        return
+            owner
+                is INamedTypeSymbol { Name: "IOptions" or "IOptionsMonitor" or "IOptionsSnapshot", TypeArguments: [var options] }
+            ? options
+            : null;
     }
 
     private static string KeyName(IPropertySymbol property)
     {
         foreach (var attribute in property.GetAttributes())
         {
-            if (attribute is { AttributeClass.Name: "ConfigurationKeyNameAttribute", ConstructorArguments: [{ Value: string name }] })
+            if (
+                attribute is
+                { AttributeClass.Name: "ConfigurationKeyNameAttribute", ConstructorArguments: [{ Value: string name }] }
+            )
             {
                 return name;
             }
@@ -150,9 +182,13 @@ internal sealed partial class AddressWalk
         property.DeclaringSyntaxReferences is [var reference]
         && reference.GetSyntax(_cancellationToken) is PropertyDeclarationSyntax { Initializer.Value: { } value }
         && SourceBodies.BodiesInCompilation(_context).At(value, _cancellationToken) is { } operation
-            ? (FullText(operation) ?? OfUri(operation)) is { Length: > 0 } text ? text : null
+            ? (FullText(operation) ?? OfUri(operation)) is { Length: > 0 } text
+                ? text
+                : null
             : null;
 
     private string? OfUri(IOperation value) =>
-        value.Unwrapped() is IObjectCreationOperation { Type.Name: "Uri", Arguments: [var text, ..] } ? FullText(text.Value) : null;
+        value.Unwrapped() is IObjectCreationOperation { Type.Name: "Uri", Arguments: [var text, ..] }
+            ? FullText(text.Value)
+            : null;
 }

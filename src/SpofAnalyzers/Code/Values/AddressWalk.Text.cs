@@ -15,17 +15,28 @@ internal sealed partial class AddressWalk
         {
             { ConstantValue: { HasValue: true, Value: string text } } => text,
             IInterpolatedStringOperation interpolation => Parts(interpolation) is var (text, hole) && hole is null ? text : null,
-            IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } sum =>
-                FullText(sum.LeftOperand) is { } left && FullText(sum.RightOperand) is { } right ? left + right : null,
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } sum => FullText(sum.LeftOperand) is { } left
+            && FullText(sum.RightOperand) is { } right
+                ? left + right
+                : null,
 
             // Either scheme leads to the same host.
-            IConditionalOperation choice when (choice.WhenTrue.ConstantValue.Value, choice.WhenFalse?.ConstantValue.Value) is ("https", "http") or ("http", "https") => "http",
+            IConditionalOperation choice
+                when (choice.WhenTrue.ConstantValue.Value, choice.WhenFalse?.ConstantValue.Value)
+                    is
+                        ("https", "http")
+                        or
+                        ("http", "https") => "http",
             ILocalReferenceOperation local when LocalWrites.Single(local) is { } written && Enter() => Leave(FullText(written)),
             IFieldReferenceOperation field when Written(field.Field) is { } written && Enter() => Leave(FullText(written)),
-            IPropertyReferenceOperation { Arguments.IsEmpty: true } property when (Returned(property.Property) ?? Written(property.Property)) is { } value && Enter() =>
-                Leave(FullText(value)),
+            IPropertyReferenceOperation { Arguments.IsEmpty: true } property
+                when (Returned(property.Property) ?? Written(property.Property)) is { } value && Enter() => Leave(
+                FullText(value)
+            ),
             IInvocationOperation call when ReturnedBy(call) is { } body && Enter() => Leave(FullText(body)),
-            IParameterReferenceOperation parameter when Argument(parameter.Parameter) is { } passed && Enter() => Leave(FullText(passed)),
+            IParameterReferenceOperation parameter when Argument(parameter.Parameter) is { } passed && Enter() => Leave(
+                FullText(passed)
+            ),
             _ => null,
         };
     }
@@ -40,7 +51,10 @@ internal sealed partial class AddressWalk
     {
         var operands = new Stack<IOperation>();
         IOperation left = sum;
-        while (left is IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } binary && binary.ConstantValue is not { HasValue: true })
+        while (
+            left is IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } binary
+            && binary.ConstantValue is not { HasValue: true }
+        )
         {
             operands.Push(binary.RightOperand);
             left = binary.LeftOperand.Unwrapped();
@@ -76,8 +90,7 @@ internal sealed partial class AddressWalk
             return fact with { IsPartial = true }; // The default of the setting names the host, whatever path follows.
         }
 
-        return fact.Source is AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable
-            ? fact with { Text = null }
+        return fact.Source is AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable ? fact with { Text = null }
             : fact is { Source: AddressSource.Literal, Text: { } text } ? Literal(head + text, whole) with { IsPartial = true }
             : head.Length > 0 ? Unknown("only the start of the text is constant", whole)
             : fact;
@@ -90,7 +103,8 @@ internal sealed partial class AddressWalk
     {
         if (UriText.SchemeLength(head, 0) is var scheme and > 0)
         {
-            return head.IndexOfAny(['/', ':', '?'], scheme) > scheme && EndpointParser.Parse(head.TrimEnd(':')).Endpoints.Count > 0;
+            return head.IndexOfAny(['/', ':', '?'], scheme) > scheme
+                && EndpointParser.Parse(head.TrimEnd(':')).Endpoints.Count > 0;
         }
 
         return head.IndexOf(';') > 0 && EndpointParser.Parse(head).Endpoints.Count > 0;
@@ -134,7 +148,10 @@ internal sealed partial class AddressWalk
         {
             var hole = format.IndexOf('{');
             var head = hole < 0 ? format : format.Substring(0, hole);
-            var at = Declaration(first) is { } declared && _context.Compilation.ContainsSyntaxTree(declared.Syntax.SyntaxTree) ? declared : call;
+            var at =
+                Declaration(first) is { } declared && _context.Compilation.ContainsSyntaxTree(declared.Syntax.SyntaxTree)
+                    ? declared
+                    : call;
             return call.Arguments.Length > 1 ? Headed(head, FirstHole(call.Arguments[1].Value), at) : Literal(head, at);
         }
 

@@ -60,46 +60,67 @@ internal sealed partial class AddressWalk
     }
 
     /// <summary>The expression that a constant of known source is declared with.</summary>
-    private IOperation? Declaration(IOperation constant) => constant.Unwrapped() switch
-    {
-        IFieldReferenceOperation { Field: { IsConst: true } field } => SourceBodies.BodiesInCompilation(_context).Initializer(field, _cancellationToken),
-        ILocalReferenceOperation { Local: { IsConst: true } local } => SourceBodies.BodiesInCompilation(_context).Initializer(local, _cancellationToken),
-        _ => null,
-    };
+    private IOperation? Declaration(IOperation constant) =>
+        constant.Unwrapped() switch
+        {
+            IFieldReferenceOperation { Field: { IsConst: true } field } => SourceBodies
+                .BodiesInCompilation(_context)
+                .Initializer(field, _cancellationToken),
+            ILocalReferenceOperation { Local: { IsConst: true } local } => SourceBodies
+                .BodiesInCompilation(_context)
+                .Initializer(local, _cancellationToken),
+            _ => null,
+        };
 
-    private AddressFact Kind(IOperation operation) => operation switch
-    {
-        { ConstantValue: { HasValue: true, Value: string constant } } => Literal(constant, operation),
-        IInterpolatedStringOperation interpolation => Interpolation(interpolation),
-        IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } sum => Sum(sum),
-        ICoalesceOperation coalesce => WithDefault(Value(coalesce.Value), coalesce.WhenNull),
-        IConditionalOperation { WhenFalse: { } whenFalse } conditional => Choice(conditional, conditional.WhenTrue, whenFalse),
-        IConditionalAccessOperation access => Value(access.WhenNotNull),
-        IConditionalAccessInstanceOperation instance => OfConditionalAccess(instance),
-        IAwaitOperation await => Value(await.Operation),
-        IObjectCreationOperation creation => Creation(creation),
-        ILocalReferenceOperation local => Local(local),
-        IFieldReferenceOperation field => Field(field),
-        IPropertyReferenceOperation property => Property(property),
-        IParameterReferenceOperation parameter => Parameter(parameter),
-        IInvocationOperation invocation => Invocation(invocation),
-        _ => Listed(operation) ?? Unknown("the value is computed", operation),
-    };
+    private AddressFact Kind(IOperation operation) =>
+        operation switch
+        {
+            { ConstantValue: { HasValue: true, Value: string constant } } => Literal(constant, operation),
+            IInterpolatedStringOperation interpolation => Interpolation(interpolation),
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } sum => Sum(sum),
+            ICoalesceOperation coalesce => WithDefault(Value(coalesce.Value), coalesce.WhenNull),
+            IConditionalOperation { WhenFalse: { } whenFalse } conditional => Choice(
+                conditional,
+                conditional.WhenTrue,
+                whenFalse
+            ),
+            IConditionalAccessOperation access => Value(access.WhenNotNull),
+            IConditionalAccessInstanceOperation instance => OfConditionalAccess(instance),
+            IAwaitOperation await => Value(await.Operation),
+            IObjectCreationOperation creation => Creation(creation),
+            ILocalReferenceOperation local => Local(local),
+            IFieldReferenceOperation field => Field(field),
+            IPropertyReferenceOperation property => Property(property),
+            IParameterReferenceOperation parameter => Parameter(parameter),
+            IInvocationOperation invocation => Invocation(invocation),
+            _ => Listed(operation) ?? Unknown("the value is computed", operation),
+        };
 
     private AddressFact WithDefault(AddressFact fact, IOperation fallback)
     {
         if (fact.Source is AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable && fact.Text is null)
         {
-            return fallback.Unwrapped() is IThrowOperation ? fact : Value(fallback) switch
-            {
-                { Source: AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable } other => fact with { Text = other.Text, Otherwise = other },
-                { Text: { } text } => fact with { Text = text },
-                _ => fact,
-            };
+            return fallback.Unwrapped() is IThrowOperation
+                ? fact
+                : Value(fallback) switch
+                {
+                    { Source: AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable } other => fact with
+                    {
+                        Text = other.Text,
+                        Otherwise = other,
+                    },
+                    { Text: { } text } => fact with { Text = text },
+                    _ => fact,
+                };
         }
 
         // Of a key that is computed nothing is known; what takes its place says where the address usually stands.
-        return fact.Source == AddressSource.Unknown && fact.GivenBySeveral is null && Value(fallback) is { Source: AddressSource.ConfigurationKey } usual ? usual : fact;
+        return
+            fact.Source == AddressSource.Unknown
+            && fact.GivenBySeveral is null
+            && Value(fallback) is { Source: AddressSource.ConfigurationKey } usual
+            ? usual
+            : fact;
     }
 
     /// <summary>Two arms: the one outside of development, or the configured one with the other as its default.</summary>
@@ -124,9 +145,17 @@ internal sealed partial class AddressWalk
         var b = Value(whenFalse);
         return (a.Source, b.Source) switch
         {
-            (AddressSource.Literal, AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable) => b with { Text = b.Text ?? a.Text },
-            (AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable, AddressSource.Literal) => a with { Text = a.Text ?? b.Text },
-            (AddressSource.Literal, AddressSource.Literal) when IsTrial(a) is { } isTrial && IsTrial(b) == !isTrial => isTrial ? b : a,
+            (AddressSource.Literal, AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable) => b with
+            {
+                Text = b.Text ?? a.Text,
+            },
+            (AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable, AddressSource.Literal) => a with
+            {
+                Text = a.Text ?? b.Text,
+            },
+            (AddressSource.Literal, AddressSource.Literal) when IsTrial(a) is { } isTrial && IsTrial(b) == !isTrial => isTrial
+                ? b
+                : a,
             _ when a.Source == b.Source && a.Key == b.Key && a.Text == b.Text => a,
             _ => Unknown("the value depends on a condition", conditional),
         };
@@ -142,8 +171,11 @@ internal sealed partial class AddressWalk
             return Value(creation.Arguments[0].Value);
         }
 
-        if (creation.Type is { Name: "UriBuilder" }
-            && (ObjectSettings.SettingsOfObject(creation)["Host"] ?? creation.Arguments.Take(2).LastOrDefault()?.Value) is { } hostOrUri)
+        if (
+            creation.Type is { Name: "UriBuilder" }
+            && (ObjectSettings.SettingsOfObject(creation)["Host"] ?? creation.Arguments.Take(2).LastOrDefault()?.Value)
+                is { } hostOrUri
+        )
         {
             return Value(hostOrUri);
         }
@@ -171,7 +203,11 @@ internal sealed partial class AddressWalk
     {
         var facts = WrittenLists.Elements(operation)?.Select(Value).ToList();
         return facts is null or { Count: 0 } ? null
-            : facts.TrueForAll(f => f is { Text: not null, Key: null }) ? facts[0] with { Text = string.Join(",", facts.Select(f => f.Text)) }
+            : facts.TrueForAll(f => f is { Text: not null, Key: null })
+                ? facts[0] with
+                {
+                    Text = string.Join(",", facts.Select(f => f.Text)),
+                }
             : facts.Find(f => f.Key is not null) ?? facts[0];
     }
 
@@ -191,7 +227,12 @@ internal sealed partial class AddressWalk
     private AddressFact? ServerOf(IOperation builder)
     {
         var settings = ObjectSettings.SettingsOfObject(builder);
-        return (settings["DataSource"] ?? settings["Host"] ?? settings["Server"]) is { } server ? Value(server) with { IsThroughBuilder = true } : null;
+        return (settings["DataSource"] ?? settings["Host"] ?? settings["Server"]) is { } server
+            ? Value(server) with
+            {
+                IsThroughBuilder = true,
+            }
+            : null;
     }
 
     private AddressFact Field(IFieldReferenceOperation field)
@@ -216,7 +257,8 @@ internal sealed partial class AddressWalk
         return Value(passed);
     }
 
-    private IOperation? Written(ISymbol member) => MemberWrites.WritesInCompilation(_context).SingleValue(member.OriginalDefinition, _cancellationToken);
+    private IOperation? Written(ISymbol member) =>
+        MemberWrites.WritesInCompilation(_context).SingleValue(member.OriginalDefinition, _cancellationToken);
 
     private IOperation? Argument(IParameterSymbol parameter)
     {
@@ -232,7 +274,9 @@ internal sealed partial class AddressWalk
 
         var calls = parameter.ContainingSymbol switch
         {
-            IMethodSymbol { MethodKind: MethodKind.Ordinary or MethodKind.LocalFunction } method => MethodCalls.CallsInCompilation(_context).All(method, _cancellationToken),
+            IMethodSymbol { MethodKind: MethodKind.Ordinary or MethodKind.LocalFunction } method => MethodCalls
+                .CallsInCompilation(_context)
+                .All(method, _cancellationToken),
             IMethodSymbol { MethodKind: MethodKind.Constructor } constructor when WrittenLists.AreOfText(parameter.Type) =>
                 MethodCalls.CallsInCompilation(_context).All(constructor.ContainingType, _cancellationToken),
             _ => [],
@@ -243,16 +287,20 @@ internal sealed partial class AddressWalk
         }
 
         return calls is not [var call] ? null
-            : call is IObjectCreationOperation { Constructor: { } called } && !SymbolsAcross.Comparer.Equals(called.OriginalDefinition, parameter.ContainingSymbol.OriginalDefinition)
+            : call is IObjectCreationOperation { Constructor: { } called }
+            && !SymbolsAcross.Comparer.Equals(called.OriginalDefinition, parameter.ContainingSymbol.OriginalDefinition)
                 ? Chained(called, parameter)
             : MethodCalls.Argument(call, parameter.Ordinal);
     }
 
     /// <summary>What the constructor that is called hands to the one of the parameter: <c>: this([host])</c>.</summary>
     private IOperation? Chained(IMethodSymbol called, IParameterSymbol parameter) =>
-        called.DeclaringSyntaxReferences is [var reference] && reference.GetSyntax(_cancellationToken) is ConstructorDeclarationSyntax { Initializer: { } initializer }
-        && SourceBodies.BodiesInCompilation(_context).At(initializer, _cancellationToken) is IInvocationOperation chained && SymbolsAcross.Comparer.Equals(chained.TargetMethod.OriginalDefinition, parameter.ContainingSymbol.OriginalDefinition)
-            ? MethodCalls.Argument(chained, parameter.Ordinal) : null;
+        called.DeclaringSyntaxReferences is [var reference]
+        && reference.GetSyntax(_cancellationToken) is ConstructorDeclarationSyntax { Initializer: { } initializer }
+        && SourceBodies.BodiesInCompilation(_context).At(initializer, _cancellationToken) is IInvocationOperation chained
+        && SymbolsAcross.Comparer.Equals(chained.TargetMethod.OriginalDefinition, parameter.ContainingSymbol.OriginalDefinition)
+            ? MethodCalls.Argument(chained, parameter.Ordinal)
+            : null;
 
     private void Passed(IOperation place) => _path.Add(place.Syntax.GetLocation());
 
@@ -282,7 +330,12 @@ internal sealed partial class AddressWalk
     }
 
     private static AddressFact Literal(string text, IOperation at) =>
-        new() { Source = AddressSource.Literal, Text = text, Location = at.Syntax.GetLocation() };
+        new()
+        {
+            Source = AddressSource.Literal,
+            Text = text,
+            Location = at.Syntax.GetLocation(),
+        };
 
     private static AddressFact Unknown(string reason, IOperation at) => AddressFact.Unknown(reason, at.Syntax.GetLocation());
 
@@ -302,6 +355,8 @@ internal sealed partial class AddressWalk
     /// <summary>Whether the host is where a provider lets one try things out; null for a text that names none.</summary>
     private static bool? IsTrial(AddressFact address) =>
         UriText.Parse(address.Text ?? "") is { Endpoints: [var endpoint] }
-            ? endpoint.Host.Split('.', '-').Any(word => word is "sandbox" or "test" or "apitest" or "staging" or "uat" or "playground")
+            ? endpoint
+                .Host.Split('.', '-')
+                .Any(word => word is "sandbox" or "test" or "apitest" or "staging" or "uat" or "playground")
             : null;
 }

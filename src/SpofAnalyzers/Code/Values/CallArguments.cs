@@ -3,9 +3,13 @@ namespace SpofAnalyzers.Code;
 /// <summary>What calls hand to the methods that they lead through: values of parameters, types of type parameters.</summary>
 internal sealed class CallArguments
 {
-    private static readonly ImmutableDictionary<ISymbol, IOperation> NoValues = ImmutableDictionary.Create<ISymbol, IOperation>(SymbolsAcross.Comparer!);
+    private static readonly ImmutableDictionary<ISymbol, IOperation> NoValues = ImmutableDictionary.Create<ISymbol, IOperation>(
+        SymbolsAcross.Comparer!
+    );
 
-    private static readonly ImmutableDictionary<ISymbol, ITypeSymbol> NoTypes = ImmutableDictionary.Create<ISymbol, ITypeSymbol>(SymbolsAcross.Comparer!);
+    private static readonly ImmutableDictionary<ISymbol, ITypeSymbol> NoTypes = ImmutableDictionary.Create<ISymbol, ITypeSymbol>(
+        SymbolsAcross.Comparer!
+    );
 
     private readonly ImmutableDictionary<ISymbol, IOperation> _values;
     private readonly ImmutableDictionary<ISymbol, ITypeSymbol> _types;
@@ -20,7 +24,12 @@ internal sealed class CallArguments
     {
         if (made is IObjectCreationOperation { Constructor: { } constructor } creation)
         {
-            return new(creation.Arguments.Aggregate(_values, (known, a) => known.SetItem(constructor.OriginalDefinition.Parameters[a.Parameter!.Ordinal], a.Value)), _types);
+            return new(
+                creation.Arguments.Aggregate(_values, (known, a) =>
+                    known.SetItem(constructor.OriginalDefinition.Parameters[a.Parameter!.Ordinal], a.Value)
+                ),
+                _types
+            );
         }
 
         var call = (IInvocationOperation)made;
@@ -49,8 +58,10 @@ internal sealed class CallArguments
     }
 
     /// <summary>The value that was handed over for a parameter; null when no call did.</summary>
-    public IOperation? ArgumentOfParameter(IParameterSymbol parameter) => _values.TryGetValue(parameter.OriginalDefinition, out var value) ? value : null;
+    public IOperation? ArgumentOfParameter(IParameterSymbol parameter) =>
+        _values.TryGetValue(parameter.OriginalDefinition, out var value) ? value : null;
 
     /// <summary>The type that a type parameter stands for; any other type as it is.</summary>
-    public ITypeSymbol ArgumentOfTypeParameter(ITypeSymbol type) => type is ITypeParameterSymbol && _types.TryGetValue(type, out var known) ? known : type;
+    public ITypeSymbol ArgumentOfTypeParameter(ITypeSymbol type) =>
+        type is ITypeParameterSymbol && _types.TryGetValue(type, out var known) ? known : type;
 }

@@ -32,14 +32,23 @@ internal sealed class ConfigurationView
     /// <summary>Builds the view; files of other names and broken files are left out.</summary>
     /// <param name="files">Paths and texts.</param>
     /// <param name="ignoredEnvironments">Environments whose overlays are no evidence.</param>
-    public static ConfigurationView FromFiles(IEnumerable<(string Path, SourceText Text)> files, IEnumerable<string> ignoredEnvironments)
+    public static ConfigurationView FromFiles(
+        IEnumerable<(string Path, SourceText Text)> files,
+        IEnumerable<string> ignoredEnvironments
+    )
     {
         var folders = new List<IReadOnlyList<File>>();
         var known = files.Select(f => (f.Path, f.Text, Name: ConfigurationFileName.Parse(f.Path))).Where(f => f.Name is not null);
-        foreach (var folder in known.GroupBy(f => FolderOf(f.Path), StringComparer.Ordinal).OrderBy(g => g.Key, StringComparer.Ordinal))
+        foreach (
+            var folder in known.GroupBy(f => FolderOf(f.Path), StringComparer.Ordinal).OrderBy(g => g.Key, StringComparer.Ordinal)
+        )
         {
-            folders.Add([.. folder.Select(f => new File(f.Path, f.Name!, Parsed.GetValue(f.Text, Read)))
-                .OrderByDescending(f => f.Name.IsAppSpecific).ThenBy(f => f.Path, StringComparer.Ordinal)]);
+            folders.Add([
+                .. folder
+                    .Select(f => new File(f.Path, f.Name!, Parsed.GetValue(f.Text, Read)))
+                    .OrderByDescending(f => f.Name.IsAppSpecific)
+                    .ThenBy(f => f.Path, StringComparer.Ordinal),
+            ]);
         }
 
         return folders.Count == 0 ? Empty : new ConfigurationView(folders, ignoredEnvironments);
@@ -58,8 +67,11 @@ internal sealed class ConfigurationView
         var values = new List<ConfigurationValue>();
         foreach (var folder in _folders)
         {
-            var environments = folder.Select(f => f.Name.Environment).Where(e => e is not null && !_ignored.Contains(e))
-                .Distinct(StringComparer.OrdinalIgnoreCase).DefaultIfEmpty(null);
+            var environments = folder
+                .Select(f => f.Name.Environment)
+                .Where(e => e is not null && !_ignored.Contains(e))
+                .Distinct(StringComparer.OrdinalIgnoreCase)
+                .DefaultIfEmpty(null);
             foreach (var environment in environments)
             {
                 if (Effective(folder, environment, normalized) is { } value && !values.Contains(value))
@@ -76,9 +88,17 @@ internal sealed class ConfigurationView
     /// <param name="path">The file, as it was given to <see cref="FromFiles"/>.</param>
     public IEnumerable<(string Key, ConfigurationValue Value)> ValuesOf(string path)
     {
-        foreach (var file in _folders.SelectMany(f => f).Where(f => f.Path == path && (f.Name.Environment is null || !_ignored.Contains(f.Name.Environment))))
+        foreach (
+            var file in _folders
+                .SelectMany(f => f)
+                .Where(f => f.Path == path && (f.Name.Environment is null || !_ignored.Contains(f.Name.Environment)))
+        )
         {
-            foreach (var setting in file.Settings.Values.Where(s => IsEvidence(s.Value, file.Name.Environment is not null)).OrderBy(s => s.ValueAt.Offset))
+            foreach (
+                var setting in file
+                    .Settings.Values.Where(s => IsEvidence(s.Value, file.Name.Environment is not null))
+                    .OrderBy(s => s.ValueAt.Offset)
+            )
             {
                 yield return (setting.Key, Value(file, setting));
             }
@@ -88,15 +108,26 @@ internal sealed class ConfigurationView
     /// <summary>Keys below a section that a file names whose environment counts, whatever their values.</summary>
     /// <param name="section">Start of the keys, with its last ':'.</param>
     public IEnumerable<string> KeysBelow(string section) =>
-        _folders.SelectMany(f => f).Where(f => f.Name.Environment is null || !_ignored.Contains(f.Name.Environment))
-            .SelectMany(f => f.Settings.Keys).Where(k => k.StartsWith(section, StringComparison.OrdinalIgnoreCase)).Distinct(StringComparer.OrdinalIgnoreCase);
+        _folders
+            .SelectMany(f => f)
+            .Where(f => f.Name.Environment is null || !_ignored.Contains(f.Name.Environment))
+            .SelectMany(f => f.Settings.Keys)
+            .Where(k => k.StartsWith(section, StringComparison.OrdinalIgnoreCase))
+            .Distinct(StringComparer.OrdinalIgnoreCase);
+
     /// <summary>True when a file, of whatever environment, has such a key.</summary>
-    public bool HasKey(Func<string, bool> predicate) => _folders.SelectMany(f => f).SelectMany(f => f.Settings.Keys).Any(predicate);
+    public bool HasKey(Func<string, bool> predicate) =>
+        _folders.SelectMany(f => f).SelectMany(f => f.Settings.Keys).Any(predicate);
 
     /// <summary>True when a file, of whatever environment, points the key at this machine: at something that developers run themselves.</summary>
     public bool IsLocalAnywhere(string key) =>
-        _folders.SelectMany(f => f).Any(f => f.Settings.TryGetValue(ConfigurationKey.Normalize(key), out var setting)
-            && !string.IsNullOrWhiteSpace(setting.Value) && !IsEvidence(setting.Value, isOverlay: false));
+        _folders
+            .SelectMany(f => f)
+            .Any(f =>
+                f.Settings.TryGetValue(ConfigurationKey.Normalize(key), out var setting)
+                && !string.IsNullOrWhiteSpace(setting.Value)
+                && !IsEvidence(setting.Value, isOverlay: false)
+            );
 
     /// <summary>The value in one environment: the app's own files win over <c>appsettings</c>, an overlay over its base.</summary>
     private static ConfigurationValue? Effective(IReadOnlyList<File> folder, string? environment, string key)
@@ -107,9 +138,14 @@ internal sealed class ConfigurationView
             {
                 foreach (var file in folder)
                 {
-                    var isWanted = file.Name.IsAppSpecific == isAppSpecific
-                        && (isOverlay ? environment is not null && string.Equals(file.Name.Environment, environment, StringComparison.OrdinalIgnoreCase)
-                            : file.Name.Environment is null);
+                    var isWanted =
+                        file.Name.IsAppSpecific == isAppSpecific
+                        && (
+                            isOverlay
+                                ? environment is not null
+                                    && string.Equals(file.Name.Environment, environment, StringComparison.OrdinalIgnoreCase)
+                                : file.Name.Environment is null
+                        );
                     if (isWanted && file.Settings.TryGetValue(key, out var setting))
                     {
                         return IsEvidence(setting.Value, isOverlay) ? Value(file, setting) : null;
@@ -135,7 +171,8 @@ internal sealed class ConfigurationView
         }
 
         var endpoints = EndpointParser.Parse(value!).Endpoints;
-        return endpoints.Count == 0 || endpoints.Any(e => HostClassifier.Classify(e.Host, HostContext.Empty).Class != HostClass.Loopback);
+        return endpoints.Count == 0
+            || endpoints.Any(e => HostClassifier.Classify(e.Host, HostContext.Empty).Class != HostClass.Loopback);
     }
 
     private static ConfigurationValue Value(File file, JsonSetting setting)
@@ -143,7 +180,9 @@ internal sealed class ConfigurationView
         var at = setting.ValueAt;
         var span = new TextSpan(at.Offset, setting.ValueLength);
         var lines = new LinePositionSpan(
-            new LinePosition(at.Line - 1, at.Column - 1), new LinePosition(at.Line - 1, at.Column - 1 + setting.ValueLength));
+            new LinePosition(at.Line - 1, at.Column - 1),
+            new LinePosition(at.Line - 1, at.Column - 1 + setting.ValueLength)
+        );
         return new ConfigurationValue(setting.Value!, file.Path, file.Name.Environment, Location.Create(file.Path, span, lines));
     }
 
@@ -187,12 +226,16 @@ internal sealed record ConfigurationFileName(string? Environment, bool IsAppSpec
         var stem = name.Substring(0, name.Length - 5);
         if (Rest(stem, "appsettings") is { } rest)
         {
-            return rest.Length == 0 ? new(null, false) : rest[0] == '.' && rest.Length > 1 ? new(rest.Substring(1), false) : null;
+            return rest.Length == 0 ? new(null, false)
+                : rest[0] == '.' && rest.Length > 1 ? new(rest.Substring(1), false)
+                : null;
         }
 
         var at = stem.IndexOf(".settings", StringComparison.OrdinalIgnoreCase);
         var after = at > 0 ? stem.Substring(at + 9) : "-";
-        return after.Length == 0 ? new(null, true) : after[0] == '.' && after.Length > 1 ? new(after.Substring(1), true) : null;
+        return after.Length == 0 ? new(null, true)
+            : after[0] == '.' && after.Length > 1 ? new(after.Substring(1), true)
+            : null;
     }
 
     private static string? Rest(string stem, string start) =>

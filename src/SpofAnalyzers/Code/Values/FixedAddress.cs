@@ -9,9 +9,19 @@ internal static class FixedAddress
     /// </summary>
     private static readonly HashSet<string> NoMachine = new(StringComparer.Ordinal)
     {
-        "8.8.8.8", "8.8.4.4", "1.1.1.1", "1.0.0.1", "9.9.9.9", "208.67.222.222", "208.67.220.220",
-        "2001:4860:4860::8888", "2001:4860:4860::8844", "2606:4700:4700::1111", "2606:4700:4700::1001",
-        "10.0.2.2", "172.17.0.1",
+        "8.8.8.8",
+        "8.8.4.4",
+        "1.1.1.1",
+        "1.0.0.1",
+        "9.9.9.9",
+        "208.67.222.222",
+        "208.67.220.220",
+        "2001:4860:4860::8888",
+        "2001:4860:4860::8844",
+        "2606:4700:4700::1111",
+        "2606:4700:4700::1001",
+        "10.0.2.2",
+        "172.17.0.1",
     };
 
     /// <summary>The class of the address: private or public; null for names, for addresses that mean no machine, and for allowed ones.</summary>
@@ -19,7 +29,8 @@ internal static class FixedAddress
     /// <param name="context">Options.</param>
     public static HostClass? ClassOfFixedAddress(string host, FactContext context) =>
         HostClassifier.Classify(host, context.Options.Hosts).Class is var kind and (HostClass.PrivateIp or HostClass.PublicIp)
-        && !NoMachine.Contains(host) && !HostSuffixes.Contain(context.Options.AllowedHosts, host)
+        && !NoMachine.Contains(host)
+        && !HostSuffixes.Contain(context.Options.AllowedHosts, host)
             ? kind
             : null;
 }

@@ -29,8 +29,12 @@ internal sealed class MemberWrites
         var expression = reference.GetSyntax(cancellationToken) switch
         {
             PropertyDeclarationSyntax { ExpressionBody: { } arrow } => arrow.Expression,
-            PropertyDeclarationSyntax { AccessorList.Accessors: var accessors } => accessors
-                .FirstOrDefault(a => a.Keyword.ValueText == "get") is { } getter ? OnlyReturn(getter.ExpressionBody, getter.Body) : null,
+            PropertyDeclarationSyntax { AccessorList.Accessors: var accessors } => accessors.FirstOrDefault(a =>
+                a.Keyword.ValueText == "get"
+            )
+                is { } getter
+                ? OnlyReturn(getter.ExpressionBody, getter.Body)
+                : null,
             MethodDeclarationSyntax method => OnlyReturn(method.ExpressionBody, method.Body),
             LocalFunctionStatementSyntax local => OnlyReturn(local.ExpressionBody, local.Body),
             _ => null,
@@ -46,8 +50,11 @@ internal sealed class MemberWrites
         }
 
         ExpressionSyntax? only = null;
-        foreach (var statement in body?.DescendantNodes(n => n is not (LambdaExpressionSyntax or LocalFunctionStatementSyntax))
-            .OfType<ReturnStatementSyntax>() ?? [])
+        foreach (
+            var statement in body?.DescendantNodes(n => n is not (LambdaExpressionSyntax or LocalFunctionStatementSyntax))
+                .OfType<ReturnStatementSyntax>()
+                ?? []
+        )
         {
             if (only is not null)
             {

@@ -5,9 +5,7 @@ internal sealed class ObjectSettings
 {
     private readonly Dictionary<string, IOperation> _values = new(StringComparer.Ordinal);
 
-    private ObjectSettings()
-    {
-    }
+    private ObjectSettings() { }
 
     /// <summary>The creation or factory call that made the object, where it is visible.</summary>
     public IOperation? Origin { get; private set; }
@@ -27,8 +25,9 @@ internal sealed class ObjectSettings
         {
             settings.Origin = LocalWrites.Single(local) is { } written ? Unwrap(written) : null;
             settings.TakeInitializer(settings.Origin);
-            settings.TakeWrites(local.Root(), o => Unwrap(o) is ILocalReferenceOperation other
-                && SymbolEqualityComparer.Default.Equals(other.Local, local.Local));
+            settings.TakeWrites(local.Root(), o =>
+                Unwrap(o) is ILocalReferenceOperation other && SymbolEqualityComparer.Default.Equals(other.Local, local.Local)
+            );
             return settings;
         }
 
@@ -42,8 +41,10 @@ internal sealed class ObjectSettings
         // var x = new T { … }: the statements that follow set it up further.
         if (at.Parent is IVariableInitializerOperation { Parent: IVariableDeclaratorOperation declarator })
         {
-            settings.TakeWrites(at.Root(), o => Unwrap(o) is ILocalReferenceOperation other
-                && SymbolEqualityComparer.Default.Equals(other.Local, declarator.Symbol));
+            settings.TakeWrites(at.Root(), o =>
+                Unwrap(o) is ILocalReferenceOperation other
+                && SymbolEqualityComparer.Default.Equals(other.Local, declarator.Symbol)
+            );
         }
 
         return settings;
@@ -53,19 +54,23 @@ internal sealed class ObjectSettings
     public static ObjectSettings OfLambda(IAnonymousFunctionOperation lambda, string parameterType)
     {
         var settings = new ObjectSettings();
-        settings.TakeWrites(lambda.Body, o => Unwrap(o) is IParameterReferenceOperation parameter && parameter.Type?.Name == parameterType);
+        settings.TakeWrites(lambda.Body, o =>
+            Unwrap(o) is IParameterReferenceOperation parameter && parameter.Type?.Name == parameterType
+        );
         return settings;
     }
 
     /// <summary>The lambda that an argument passes, or null.</summary>
-    public static IAnonymousFunctionOperation? Lambda(IOperation argument) => Unwrap(argument) switch
-    {
-        IDelegateCreationOperation { Target: IAnonymousFunctionOperation lambda } => lambda,
-        IAnonymousFunctionOperation lambda => lambda,
-        _ => null,
-    };
+    public static IAnonymousFunctionOperation? Lambda(IOperation argument) =>
+        Unwrap(argument) switch
+        {
+            IDelegateCreationOperation { Target: IAnonymousFunctionOperation lambda } => lambda,
+            IAnonymousFunctionOperation lambda => lambda,
+            _ => null,
+        };
 
-    public bool IsConstant(string property, object value) => this[property]?.ConstantValue is { HasValue: true, Value: { } constant } && constant.Equals(value);
+    public bool IsConstant(string property, object value) =>
+        this[property]?.ConstantValue is { HasValue: true, Value: { } constant } && constant.Equals(value);
 
     private void TakeInitializer(IOperation? origin)
     {
@@ -89,17 +94,27 @@ internal sealed class ObjectSettings
         {
             switch (operation)
             {
-                case ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Instance: { } instance } target } assignment
-                    when isObject(instance):
+                case ISimpleAssignmentOperation
+                {
+                    Target: IPropertyReferenceOperation { Instance: { } instance } target
+                } assignment when isObject(instance):
                     _values[target.Property.Name] = assignment.Value;
                     break;
-                case ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Instance: IPropertyReferenceOperation { Instance: { } outer } } target } assignment
-                    when isObject(outer):
+                case ISimpleAssignmentOperation
+                {
+                    Target: IPropertyReferenceOperation { Instance: IPropertyReferenceOperation { Instance: { } outer } } target
+                } assignment when isObject(outer):
                     _values[target.Property.Name] = assignment.Value;
                     break;
                 case IInvocationOperation { Instance: { } instance } call
-                    when isObject(instance) || (Unwrap(instance) is IPropertyReferenceOperation { Instance: { } owner }
-                        && (isObject(owner) || (owner is IPropertyReferenceOperation { Instance: { } outer } && isObject(outer)))):
+                    when isObject(instance)
+                        || (
+                            Unwrap(instance) is IPropertyReferenceOperation { Instance: { } owner }
+                            && (
+                                isObject(owner)
+                                || (owner is IPropertyReferenceOperation { Instance: { } outer } && isObject(outer))
+                            )
+                        ):
                     Calls.Add(call);
                     break;
             }
@@ -110,7 +125,9 @@ internal sealed class ObjectSettings
     {
         while (operation is IConversionOperation or IAwaitOperation)
         {
-            operation = operation is IConversionOperation conversion ? conversion.Operand : ((IAwaitOperation)operation).Operation;
+            operation = operation is IConversionOperation conversion
+                ? conversion.Operand
+                : ((IAwaitOperation)operation).Operation;
         }
 
         return operation;

@@ -18,7 +18,15 @@ internal sealed class OptionCallbacks
     /// <summary>The value that the one callback gives the property; null when there is none, another place sets it too, or it is not always set.</summary>
     public IOperation? Value(IPropertySymbol property, CancellationToken cancellationToken)
     {
-        if (property is not { IsStatic: false, IsIndexer: false, SetMethod.DeclaredAccessibility: Accessibility.Public or Accessibility.Internal } || !property.Locations.Any(l => l.IsInSource))
+        if (
+            property
+                is not {
+                    IsStatic: false,
+                    IsIndexer: false,
+                    SetMethod.DeclaredAccessibility: Accessibility.Public or Accessibility.Internal
+                }
+            || !property.Locations.Any(l => l.IsInSource)
+        )
         {
             return null;
         }
@@ -29,10 +37,18 @@ internal sealed class OptionCallbacks
     private IOperation? Find(IPropertySymbol property, CancellationToken cancellationToken)
     {
         ISimpleAssignmentOperation? only = null;
-        foreach (var syntax in _context.Compilation.SyntaxTrees.SelectMany(t => NameMentions.MentionsOfName(property.Name, t, cancellationToken)).Select(Assignment).OfType<AssignmentExpressionSyntax>())
+        foreach (
+            var syntax in _context
+                .Compilation.SyntaxTrees.SelectMany(t => NameMentions.MentionsOfName(property.Name, t, cancellationToken))
+                .Select(Assignment)
+                .OfType<AssignmentExpressionSyntax>()
+        )
         {
-            if (_context.Model(syntax.SyntaxTree).GetOperation(syntax, cancellationToken) is not IAssignmentOperation { Target: IPropertyReferenceOperation target } assignment
-                || !SymbolsAcross.Comparer.Equals(target.Property.OriginalDefinition, property))
+            if (
+                _context.Model(syntax.SyntaxTree).GetOperation(syntax, cancellationToken)
+                    is not IAssignmentOperation { Target: IPropertyReferenceOperation target } assignment
+                || !SymbolsAcross.Comparer.Equals(target.Property.OriginalDefinition, property)
+            )
             {
                 continue;
             }
@@ -58,7 +74,11 @@ internal sealed class OptionCallbacks
     /// <summary>Set on the parameter of a callback that options of no name are configured with, whatever the rest of the program says.</summary>
     private static bool IsAlwaysConfigured(ISimpleAssignmentOperation assignment, IPropertyReferenceOperation target)
     {
-        if (target.Instance?.Unwrapped() is not IParameterReferenceOperation || UnconditionalCode.IsChosen(assignment) || DevelopmentOnly.Covers(assignment))
+        if (
+            target.Instance?.Unwrapped() is not IParameterReferenceOperation
+            || UnconditionalCode.IsChosen(assignment)
+            || DevelopmentOnly.Covers(assignment)
+        )
         {
             return false;
         }
@@ -70,7 +90,14 @@ internal sealed class OptionCallbacks
         }
 
         return at is IAnonymousFunctionOperation callback
-            && callback.ReceivingCall() is { TargetMethod: { Name: "Configure" or "PostConfigure", ContainingType: { Name: "OptionsServiceCollectionExtensions" or "OptionsBuilder" } } } call
+            && callback.ReceivingCall()
+                is {
+                    TargetMethod:
+                    {
+                        Name: "Configure" or "PostConfigure",
+                        ContainingType: { Name: "OptionsServiceCollectionExtensions" or "OptionsBuilder" }
+                    }
+                } call
             && call.Arguments.All(a => a.Parameter?.Type.SpecialType != SpecialType.System_String);
     }
 }

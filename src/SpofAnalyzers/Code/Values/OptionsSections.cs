@@ -11,15 +11,26 @@ internal sealed class OptionsSections
 {
     private static readonly string[] SectionConstants =
     [
-        "SectionName", "Section", "ConfigurationSection", "ConfigSection", "ConfigurationSectionName", "ConfigSectionName", "SectionKey",
-        "ConfigurationKey", "ConfigKey", "Position", "SectionPath",
+        "SectionName",
+        "Section",
+        "ConfigurationSection",
+        "ConfigSection",
+        "ConfigurationSectionName",
+        "ConfigSectionName",
+        "SectionKey",
+        "ConfigurationKey",
+        "ConfigKey",
+        "Position",
+        "SectionPath",
     ];
 
     private static readonly string[] BindingMethods = ["Configure", "Bind", "BindConfiguration", "Get"];
 
     private readonly FactContext _context;
     private readonly Dictionary<ITypeSymbol, (string? Section, Location Location)> _sections = new(SymbolsAcross.Comparer!);
-    private readonly ConcurrentDictionary<ITypeSymbol, (string? Section, Location Location)?> _elsewhere = new(SymbolsAcross.Comparer!);
+    private readonly ConcurrentDictionary<ITypeSymbol, (string? Section, Location Location)?> _elsewhere = new(
+        SymbolsAcross.Comparer!
+    );
 
     private OptionsSections(FactContext context, CancellationToken cancellationToken)
     {
@@ -35,7 +46,9 @@ internal sealed class OptionsSections
                 }
                 else if (IsNamedLikeItsType(call))
                 {
-                    binders.Add(((MethodDeclarationSyntax)call.Ancestors().First(a => a is MethodDeclarationSyntax)).Identifier.ValueText);
+                    binders.Add(
+                        ((MethodDeclarationSyntax)call.Ancestors().First(a => a is MethodDeclarationSyntax)).Identifier.ValueText
+                    );
                 }
             }
         }
@@ -46,15 +59,34 @@ internal sealed class OptionsSections
     /// <summary><c>AddOptions&lt;T>().BindConfiguration(typeof(T).Name)</c> in a method that is generic in T: the section of each type that it is called with has its name.</summary>
     private static bool IsNamedLikeItsType(InvocationExpressionSyntax call) =>
         call.ArgumentList.Arguments is [{ Expression: var section }, ..]
-        && section.DescendantNodesAndSelf().OfType<MemberAccessExpressionSyntax>().Any(m => m is { Name.Identifier.ValueText: "Name", Expression: TypeOfExpressionSyntax { Type: IdentifierNameSyntax { Identifier.ValueText: var type } } }
-            && call.Ancestors().OfType<MethodDeclarationSyntax>().FirstOrDefault()?.TypeParameterList?.Parameters is [{ Identifier.ValueText: var own }] && own == type);
+        && section
+            .DescendantNodesAndSelf()
+            .OfType<MemberAccessExpressionSyntax>()
+            .Any(m =>
+                m
+                    is {
+                        Name.Identifier.ValueText: "Name",
+                        Expression: TypeOfExpressionSyntax { Type: IdentifierNameSyntax { Identifier.ValueText: var type } }
+                    }
+                && call.Ancestors().OfType<MethodDeclarationSyntax>().FirstOrDefault()?.TypeParameterList?.Parameters
+                    is [{ Identifier.ValueText: var own }]
+                && own == type
+            );
 
     private void AddNamedLikeTheirTypes(HashSet<string> binders, CancellationToken cancellationToken)
     {
-        foreach (var call in _context.Compilation.SyntaxTrees.SelectMany(t => binders.SelectMany(TreeNames.NamesInFile(t, cancellationToken).Calls)))
+        foreach (
+            var call in _context.Compilation.SyntaxTrees.SelectMany(t =>
+                binders.SelectMany(TreeNames.NamesInFile(t, cancellationToken).Calls)
+            )
+        )
         {
-            if (call.DescendantNodes().OfType<TypeArgumentListSyntax>().FirstOrDefault()?.Arguments is [var written]
-                && _context.Model(call.SyntaxTree).GetTypeInfo(written, cancellationToken).Type is INamedTypeSymbol { SpecialType: SpecialType.None } type && Own(type) is null)
+            if (
+                call.DescendantNodes().OfType<TypeArgumentListSyntax>().FirstOrDefault()?.Arguments is [var written]
+                && _context.Model(call.SyntaxTree).GetTypeInfo(written, cancellationToken).Type
+                    is INamedTypeSymbol { SpecialType: SpecialType.None } type
+                && Own(type) is null
+            )
             {
                 _sections[type] = (type.Name, call.GetLocation());
             }
@@ -94,15 +126,19 @@ internal sealed class OptionsSections
         {
             "Configure" or "Get" when method.TypeArguments is [var type] => type,
             "Bind" or "BindConfiguration" when method.TypeArguments is [var type] => type,
-            "Bind" when IsBinder(method) && call.Arguments.Length >= 2 => call.Arguments[call.Arguments.Length - 1].Value.Unwrapped().Type,
+            "Bind" when IsBinder(method) && call.Arguments.Length >= 2 => call.Arguments[call.Arguments.Length - 1]
+                .Value.Unwrapped()
+                .Type,
             _ => null,
         };
     }
 
     private static bool MayBind(InvocationExpressionSyntax call, string name)
     {
-        var isGeneric = call.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax }
-            or MemberBindingExpressionSyntax { Name: GenericNameSyntax };
+        var isGeneric =
+            call.Expression
+            is MemberAccessExpressionSyntax { Name: GenericNameSyntax }
+                or MemberBindingExpressionSyntax { Name: GenericNameSyntax };
         return name switch
         {
             "Configure" => isGeneric && call.ArgumentList.Arguments.Count is 1 or 2 or 3,
@@ -111,7 +147,8 @@ internal sealed class OptionsSections
         };
     }
 
-    private (string? Section, Location Location)? Own(ITypeSymbol type) => _sections.TryGetValue(type, out var found) ? found : null;
+    private (string? Section, Location Location)? Own(ITypeSymbol type) =>
+        _sections.TryGetValue(type, out var found) ? found : null;
 
     private (string? Section, Location Location)? Elsewhere(ITypeSymbol type, CancellationToken cancellationToken) =>
         _elsewhere.GetOrAdd(type, _ => FindElsewhere(type, cancellationToken));
@@ -122,7 +159,11 @@ internal sealed class OptionsSections
         (string? Section, Location Location)? found = null;
         foreach (var compilation in _context.Sources.ThatMayName(type).Where(c => c != _context.Compilation))
         {
-            foreach (var tree in compilation.SyntaxTrees.Where(t => TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(type.Name)))
+            foreach (
+                var tree in compilation.SyntaxTrees.Where(t =>
+                    TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(type.Name)
+                )
+            )
             {
                 foreach (var call in BindingCalls(tree, cancellationToken).Where(c => Writes(c, type.Name)))
                 {
@@ -141,31 +182,43 @@ internal sealed class OptionsSections
         call.DescendantNodes().OfType<IdentifierNameSyntax>().Any(n => n.Identifier.ValueText == name);
 
     private static IEnumerable<InvocationExpressionSyntax> BindingCalls(SyntaxTree tree, CancellationToken cancellationToken) =>
-        BindingMethods.SelectMany(name => TreeNames.NamesInFile(tree, cancellationToken).Calls(name).Where(call => MayBind(call, name)));
+        BindingMethods.SelectMany(name =>
+            TreeNames.NamesInFile(tree, cancellationToken).Calls(name).Where(call => MayBind(call, name))
+        );
 
     /// <summary>The options class that a call binds, and the section that it is bound to.</summary>
     private (ITypeSymbol Type, string Section)? Bound(InvocationExpressionSyntax syntax, CancellationToken cancellationToken)
     {
-        if (_context.Model(syntax.SyntaxTree).GetOperation(syntax, cancellationToken) is not IInvocationOperation call || !IsBinder(call.TargetMethod)
-            || BoundType(call) is not { TypeKind: TypeKind.Class or TypeKind.Struct, SpecialType: SpecialType.None } type)
+        if (
+            _context.Model(syntax.SyntaxTree).GetOperation(syntax, cancellationToken) is not IInvocationOperation call
+            || !IsBinder(call.TargetMethod)
+            || BoundType(call) is not { TypeKind: TypeKind.Class or TypeKind.Struct, SpecialType: SpecialType.None } type
+        )
         {
             return null;
         }
 
-        var section = call.TargetMethod.Name == "BindConfiguration"
-            ? TextArgument(call, _context, cancellationToken)
-            : SectionArgument(call, _context, cancellationToken);
+        var section =
+            call.TargetMethod.Name == "BindConfiguration"
+                ? TextArgument(call, _context, cancellationToken)
+                : SectionArgument(call, _context, cancellationToken);
         return section is null ? null : (type, section);
     }
 
-    private static (string? Section, Location Location) With(string section, SyntaxNode call, (string? Section, Location Location)? known) =>
+    private static (string? Section, Location Location) With(
+        string section,
+        SyntaxNode call,
+        (string? Section, Location Location)? known
+    ) =>
         known is { } other && !string.Equals(other.Section, section, StringComparison.OrdinalIgnoreCase)
             ? (null, call.GetLocation())
             : (section, known?.Location ?? call.GetLocation());
 
     private static bool IsBinder(IMethodSymbol method) =>
-        method.ContainingType?.Name is "OptionsConfigurationServiceCollectionExtensions" or "OptionsBuilderConfigurationExtensions"
-            or "ConfigurationBinder";
+        method.ContainingType?.Name
+            is "OptionsConfigurationServiceCollectionExtensions"
+                or "OptionsBuilderConfigurationExtensions"
+                or "ConfigurationBinder";
 
     private static string? TextArgument(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         call.Arguments.Select(a => a.Value).FirstOrDefault(v => v.Type?.SpecialType == SpecialType.System_String) is { } text
@@ -181,8 +234,12 @@ internal sealed class OptionsSections
             if (ConfigurationReads.IsConfiguration(value.Type) && walk.Section(value) is { } section)
             {
                 // config.Bind("S", target) names the section itself.
-                var name = call.TargetMethod.Name == "Bind" && IsBinderClass(call)
-                    && call.Arguments.FirstOrDefault(a => a.Parameter?.Name == "key") is { } key ? walk.FullText(key.Value) : null;
+                var name =
+                    call.TargetMethod.Name == "Bind"
+                    && IsBinderClass(call)
+                    && call.Arguments.FirstOrDefault(a => a.Parameter?.Name == "key") is { } key
+                        ? walk.FullText(key.Value)
+                        : null;
                 return ConfigurationReads.Join(section, name);
             }
         }
@@ -190,5 +247,6 @@ internal sealed class OptionsSections
         return null;
     }
 
-    private static bool IsBinderClass(IInvocationOperation call) => call.TargetMethod.ContainingType?.Name == "ConfigurationBinder";
+    private static bool IsBinderClass(IInvocationOperation call) =>
+        call.TargetMethod.ContainingType?.Name == "ConfigurationBinder";
 }

@@ -3,9 +3,7 @@ namespace SpofAnalyzers.Code;
 /// <summary>What an AppHost does with a resource that it adds: the calls chained to it, and those on the variable that holds it.</summary>
 internal sealed class ResourceUses
 {
-    private ResourceUses()
-    {
-    }
+    private ResourceUses() { }
 
     /// <summary>Calls on the resource or on one that is made of it, such as a database of a server.</summary>
     public List<IInvocationOperation> Calls { get; } = [];

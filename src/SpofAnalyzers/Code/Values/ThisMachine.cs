@@ -9,7 +9,13 @@ internal static class ThisMachine
     /// True when the member around the operation names this machine, in an address or in a condition about one. The default of a setting that is
     /// not there (<c>configuration["Kafka"] ?? "localhost:9092"</c>) says nothing about the others.
     /// </summary>
-    public static bool IsNamedAround(IOperation operation) => operation.Root().Descendants().Any(
-        o => o.ConstantValue is { HasValue: true, Value: string text } && Array.Exists(Names, n => text.IndexOf(n, StringComparison.OrdinalIgnoreCase) >= 0)
-            && o.Parent is not ICoalesceOperation);
+    public static bool IsNamedAround(IOperation operation) =>
+        operation
+            .Root()
+            .Descendants()
+            .Any(o =>
+                o.ConstantValue is { HasValue: true, Value: string text }
+                && Array.Exists(Names, n => text.IndexOf(n, StringComparison.OrdinalIgnoreCase) >= 0)
+                && o.Parent is not ICoalesceOperation
+            );
 }

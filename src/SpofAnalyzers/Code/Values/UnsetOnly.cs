@@ -18,8 +18,12 @@ internal static class UnsetOnly
                 return false;
             }
 
-            if (at is IConditionalOperation conditional && below != conditional.Condition
-                && SaysUnset(conditional.Condition, member) is { } isUnset && isUnset == (below == conditional.WhenTrue))
+            if (
+                at is IConditionalOperation conditional
+                && below != conditional.Condition
+                && SaysUnset(conditional.Condition, member) is { } isUnset
+                && isUnset == (below == conditional.WhenTrue)
+            )
             {
                 return true;
             }
@@ -39,23 +43,34 @@ internal static class UnsetOnly
         && guard.WhenTrue is IReturnOperation or IBlockOperation { Operations: [.., IReturnOperation] };
 
     /// <summary>True when the condition holds only where nothing is set, false when it fails only there, null when it says neither.</summary>
-    private static bool? SaysUnset(IOperation condition, ISymbol? member) => condition switch
-    {
-        IUnaryOperation { OperatorKind: UnaryOperatorKind.Not } not => !SaysUnset(not.Operand, member),
-        IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd } and =>
-            SaysUnset(and.LeftOperand, member) == true || SaysUnset(and.RightOperand, member) == true ? true : null,
-        IBinaryOperation { OperatorKind: BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals } compared =>
-            (Is(compared.LeftOperand, member) && IsNull(compared.RightOperand)) || (Is(compared.RightOperand, member) && IsNull(compared.LeftOperand))
-                ? compared.OperatorKind == BinaryOperatorKind.Equals : null,
-        IIsPatternOperation { Pattern: IConstantPatternOperation { Value: var value } } matched when Is(matched.Value, member) && IsNull(value) => true,
-        IIsPatternOperation { Pattern: INegatedPatternOperation { Pattern: IConstantPatternOperation { Value: var value } } } matched
-            when Is(matched.Value, member) && IsNull(value) => false,
-        IPropertyReferenceOperation { Property: { Name: "IsConfigured", ContainingType.Name: "DbContextOptionsBuilder" } } => false,
-        _ => null,
-    };
+    private static bool? SaysUnset(IOperation condition, ISymbol? member) =>
+        condition switch
+        {
+            IUnaryOperation { OperatorKind: UnaryOperatorKind.Not } not => !SaysUnset(not.Operand, member),
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd } and => SaysUnset(and.LeftOperand, member) == true
+            || SaysUnset(and.RightOperand, member) == true
+                ? true
+                : null,
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals } compared => (
+                Is(compared.LeftOperand, member) && IsNull(compared.RightOperand)
+            ) || (Is(compared.RightOperand, member) && IsNull(compared.LeftOperand))
+                ? compared.OperatorKind == BinaryOperatorKind.Equals
+                : null,
+            IIsPatternOperation { Pattern: IConstantPatternOperation { Value: var value } } matched
+                when Is(matched.Value, member) && IsNull(value) => true,
+            IIsPatternOperation
+            {
+                Pattern: INegatedPatternOperation { Pattern: IConstantPatternOperation { Value: var value } }
+            } matched when Is(matched.Value, member) && IsNull(value) => false,
+            IPropertyReferenceOperation { Property: { Name: "IsConfigured", ContainingType.Name: "DbContextOptionsBuilder" } } =>
+                false,
+            _ => null,
+        };
 
     private static bool Is(IOperation operation, ISymbol? member) =>
-        member is not null && operation.Core() is IMemberReferenceOperation reference && SymbolEqualityComparer.Default.Equals(reference.Member, member);
+        member is not null
+        && operation.Core() is IMemberReferenceOperation reference
+        && SymbolEqualityComparer.Default.Equals(reference.Member, member);
 
     private static bool IsNull(IOperation operation) => operation.Core().ConstantValue is { HasValue: true, Value: null };
 }

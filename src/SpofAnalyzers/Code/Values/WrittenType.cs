@@ -23,7 +23,8 @@ internal static class WrittenType
                     return null;
                 case ParenthesizedLambdaExpressionSyntax lambda when Find(lambda.ParameterList, name) is { } parameter:
                     return NameOf(parameter.Type);
-                case AnonymousMethodExpressionSyntax { ParameterList: { } parameters } when Find(parameters, name) is { } parameter:
+                case AnonymousMethodExpressionSyntax { ParameterList: { } parameters }
+                    when Find(parameters, name) is { } parameter:
                     return NameOf(parameter.Type);
                 case LocalFunctionStatementSyntax function when Find(function.ParameterList, name) is { } parameter:
                     return NameOf(parameter.Type);
@@ -96,10 +97,31 @@ internal static class WrittenType
     {
         foreach (var token in member.DescendantTokens())
         {
-            if (Is(token, name) && token.Parent is SingleVariableDesignationSyntax or ForEachStatementSyntax or CatchDeclarationSyntax or QueryClauseSyntax
-                or JoinIntoClauseSyntax or QueryContinuationSyntax or LocalFunctionStatementSyntax
-                or VariableDeclaratorSyntax { Parent: VariableDeclarationSyntax { Parent: ForStatementSyntax or UsingStatementSyntax or FixedStatementSyntax } }
-                or VariableDeclaratorSyntax { Parent: VariableDeclarationSyntax { Parent: LocalDeclarationStatementSyntax { Parent: not BlockSyntax } } })
+            if (
+                Is(token, name)
+                && token.Parent
+                    is SingleVariableDesignationSyntax
+                        or ForEachStatementSyntax
+                        or CatchDeclarationSyntax
+                        or QueryClauseSyntax
+                        or JoinIntoClauseSyntax
+                        or QueryContinuationSyntax
+                        or LocalFunctionStatementSyntax
+                        or VariableDeclaratorSyntax
+                        {
+                            Parent: VariableDeclarationSyntax
+                            {
+                                Parent: ForStatementSyntax or UsingStatementSyntax or FixedStatementSyntax
+                            }
+                        }
+                        or VariableDeclaratorSyntax
+                        {
+                            Parent: VariableDeclarationSyntax
+                            {
+                                Parent: LocalDeclarationStatementSyntax { Parent: not BlockSyntax }
+                            }
+                        }
+            )
             {
                 return true;
             }

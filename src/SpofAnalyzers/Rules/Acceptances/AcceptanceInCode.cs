@@ -17,13 +17,31 @@ internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Re
     /// <param name="model">Gives the model of a file.</param>
     /// <param name="cancellationToken">Stops the search.</param>
     public static AcceptanceInCode? AcceptanceAt(
-        string ruleId, Location location, Compilation compilation, Func<SyntaxTree, SemanticModel> model, CancellationToken cancellationToken)
+        string ruleId,
+        Location location,
+        Compilation compilation,
+        Func<SyntaxTree, SemanticModel> model,
+        CancellationToken cancellationToken
+    )
     {
-        for (var node = location.SourceTree?.GetRoot(cancellationToken).FindNode(location.SourceSpan, getInnermostNodeForTie: true); node is not null; node = node.Parent)
+        for (
+            var node = location
+                .SourceTree?.GetRoot(cancellationToken)
+                .FindNode(location.SourceSpan, getInnermostNodeForTie: true);
+            node is not null;
+            node = node.Parent
+        )
         {
-            if (node is MemberDeclarationSyntax and not BaseNamespaceDeclarationSyntax and not GlobalStatementSyntax or VariableDeclaratorSyntax or LocalFunctionStatementSyntax
+            if (
+                node
+                    is MemberDeclarationSyntax
+                        and not BaseNamespaceDeclarationSyntax
+                        and not GlobalStatementSyntax
+                        or VariableDeclaratorSyntax
+                        or LocalFunctionStatementSyntax
                 && model(node.SyntaxTree).GetDeclaredSymbol(node, cancellationToken) is { } symbol
-                && Among(symbol.GetAttributes(), ruleId, cancellationToken) is { } found)
+                && Among(symbol.GetAttributes(), ruleId, cancellationToken) is { } found
+            )
             {
                 return found;
             }
@@ -32,15 +50,26 @@ internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Re
         return Among(compilation.Assembly.GetAttributes(), ruleId, cancellationToken);
     }
 
-    private static AcceptanceInCode? Among(IEnumerable<AttributeData> attributes, string ruleId, CancellationToken cancellationToken)
+    private static AcceptanceInCode? Among(
+        IEnumerable<AttributeData> attributes,
+        string ruleId,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var attribute in attributes)
         {
-            if (IsAcceptance(attribute.AttributeClass) && attribute.ApplicationSyntaxReference?.GetSyntax(cancellationToken) is AttributeSyntax syntax
-                && string.Equals(RuleOf(attribute, syntax), ruleId, StringComparison.OrdinalIgnoreCase))
+            if (
+                IsAcceptance(attribute.AttributeClass)
+                && attribute.ApplicationSyntaxReference?.GetSyntax(cancellationToken) is AttributeSyntax syntax
+                && string.Equals(RuleOf(attribute, syntax), ruleId, StringComparison.OrdinalIgnoreCase)
+            )
             {
                 return new AcceptanceInCode(
-                    Named(attribute, syntax, "Owner"), Named(attribute, syntax, "Until"), Named(attribute, syntax, "Reason"), syntax.GetLocation());
+                    Named(attribute, syntax, "Owner"),
+                    Named(attribute, syntax, "Until"),
+                    Named(attribute, syntax, "Reason"),
+                    syntax.GetLocation()
+                );
             }
         }
 
@@ -49,21 +78,29 @@ internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Re
 
     /// <summary>In the tool the package with the attribute may be missing: then its name says what is meant.</summary>
     private static bool IsAcceptance(INamedTypeSymbol? type) =>
-        type is { TypeKind: TypeKind.Error, Name: "AcceptSpof" or "AcceptSpofAttribute" }
-            or { Name: "AcceptSpofAttribute", ContainingNamespace: { Name: "SpofAnalyzers", ContainingNamespace.IsGlobalNamespace: true } };
+        type
+            is { TypeKind: TypeKind.Error, Name: "AcceptSpof" or "AcceptSpofAttribute" }
+                or {
+                    Name: "AcceptSpofAttribute",
+                    ContainingNamespace: { Name: "SpofAnalyzers", ContainingNamespace.IsGlobalNamespace: true }
+                };
 
     private static string? RuleOf(AttributeData attribute, AttributeSyntax syntax) =>
-        attribute.ConstructorArguments is [{ Value: string rule }, ..] ? rule
-        : Literal(syntax.ArgumentList?.Arguments.FirstOrDefault(a => a.NameEquals is null));
+        attribute.ConstructorArguments is [{ Value: string rule }, ..]
+            ? rule
+            : Literal(syntax.ArgumentList?.Arguments.FirstOrDefault(a => a.NameEquals is null));
 
     private static string? Named(AttributeData attribute, AttributeSyntax syntax, string name)
     {
         var given = attribute.NamedArguments.FirstOrDefault(a => a.Key == name).Value;
-        var text = given is { Kind: TypedConstantKind.Primitive, Value: string value } ? value
+        var text = given is { Kind: TypedConstantKind.Primitive, Value: string value }
+            ? value
             : Literal(syntax.ArgumentList?.Arguments.FirstOrDefault(a => a.NameEquals?.Name.Identifier.ValueText == name));
         return string.IsNullOrWhiteSpace(text) ? null : text!.Trim();
     }
 
     private static string? Literal(AttributeArgumentSyntax? argument) =>
-        argument?.Expression is LiteralExpressionSyntax { RawKind: (int)SyntaxKind.StringLiteralExpression } literal ? literal.Token.ValueText : null;
+        argument?.Expression is LiteralExpressionSyntax { RawKind: (int)SyntaxKind.StringLiteralExpression } literal
+            ? literal.Token.ValueText
+            : null;
 }

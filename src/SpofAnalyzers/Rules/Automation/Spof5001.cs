@@ -8,22 +8,42 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof5001() : OperationRule(Rule)
 {
-    private const string Fix = "Call 'AddHealthChecks' on the services and map '/health' with 'MapHealthChecks'; point the probes at it.";
+    private const string Fix =
+        "Call 'AddHealthChecks' on the services and map '/health' with 'MapHealthChecks'; point the probes at it.";
 
     private static readonly string[] Mappings =
     [
-        "MapGet", "MapPost", "MapPut", "MapDelete", "MapPatch", "MapMethods", "MapControllers", "MapControllerRoute", "MapDefaultControllerRoute",
-        "MapGrpcService", "MapHub", "MapRazorPages", "MapRazorComponents", "MapReverseProxy",
+        "MapGet",
+        "MapPost",
+        "MapPut",
+        "MapDelete",
+        "MapPatch",
+        "MapMethods",
+        "MapControllers",
+        "MapControllerRoute",
+        "MapDefaultControllerRoute",
+        "MapGrpcService",
+        "MapHub",
+        "MapRazorPages",
+        "MapRazorComponents",
+        "MapReverseProxy",
     ];
 
     /// <summary>Hosts whose platform looks after the instances itself.</summary>
-    private static readonly string[] Serverless = ["Microsoft.Azure.Functions.Worker", "Amazon.Lambda.AspNetCoreServer.Hosting", "Amazon.Lambda.AspNetCoreServer"];
+    private static readonly string[] Serverless =
+    [
+        "Microsoft.Azure.Functions.Worker",
+        "Amazon.Lambda.AspNetCoreServer.Hosting",
+        "Amazon.Lambda.AspNetCoreServer",
+    ];
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF5001", DiagnosticSeverity.Info,
+        "SPOF5001",
+        DiagnosticSeverity.Info,
         "Web service exposes no health endpoint",
         "The service answers requests ('{0}') but no probe: nothing can tell that an instance is broken, so it gets traffic until someone notices",
-        "A web service without a health endpoint cannot be restarted or taken out of rotation by what looks after it.");
+        "A web service without a health endpoint cannot be restarted or taken out of rotation by what looks after it."
+    );
 
     public override IReadOnlyList<string> Calls => ["Run", "RunAsync", "UseEndpoints"];
 
@@ -37,16 +57,22 @@ internal sealed class Spof5001() : OperationRule(Rule)
         && !HealthMappings.All(context, cancellationToken).Any()
         && !OtherHealthEndpoints.Exist(context, cancellationToken)
         && !OutsideSetup.Exists(context, cancellationToken)
-            ? Finding(call.NameLocation(), Fix, endpoint.TargetMethod.Name) with { AdditionalLocations = ImmutableArray.Create(endpoint.NameLocation()) }
+            ? Finding(call.NameLocation(), Fix, endpoint.TargetMethod.Name) with
+            {
+                AdditionalLocations = ImmutableArray.Create(endpoint.NameLocation()),
+            }
             : null;
 
     /// <summary>The place where the application is complete: <c>app.Run()</c>, or the endpoints of a <c>Startup</c> class.</summary>
-    private static bool Starts(IInvocationOperation call) => call.TargetMethod.Name == "UseEndpoints"
-        ? call.TargetMethod.ContainingType.Name == "EndpointRoutingApplicationBuilderExtensions" && call.Receiver()?.Unwrapped().Type?.Name == "IApplicationBuilder"
-        : call.TargetMethod.ContainingType.Name == "WebApplication";
+    private static bool Starts(IInvocationOperation call) =>
+        call.TargetMethod.Name == "UseEndpoints"
+            ? call.TargetMethod.ContainingType.Name == "EndpointRoutingApplicationBuilderExtensions"
+                && call.Receiver()?.Unwrapped().Type?.Name == "IApplicationBuilder"
+            : call.TargetMethod.ContainingType.Name == "WebApplication";
 
     /// <summary>A call that maps an endpoint of the service's own.</summary>
     private static IInvocationOperation? Endpoint(FactContext context, CancellationToken cancellationToken) =>
-        Mappings.SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))
+        Mappings
+            .SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))
             .FirstOrDefault(c => c.TargetMethod.Extends("IEndpointRouteBuilder") && !DevelopmentOnly.Covers(c));
 }

@@ -11,27 +11,32 @@ internal sealed class Spof5002() : OperationRule(Rule)
     /// <summary>The method of the Aspire template whose source is in another project.</summary>
     private const string DefaultEndpoints = "MapDefaultEndpoints";
 
-    private const string Fix = "Map the health endpoints in every environment, and keep strangers out by a management port or by the ingress.";
+    private const string Fix =
+        "Map the health endpoints in every environment, and keep strangers out by a management port or by the ingress.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF5002", DiagnosticSeverity.Warning,
+        "SPOF5002",
+        DiagnosticSeverity.Warning,
         "Health endpoints exist only in Development",
         "{0} in Development only: in production no probe gets an answer, so an instance that hangs is neither restarted nor taken out of the load balancer",
-        "Every health endpoint of the code is mapped under a check for the development environment, so that none exists where instances fail for real.");
+        "Every health endpoint of the code is mapped under a check for the development environment, so that none exists where instances fail for real."
+    );
 
     public override IReadOnlyList<string> Calls { get; } = [.. HealthMappings.Names, DefaultEndpoints];
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.AspNetCore.Diagnostics.HealthChecks"];
 
     /// <summary>Libraries too: that is where a solution keeps what its services map.</summary>
-    public override bool AppliesTo(FactContext context) => context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Library;
+    public override bool AppliesTo(FactContext context) =>
+        context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Library;
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) => operation switch
-    {
-        IInvocationOperation { TargetMethod.Name: DefaultEndpoints } call => OfTemplate(call, context, cancellationToken),
-        IInvocationOperation mapping when HealthMappings.Is(mapping) => OfMapping(mapping, context, cancellationToken),
-        _ => null,
-    };
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+        operation switch
+        {
+            IInvocationOperation { TargetMethod.Name: DefaultEndpoints } call => OfTemplate(call, context, cancellationToken),
+            IInvocationOperation mapping when HealthMappings.Is(mapping) => OfMapping(mapping, context, cancellationToken),
+            _ => null,
+        };
 
     private RuleFinding? OfMapping(IInvocationOperation mapping, FactContext context, CancellationToken cancellationToken)
     {
@@ -43,16 +48,23 @@ internal sealed class Spof5002() : OperationRule(Rule)
         var all = HealthMappings.All(context, cancellationToken).ToArray();
         var choice = DevelopmentOnly.Choice(mapping)?.Syntax;
         var scope = choice ?? mapping.Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>();
-        if (all.Any(m => m.Syntax.SpanStart < mapping.Syntax.SpanStart && IsUnder(scope, m.Syntax)) // Several under one condition are one finding.
+        if (
+            all.Any(m => m.Syntax.SpanStart < mapping.Syntax.SpanStart && IsUnder(scope, m.Syntax)) // Several under one condition are one finding.
             || all.Any(m => !HealthMappings.IsForDevelopment(m, context, cancellationToken))
-            || OtherHealthEndpoints.Exist(context, cancellationToken))
+            || OtherHealthEndpoints.Exist(context, cancellationToken)
+        )
         {
             return null;
         }
 
         var subject = HealthMappings.Path(mapping) is { } path ? $"'{path}' is mapped" : "The health endpoint is mapped";
         var finding = Finding(mapping.NameLocation(), Fix, subject);
-        return choice is IfStatementSyntax branch ? finding with { AdditionalLocations = ImmutableArray.Create(branch.Condition.GetLocation()) } : finding;
+        return choice is IfStatementSyntax branch
+            ? finding with
+            {
+                AdditionalLocations = ImmutableArray.Create(branch.Condition.GetLocation()),
+            }
+            : finding;
     }
 
     private static bool IsUnder(SyntaxNode? scope, SyntaxNode node) =>
@@ -62,22 +74,38 @@ internal sealed class Spof5002() : OperationRule(Rule)
     private RuleFinding? OfTemplate(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var method = call.TargetMethod;
-        return context.Options.ApplicationKind == ApplicationKind.Server
+        return
+            context.Options.ApplicationKind == ApplicationKind.Server
             && method.Extended() is not null
-            && method.DeclaringClass() is { Name: "Extensions", ContainingNamespace: { Name: "Hosting", ContainingNamespace.Name: "Extensions" } }
+            && method.DeclaringClass()
+                is { Name: "Extensions", ContainingNamespace: { Name: "Hosting", ContainingNamespace.Name: "Extensions" } }
             && !SymbolEqualityComparer.Default.Equals(method.ContainingAssembly, context.Compilation.Assembly)
             && !context.Options.HealthMethods.Contains(method.Name)
             && !MapsInProduction(method, cancellationToken)
             && !HealthMappings.All(context, cancellationToken).Any()
             && !OtherHealthEndpoints.Exist(context, cancellationToken)
-                ? Finding(call.NameLocation(), Fix, "'MapDefaultEndpoints' of the service-defaults template maps health endpoints") with { Severity = DiagnosticSeverity.Info }
-                : null;
+            ? Finding(
+                call.NameLocation(),
+                Fix,
+                "'MapDefaultEndpoints' of the service-defaults template maps health endpoints"
+            ) with
+            {
+                Severity = DiagnosticSeverity.Info,
+            }
+            : null;
     }
 
     /// <summary>True when the source of the method maps outside of any check for development; nothing is bound, it is another project.</summary>
     private static bool MapsInProduction(IMethodSymbol method, CancellationToken cancellationToken) =>
-        (method.ReducedFrom ?? method).DeclaringSyntaxReferences.Select(r => r.GetSyntax(cancellationToken))
+        (method.ReducedFrom ?? method)
+            .DeclaringSyntaxReferences.Select(r => r.GetSyntax(cancellationToken))
             .SelectMany(m => m.DescendantNodes().OfType<InvocationExpressionSyntax>())
-            .Any(c => TreeNames.NameOf(c) is { } name && name.IndexOf("Health", StringComparison.Ordinal) > 0 && !name.StartsWith("Add", StringComparison.Ordinal)
-                && !c.Ancestors().OfType<IfStatementSyntax>().Any(i => i.Condition.ToString().IndexOf("Development", StringComparison.Ordinal) >= 0));
+            .Any(c =>
+                TreeNames.NameOf(c) is { } name
+                && name.IndexOf("Health", StringComparison.Ordinal) > 0
+                && !name.StartsWith("Add", StringComparison.Ordinal)
+                && !c.Ancestors()
+                    .OfType<IfStatementSyntax>()
+                    .Any(i => i.Condition.ToString().IndexOf("Development", StringComparison.Ordinal) >= 0)
+            );
 }

@@ -8,25 +8,30 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof5003() : OperationRule(Rule)
 {
-    private const string Fix = "Give the liveness endpoint a 'Predicate' that leaves out checks of other systems; ask those in the readiness endpoint.";
+    private const string Fix =
+        "Give the liveness endpoint a 'Predicate' that leaves out checks of other systems; ask those in the readiness endpoint.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF5003", DiagnosticSeverity.Info,
+        "SPOF5003",
+        DiagnosticSeverity.Info,
         "Liveness check depends on a remote dependency",
         "'{0}' answers for liveness and runs every check, '{1}' too: when that dependency is down, every instance is restarted and one outage becomes a full one",
-        "A liveness endpoint that runs the checks of other systems restarts every instance when one of those systems is down.");
+        "A liveness endpoint that runs the checks of other systems restarts every instance when one of those systems is down."
+    );
 
     public override IReadOnlyList<string> Calls => HealthMappings.Names;
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.AspNetCore.Diagnostics.HealthChecks"];
 
     /// <summary>Libraries too: that is where a solution keeps what its services map.</summary>
-    public override bool AppliesTo(FactContext context) => context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Library;
+    public override bool AppliesTo(FactContext context) =>
+        context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Library;
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation is IInvocationOperation mapping
         && HealthMappings.Is(mapping)
-        && HealthMappings.Path(mapping) is { } path && HealthPath.IsLiveness(path)
+        && HealthMappings.Path(mapping) is { } path
+        && HealthPath.IsLiveness(path)
         && RunsAll(mapping.Arguments.Argument("options"))
         && !HealthMappings.IsForDevelopment(mapping, context, cancellationToken)
         && DependencyChecks.First(context, cancellationToken) is { } check
@@ -45,9 +50,13 @@ internal sealed class Spof5003() : OperationRule(Rule)
 
         var settings = ObjectSettings.SettingsOfObject(options);
         return settings.Origin is IObjectCreationOperation
-            && (settings["Predicate"] is not { } predicate
+            && (
+                settings["Predicate"] is not { } predicate
                 || predicate.Core().ConstantValue is { HasValue: true, Value: null }
-                || (ObjectSettings.Lambda(predicate) is { } lambda
-                    && SourceBodies.Returned(lambda.Body).All(r => r.ConstantValue is { HasValue: true, Value: true })));
+                || (
+                    ObjectSettings.Lambda(predicate) is { } lambda
+                    && SourceBodies.Returned(lambda.Body).All(r => r.ConstantValue is { HasValue: true, Value: true })
+                )
+            );
     }
 }

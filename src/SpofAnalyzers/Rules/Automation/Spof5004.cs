@@ -11,10 +11,12 @@ internal sealed class Spof5004() : OperationRule(Rule)
     private const string Fix = "Leave 'StopHost' as it is and handle expected failures inside the loop, with a delay and a log.";
 
     internal static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF5004", DiagnosticSeverity.Info,
+        "SPOF5004",
+        DiagnosticSeverity.Info,
         "Background-service failure is ignored",
         "{0}, so a background service that fails is gone for good while the process looks healthy: nothing restarts it and its work is not done",
-        "A background service whose failure is ignored ends without a trace, and the process that lost it is never restarted.");
+        "A background service whose failure is ignored ends without a trace, and the process that lost it is never restarted."
+    );
 
     public override IReadOnlyList<string> Assignments => [Setting];
 

@@ -5,7 +5,8 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF5004, the other shape: a worker whose whole loop stands in a <c>try</c> that swallows every exception ends at the first one.</summary>
 internal sealed class Spof5004Worker() : TypeRule(Spof5004.Rule)
 {
-    private const string Fix = "Catch inside the loop, log and wait before the next round; let through what the loop cannot handle, so that the host stops.";
+    private const string Fix =
+        "Catch inside the loop, log and wait before the next round; let through what the loop cannot handle, so that the host stops.";
 
     public override IReadOnlyList<string> Bases => ["BackgroundService"];
 
@@ -38,13 +39,26 @@ internal sealed class Spof5004Worker() : TypeRule(Spof5004.Rule)
             }
         }
 
-        return last?.Body.Operations.OfType<ILoopOperation>().Any(l => !l.Descendants().OfType<ICatchClauseOperation>().Any(CatchesAll)) == true
-            ? last.Catches.FirstOrDefault(c => CatchesAll(c) && DoesNothing(c.Handler)) : null;
+        return
+            last?.Body.Operations.OfType<ILoopOperation>()
+                .Any(l => !l.Descendants().OfType<ICatchClauseOperation>().Any(CatchesAll)) == true
+            ? last.Catches.FirstOrDefault(c => CatchesAll(c) && DoesNothing(c.Handler))
+            : null;
     }
 
     private static bool CatchesAll(ICatchClauseOperation handler) =>
-        ((CatchClauseSyntax)handler.Syntax).Declaration is null || handler.ExceptionType is { Name: "Exception", ContainingNamespace.Name: "System" };
+        ((CatchClauseSyntax)handler.Syntax).Declaration is null
+        || handler.ExceptionType is { Name: "Exception", ContainingNamespace.Name: "System" };
 
     private static bool DoesNothing(IBlockOperation handler) =>
-        !handler.Descendants().Any(o => o is IInvocationOperation or IThrowOperation or IAssignmentOperation or IObjectCreationOperation or IAwaitOperation);
+        !handler
+            .Descendants()
+            .Any(o =>
+                o
+                    is IInvocationOperation
+                        or IThrowOperation
+                        or IAssignmentOperation
+                        or IObjectCreationOperation
+                        or IAwaitOperation
+            );
 }

@@ -10,7 +10,22 @@ internal sealed class Spof5005Worker() : TypeRule(Spof5005.Rule)
     /// <summary>First words of methods that change something outside of the process.</summary>
     private static readonly string[] Writing =
     [
-        "Save", "Write", "Send", "Publish", "Insert", "Update", "Delete", "Upsert", "Store", "Put", "Post", "Commit", "Produce", "Upload", "Enqueue", "Execute",
+        "Save",
+        "Write",
+        "Send",
+        "Publish",
+        "Insert",
+        "Update",
+        "Delete",
+        "Upsert",
+        "Store",
+        "Put",
+        "Post",
+        "Commit",
+        "Produce",
+        "Upload",
+        "Enqueue",
+        "Execute",
     ];
 
     public override IReadOnlyList<string> Bases => ["BackgroundService"];
@@ -26,23 +41,33 @@ internal sealed class Spof5005Worker() : TypeRule(Spof5005.Rule)
             : null;
 
     private static bool IsUsed(IParameterSymbol token, IOperation body) =>
-        body.Descendants().Any(o => o is IParameterReferenceOperation use && SymbolEqualityComparer.Default.Equals(use.Parameter, token));
+        body.Descendants()
+            .Any(o => o is IParameterReferenceOperation use && SymbolEqualityComparer.Default.Equals(use.Parameter, token));
 
     /// <summary><c>while (true)</c>, <c>for (;;)</c>, and a timer that is asked without a token.</summary>
-    private static bool NeverEnds(ILoopOperation loop) => loop switch
-    {
-        IWhileLoopOperation { Condition: { } condition } => condition.ConstantValue is { HasValue: true, Value: true }
-            || condition.Core() is IInvocationOperation { TargetMethod.Name: "WaitForNextTickAsync" },
-        IForLoopOperation { Condition: null } => true,
-        _ => false,
-    };
+    private static bool NeverEnds(ILoopOperation loop) =>
+        loop switch
+        {
+            IWhileLoopOperation { Condition: { } condition } => condition.ConstantValue is { HasValue: true, Value: true }
+                || condition.Core() is IInvocationOperation { TargetMethod.Name: "WaitForNextTickAsync" },
+            IForLoopOperation { Condition: null } => true,
+            _ => false,
+        };
 
     private static bool Writes(ILoopOperation loop) =>
-        loop.Body.Descendants().Any(o => o is IAwaitOperation { Operation: var task }
-            && task.Core() is IInvocationOperation { TargetMethod: var method } && CallVerbs.StartsWithWord(method.Name, Writing));
+        loop
+            .Body.Descendants()
+            .Any(o =>
+                o is IAwaitOperation { Operation: var task }
+                && task.Core() is IInvocationOperation { TargetMethod: var method }
+                && CallVerbs.StartsWithWord(method.Name, Writing)
+            );
 
     /// <summary>A service with its own way to stop, or that holds what tells of the end of the process.</summary>
     private static bool StopsOtherwise(INamedTypeSymbol type) =>
         type.GetMembers("StopAsync").Length > 0
-        || type.GetMembers().Any(m => (m as IFieldSymbol)?.Type.Name is "IHostApplicationLifetime" or "CancellationTokenSource" or "CancellationToken");
+        || type.GetMembers()
+            .Any(m =>
+                (m as IFieldSymbol)?.Type.Name is "IHostApplicationLifetime" or "CancellationTokenSource" or "CancellationToken"
+            );
 }

@@ -6,24 +6,42 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof5006() : OperationRule(Rule)
 {
-    private const string Fix = "Migrate once per deployment: a job, an init container or a migration bundle that runs before the new version starts.";
+    private const string Fix =
+        "Migrate once per deployment: a job, an init container or a migration bundle that runs before the new version starts.";
 
     private static readonly string[] Questions =
     [
-        "GetPendingMigrations", "GetPendingMigrationsAsync", "IsRelational", "IsNpgsql", "IsSqlServer", "CanConnect", "CanConnectAsync",
+        "GetPendingMigrations",
+        "GetPendingMigrationsAsync",
+        "IsRelational",
+        "IsNpgsql",
+        "IsSqlServer",
+        "CanConnect",
+        "CanConnectAsync",
     ];
 
     private static readonly string[] Endpoints =
     [
-        "MapGet", "MapPost", "MapControllers", "MapControllerRoute", "MapDefaultControllerRoute", "MapGrpcService", "MapHub", "MapRazorPages",
-        "MapRazorComponents", "MapGroup",
+        "MapGet",
+        "MapPost",
+        "MapControllers",
+        "MapControllerRoute",
+        "MapDefaultControllerRoute",
+        "MapGrpcService",
+        "MapHub",
+        "MapRazorPages",
+        "MapRazorComponents",
+        "MapGroup",
     ];
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF5006", DiagnosticSeverity.Info,
+        "SPOF5006",
+        DiagnosticSeverity.Info,
         "Every replica migrates the database at start",
         "'{0}' runs when the service starts: every replica changes the schema, and none starts while the database is away or the migration fails",
-        "A schema that each replica migrates at its start makes the start of all of them depend on the database and on the migration.", isEnabledByDefault: false);
+        "A schema that each replica migrates at its start makes the start of all of them depend on the database and on the migration.",
+        isEnabledByDefault: false
+    );
 
     public override IReadOnlyList<string> Calls => ["Migrate", "MigrateAsync", "EnsureCreated", "EnsureCreatedAsync"];
 
@@ -44,9 +62,14 @@ internal sealed class Spof5006() : OperationRule(Rule)
     {
         for (IOperation? at = call.Parent, below = call; at is not null; below = at, at = at.Parent)
         {
-            if ((at is IConditionalOperation choice && below != choice.Condition
-                    && DevelopmentOnly.IsTrueInDevelopmentOnly(choice.Condition) is null && !AsksDatabase(choice.Condition))
-                || at is ISwitchCaseOperation or ISwitchExpressionArmOperation)
+            if (
+                (
+                    at is IConditionalOperation choice
+                    && below != choice.Condition
+                    && DevelopmentOnly.IsTrueInDevelopmentOnly(choice.Condition) is null
+                    && !AsksDatabase(choice.Condition)
+                ) || at is ISwitchCaseOperation or ISwitchExpressionArmOperation
+            )
             {
                 return true;
             }

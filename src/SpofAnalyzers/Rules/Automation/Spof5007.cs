@@ -13,28 +13,48 @@ internal sealed class Spof5007() : OperationRule(Rule)
 
     private static readonly string[] Stores =
     [
-        "AddPostgres", "AddSqlServer", "AddMySql", "AddOracle", "AddMongoDB", "AddRedis", "AddValkey", "AddGarnet", "AddRabbitMQ", "AddKafka", "AddNats",
-        "AddElasticsearch", "AddMilvus", "AddQdrant", "AddKeycloak",
+        "AddPostgres",
+        "AddSqlServer",
+        "AddMySql",
+        "AddOracle",
+        "AddMongoDB",
+        "AddRedis",
+        "AddValkey",
+        "AddGarnet",
+        "AddRabbitMQ",
+        "AddKafka",
+        "AddNats",
+        "AddElasticsearch",
+        "AddMilvus",
+        "AddQdrant",
+        "AddKeycloak",
     ];
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF5007", DiagnosticSeverity.Info,
+        "SPOF5007",
+        DiagnosticSeverity.Info,
         "AppHost resource deploys as a single container",
         "'{0}' deploys as a single {1}: when it is lost, {2}, and nothing takes over",
-        "A resource of an Aspire AppHost that is deployed as one container or one instance, although others depend on it.");
+        "A resource of an Aspire AppHost that is deployed as one container or one instance, although others depend on it."
+    );
 
     public override IReadOnlyList<string> Calls { get; } = [.. Stores, "AddProject"];
 
     public override IReadOnlyList<string> Assemblies => ["Aspire.Hosting"];
 
     /// <summary>An AppHost is a program that serves nobody.</summary>
-    public override bool AppliesTo(FactContext context) => context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Tool;
+    public override bool AppliesTo(FactContext context) =>
+        context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Tool;
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation { TargetMethod: { } method } call || !method.Extends("IDistributedApplicationBuilder")
+        if (
+            operation is not IInvocationOperation { TargetMethod: { } method } call
+            || !method.Extends("IDistributedApplicationBuilder")
             || call.Arguments.Argument("name")?.ConstantValue is not { HasValue: true, Value: string name }
-            || IsChosen(call) || DevelopmentOnly.Covers(call))
+            || IsChosen(call)
+            || DevelopmentOnly.Covers(call)
+        )
         {
             return null;
         }
@@ -47,7 +67,9 @@ internal sealed class Spof5007() : OperationRule(Rule)
 
         return method.Name != "AddProject"
             ? uses.IsReferenced
-                ? Finding(call.NameLocation(), FixStore, name, "container", "every project that refers to it loses it").With("dependencyKind", "store").With("host", name)
+                ? Finding(call.NameLocation(), FixStore, name, "container", "every project that refers to it loses it")
+                    .With("dependencyKind", "store")
+                    .With("host", name)
                 : null
             : uses.Call("WithExternalHttpEndpoints") is not null && IsOneInstance(uses.Call("WithReplicas"))
                 ? Finding(call.NameLocation(), FixProject, name, "instance", "its public endpoints do not answer")
@@ -59,7 +81,9 @@ internal sealed class Spof5007() : OperationRule(Rule)
         replicas is null || replicas.Arguments.Argument("replicas").ConstantNumber() is < 2;
 
     private static bool PublishesOtherwise(string method) =>
-        method.StartsWith("PublishAs", StringComparison.Ordinal) || method.StartsWith("AsAzure", StringComparison.Ordinal) || method == "ExcludeFromManifest";
+        method.StartsWith("PublishAs", StringComparison.Ordinal)
+        || method.StartsWith("AsAzure", StringComparison.Ordinal)
+        || method == "ExcludeFromManifest";
 
     /// <summary>True under any condition, such as whether the AppHost runs or publishes: what is deployed is then a choice.</summary>
     private static bool IsChosen(IOperation operation)

@@ -12,7 +12,8 @@ internal sealed class Spof5009() : TypeRule(Rule)
         DiagnosticSeverity.Info,
         "A failed remote call of a background service stops the host",
         "Nothing in the loop of '{0}' catches a failure of '{1}': while that server is away, the whole process stops, in every instance",
-        "Since .NET 6 an exception that leaves a background service stops the host.");
+        "Since .NET 6 an exception that leaves a background service stops the host."
+    );
 
     private static readonly string[] WebHosts = ["WebApplication", "IApplicationBuilder", "WebHost"];
 
@@ -20,15 +21,27 @@ internal sealed class Spof5009() : TypeRule(Rule)
 
     public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
     {
-        if (!AnswersRequests(context, cancellationToken) || BackgroundLoop.Body(type, context, cancellationToken) is not { } body
-            || NamesInCode.NamesInCompilation(context).Mentions("BackgroundServiceExceptionBehavior", cancellationToken))
+        if (
+            !AnswersRequests(context, cancellationToken)
+            || BackgroundLoop.Body(type, context, cancellationToken) is not { } body
+            || NamesInCode.NamesInCompilation(context).Mentions("BackgroundServiceExceptionBehavior", cancellationToken)
+        )
         {
             return null;
         }
 
         var work = new RemoteWork(context, cancellationToken);
-        return body.InThisFunction().Where(o => o is IWhileLoopOperation or IForEachLoopOperation { IsAsynchronous: true } or IForLoopOperation { Condition: null })
-            .Select(work.FailingIn).FirstOrDefault(c => c is not null) is { } call
+        return
+            body.InThisFunction()
+                .Where(o =>
+                    o
+                        is IWhileLoopOperation
+                            or IForEachLoopOperation { IsAsynchronous: true }
+                            or IForLoopOperation { Condition: null }
+                )
+                .Select(work.FailingIn)
+                .FirstOrDefault(c => c is not null)
+                is { } call
             ? Finding(type.Locations[0], Fix, type.Name, call.TargetMethod.Name).AlsoAt(call.NameLocation())
             : null;
     }
@@ -36,5 +49,8 @@ internal sealed class Spof5009() : TypeRule(Rule)
     /// <summary>A process that only runs its loop may as well end and be started again.</summary>
     private static bool AnswersRequests(FactContext context, CancellationToken cancellationToken) =>
         context.Options.IsLayer
-        || context.Sources.Users.Prepend(context.Compilation).SelectMany(c => c.SyntaxTrees).Any(t => WebHosts.Any(n => NameMentions.MentionsOfName(n, t, cancellationToken).Any()));
+        || context
+            .Sources.Users.Prepend(context.Compilation)
+            .SelectMany(c => c.SyntaxTrees)
+            .Any(t => WebHosts.Any(n => NameMentions.MentionsOfName(n, t, cancellationToken).Any()));
 }

@@ -25,27 +25,46 @@ public abstract class CatalogueAnalyzer : SpofAnalyzer
         {
             context.RegisterOperationAction(
                 c => Report(rule.JudgeOperation(c.Operation, facts, c.CancellationToken), facts, c.ReportDiagnostic),
-                OperationKind.Invocation, OperationKind.ObjectCreation, OperationKind.SimpleAssignment);
+                OperationKind.Invocation,
+                OperationKind.ObjectCreation,
+                OperationKind.SimpleAssignment
+            );
             context.RegisterSymbolAction(
-                c => Report(rule.JudgeType((INamedTypeSymbol)c.Symbol, facts, c.CancellationToken), facts, c.ReportDiagnostic), SymbolKind.NamedType);
+                c => Report(rule.JudgeType((INamedTypeSymbol)c.Symbol, facts, c.CancellationToken), facts, c.ReportDiagnostic),
+                SymbolKind.NamedType
+            );
         }
 
         var table = new RuleTable(rules);
         if (table.HasCalls)
         {
-            context.RegisterOperationAction(c => JudgeOperation(c, table.OfCall(((IInvocationOperation)c.Operation).TargetMethod.Name), facts), OperationKind.Invocation);
+            context.RegisterOperationAction(
+                c => JudgeOperation(c, table.OfCall(((IInvocationOperation)c.Operation).TargetMethod.Name), facts),
+                OperationKind.Invocation
+            );
         }
 
         if (table.HasCreations)
         {
-            context.RegisterOperationAction(c => JudgeOperation(c, c.Operation.Type is { } type ? table.OfCreation(type.Name) : [], facts), OperationKind.ObjectCreation);
+            context.RegisterOperationAction(
+                c => JudgeOperation(c, c.Operation.Type is { } type ? table.OfCreation(type.Name) : [], facts),
+                OperationKind.ObjectCreation
+            );
         }
 
         if (table.HasAssignments)
         {
             context.RegisterOperationAction(
-                c => JudgeOperation(c, ((ISimpleAssignmentOperation)c.Operation).Target is IMemberReferenceOperation target ? table.OfAssignment(target.Member.Name) : [], facts),
-                OperationKind.SimpleAssignment);
+                c =>
+                    JudgeOperation(
+                        c,
+                        ((ISimpleAssignmentOperation)c.Operation).Target is IMemberReferenceOperation target
+                            ? table.OfAssignment(target.Member.Name)
+                            : [],
+                        facts
+                    ),
+                OperationKind.SimpleAssignment
+            );
         }
 
         if (table.HasTypes)
@@ -55,15 +74,22 @@ public abstract class CatalogueAnalyzer : SpofAnalyzer
                 {
                     if (c.Symbol is INamedTypeSymbol { TypeKind: TypeKind.Class } type)
                     {
-                        Report(table.OfType(type).Select(r => r.JudgeType(type, facts, c.CancellationToken)), facts, c.ReportDiagnostic);
+                        Report(
+                            table.OfType(type).Select(r => r.JudgeType(type, facts, c.CancellationToken)),
+                            facts,
+                            c.ReportDiagnostic
+                        );
                     }
                 },
-                SymbolKind.NamedType);
+                SymbolKind.NamedType
+            );
         }
 
         if (table.Settings.Count > 0)
         {
-            context.RegisterAdditionalFileAction(c => Report(table.Settings.SelectMany(r => r.JudgeSettings(c.AdditionalFile.Path, facts)), facts, c.ReportDiagnostic));
+            context.RegisterAdditionalFileAction(c =>
+                Report(table.Settings.SelectMany(r => r.JudgeSettings(c.AdditionalFile.Path, facts)), facts, c.ReportDiagnostic)
+            );
         }
     }
 
@@ -71,7 +97,11 @@ public abstract class CatalogueAnalyzer : SpofAnalyzer
     {
         if (rules.Length > 0)
         {
-            Report(rules.Select(r => r.JudgeOperation(context.Operation, facts, context.CancellationToken)), facts, context.ReportDiagnostic);
+            Report(
+                rules.Select(r => r.JudgeOperation(context.Operation, facts, context.CancellationToken)),
+                facts,
+                context.ReportDiagnostic
+            );
         }
     }
 
@@ -89,11 +119,13 @@ public abstract class CatalogueAnalyzer : SpofAnalyzer
 
 /// <summary>Rules about facts, which follow values and calls through the whole program.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class FactRulesAnalyzer() : CatalogueAnalyzer(RuleCatalogue.All.Where(r => r is FactRule && r.Descriptor.IsEnabledByDefault));
+public sealed class FactRulesAnalyzer()
+    : CatalogueAnalyzer(RuleCatalogue.All.Where(r => r is FactRule && r.Descriptor.IsEnabledByDefault));
 
 /// <summary>All other rules that are on by default.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
-public sealed class DefaultRulesAnalyzer() : CatalogueAnalyzer(RuleCatalogue.All.Where(r => r is not FactRule && r.Descriptor.IsEnabledByDefault));
+public sealed class DefaultRulesAnalyzer()
+    : CatalogueAnalyzer(RuleCatalogue.All.Where(r => r is not FactRule && r.Descriptor.IsEnabledByDefault));
 
 /// <summary>Rules that a team switches on: as long as it does not, the compiler does not even start this one.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]

@@ -14,7 +14,8 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
     public virtual bool IsOnWithSeveralInstances => false;
 
     /// <summary>True when the project references an assembly that the rule is about; without one, nothing that it names can be bound.</summary>
-    public bool IsReferenced(FactContext context) => Assemblies.Count == 0 || Assemblies.Any(context.ReferencedAssemblies.Contains);
+    public bool IsReferenced(FactContext context) =>
+        Assemblies.Count == 0 || Assemblies.Any(context.ReferencedAssemblies.Contains);
 
     /// <summary>False for projects that the rule says nothing about; by default it judges servers.</summary>
     public virtual bool AppliesTo(FactContext context) => context.Options.ApplicationKind == ApplicationKind.Server;
@@ -25,14 +26,28 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
     /// <param name="message">What is wrong, why it stops the service and how to mend it, with places for arguments.</param>
     /// <param name="description">Why it matters, in one sentence.</param>
     /// <param name="isEnabledByDefault">False for what a team switches on.</param>
-    protected static DiagnosticDescriptor Describe(string id, DiagnosticSeverity severity, string title, string message, string description, bool isEnabledByDefault = true) =>
-        new(id, title, message, "Reliability", severity, isEnabledByDefault, description, PublicAddress.OfRule(id));
+    protected static DiagnosticDescriptor Describe(
+        string id,
+        DiagnosticSeverity severity,
+        string title,
+        string message,
+        string description,
+        bool isEnabledByDefault = true
+    ) => new(id, title, message, "Reliability", severity, isEnabledByDefault, description, PublicAddress.OfRule(id));
 
     /// <param name="at">The place to squiggle.</param>
     /// <param name="fix">What to do, in one or two sentences.</param>
     /// <param name="arguments">Arguments of the message.</param>
     protected RuleFinding Finding(Location at, string fix, params string[] arguments) =>
-        new(Descriptor, fix, Descriptor.DefaultSeverity, at, ImmutableArray<Location>.Empty, arguments.ToImmutableArray(), ImmutableDictionary<string, string?>.Empty);
+        new(
+            Descriptor,
+            fix,
+            Descriptor.DefaultSeverity,
+            at,
+            ImmutableArray<Location>.Empty,
+            arguments.ToImmutableArray(),
+            ImmutableDictionary<string, string?>.Empty
+        );
 }
 
 /// <summary>A rule that one call, creation or assignment shows, alone or with what it leads to.</summary>
@@ -81,8 +96,16 @@ internal abstract class FactRule(DiagnosticDescriptor descriptor) : CodeRule(des
     public abstract IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context);
 
     /// <summary>Findings about the facts that a call, a creation or an assignment shows.</summary>
-    public virtual IEnumerable<RuleFinding> JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) => [];
+    public virtual IEnumerable<RuleFinding> JudgeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => [];
 
     /// <summary>Findings about the facts that a type shows.</summary>
-    public virtual IEnumerable<RuleFinding> JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken) => [];
+    public virtual IEnumerable<RuleFinding> JudgeType(
+        INamedTypeSymbol type,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => [];
 }

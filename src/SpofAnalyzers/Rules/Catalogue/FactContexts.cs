@@ -30,7 +30,12 @@ internal static class FactContexts
 
         var isLayer = kind == ApplicationKind.Library && ProjectShape.IsLayer(compilation, reader);
         var own = reader.List(OptionKeys.InternalDomains) is null ? OwnDomains.Infer(compilation, reader) : [];
-        var defaults = FactOptions.Default with { ApplicationKind = isLayer ? ApplicationKind.Server : kind, IsLayer = isLayer, Hosts = new HostContext(own, [], []) };
+        var defaults = FactOptions.Default with
+        {
+            ApplicationKind = isLayer ? ApplicationKind.Server : kind,
+            IsLayer = isLayer,
+            Hosts = new HostContext(own, [], []),
+        };
         var settings = FactOptionsReader.Read(reader, Catalogue.In(Files(options)), defaults);
         return new FactContext(compilation, ConfigurationView.FromFiles(Files(options), settings.IgnoredEnvironments), settings);
     }
@@ -40,7 +45,10 @@ internal static class FactContexts
         foreach (var file in options.AdditionalFiles)
         {
             // Other JSON files may be large and are nobody's business here.
-            if ((ConfigurationFileName.Parse(file.Path) is not null || Catalogue.IsCatalogue(file.Path)) && file.GetText() is { } text)
+            if (
+                (ConfigurationFileName.Parse(file.Path) is not null || Catalogue.IsCatalogue(file.Path))
+                && file.GetText() is { } text
+            )
             {
                 yield return (file.Path, text);
             }

@@ -17,7 +17,6 @@ internal static class RuleCatalogue
         new Spof1006Settings(),
         new Spof1007(),
         new Spof1008(),
-
         // SPOF2xxx data stores and brokers
         new Spof2001(),
         new Spof2002(),
@@ -37,7 +36,6 @@ internal static class RuleCatalogue
         new Spof2016(),
         new Spof2017(),
         new Spof2018(),
-
         // SPOF3xxx calls of others
         new Spof3001(),
         new Spof3002(),
@@ -55,7 +53,6 @@ internal static class RuleCatalogue
         new Spof3014(),
         new Spof3015(),
         new Spof3016(),
-
         // SPOF4xxx in-process state
         new Spof4001(),
         new Spof4001MemoryCache(),
@@ -72,7 +69,6 @@ internal static class RuleCatalogue
         new Spof4010Guards(),
         new Spof4010Semaphores(),
         new Spof4011(),
-
         // SPOF5xxx automation and health
         new Spof5001(),
         new Spof5002(),

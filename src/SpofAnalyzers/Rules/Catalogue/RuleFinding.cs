@@ -15,7 +15,8 @@ internal sealed record RuleFinding(
     Location Location,
     ImmutableArray<Location> AdditionalLocations,
     ImmutableArray<string> Arguments,
-    ImmutableDictionary<string, string?> Properties)
+    ImmutableDictionary<string, string?> Properties
+)
 {
     /// <summary>True where the code alone shows nothing wrong: only the tool reports it, once it knows the deployment.</summary>
     public bool IsOpen { get; init; }
@@ -29,7 +30,11 @@ internal sealed record RuleFinding(
     /// <summary>The finding with what goes wrong already where several instances run; the tool then warns.</summary>
     /// <param name="consequence">Ends the sentence "… runs 3 instances:".</param>
     /// <param name="path">Where a volume that all instances share ends that; empty where the code does not show it, null where none does.</param>
-    public RuleFinding WithSeveralInstances(string consequence, string? path = null) => this with { Replicated = (consequence, path) };
+    public RuleFinding WithSeveralInstances(string consequence, string? path = null) =>
+        this with
+        {
+            Replicated = (consequence, path),
+        };
 
     /// <summary>The finding with one thing more that is known about it.</summary>
     public RuleFinding With(string property, string? value) => this with { Properties = Properties.SetItem(property, value) };
@@ -49,11 +54,24 @@ internal sealed record RuleFinding(
         }
 
         var own = AdditionalLocations.FirstOrDefault(l => IsIn(compilation, l));
-        return own is null ? null : this with { Location = own, AdditionalLocations = AdditionalLocations.Replace(own, Location) };
+        return own is null
+            ? null
+            : this with
+            {
+                Location = own,
+                AdditionalLocations = AdditionalLocations.Replace(own, Location),
+            };
     }
 
     public Diagnostic ToDiagnostic(Compilation compilation) =>
-        Diagnostic.Create(Rule, Location, Severity, AdditionalLocations.Where(l => IsIn(compilation, l)), Properties, Arguments.ToArray<object>());
+        Diagnostic.Create(
+            Rule,
+            Location,
+            Severity,
+            AdditionalLocations.Where(l => IsIn(compilation, l)),
+            Properties,
+            Arguments.ToArray<object>()
+        );
 
     private static bool IsIn(Compilation compilation, Location location) =>
         location.SourceTree is not { } tree || compilation.ContainsSyntaxTree(tree);

@@ -66,7 +66,8 @@ internal sealed class RuleTable
     }
 
     private static Dictionary<string, T[]> ByName<T>(IEnumerable<T> rules, Func<T, IReadOnlyList<string>> names) =>
-        rules.SelectMany(r => names(r).Select(n => (Name: n, Rule: r)))
+        rules
+            .SelectMany(r => names(r).Select(n => (Name: n, Rule: r)))
             .GroupBy(p => p.Name, p => p.Rule, StringComparer.Ordinal)
             .ToDictionary(g => g.Key, g => g.ToArray(), StringComparer.Ordinal);
 }

@@ -10,8 +10,11 @@ internal static class HardCodedAddress
     /// addresses, for lists, and for code that runs in development only.
     /// </summary>
     public static ParsedEndpoint? EndpointOfSink(EndpointSink sink, FactContext context) =>
-        context.Options.ApplicationKind == ApplicationKind.Server && !sink.IsDevelopmentOnly && !sink.IsDefault
-        && sink.Address is { Source: AddressSource.Literal, Text: { } text } && !IsOverridable(sink.Address.Location)
+        context.Options.ApplicationKind == ApplicationKind.Server
+        && !sink.IsDevelopmentOnly
+        && !sink.IsDefault
+        && sink.Address is { Source: AddressSource.Literal, Text: { } text }
+        && !IsOverridable(sink.Address.Location)
             ? OneHost(text, sink)
             : null;
 
@@ -25,8 +28,7 @@ internal static class HardCodedAddress
         }
 
         // A property of a connection string builder holds the value alone, in the form that its keyword has.
-        var isValueOfKeyword = sink.Server.IsRelational
-            && text.IndexOf('=') < 0;
+        var isValueOfKeyword = sink.Server.IsRelational && text.IndexOf('=') < 0;
         var parsed = EndpointParser.Parse(isValueOfKeyword ? "Server=" + text : text, sink.Server.Text);
         var namesHost = parsed.Form == AddressForm.Uri || !sink.Server.IsWeb;
         return namesHost && parsed.Endpoints.Count == 1 ? parsed.Endpoints[0] : null;
@@ -45,7 +47,9 @@ internal static class HardCodedAddress
 
             if (node is EqualsValueClauseSyntax { Parent: PropertyDeclarationSyntax property })
             {
-                return property.AccessorList?.Accessors.Any(a => a.IsKind(SyntaxKind.SetAccessorDeclaration) || a.IsKind(SyntaxKind.InitAccessorDeclaration)) == true
+                return property.AccessorList?.Accessors.Any(a =>
+                        a.IsKind(SyntaxKind.SetAccessorDeclaration) || a.IsKind(SyntaxKind.InitAccessorDeclaration)
+                    ) == true
                     && !property.Modifiers.Any(SyntaxKind.StaticKeyword);
             }
         }

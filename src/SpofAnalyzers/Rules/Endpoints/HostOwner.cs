@@ -6,8 +6,21 @@ internal static class HostOwner
     /// <summary>Platforms that give each application a name: who writes one into the code mostly runs it.</summary>
     private static readonly string[] Platforms =
     [
-        "azurewebsites.net", "azurecontainerapps.io", "azurestaticapps.net", "azure-api.net", "cloudapp.azure.com", "cloudapp.net", "elasticbeanstalk.com", "awsapprunner.com",
-        "run.app", "appspot.com", "cloudfunctions.net", "herokuapp.com", "onrender.com", "fly.dev", "railway.app",
+        "azurewebsites.net",
+        "azurecontainerapps.io",
+        "azurestaticapps.net",
+        "azure-api.net",
+        "cloudapp.azure.com",
+        "cloudapp.net",
+        "elasticbeanstalk.com",
+        "awsapprunner.com",
+        "run.app",
+        "appspot.com",
+        "cloudfunctions.net",
+        "herokuapp.com",
+        "onrender.com",
+        "fly.dev",
+        "railway.app",
     ];
 
     /// <summary>
@@ -20,12 +33,18 @@ internal static class HostOwner
     {
         var domain = HostClassifier.RegistrableDomain(host);
         return Array.Exists(Platforms, p => HostClassifier.IsOrEndsWith(host, p))
-            || CallSearch.CallsByName("WithOrigins", context, CancellationToken.None)
-                .SelectMany(c => c.Descendants()).Any(o => o.ConstantValue is { HasValue: true, Value: string origin } && IsBelow(origin, domain))
-            || context.Configuration.HasKey(k => k.StartsWith("ConnectionStrings:", StringComparison.OrdinalIgnoreCase)
-                && context.Configuration.Lookup(k).Any(v => v.Value.IndexOf("." + domain, StringComparison.OrdinalIgnoreCase) > 0))
-            || context.Configuration.HasKey(k => k.IndexOf("Origin", StringComparison.OrdinalIgnoreCase) >= 0
-                && context.Configuration.Lookup(k).Any(v => v.Value.Split(',', ';').Any(origin => IsBelow(origin.Trim(), domain))));
+            || CallSearch
+                .CallsByName("WithOrigins", context, CancellationToken.None)
+                .SelectMany(c => c.Descendants())
+                .Any(o => o.ConstantValue is { HasValue: true, Value: string origin } && IsBelow(origin, domain))
+            || context.Configuration.HasKey(k =>
+                k.StartsWith("ConnectionStrings:", StringComparison.OrdinalIgnoreCase)
+                && context.Configuration.Lookup(k).Any(v => v.Value.IndexOf("." + domain, StringComparison.OrdinalIgnoreCase) > 0)
+            )
+            || context.Configuration.HasKey(k =>
+                k.IndexOf("Origin", StringComparison.OrdinalIgnoreCase) >= 0
+                && context.Configuration.Lookup(k).Any(v => v.Value.Split(',', ';').Any(origin => IsBelow(origin.Trim(), domain)))
+            );
     }
 
     private static bool IsBelow(string origin, string domain) =>
@@ -34,6 +53,11 @@ internal static class HostOwner
     /// <summary>True also where the settings name three hosts below its domain: too little for a warning, enough not to call it a third party.</summary>
     public static bool IsLikely(string host, FactContext context) =>
         IsShown(host, context)
-        || context.Configuration.KeysBelow("").SelectMany(context.Configuration.Lookup).SelectMany(v => UriText.Parse(v.Value)?.Endpoints ?? [])
-            .Select(e => e.Host).Distinct().Count(h => HostClassifier.IsOrEndsWith(h, HostClassifier.RegistrableDomain(host))) >= 3;
+        || context
+            .Configuration.KeysBelow("")
+            .SelectMany(context.Configuration.Lookup)
+            .SelectMany(v => UriText.Parse(v.Value)?.Endpoints ?? [])
+            .Select(e => e.Host)
+            .Distinct()
+            .Count(h => HostClassifier.IsOrEndsWith(h, HostClassifier.RegistrableDomain(host))) >= 3;
 }

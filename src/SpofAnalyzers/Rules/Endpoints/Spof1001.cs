@@ -11,19 +11,28 @@ internal sealed class Spof1001() : FactRule(Rule)
 {
     public const string Id = "SPOF1001";
 
-    private const string Fix =
-        "Read the address from configuration, so that it can point elsewhere without a new build.";
+    private const string Fix = "Read the address from configuration, so that it can point elsewhere without a new build.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        Id, DiagnosticSeverity.Warning,
+        Id,
+        DiagnosticSeverity.Warning,
         "Remote endpoint is hard-coded",
         "{0} depends on '{1}' by an address written into the code: if that host is lost or moves, nothing can take over without a new build; read the address from configuration",
-        "An address that configuration does not know cannot be pointed to another instance, region or provider while the system is down.");
+        "An address that configuration does not know cannot be pointed to another instance, region or provider while the system is down."
+    );
 
-    public override IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context) => facts.Sinks.Select(s => JudgeSink(s, context)).OfType<RuleFinding>();
+    public override IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context) =>
+        facts.Sinks.Select(s => JudgeSink(s, context)).OfType<RuleFinding>();
 
-    public override IEnumerable<RuleFinding> JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        EndpointSinks.SinkOfOperation(operation, context, cancellationToken) is { } sink && JudgeSink(sink, context) is { } finding ? [finding] : [];
+    public override IEnumerable<RuleFinding> JudgeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        EndpointSinks.SinkOfOperation(operation, context, cancellationToken) is { } sink
+        && JudgeSink(sink, context) is { } finding
+            ? [finding]
+            : [];
 
     /// <summary>What the rule says about one sink; null when its address is not constant, not remote or not to be reported.</summary>
     private static RuleFinding? JudgeSink(EndpointSink sink, FactContext context)
@@ -35,8 +44,13 @@ internal sealed class Spof1001() : FactRule(Rule)
 
         // The public server of a protocol that no product of the owner speaks, such as a chat server, has the address that it has.
         var verdict = HostClassifier.Classify(endpoint.Host, context.Options.Hosts, endpoint.Path);
-        if ((sink.Server == Server.Tcp && verdict.Class == HostClass.PublicName && !HostOwner.IsShown(endpoint.Host, context)) || verdict.Class is not (HostClass.Own or HostClass.Saas or HostClass.CloudManaged or HostClass.PublicName)
-            || verdict.Category == KnownHosts.Telemetry || KnownHosts.IsIdentifierAuthority(endpoint.Host) || HostSuffixes.Contain(context.Options.AllowedHosts, endpoint.Host))
+        if (
+            (sink.Server == Server.Tcp && verdict.Class == HostClass.PublicName && !HostOwner.IsShown(endpoint.Host, context))
+            || verdict.Class is not (HostClass.Own or HostClass.Saas or HostClass.CloudManaged or HostClass.PublicName)
+            || verdict.Category == KnownHosts.Telemetry
+            || KnownHosts.IsIdentifierAuthority(endpoint.Host)
+            || HostSuffixes.Contain(context.Options.AllowedHosts, endpoint.Host)
+        )
         {
             return null;
         }
@@ -47,8 +61,8 @@ internal sealed class Spof1001() : FactRule(Rule)
             return null;
         }
 
-        var properties = ImmutableDictionary<string, string?>.Empty
-            .Add("dependencyKind", sink.Server.Key)
+        var properties = ImmutableDictionary<string, string?>
+            .Empty.Add("dependencyKind", sink.Server.Key)
             .Add("host", endpoint.Host)
             .Add("category", verdict.Category);
         return new RuleFinding(
@@ -58,7 +72,8 @@ internal sealed class Spof1001() : FactRule(Rule)
             sink.Address.Location,
             ImmutableArray.Create(sink.Location),
             ImmutableArray.Create(sink.Owner, endpoint.Host),
-            properties);
+            properties
+        );
     }
 
     /// <summary>

@@ -11,10 +11,12 @@ internal sealed class Spof1005() : OperationRule(Rule)
     public const string Fix = "List the other members too, or give a name that stands for all of them.";
 
     public static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF1005", DiagnosticSeverity.Info,
+        "SPOF1005",
+        DiagnosticSeverity.Info,
         "Endpoint list contains one entry",
         "'{0}' takes a list of servers and is given the one '{1}': if it is lost, the client knows no other; list the other members, or a name that stands for all of them",
-        "A client that fails over between the servers it knows cannot do so when it knows one.");
+        "A client that fails over between the servers it knows cannot do so when it knows one."
+    );
 
     /// <summary>Properties and constructor parameters that take a list, as an array or as text.</summary>
     private static readonly (string Type, string Member, ConnectionProvider Provider)[] Apis =
@@ -33,9 +35,15 @@ internal sealed class Spof1005() : OperationRule(Rule)
     private const string Ldap = "System.DirectoryServices.Protocols.LdapDirectoryIdentifier";
 
     public override IReadOnlyList<string> Assemblies =>
-    [
-        "NATS.Client.Core", "NATS.Client", "Steeltoe.Discovery.Eureka", "Akka.Cluster.Hosting", "dotnet-etcd", "ZooKeeperNetEx", "System.DirectoryServices.Protocols",
-    ];
+        [
+            "NATS.Client.Core",
+            "NATS.Client",
+            "Steeltoe.Discovery.Eureka",
+            "Akka.Cluster.Hosting",
+            "dotnet-etcd",
+            "ZooKeeperNetEx",
+            "System.DirectoryServices.Protocols",
+        ];
 
     public override IReadOnlyList<string> Creations => ["EtcdClient", "ZooKeeper", "LdapDirectoryIdentifier"];
 
@@ -54,7 +62,10 @@ internal sealed class Spof1005() : OperationRule(Rule)
             };
             if (list is not null)
             {
-                return OneOfList.Read(list, provider, context, cancellationToken) is { } one && !(type == Ldap && IsDomain(one.Host)) && !DevelopmentOnly.Covers(operation)
+                return
+                    OneOfList.Read(list, provider, context, cancellationToken) is { } one
+                    && !(type == Ldap && IsDomain(one.Host))
+                    && !DevelopmentOnly.Covers(operation)
                     ? Finding(one, type.Substring(type.LastIndexOf('.') + 1))
                     : null;
             }

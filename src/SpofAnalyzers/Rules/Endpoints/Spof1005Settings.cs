@@ -12,8 +12,12 @@ internal sealed class Spof1005Settings() : SettingsRule(Spof1005.Rule)
     {
         foreach (var (key, value) in context.Configuration.ValuesOf(path))
         {
-            if (DiscoveredServices.ListOf(key) is { } list && IsAlone(key, list, value, context)
-                && EndpointParser.Parse(value.Value).Endpoints is [{ Host: var host }] && OneOfList.IsOneMachine(host, context))
+            if (
+                DiscoveredServices.ListOf(key) is { } list
+                && IsAlone(key, list, value, context)
+                && EndpointParser.Parse(value.Value).Endpoints is [{ Host: var host }]
+                && OneOfList.IsOneMachine(host, context)
+            )
             {
                 yield return Finding(value.Location, Spof1005.Fix, list, host).With("host", host).With("configKey", key);
             }
@@ -23,6 +27,10 @@ internal sealed class Spof1005Settings() : SettingsRule(Spof1005.Rule)
     /// <summary>True when the value holds in an environment and no file gives the list another entry.</summary>
     private static bool IsAlone(string key, string list, ConfigurationValue value, FactContext context) =>
         context.Configuration.Lookup(key).Any(v => v.Location.Equals(value.Location))
-        && Enumerable.Range(0, 3).Select(i => list + ":" + i.ToString(System.Globalization.CultureInfo.InvariantCulture))
-            .All(other => other.Equals(key, StringComparison.OrdinalIgnoreCase) || context.Configuration.Lookup(other).Count == 0);
+        && Enumerable
+            .Range(0, 3)
+            .Select(i => list + ":" + i.ToString(System.Globalization.CultureInfo.InvariantCulture))
+            .All(other =>
+                other.Equals(key, StringComparison.OrdinalIgnoreCase) || context.Configuration.Lookup(other).Count == 0
+            );
 }

@@ -9,20 +9,29 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof1006() : OperationRule(Rule)
 {
-    public const string OneDestination = "Add a second destination, or point the one at a name behind which the platform balances.";
+    public const string OneDestination =
+        "Add a second destination, or point the one at a name behind which the platform balances.";
 
-    public const string NoHealthCheck = "Enable passive health checks ('HealthCheck: { Passive: { Enabled: true } }'), active ones, or both.";
+    public const string NoHealthCheck =
+        "Enable passive health checks ('HealthCheck: { Passive: { Enabled: true } }'), active ones, or both.";
 
     public static readonly string[] Library = ["Yarp.ReverseProxy"];
 
     public static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF1006", DiagnosticSeverity.Info,
+        "SPOF1006",
+        DiagnosticSeverity.Info,
         "Reverse-proxy cluster has one destination or no health checks",
         "Reverse-proxy cluster '{0}' {1}",
-        "A reverse proxy passes a loss on when it has nowhere else to send to, or does not notice which destination is gone.");
+        "A reverse proxy passes a loss on when it has nowhere else to send to, or does not notice which destination is gone."
+    );
 
     /// <summary>Methods that turn one destination into the machines behind its name.</summary>
-    private static readonly string[] Resolvers = ["AddServiceDiscoveryDestinationResolver", "AddDnsDestinationResolver", "IDestinationResolver"];
+    private static readonly string[] Resolvers =
+    [
+        "AddServiceDiscoveryDestinationResolver",
+        "AddDnsDestinationResolver",
+        "IDestinationResolver",
+    ];
 
     public override IReadOnlyList<string> Assemblies => Library;
 
@@ -41,8 +50,12 @@ internal sealed class Spof1006() : OperationRule(Rule)
         }
 
         var settings = ObjectSettings.SettingsOfObject(creation);
-        if (settings["Destinations"] is not { } destinations || Hosts(destinations, context, cancellationToken) is not { } hosts
-            || Problem(hosts, settings["HealthCheck"] is not null, context, cancellationToken) is not var (text, fix) || DevelopmentOnly.Covers(operation))
+        if (
+            settings["Destinations"] is not { } destinations
+            || Hosts(destinations, context, cancellationToken) is not { } hosts
+            || Problem(hosts, settings["HealthCheck"] is not null, context, cancellationToken) is not var (text, fix)
+            || DevelopmentOnly.Covers(operation)
+        )
         {
             return null;
         }
@@ -56,23 +69,41 @@ internal sealed class Spof1006() : OperationRule(Rule)
     /// <param name="isChecked">Health checks are configured.</param>
     /// <param name="context">The compilation.</param>
     /// <param name="cancellationToken">Stops the search for resolvers.</param>
-    public static (string Text, string Fix)? Problem(IReadOnlyList<string> hosts, bool isChecked, FactContext context, CancellationToken cancellationToken)
+    public static (string Text, string Fix)? Problem(
+        IReadOnlyList<string> hosts,
+        bool isChecked,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (hosts.Count == 0 || (hosts.Count > 1 && isChecked) || !hosts.All(h => IsMachine(h, context))
-            || Array.Exists(Resolvers, r => NamesInCode.NamesInCompilation(context).Mentions(r, cancellationToken)))
+        if (
+            hosts.Count == 0
+            || (hosts.Count > 1 && isChecked)
+            || !hosts.All(h => IsMachine(h, context))
+            || Array.Exists(Resolvers, r => NamesInCode.NamesInCompilation(context).Mentions(r, cancellationToken))
+        )
         {
             return null;
         }
 
         return hosts.Count == 1
-            ? ("has the one destination '" + hosts[0] + "': if it is lost, every route to the cluster fails; add a second destination, or a name behind which the platform balances",
-                OneDestination)
-            : ("has " + hosts.Count.ToString(CultureInfo.InvariantCulture)
-                + " destinations and no health check: one that is lost keeps getting its share of the requests; enable passive or active health checks", NoHealthCheck);
+            ? (
+                "has the one destination '"
+                    + hosts[0]
+                    + "': if it is lost, every route to the cluster fails; add a second destination, or a name behind which the platform balances",
+                OneDestination
+            )
+            : (
+                "has "
+                    + hosts.Count.ToString(CultureInfo.InvariantCulture)
+                    + " destinations and no health check: one that is lost keeps getting its share of the requests; enable passive or active health checks",
+                NoHealthCheck
+            );
     }
 
     /// <summary>Names of services are balanced by the platform, unless they carry the number of an instance.</summary>
-    private static bool IsMachine(string host, FactContext context) => OneOfList.IsOneMachine(host, context) || InstanceName.Is(host, context.Options.Hosts);
+    private static bool IsMachine(string host, FactContext context) =>
+        OneOfList.IsOneMachine(host, context) || InstanceName.Is(host, context.Options.Hosts);
 
     /// <summary>Hosts of a dictionary that is written out; null when a part of it is not known.</summary>
     private static IReadOnlyList<string>? Hosts(IOperation destinations, FactContext context, CancellationToken cancellationToken)
@@ -91,9 +122,13 @@ internal sealed class Spof1006() : OperationRule(Rule)
                 ISimpleAssignmentOperation assignment => assignment.Value,
                 _ => null,
             };
-            if (destination?.Core() is not IObjectCreationOperation config || ObjectSettings.SettingsOfObject(config)["Address"] is not { } address
-                || AddressResolver.Resolve(address, context, cancellationToken) is not { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text }
-                || EndpointParser.Parse(text).Endpoints is not [{ Host: var host }])
+            if (
+                destination?.Core() is not IObjectCreationOperation config
+                || ObjectSettings.SettingsOfObject(config)["Address"] is not { } address
+                || AddressResolver.Resolve(address, context, cancellationToken)
+                    is not { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text }
+                || EndpointParser.Parse(text).Endpoints is not [{ Host: var host }]
+            )
             {
                 return null;
             }

@@ -13,8 +13,13 @@ internal sealed class Spof1006Settings() : SettingsRule(Spof1006.Rule)
     {
         foreach (var cluster in ProxyClusters.ClustersInFile(path, context))
         {
-            var isChecked = Checks.Any(c => context.Configuration.Lookup(cluster.Key + c).Any(v => bool.TryParse(v.Value, out var isOn) && isOn));
-            if (Hosts(cluster, context) is { } hosts && Spof1006.Problem(hosts, isChecked, context, CancellationToken.None) is var (text, fix))
+            var isChecked = Checks.Any(c =>
+                context.Configuration.Lookup(cluster.Key + c).Any(v => bool.TryParse(v.Value, out var isOn) && isOn)
+            );
+            if (
+                Hosts(cluster, context) is { } hosts
+                && Spof1006.Problem(hosts, isChecked, context, CancellationToken.None) is var (text, fix)
+            )
             {
                 var properties = ImmutableDictionary<string, string?>.Empty.Add("host", hosts[0]).Add("configKey", cluster.Key);
                 yield return Finding(cluster.Destinations[0].Location, fix, cluster.Name, text) with

@@ -15,15 +15,18 @@ internal sealed class Spof1007() : OperationRule(Rule)
 
     private const string Registrations = "Microsoft.Extensions.DependencyInjection.GrpcClientServiceExtensions";
 
-    private const string Fix = "Use a 'dns:///' address with a ServiceConfig that balances round robin (credentials then have to be set), or service discovery.";
+    private const string Fix =
+        "Use a 'dns:///' address with a ServiceConfig that balances round robin (credentials then have to be set), or service discovery.";
 
     private static readonly string[] PlainHandlers = ["System.Net.Http.SocketsHttpHandler", "System.Net.Http.HttpClientHandler"];
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF1007", DiagnosticSeverity.Info,
+        "SPOF1007",
+        DiagnosticSeverity.Info,
         "gRPC channel cannot balance or fail over",
         "The gRPC channel to '{0}' sends every call over one connection to one instance: when that instance is lost or too busy, the channel does not go on with another; use a 'dns:///' address with a ServiceConfig, or service discovery",
-        "An http(s) address bypasses the resolvers and balancers of the gRPC client; one HTTP/2 connection then carries every call.");
+        "An http(s) address bypasses the resolvers and balancers of the gRPC client; one HTTP/2 connection then carries every call."
+    );
 
     public override IReadOnlyList<string> Assemblies => ["Grpc.Net.Client", "Grpc.Net.ClientFactory"];
 
@@ -36,7 +39,8 @@ internal sealed class Spof1007() : OperationRule(Rule)
             return null;
         }
 
-        var address = context.Is(call.TargetMethod.ContainingType, Channel) ? OfChannel(call, context)
+        var address =
+            context.Is(call.TargetMethod.ContainingType, Channel) ? OfChannel(call, context)
             : context.Is(call.TargetMethod.ContainingType, Registrations) ? OfRegistration(call, context, cancellationToken)
             : null;
         if (address is null || DevelopmentOnly.Covers(call))
@@ -52,8 +56,13 @@ internal sealed class Spof1007() : OperationRule(Rule)
             {
                 return Finding(call.NameLocation(), Fix, host) with
                 {
-                    AdditionalLocations = place is null ? ImmutableArray.Create(fact.Location) : ImmutableArray.Create(fact.Location, place),
-                    Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "grpc").Add("host", host).Add("configKey", fact.Key),
+                    AdditionalLocations = place is null
+                        ? ImmutableArray.Create(fact.Location)
+                        : ImmutableArray.Create(fact.Location, place),
+                    Properties = ImmutableDictionary<string, string?>
+                        .Empty.Add("dependencyKind", "grpc")
+                        .Add("host", host)
+                        .Add("configKey", fact.Key),
                 };
             }
         }
@@ -67,8 +76,13 @@ internal sealed class Spof1007() : OperationRule(Rule)
         if (call.Arguments.Argument("channelOptions") is { } options)
         {
             var settings = ObjectSettings.SettingsOfObject(options);
-            if (settings.Origin is not IObjectCreationOperation creation || !context.Is(creation.Type, ChannelOptions) || settings["ServiceConfig"] is not null
-                || settings["HttpClient"] is not null || settings["HttpHandler"] is { } handler && !IsPlain(handler, context))
+            if (
+                settings.Origin is not IObjectCreationOperation creation
+                || !context.Is(creation.Type, ChannelOptions)
+                || settings["ServiceConfig"] is not null
+                || settings["HttpClient"] is not null
+                || settings["HttpHandler"] is { } handler && !IsPlain(handler, context)
+            )
             {
                 return null;
             }
@@ -89,15 +103,23 @@ internal sealed class Spof1007() : OperationRule(Rule)
         foreach (var member in BuilderChain.Members(call, context, callers, cancellationToken))
         {
             var name = member.Call.TargetMethod.Name;
-            if (name.IndexOf("Discovery", StringComparison.Ordinal) >= 0 || name.IndexOf("Balanc", StringComparison.Ordinal) >= 0
+            if (
+                name.IndexOf("Discovery", StringComparison.Ordinal) >= 0
+                || name.IndexOf("Balanc", StringComparison.Ordinal) >= 0
                 || (name is "ConfigureChannel" && Sets(member.Call, context, cancellationToken))
-                || (name is "ConfigurePrimaryHttpMessageHandler" && !member.Call.Descendants().OfType<IObjectCreationOperation>().Any(c => IsPlain(c, context))))
+                || (
+                    name is "ConfigurePrimaryHttpMessageHandler"
+                    && !member.Call.Descendants().OfType<IObjectCreationOperation>().Any(c => IsPlain(c, context))
+                )
+            )
             {
                 return null;
             }
         }
 
-        var addresses = call.AssignmentsTo("Address").Where(a => a.Target is IPropertyReferenceOperation { Property.ContainingType.Name: "GrpcClientFactoryOptions" }).ToArray();
+        var addresses = call.AssignmentsTo("Address")
+            .Where(a => a.Target is IPropertyReferenceOperation { Property.ContainingType.Name: "GrpcClientFactoryOptions" })
+            .ToArray();
         return addresses is [var only] ? only.Value : null;
     }
 
@@ -105,24 +127,31 @@ internal sealed class Spof1007() : OperationRule(Rule)
     private static bool Sets(IInvocationOperation configure, FactContext context, CancellationToken cancellationToken) =>
         configure.Arguments.FirstOrDefault(a => a.Parameter?.Type.TypeKind == TypeKind.Delegate) is not { } argument
         || SourceBodies.BodiesInCompilation(context).OfDelegate(argument.Value, cancellationToken) is not { } body
-        || body.AssignmentsTo("ServiceConfig").Any() || body.AssignmentsTo("HttpClient").Any()
+        || body.AssignmentsTo("ServiceConfig").Any()
+        || body.AssignmentsTo("HttpClient").Any()
         || body.AssignmentsTo("HttpHandler").Any(a => !IsPlain(a.Value, context));
 
     private static bool IsPlain(IOperation handler, FactContext context) =>
         handler.Core() is IObjectCreationOperation creation && Array.Exists(PlainHandlers, h => context.Is(creation.Type, h));
 
-    private static IEnumerable<(string Text, Location? Place)> Texts(AddressFact address, FactContext context) => address switch
-    {
-        { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text } => [(text, null)],
-        { Source: AddressSource.ConfigurationKey, Key: { } key } => context.Configuration.Lookup(key).Select(v => (v.Value, (Location?)v.Location)),
-        _ => [],
-    };
+    private static IEnumerable<(string Text, Location? Place)> Texts(AddressFact address, FactContext context) =>
+        address switch
+        {
+            { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text } => [(text, null)],
+            { Source: AddressSource.ConfigurationKey, Key: { } key } => context
+                .Configuration.Lookup(key)
+                .Select(v => (v.Value, (Location?)v.Location)),
+            _ => [],
+        };
 
     /// <summary>The host of an <c>http(s)</c> address that names something of the own system or of nobody known.</summary>
     private static string? Host(string text, bool isDiscovered, FactContext context)
     {
-        if (EndpointParser.Parse(text) is not { Form: AddressForm.Uri, Endpoints: [{ Scheme: "http" or "https", Host: var host }] }
-            || HostSuffixes.Contain(context.Options.AllowedHosts, host))
+        if (
+            EndpointParser.Parse(text)
+                is not { Form: AddressForm.Uri, Endpoints: [{ Scheme: "http" or "https", Host: var host }] }
+            || HostSuffixes.Contain(context.Options.AllowedHosts, host)
+        )
         {
             return null;
         }
@@ -130,7 +159,14 @@ internal sealed class Spof1007() : OperationRule(Rule)
         return HostClassifier.Classify(host, context.Options.Hosts).Class switch
         {
             HostClass.SingleLabel => isDiscovered ? null : host,
-            HostClass.KubernetesService or HostClass.Consul or HostClass.Internal or HostClass.PrivateName or HostClass.Own or HostClass.PublicName or HostClass.PrivateIp or HostClass.PublicIp => host,
+            HostClass.KubernetesService
+            or HostClass.Consul
+            or HostClass.Internal
+            or HostClass.PrivateName
+            or HostClass.Own
+            or HostClass.PublicName
+            or HostClass.PrivateIp
+            or HostClass.PublicIp => host,
             _ => null,
         };
     }

@@ -7,45 +7,67 @@ internal sealed class Spof1008() : OperationRule(Rule)
 {
     public const string Id = "SPOF1008";
 
-    private const string Fix = "Use the name of the directory domain, a relay or share with failover behind one name, or give a second host.";
+    private const string Fix =
+        "Use the name of the directory domain, a relay or share with failover behind one name, or give a second host.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        Id, DiagnosticSeverity.Info,
+        Id,
+        DiagnosticSeverity.Info,
         "Directory, mail or file server is a single host",
         "{0} reaches the {1} '{2}' as a single host: if it is lost, nothing takes over; use a name that stands for several hosts, or try a second one",
-        "Directory, mail and file servers are often single machines that nobody counted.", isEnabledByDefault: false);
+        "Directory, mail and file servers are often single machines that nobody counted.",
+        isEnabledByDefault: false
+    );
 
     public override IReadOnlyList<string> Calls => ["Connect", "ConnectAsync"];
 
     public override IReadOnlyList<string> Creations =>
-    [
-        "SmtpClient", "LdapConnection", "LdapDirectoryIdentifier", "SshClient", "SftpClient", "ConnectionInfo", "FtpClient", "AsyncFtpClient", "DirectoryEntry",
-    ];
+        [
+            "SmtpClient",
+            "LdapConnection",
+            "LdapDirectoryIdentifier",
+            "SshClient",
+            "SftpClient",
+            "ConnectionInfo",
+            "FtpClient",
+            "AsyncFtpClient",
+            "DirectoryEntry",
+        ];
 
     public override IReadOnlyList<string> Assignments => ["Host"];
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (EndpointSinks.SinkOfOperation(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } sink || Kind(sink.Server.Key) is not { } kind
-            || Host(sink, context) is not var (host, place) || !FirstReports.ReportsInCompilation(context).IsFirst(Id, sink.Address.Location, sink.Location))
+        if (
+            EndpointSinks.SinkOfOperation(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } sink
+            || Kind(sink.Server.Key) is not { } kind
+            || Host(sink, context) is not var (host, place)
+            || !FirstReports.ReportsInCompilation(context).IsFirst(Id, sink.Address.Location, sink.Location)
+        )
         {
             return null;
         }
 
         return Finding(sink.Location, Fix, sink.Owner, kind, host) with
         {
-            AdditionalLocations = place is null ? ImmutableArray.Create(sink.Address.Location) : ImmutableArray.Create(sink.Address.Location, place),
-            Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", sink.Server.Key).Add("host", host).Add("configKey", sink.Address.Key),
+            AdditionalLocations = place is null
+                ? ImmutableArray.Create(sink.Address.Location)
+                : ImmutableArray.Create(sink.Address.Location, place),
+            Properties = ImmutableDictionary<string, string?>
+                .Empty.Add("dependencyKind", sink.Server.Key)
+                .Add("host", host)
+                .Add("configKey", sink.Address.Key),
         };
     }
 
-    private static string? Kind(string dependency) => dependency switch
-    {
-        "ldap" => "directory server",
-        "smtp" => "mail server",
-        "sftp" or "ftp" => "file server",
-        _ => null,
-    };
+    private static string? Kind(string dependency) =>
+        dependency switch
+        {
+            "ldap" => "directory server",
+            "smtp" => "mail server",
+            "sftp" or "ftp" => "file server",
+            _ => null,
+        };
 
     /// <summary>The one host that a constant or the configuration of a deployment names, with the place in a file.</summary>
     private static (string Host, Location? Place)? Host(EndpointSink sink, FactContext context)
@@ -58,10 +80,16 @@ internal sealed class Spof1008() : OperationRule(Rule)
         // A service name of the platform for others, a machine's name here: no platform balances these protocols.
         if (sink.Address is { Source: AddressSource.ServiceDiscovery, Text: { } text })
         {
-            return EndpointParser.Parse(text).Endpoints is [{ Host: var name }] && IsSingle(name, sink, context) ? (name, null) : null;
+            return EndpointParser.Parse(text).Endpoints is [{ Host: var name }] && IsSingle(name, sink, context)
+                ? (name, null)
+                : null;
         }
 
-        foreach (var value in sink.Address is { Source: AddressSource.ConfigurationKey, Key: { } key } ? context.Configuration.Lookup(key) : [])
+        foreach (
+            var value in sink.Address is { Source: AddressSource.ConfigurationKey, Key: { } key }
+                ? context.Configuration.Lookup(key)
+                : []
+        )
         {
             if (EndpointParser.Parse(value.Value).Endpoints is [{ Host: var host }] && IsSingle(host, sink, context))
             {
@@ -74,6 +102,13 @@ internal sealed class Spof1008() : OperationRule(Rule)
 
     private static bool IsSingle(string host, EndpointSink sink, FactContext context) =>
         HostClassifier.Classify(host, context.Options.Hosts).Class
-            is HostClass.PrivateIp or HostClass.PublicIp or HostClass.SingleLabel or HostClass.Internal or HostClass.PrivateName or HostClass.Own or HostClass.PublicName
-        && !(sink.Server.Key == "ldap" && Spof1005.IsDomain(host)) && !HostSuffixes.Contain(context.Options.AllowedHosts, host);
+            is HostClass.PrivateIp
+                or HostClass.PublicIp
+                or HostClass.SingleLabel
+                or HostClass.Internal
+                or HostClass.PrivateName
+                or HostClass.Own
+                or HostClass.PublicName
+        && !(sink.Server.Key == "ldap" && Spof1005.IsDomain(host))
+        && !HostSuffixes.Contain(context.Options.AllowedHosts, host);
 }

@@ -51,7 +51,8 @@ internal sealed class Catalogue
     public static bool IsCatalogue(string path)
     {
         var name = path.Substring(path.LastIndexOfAny(['/', '\\']) + 1);
-        return name.Equals(FileName, StringComparison.OrdinalIgnoreCase) || name.EndsWith("." + FileName, StringComparison.OrdinalIgnoreCase);
+        return name.Equals(FileName, StringComparison.OrdinalIgnoreCase)
+            || name.EndsWith("." + FileName, StringComparison.OrdinalIgnoreCase);
     }
 
     /// <summary>The catalogue of a text; each text is read once.</summary>
@@ -59,13 +60,16 @@ internal sealed class Catalogue
 
     /// <summary>The catalogues among some files, what counts first first: those of the company, nearest to the project, before those of packages.</summary>
     public static IReadOnlyList<Catalogue> In(IEnumerable<(string Path, SourceText Text)> files) =>
-    [
-        .. files.Where(f => IsCatalogue(f.Path))
-            .OrderBy(f => f.Path.Length == FileName.Length || f.Path[f.Path.Length - FileName.Length - 1] is '/' or '\\' ? 0 : 1)
-            .ThenByDescending(f => f.Path.Length)
-            .ThenBy(f => f.Path, StringComparer.Ordinal)
-            .Select(f => FromText(f.Text)),
-    ];
+        [
+            .. files
+                .Where(f => IsCatalogue(f.Path))
+                .OrderBy(f =>
+                    f.Path.Length == FileName.Length || f.Path[f.Path.Length - FileName.Length - 1] is '/' or '\\' ? 0 : 1
+                )
+                .ThenByDescending(f => f.Path.Length)
+                .ThenBy(f => f.Path, StringComparer.Ordinal)
+                .Select(f => FromText(f.Text)),
+        ];
 
     private void Topics(JsonValue root)
     {

@@ -20,11 +20,14 @@ internal sealed class OptionReader
     }
 
     public string? Text(string key) =>
-        (_tree is not null && _tree.TryGetValue(key, out var value)) || _global.TryGetValue(key, out value) ? NullIfBlank(value) : null;
+        (_tree is not null && _tree.TryGetValue(key, out var value)) || _global.TryGetValue(key, out value)
+            ? NullIfBlank(value)
+            : null;
 
     public string? BuildProperty(string name) => Text("build_property." + name);
 
-    public bool IsTrue(string buildProperty) => string.Equals(BuildProperty(buildProperty), "true", StringComparison.OrdinalIgnoreCase);
+    public bool IsTrue(string buildProperty) =>
+        string.Equals(BuildProperty(buildProperty), "true", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>The items of a list, or null when the key is not set.</summary>
     public IReadOnlyList<string>? List(string key) =>
@@ -50,8 +53,12 @@ internal sealed class OptionReader
 
     public T? Choice<T>(string key)
         where T : struct, Enum =>
-        Text(key) is { } text && Enum.TryParse<T>(text, ignoreCase: true, out var value) && Enum.IsDefined(typeof(T), value)
-            && !char.IsDigit(text[0]) ? value : null;
+        Text(key) is { } text
+        && Enum.TryParse<T>(text, ignoreCase: true, out var value)
+        && Enum.IsDefined(typeof(T), value)
+        && !char.IsDigit(text[0])
+            ? value
+            : null;
 
     private static string? NullIfBlank(string? value) => string.IsNullOrWhiteSpace(value) ? null : value!.Trim();
 }

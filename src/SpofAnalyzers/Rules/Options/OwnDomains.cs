@@ -6,11 +6,43 @@ internal static class OwnDomains
     /// <summary>First segments that name a layer or a platform and no owner.</summary>
     private static readonly HashSet<string> NoOwner = new(StringComparer.OrdinalIgnoreCase)
     {
-        "system", "microsoft", "google", "amazon", "azure", "api", "app", "web", "src", "server", "core", "common", "shared", "services",
-        "service", "application", "infrastructure", "domain", "project", "backend", "demo", "sample", "samples", "client", "tools", "test",
+        "system",
+        "microsoft",
+        "google",
+        "amazon",
+        "azure",
+        "api",
+        "app",
+        "web",
+        "src",
+        "server",
+        "core",
+        "common",
+        "shared",
+        "services",
+        "service",
+        "application",
+        "infrastructure",
+        "domain",
+        "project",
+        "backend",
+        "demo",
+        "sample",
+        "samples",
+        "client",
+        "tools",
+        "test",
     };
 
-    private static readonly string[] Forges = ["github.com", "gitlab.com", "bitbucket.org", "dev.azure.com", "visualstudio.com", "codeberg.org"];
+    private static readonly string[] Forges =
+    [
+        "github.com",
+        "gitlab.com",
+        "bitbucket.org",
+        "dev.azure.com",
+        "visualstudio.com",
+        "codeberg.org",
+    ];
 
     /// <summary>The domain of the repository or project URL and the first segment of the root namespace.</summary>
     public static IReadOnlyList<string> Infer(Compilation compilation, OptionReader options)
@@ -18,9 +50,12 @@ internal static class OwnDomains
         var domains = new List<string>();
         foreach (var property in new[] { "RepositoryUrl", "PackageProjectUrl" })
         {
-            if (options.BuildProperty(property) is { } url && UriText.Parse(url) is { Endpoints: [var endpoint, ..] }
+            if (
+                options.BuildProperty(property) is { } url
+                && UriText.Parse(url) is { Endpoints: [var endpoint, ..] }
                 && HostClassifier.Classify(endpoint.Host, HostContext.Empty).Class == HostClass.PublicName
-                && !Forges.Any(f => HostClassifier.IsOrEndsWith(endpoint.Host, f)))
+                && !Forges.Any(f => HostClassifier.IsOrEndsWith(endpoint.Host, f))
+            )
             {
                 domains.Add(HostClassifier.RegistrableDomain(endpoint.Host));
             }

@@ -5,17 +5,42 @@ internal static class ProjectShape
 {
     private static readonly HashSet<string> TestAssemblies = new(StringComparer.OrdinalIgnoreCase)
     {
-        "xunit.core", "xunit.v3.core", "nunit.framework", "Microsoft.VisualStudio.TestPlatform.TestFramework", "MSTest.TestFramework",
-        "Microsoft.VisualStudio.UnitTesting", "TUnit.Core", "Microsoft.TestPlatform.CoreUtilities", "BenchmarkDotNet", "testhost",
+        "xunit.core",
+        "xunit.v3.core",
+        "nunit.framework",
+        "Microsoft.VisualStudio.TestPlatform.TestFramework",
+        "MSTest.TestFramework",
+        "Microsoft.VisualStudio.UnitTesting",
+        "TUnit.Core",
+        "Microsoft.TestPlatform.CoreUtilities",
+        "BenchmarkDotNet",
+        "testhost",
     };
 
     private static readonly HashSet<string> ClientAssemblies = new(StringComparer.OrdinalIgnoreCase)
     {
-        "Microsoft.Maui", "Microsoft.Maui.Controls", "System.Windows.Forms", "PresentationFramework", "Avalonia.Base", "UnityEngine",
-        "Microsoft.AspNetCore.Components.WebAssembly", "Xamarin.Forms.Core", "Uno.UI", "Microsoft.WinUI",
+        "Microsoft.Maui",
+        "Microsoft.Maui.Controls",
+        "System.Windows.Forms",
+        "PresentationFramework",
+        "Avalonia.Base",
+        "UnityEngine",
+        "Microsoft.AspNetCore.Components.WebAssembly",
+        "Xamarin.Forms.Core",
+        "Uno.UI",
+        "Microsoft.WinUI",
     };
 
-    private static readonly string[] TestNames = [".Tests", ".Test", "UnitTests", "IntegrationTests", "FunctionalTests", ".Benchmarks", ".Benchmark"];
+    private static readonly string[] TestNames =
+    [
+        ".Tests",
+        ".Test",
+        "UnitTests",
+        "IntegrationTests",
+        "FunctionalTests",
+        ".Benchmarks",
+        ".Benchmark",
+    ];
 
     public static bool IsTest(Compilation compilation, OptionReader options) =>
         options.IsTrue("IsTestProject")
@@ -30,10 +55,14 @@ internal static class ProjectShape
         }
 
         var output = options.BuildProperty("OutputType");
-        if (compilation.Options.OutputKind == OutputKind.WindowsApplication
+        if (
+            compilation.Options.OutputKind == OutputKind.WindowsApplication
             || string.Equals(output, "WinExe", StringComparison.OrdinalIgnoreCase)
-            || options.IsTrue("UseMaui") || options.IsTrue("UseWPF") || options.IsTrue("UseWindowsForms")
-            || compilation.ReferencedAssemblyNames.Any(r => ClientAssemblies.Contains(r.Name)))
+            || options.IsTrue("UseMaui")
+            || options.IsTrue("UseWPF")
+            || options.IsTrue("UseWindowsForms")
+            || compilation.ReferencedAssemblyNames.Any(r => ClientAssemblies.Contains(r.Name))
+        )
         {
             return ApplicationKind.Client;
         }
@@ -44,7 +73,12 @@ internal static class ProjectShape
         }
 
         var isHosted = compilation.ReferencedAssemblyNames.Any(r =>
-            r.Name is "Microsoft.Extensions.Hosting" or "Microsoft.AspNetCore" or "Microsoft.AspNetCore.Hosting" or "Microsoft.Azure.Functions.Worker");
+            r.Name
+                is "Microsoft.Extensions.Hosting"
+                    or "Microsoft.AspNetCore"
+                    or "Microsoft.AspNetCore.Hosting"
+                    or "Microsoft.Azure.Functions.Worker"
+        );
         return isHosted ? ApplicationKind.Server : ApplicationKind.Tool;
     }
 
@@ -53,7 +87,13 @@ internal static class ProjectShape
     /// container, or the client of a store. What is packed for others is no layer.
     /// </summary>
     public static bool IsLayer(Compilation compilation, OptionReader options) =>
-        options.Choice<ApplicationKind>(OptionKeys.ApplicationKind) is null && !options.IsTrue("GeneratePackageOnBuild")
-        && compilation.ReferencedAssemblyNames.Any(r => r.Name == "Microsoft.Extensions.DependencyInjection.Abstractions"
-            || (!r.Name.StartsWith("System.", StringComparison.Ordinal) && LibraryTable.Rows.Any(l => l.Clients.Length > 0 && l.Owns(r.Name))));
+        options.Choice<ApplicationKind>(OptionKeys.ApplicationKind) is null
+        && !options.IsTrue("GeneratePackageOnBuild")
+        && compilation.ReferencedAssemblyNames.Any(r =>
+            r.Name == "Microsoft.Extensions.DependencyInjection.Abstractions"
+            || (
+                !r.Name.StartsWith("System.", StringComparison.Ordinal)
+                && LibraryTable.Rows.Any(l => l.Clients.Length > 0 && l.Owns(r.Name))
+            )
+        );
 }

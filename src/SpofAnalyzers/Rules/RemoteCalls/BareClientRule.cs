@@ -10,40 +10,89 @@ internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRu
 {
     /// <summary>What sets a client up and protects no call.</summary>
     private static readonly string[] Harmless =
-        ["AddServiceDiscovery", "UseServiceDiscovery", "ConfigureHttpClient", "SetHandlerLifetime", "RemoveAllLoggers", "AddDefaultLogger", "AddHeaderPropagation", "RedactLoggedHeaders"];
+    [
+        "AddServiceDiscovery",
+        "UseServiceDiscovery",
+        "ConfigureHttpClient",
+        "SetHandlerLifetime",
+        "RemoveAllLoggers",
+        "AddDefaultLogger",
+        "AddHeaderPropagation",
+        "RedactLoggedHeaders",
+    ];
 
     /// <summary>What no rule judges takes part in the system all the same, where its confidence counts.</summary>
     public override IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context) =>
         JudgeClients(facts.Clients.Where(c => c.IsJudged), context, CancellationToken.None);
 
-    public override IEnumerable<RuleFinding> JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        JudgeClients(HttpFacts.IntroducedBy(operation, context, cancellationToken), context, cancellationToken);
+    public override IEnumerable<RuleFinding> JudgeOperation(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => JudgeClients(HttpFacts.IntroducedBy(operation, context, cancellationToken), context, cancellationToken);
 
     /// <summary>What the rule says about a call whose failure reaches its caller; null when it goes to someone else.</summary>
-    protected abstract RuleFinding? JudgeCall(ClientFact client, CallSite call, FactContext context, CancellationToken cancellationToken);
+    protected abstract RuleFinding? JudgeCall(
+        ClientFact client,
+        CallSite call,
+        FactContext context,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>A finding whose message takes the client, the destination, the call, and what is not known.</summary>
     protected RuleFinding About(ClientFact client, CallSite call, string destination, string fix, FactContext context)
     {
-        var method = call.Passes.Count > 0 ? $"{call.Method}, whose {call.Failure.Name} passes the catch around it," : call.Method;
-        return Finding(client.Location, fix, client.Name, destination, method, IsOpen(client, context) ? ", unless the program gives one to all clients" : "")
+        var method =
+            call.Passes.Count > 0 ? $"{call.Method}, whose {call.Failure.Name} passes the catch around it," : call.Method;
+        return Finding(
+                client.Location,
+                fix,
+                client.Name,
+                destination,
+                method,
+                IsOpen(client, context) ? ", unless the program gives one to all clients" : ""
+            )
             .AlsoAt(client.Registration is { } registration ? [registration, call.Location] : [call.Location])
-            .With("dependencyKind", client.IsGrpc ? "grpc" : "http").With("clientName", client.Name).With("configKey", call.AddressWith(client).Key);
+            .With("dependencyKind", client.IsGrpc ? "grpc" : "http")
+            .With("clientName", client.Name)
+            .With("configKey", call.AddressWith(client).Key);
     }
 
     /// <summary>True where a program that is out of sight may protect the client.</summary>
     protected static bool IsOpen(ClientFact client, FactContext context) => client.TakesDefaults && context.Options.IsLayer;
 
-    private IEnumerable<RuleFinding> JudgeClients(IEnumerable<ClientFact> clients, FactContext context, CancellationToken cancellationToken) =>
-        clients.Where(c => AppliesTo(context) && !c.IsDevelopmentOnly && c.Use != ClientUse.Nowhere && !c.Resilience.IsPresentOrUnknown)
+    private IEnumerable<RuleFinding> JudgeClients(
+        IEnumerable<ClientFact> clients,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        clients
+            .Where(c =>
+                AppliesTo(context) && !c.IsDevelopmentOnly && c.Use != ClientUse.Nowhere && !c.Resilience.IsPresentOrUnknown
+            )
             .Where(c => !c.TakesDefaults || !HaveUsersDefaults(context, cancellationToken))
-            .SelectMany(client => client.Calls.Where(c => c is { IsPiped: false, IsAlternative: false, Outcome: CallOutcome.Propagates or CallOutcome.Rethrows })
-                .Select(c => JudgeCall(client, c, context, cancellationToken)).OfType<RuleFinding>().OrderByDescending(f => f.Severity).Take(1));
+            .SelectMany(client =>
+                client
+                    .Calls.Where(c =>
+                        c is { IsPiped: false, IsAlternative: false, Outcome: CallOutcome.Propagates or CallOutcome.Rethrows }
+                    )
+                    .Select(c => JudgeCall(client, c, context, cancellationToken))
+                    .OfType<RuleFinding>()
+                    .OrderByDescending(f => f.Severity)
+                    .Take(1)
+            );
 
     /// <summary>True for a library whose programs may give resilience to all clients of the factory.</summary>
     private static bool HaveUsersDefaults(FactContext context, CancellationToken cancellationToken) =>
         context.Sources.Users.Count > 0
-        && context.Sources.Others.SelectMany(c => c.SyntaxTrees).SelectMany(t => NameMentions.MentionsOfName("ConfigureHttpClientDefaults", t, cancellationToken))
-            .Any(name => TreeNames.InvocationOf(name)?.ArgumentList.Arguments is not [{ Expression: LambdaExpressionSyntax setup }]
-                || setup.Body.DescendantNodesAndSelf(n => n is not ArgumentListSyntax).OfType<InvocationExpressionSyntax>().Any(c => !Harmless.Contains(TreeNames.NameOf(c))));
+        && context
+            .Sources.Others.SelectMany(c => c.SyntaxTrees)
+            .SelectMany(t => NameMentions.MentionsOfName("ConfigureHttpClientDefaults", t, cancellationToken))
+            .Any(name =>
+                TreeNames.InvocationOf(name)?.ArgumentList.Arguments is not [{ Expression: LambdaExpressionSyntax setup }]
+                || setup
+                    .Body.DescendantNodesAndSelf(n => n is not ArgumentListSyntax)
+                    .OfType<InvocationExpressionSyntax>()
+                    .Any(c => !Harmless.Contains(TreeNames.NameOf(c)))
+            );
 }

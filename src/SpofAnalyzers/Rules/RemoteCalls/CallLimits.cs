@@ -11,9 +11,12 @@ internal static class CallLimits
         CallSite? unlimited = null;
         foreach (var site in client.Calls)
         {
-            if (site.Location.SourceTree is not { } tree
+            if (
+                site.Location.SourceTree is not { } tree
                 || tree.GetText(cancellationToken).ToString().IndexOf("event-stream", StringComparison.OrdinalIgnoreCase) >= 0
-                || At(site, context, cancellationToken) is not { } call || Streams(call))
+                || At(site, context, cancellationToken) is not { } call
+                || Streams(call)
+            )
             {
                 return null;
             }
@@ -29,8 +32,13 @@ internal static class CallLimits
 
     /// <summary>The call of a site; null when it has no source.</summary>
     public static IInvocationOperation? At(CallSite site, FactContext context, CancellationToken cancellationToken) =>
-        site.Location.SourceTree?.GetRoot(cancellationToken).FindNode(site.Location.SourceSpan, getInnermostNodeForTie: true).FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } syntax
-            ? SourceBodies.BodiesInCompilation(context).At(syntax, cancellationToken) as IInvocationOperation : null;
+        site
+            .Location.SourceTree?.GetRoot(cancellationToken)
+            .FindNode(site.Location.SourceSpan, getInnermostNodeForTie: true)
+            .FirstAncestorOrSelf<InvocationExpressionSyntax>()
+            is { } syntax
+            ? SourceBodies.BodiesInCompilation(context).At(syntax, cancellationToken) as IInvocationOperation
+            : null;
 
     private static bool Streams(IInvocationOperation call) =>
         call.TargetMethod.Name is "GetStreamAsync" or "GetByteArrayAsync" or "GetFromJsonAsAsyncEnumerable"
@@ -38,6 +46,8 @@ internal static class CallLimits
 
     private static bool IsLimited(IInvocationOperation call) =>
         call.User() is IInvocationOperation { TargetMethod.Name: "WaitAsync" }
-        || call.Arguments.Any(a => a is { ArgumentKind: ArgumentKind.Explicit, Parameter.Type.Name: "CancellationToken" }
-            && a.Value.Core() is not (IPropertyReferenceOperation { Property.Name: "None" } or IDefaultValueOperation));
+        || call.Arguments.Any(a =>
+            a is { ArgumentKind: ArgumentKind.Explicit, Parameter.Type.Name: "CancellationToken" }
+            && a.Value.Core() is not (IPropertyReferenceOperation { Property.Name: "None" } or IDefaultValueOperation)
+        );
 }

@@ -11,44 +11,71 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
 
     /// <summary>The methods that connect at once, by name.</summary>
     public static ILookup<string, (string Type, Server Server)> Opening { get; } =
-        (from library in LibraryTable.Rows from words in library.Opens.Select(o => o.Split(' ')) from name in words.Skip(1) select (name, Type: words[0], library.Server))
-        .ToLookup(o => o.name, o => (o.Type, o.Server));
+        (
+            from library in LibraryTable.Rows
+            from words in library.Opens.Select(o => o.Split(' '))
+            from name in words.Skip(1)
+            select (name, Type: words[0], library.Server)
+        ).ToLookup(o => o.name, o => (o.Type, o.Server));
 
     /// <summary>What a call connects or sends to, as a person would say it; null for all others.</summary>
     public static string? Needed(IInvocationOperation call, FactContext context) =>
         HttpMethods.IsCall(call, context) ? "the other service" : Needed(call.TargetMethod, context);
 
     public static string? Needed(IMethodSymbol method, FactContext context) =>
-        method.ContainingType.Name != "SqliteConnection" && Opening[method.Name].FirstOrDefault(o => context.IsOrInherits(method.ContainingType, o.Type)).Server is { } server
-            ? server == Server.Database ? "the database" : server.Product
+        method.ContainingType.Name != "SqliteConnection"
+        && Opening[method.Name].FirstOrDefault(o => context.IsOrInherits(method.ContainingType, o.Type)).Server is { } server
+            ? server == Server.Database
+                ? "the database"
+                : server.Product
             : null;
 
     /// <summary>The first such call in the code; null where none is seen.</summary>
     public IInvocationOperation? FailingIn(IOperation code) => FailingIn(code, MaxHops);
 
     private IInvocationOperation? FailingIn(IOperation code, int hops) =>
-        code.InThisFunction().OfType<IInvocationOperation>().Select(call => FailingAt(call, hops)).FirstOrDefault(found => found is not null);
+        code.InThisFunction()
+            .OfType<IInvocationOperation>()
+            .Select(call => FailingAt(call, hops))
+            .FirstOrDefault(found => found is not null);
 
     private IInvocationOperation? FailingAt(IInvocationOperation call, int hops)
     {
         var isRemote = Needed(call, context) is not null || AsksServer(call);
         var isOurs = hops > 0 && !call.TargetMethod.DeclaringSyntaxReferences.IsEmpty;
-        if (!(isRemote || isOurs) || DevelopmentOnly.Covers(call) || Substitutes.Cover(call, context, cancellationToken)
-            || CallProtection.ProtectionOfCall(call, context, cancellationToken) is not { Outcome: CallOutcome.Propagates or CallOutcome.Rethrows, IsPiped: false })
+        if (
+            !(isRemote || isOurs)
+            || DevelopmentOnly.Covers(call)
+            || Substitutes.Cover(call, context, cancellationToken)
+            || CallProtection.ProtectionOfCall(call, context, cancellationToken)
+                is not { Outcome: CallOutcome.Propagates or CallOutcome.Rethrows, IsPiped: false }
+        )
         {
             return null;
         }
 
         return isRemote ? call
-            : _seen.Add(call.TargetMethod) && SourceBodies.BodiesInCompilation(context).BodyThatRuns(call.TargetMethod, cancellationToken) is { } body ? FailingIn(body, hops - 1)
+            : _seen.Add(call.TargetMethod)
+            && SourceBodies.BodiesInCompilation(context).BodyThatRuns(call.TargetMethod, cancellationToken) is { } body
+                ? FailingIn(body, hops - 1)
             : null;
     }
 
     /// <summary>True for what the table of libraries knows to need its server. Clients that fetch work wait for theirs.</summary>
     private static bool AsksServer(IInvocationOperation call) =>
-        call.TargetMethod is { DeclaringSyntaxReferences.IsEmpty: true, Name: var name, ContainingType: var owner, ContainingAssembly.Name: var assembly }
-        && (owner.Name is "DbContext" or "DbSet" or "EntityFrameworkQueryableExtensions"
-            ? LibraryTable.CallsOfContext(owner.Name).Include(owner.Name, name)
-            : call.Receiver()?.Type?.Name is { } receiver
-                && LibraryTable.Rows.Any(l => l.Calls is { } calls && calls.Include(receiver, name) && !calls.Fetches.Contains(name) && l.Owns(assembly)));
+        call.TargetMethod
+            is {
+                DeclaringSyntaxReferences.IsEmpty: true,
+                Name: var name,
+                ContainingType: var owner,
+                ContainingAssembly.Name: var assembly
+            }
+        && (
+            owner.Name is "DbContext" or "DbSet" or "EntityFrameworkQueryableExtensions"
+                ? LibraryTable.CallsOfContext(owner.Name).Include(owner.Name, name)
+                : call.Receiver()?.Type?.Name is { } receiver
+                    && LibraryTable.Rows.Any(l =>
+                        l.Calls is { } calls && calls.Include(receiver, name) && !calls.Fetches.Contains(name) && l.Owns(assembly)
+                    )
+        );
 }

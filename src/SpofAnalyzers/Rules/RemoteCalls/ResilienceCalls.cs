@@ -14,11 +14,14 @@ internal static class ResilienceCalls
 
     public static IReadOnlyList<string> Names { get; } = [StandardHandler, HedgingHandler, OwnHandler, Policy, TransientPolicy];
 
-    public static IReadOnlyList<string> Assemblies { get; } = ["Microsoft.Extensions.Http.Resilience", "Microsoft.Extensions.Http.Polly"];
+    public static IReadOnlyList<string> Assemblies { get; } =
+    ["Microsoft.Extensions.Http.Resilience", "Microsoft.Extensions.Http.Polly"];
 
     public static bool Is(IInvocationOperation call, FactContext context) =>
-        context.Is(call.TargetMethod.ContainingType, ResilienceExtensions) || context.Is(call.TargetMethod.ContainingType, PollyExtensions);
+        context.Is(call.TargetMethod.ContainingType, ResilienceExtensions)
+        || context.Is(call.TargetMethod.ContainingType, PollyExtensions);
 
     /// <summary>Central set-ups stand in libraries of their own, so rules about chains judge those too.</summary>
-    public static bool AppliesTo(FactContext context) => context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Library;
+    public static bool AppliesTo(FactContext context) =>
+        context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Library;
 }

@@ -8,28 +8,50 @@ internal static class RetryLayers
     private const int MaxHops = 3;
 
     public static bool RepeatsFailures(HandlerStep step, FactContext context, CancellationToken cancellationToken) =>
-        step.Repeats && ResilienceCalls.Is(step.Call, context) && step.Method switch
+        step.Repeats
+        && ResilienceCalls.Is(step.Call, context)
+        && step.Method switch
         {
-            ResilienceCalls.StandardHandler or ResilienceCalls.HedgingHandler or ResilienceCalls.OwnHandler => !ChoosesFailures(step.Call, context, cancellationToken),
+            ResilienceCalls.StandardHandler or ResilienceCalls.HedgingHandler or ResilienceCalls.OwnHandler => !ChoosesFailures(
+                step.Call,
+                context,
+                cancellationToken
+            ),
             ResilienceCalls.TransientPolicy => true,
             ResilienceCalls.Policy => step.Call.Arguments.FirstOrDefault(a => a.Parameter?.Ordinal == 1)?.Value is { } policy
-                && !DependsOnRequest(policy) && HandlesTransient(policy, MaxHops, context, cancellationToken),
+                && !DependsOnRequest(policy)
+                && HandlesTransient(policy, MaxHops, context, cancellationToken),
             _ => false,
         };
 
     /// <summary>True when the options leave out requests by their method.</summary>
     public static bool ChoosesMethods(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        Options(call, context, cancellationToken).Any(o => o.Descendants().OfType<IInvocationOperation>().Any(i =>
-            i.TargetMethod.Name.StartsWith("DisableFor", StringComparison.Ordinal) || i.TargetMethod.Name == "GetRequestMessage"));
+        Options(call, context, cancellationToken)
+            .Any(o =>
+                o.Descendants()
+                    .OfType<IInvocationOperation>()
+                    .Any(i =>
+                        i.TargetMethod.Name.StartsWith("DisableFor", StringComparison.Ordinal)
+                        || i.TargetMethod.Name == "GetRequestMessage"
+                    )
+            );
 
     /// <summary>True when the options say themselves what is a failure.</summary>
     private static bool ChoosesFailures(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         Options(call, context, cancellationToken).Any(o => o.AssignmentsTo("ShouldHandle").Any());
 
     /// <summary>Bodies of the delegates that the call, and what is chained to it, are given.</summary>
-    private static IEnumerable<IOperation> Options(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private static IEnumerable<IOperation> Options(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        for (IOperation? link = call; link is IInvocationOperation invocation; link = link.User() is IArgumentOperation { Parent: IInvocationOperation next } ? next : link.User())
+        for (
+            IOperation? link = call;
+            link is IInvocationOperation invocation;
+            link = link.User() is IArgumentOperation { Parent: IInvocationOperation next } ? next : link.User()
+        )
         {
             foreach (var argument in invocation.Arguments.Where(a => a.Parameter is { Ordinal: > 0 }))
             {
@@ -56,11 +78,18 @@ internal static class RetryLayers
         {
             var isTransient = operation switch
             {
-                IInvocationOperation { TargetMethod: { Name: "HandleTransientHttpError" } method } => method.ContainingType.IsInNamespace("Polly"),
-                IInvocationOperation call => sources.BodyOfMethod(call.TargetMethod, cancellationToken) is { } body && HandlesTransient(body, hops - 1, context, cancellationToken),
-                IMethodReferenceOperation method => sources.BodyOfMethod(method.Method, cancellationToken) is { } body && HandlesTransient(body, hops - 1, context, cancellationToken),
-                ILocalReferenceOperation local => sources.Values(local.Local, cancellationToken).Any(v => HandlesTransient(v, hops - 1, context, cancellationToken)),
-                IFieldReferenceOperation field => sources.Values(field.Field, cancellationToken).Any(v => HandlesTransient(v, hops - 1, context, cancellationToken)),
+                IInvocationOperation { TargetMethod: { Name: "HandleTransientHttpError" } method } =>
+                    method.ContainingType.IsInNamespace("Polly"),
+                IInvocationOperation call => sources.BodyOfMethod(call.TargetMethod, cancellationToken) is { } body
+                    && HandlesTransient(body, hops - 1, context, cancellationToken),
+                IMethodReferenceOperation method => sources.BodyOfMethod(method.Method, cancellationToken) is { } body
+                    && HandlesTransient(body, hops - 1, context, cancellationToken),
+                ILocalReferenceOperation local => sources
+                    .Values(local.Local, cancellationToken)
+                    .Any(v => HandlesTransient(v, hops - 1, context, cancellationToken)),
+                IFieldReferenceOperation field => sources
+                    .Values(field.Field, cancellationToken)
+                    .Any(v => HandlesTransient(v, hops - 1, context, cancellationToken)),
                 _ => false,
             };
             if (isTransient)

@@ -12,13 +12,22 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
 {
     private const int MaxHops = 4;
 
-    private static readonly string[] BackgroundInterfaces = ["IHostedService", .. PassingCalls.Consumers, "ICapSubscribe", "IJob", "IInvocable"];
+    private static readonly string[] BackgroundInterfaces =
+    [
+        "IHostedService",
+        .. PassingCalls.Consumers,
+        "ICapSubscribe",
+        "IJob",
+        "IInvocable",
+    ];
 
-    public static RetryUse RetriesOfPolicy(IOperation policy, FactContext context, CancellationToken cancellationToken) => RetriesOfPolicy(policy, context, MaxHops, cancellationToken);
+    public static RetryUse RetriesOfPolicy(IOperation policy, FactContext context, CancellationToken cancellationToken) =>
+        RetriesOfPolicy(policy, context, MaxHops, cancellationToken);
 
     /// <summary>True where no request waits for the operation.</summary>
     public static bool IsInBackground(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        IsBackgroundType(operation.EnclosingSymbol()?.ContainingType) || CodePhase.PhaseOfOperation(operation, context, cancellationToken) != UsePhase.Request;
+        IsBackgroundType(operation.EnclosingSymbol()?.ContainingType)
+        || CodePhase.PhaseOfOperation(operation, context, cancellationToken) != UsePhase.Request;
 
     private static RetryUse RetriesOfPolicy(IOperation policy, FactContext context, int hops, CancellationToken cancellationToken)
     {
@@ -30,14 +39,17 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
 
         switch (outermost.User())
         {
-            case IInvocationOperation { TargetMethod: { Name: var name } } execution when name.StartsWith("Execute", StringComparison.Ordinal):
+            case IInvocationOperation { TargetMethod: { Name: var name } } execution
+                when name.StartsWith("Execute", StringComparison.Ordinal):
                 return new(true, IsInBackground(execution, context, cancellationToken), false, null);
             case IArgumentOperation { Parent: IInvocationOperation receiver }:
                 return OfReceiver(receiver, context, cancellationToken);
             case IReturnOperation { Parent: IBlockOperation { Parent: IAnonymousFunctionOperation lambda } }:
                 return lambda.ReceivingCall() is { } taker ? OfReceiver(taker, context, cancellationToken) : Defined(policy);
-            case IReturnOperation when hops > 0 && SourceBodies.BodiesInCompilation(context).EnclosingMethod(policy, cancellationToken) is { } method
-                && MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is { } call:
+            case IReturnOperation
+                when hops > 0
+                    && SourceBodies.BodiesInCompilation(context).EnclosingMethod(policy, cancellationToken) is { } method
+                    && MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is { } call:
                 return RetriesOfPolicy(call, context, hops - 1, cancellationToken);
             case IVariableInitializerOperation { Parent: IVariableDeclaratorOperation { Symbol: var local } }:
                 return OfLocal(local, outermost, context, hops, cancellationToken);
@@ -56,19 +68,34 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
         }
 
         var client = HttpFacts.OfCompilation(context, cancellationToken).HandledBy(receiver).FirstOrDefault();
-        var isBackground = client is { Calls.Count: > 0 }
-            && client.Calls.All(c => CallLimits.At(c, context, cancellationToken) is { } call && IsInBackground(call, context, cancellationToken));
+        var isBackground =
+            client is { Calls.Count: > 0 }
+            && client.Calls.All(c =>
+                CallLimits.At(c, context, cancellationToken) is { } call && IsInBackground(call, context, cancellationToken)
+            );
         return new(true, isBackground, client?.Resilience.HasCircuitBreaker == true, client?.Name);
     }
 
-    private static RetryUse OfLocal(ILocalSymbol local, IOperation origin, FactContext context, int hops, CancellationToken cancellationToken)
+    private static RetryUse OfLocal(
+        ILocalSymbol local,
+        IOperation origin,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    )
     {
-        var uses = origin.Root().Descendants().OfType<ILocalReferenceOperation>().Where(r => SymbolEqualityComparer.Default.Equals(r.Local, local)).ToList();
+        var uses = origin
+            .Root()
+            .Descendants()
+            .OfType<ILocalReferenceOperation>()
+            .Where(r => SymbolEqualityComparer.Default.Equals(r.Local, local))
+            .ToList();
         return hops == 0 || uses.Count == 0 ? Defined(origin) : RetriesOfPolicy(uses[0], context, hops - 1, cancellationToken);
     }
 
     /// <summary>Kept for others: who executes it is not known, unless its type only works in the background.</summary>
-    private static RetryUse Defined(IOperation policy) => new(false, IsBackgroundType(policy.EnclosingSymbol()?.ContainingType), false, null);
+    private static RetryUse Defined(IOperation policy) =>
+        new(false, IsBackgroundType(policy.EnclosingSymbol()?.ContainingType), false, null);
 
     private static bool IsBackgroundType(INamedTypeSymbol? type) =>
         CodePhase.IsHosted(type) || type?.AllInterfaces.Any(i => Array.IndexOf(BackgroundInterfaces, i.Name) >= 0) == true;
@@ -86,8 +113,15 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
             }
 
             var link = user is IArgumentOperation { Parent: IInvocationOperation taker } ? taker : user as IInvocationOperation;
-            if (link is null || !link.TargetMethod.ContainingType.IsInNamespace("Polly")
-                || !(link.TargetMethod.Name.StartsWith("Wrap", StringComparison.Ordinal) || link.TargetMethod.Name.StartsWith("As", StringComparison.Ordinal) || link.TargetMethod.Name == "WithPolicyKey"))
+            if (
+                link is null
+                || !link.TargetMethod.ContainingType.IsInNamespace("Polly")
+                || !(
+                    link.TargetMethod.Name.StartsWith("Wrap", StringComparison.Ordinal)
+                    || link.TargetMethod.Name.StartsWith("As", StringComparison.Ordinal)
+                    || link.TargetMethod.Name == "WithPolicyKey"
+                )
+            )
             {
                 return at;
             }
@@ -97,7 +131,8 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
     }
 
     private static bool MayBeBounded(IOperation outermost, FactContext context, CancellationToken cancellationToken) =>
-        outermost is IInvocationOperation { TargetMethod.Name: var name } && name.StartsWith("Wrap", StringComparison.Ordinal)
+        outermost is IInvocationOperation { TargetMethod.Name: var name }
+        && name.StartsWith("Wrap", StringComparison.Ordinal)
         && PolicyReader.Read(outermost, context, cancellationToken) is not { HasCircuitBreaker: false, HasTimeout: false };
 
     private static IAnonymousFunctionOperation? EnclosingLambda(IOperation operation)

@@ -3,13 +3,21 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Vendors, by the first part of their namespace, whose clients are called inside of a policy or pipeline somewhere in the compilation.</summary>
 internal sealed class SdkPipelines
 {
-    private static readonly string[] Executions = ["Execute", "ExecuteAsync", "ExecuteAndCapture", "ExecuteAndCaptureAsync", "ExecuteOutcomeAsync"];
+    private static readonly string[] Executions =
+    [
+        "Execute",
+        "ExecuteAsync",
+        "ExecuteAndCapture",
+        "ExecuteAndCaptureAsync",
+        "ExecuteOutcomeAsync",
+    ];
 
     private readonly HashSet<string> _roots;
 
     private SdkPipelines(HashSet<string> roots) => _roots = roots;
 
-    public static SdkPipelines PipelinesInCompilation(FactContext context, CancellationToken cancellationToken) => context.GetOrCreate(c => Find(c, cancellationToken));
+    public static SdkPipelines PipelinesInCompilation(FactContext context, CancellationToken cancellationToken) =>
+        context.GetOrCreate(c => Find(c, cancellationToken));
 
     public bool Contains(string root) => _roots.Contains(root);
 
@@ -19,9 +27,16 @@ internal sealed class SdkPipelines
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
             var summary = TreeSummary.SummaryOfFile(tree, cancellationToken);
-            foreach (var syntax in Executions.Where(summary.MayMention).SelectMany(e => TreeNames.NamesInFile(tree, cancellationToken).Calls(e)))
+            foreach (
+                var syntax in Executions
+                    .Where(summary.MayMention)
+                    .SelectMany(e => TreeNames.NamesInFile(tree, cancellationToken).Calls(e))
+            )
             {
-                if (context.Model(tree).GetOperation(syntax, cancellationToken) is IInvocationOperation execution && execution.TargetMethod.ContainingType.IsInNamespace("Polly"))
+                if (
+                    context.Model(tree).GetOperation(syntax, cancellationToken) is IInvocationOperation execution
+                    && execution.TargetMethod.ContainingType.IsInNamespace("Polly")
+                )
                 {
                     foreach (var argument in execution.Arguments)
                     {
@@ -37,7 +52,13 @@ internal sealed class SdkPipelines
         return new(roots);
     }
 
-    private static void Take(IOperation body, HashSet<string> roots, FactContext context, int hops, CancellationToken cancellationToken)
+    private static void Take(
+        IOperation body,
+        HashSet<string> roots,
+        FactContext context,
+        int hops,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var call in body.Descendants().OfType<IInvocationOperation>())
         {
@@ -49,7 +70,10 @@ internal sealed class SdkPipelines
                 }
             }
 
-            if (hops > 0 && SourceBodies.BodiesInCompilation(context).BodyOfMethod(call.TargetMethod, cancellationToken) is { } inner)
+            if (
+                hops > 0
+                && SourceBodies.BodiesInCompilation(context).BodyOfMethod(call.TargetMethod, cancellationToken) is { } inner
+            )
             {
                 Take(inner, roots, context, hops - 1, cancellationToken);
             }

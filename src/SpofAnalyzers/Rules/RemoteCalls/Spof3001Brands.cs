@@ -5,19 +5,39 @@ internal static class Spof3001Brands
 {
     private static readonly (string Name, string Category)[] Brands =
     [
-        ("Stripe", "payments"), ("PayPal", "payments"), ("Braintree", "payments"), ("Adyen", "payments"), ("Mollie", "payments"),
-        ("Razorpay", "payments"), ("Klarna", "payments"), ("GoCardless", "payments"),
-        ("Auth0", "identity"), ("Okta", "identity"),
-        ("SendGrid", "email"), ("Mailgun", "email"), ("Postmark", "email"),
-        ("Twilio", "messaging"), ("Clickatell", "messaging"),
-        ("OpenAI", "ai"), ("Anthropic", "ai"), ("Mistral", "ai"), ("Cohere", "ai"),
-        ("Mapbox", "maps"), ("GoogleMaps", "maps"), ("Nominatim", "maps"),
+        ("Stripe", "payments"),
+        ("PayPal", "payments"),
+        ("Braintree", "payments"),
+        ("Adyen", "payments"),
+        ("Mollie", "payments"),
+        ("Razorpay", "payments"),
+        ("Klarna", "payments"),
+        ("GoCardless", "payments"),
+        ("Auth0", "identity"),
+        ("Okta", "identity"),
+        ("SendGrid", "email"),
+        ("Mailgun", "email"),
+        ("Postmark", "email"),
+        ("Twilio", "messaging"),
+        ("Clickatell", "messaging"),
+        ("OpenAI", "ai"),
+        ("Anthropic", "ai"),
+        ("Mistral", "ai"),
+        ("Cohere", "ai"),
+        ("Mapbox", "maps"),
+        ("GoogleMaps", "maps"),
+        ("Nominatim", "maps"),
         ("GitHub", "source"),
-        ("Slack", "chat"), ("Discord", "chat"), ("Telegram", "chat"),
+        ("Slack", "chat"),
+        ("Discord", "chat"),
+        ("Telegram", "chat"),
         ("OpenExchangeRates", "finance"),
-        ("Cloudflare", "cdn"), ("Fastly", "cdn"),
-        ("Algolia", "search"), ("Contentful", "search"),
-        ("Avalara", "compliance"), ("AvaTax", "compliance"),
+        ("Cloudflare", "cdn"),
+        ("Fastly", "cdn"),
+        ("Algolia", "search"),
+        ("Contentful", "search"),
+        ("Avalara", "compliance"),
+        ("AvaTax", "compliance"),
     ];
 
     /// <summary>The first brand that stands in the name as words of its own; null when there is none.</summary>
@@ -37,9 +57,13 @@ internal static class Spof3001Brands
         return null;
     }
 
-    private static int IndexOf(string name, string brand, int start) => name.IndexOf(brand, start, StringComparison.OrdinalIgnoreCase);
+    private static int IndexOf(string name, string brand, int start) =>
+        name.IndexOf(brand, start, StringComparison.OrdinalIgnoreCase);
 
-    private static bool StartsWord(string name, int at) => at == 0 || !char.IsLetter(name[at - 1]) || (char.IsUpper(name[at]) && char.IsLower(name[at - 1]))
+    private static bool StartsWord(string name, int at) =>
+        at == 0
+        || !char.IsLetter(name[at - 1])
+        || (char.IsUpper(name[at]) && char.IsLower(name[at - 1]))
         || (name[at - 1] == 'I' && at == 1);
 
     private static bool EndsWord(string name, int end) => end == name.Length || !char.IsLower(name[end]);

@@ -22,7 +22,9 @@ internal sealed record Spof3001Destination(string? Host, string? Category, bool 
         }
 
         // What the settings say counts before the default that the code carries.
-        var stated = address is { Source: AddressSource.ConfigurationKey, Key: { } setting } ? context.Configuration.Lookup(setting) : [];
+        var stated = address is { Source: AddressSource.ConfigurationKey, Key: { } setting }
+            ? context.Configuration.Lookup(setting)
+            : [];
         foreach (var text in stated.Select(s => s.Value).Append(address.Text ?? ""))
         {
             if (HostOf(text) is not null)
@@ -45,8 +47,18 @@ internal sealed record Spof3001Destination(string? Host, string? Category, bool 
         return verdict switch
         {
             { Category: KnownHosts.Telemetry } => null,
-            { Class: HostClass.Saas, Category: { } category } => new(endpoint.Host, category, true, $"'{endpoint.Host}' ({category})"),
-            { Class: HostClass.PublicName } when !HostOwner.IsLikely(endpoint.Host, context) => new(endpoint.Host, null, false, $"'{endpoint.Host}'"),
+            { Class: HostClass.Saas, Category: { } category } => new(
+                endpoint.Host,
+                category,
+                true,
+                $"'{endpoint.Host}' ({category})"
+            ),
+            { Class: HostClass.PublicName } when !HostOwner.IsLikely(endpoint.Host, context) => new(
+                endpoint.Host,
+                null,
+                false,
+                $"'{endpoint.Host}'"
+            ),
             _ => null,
         };
     }

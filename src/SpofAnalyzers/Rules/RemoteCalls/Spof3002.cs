@@ -10,14 +10,18 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3002() : OperationRule(Rule)
 {
-    private const string CatchMore = "Catch Polly's ExecutionRejectedException too: the base of what the timeout and the open circuit breaker throw.";
-    private const string Fix = "Add a fallback: a second provider behind the same interface, a queue that charges later, the last answer that is known, or a reduced service.";
+    private const string CatchMore =
+        "Catch Polly's ExecutionRejectedException too: the base of what the timeout and the open circuit breaker throw.";
+    private const string Fix =
+        "Add a fallback: a second provider behind the same interface, a queue that charges later, the last answer that is known, or a reduced service.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF3002", DiagnosticSeverity.Info,
+        "SPOF3002",
+        DiagnosticSeverity.Info,
         "Critical third-party call has no fallback",
         "Client '{0}' of {1} retries, but has no fallback{3}: while that stays away, {2} fails; a second provider, a queue, a cached or a reduced answer would take over",
-        "Retries end. What happens when a payments or identity provider is away for an hour is decided by the fallback.");
+        "Retries end. What happens when a payments or identity provider is away for an hour is decided by the fallback."
+    );
 
     public override IReadOnlyList<string> Calls => ["AddHttpClient", "AddRefitClient", "AddRefitGeneratedClient"];
 
@@ -25,26 +29,50 @@ internal sealed class Spof3002() : OperationRule(Rule)
     {
         foreach (var client in HttpFacts.IntroducedBy(operation, context, cancellationToken))
         {
-            if (client.IsDevelopmentOnly || client.Use == ClientUse.Nowhere || client.Routes is not null
-                || client.Resilience is not { IsPresentOrUnknown: true, HasFallback: false })
+            if (
+                client.IsDevelopmentOnly
+                || client.Use == ClientUse.Nowhere
+                || client.Routes is not null
+                || client.Resilience is not { IsPresentOrUnknown: true, HasFallback: false }
+            )
             {
                 continue;
             }
 
             foreach (var call in client.Calls)
             {
-                if (call.Fails && !call.IsPiped && !call.IsAlternative && Spof3001Destination.DestinationOfCall(client, call, context) is { Category: "payments" or "identity" } destination
-                    && !HasSecondProvider(client, call, context, cancellationToken))
+                if (
+                    call.Fails
+                    && !call.IsPiped
+                    && !call.IsAlternative
+                    && Spof3001Destination.DestinationOfCall(client, call, context)
+                        is { Category: "payments" or "identity" } destination
+                    && !HasSecondProvider(client, call, context, cancellationToken)
+                )
                 {
                     return About(client, call, destination, client.Location, Fix, "");
                 }
 
-                if (call is { Outcome: CallOutcome.Substitutes, IsPiped: false } && Spof3001Destination.DestinationOfCall(client, call, context) is { } guarded
-                    && Uncaught(client, call, context, cancellationToken) is [var (_, attempt), ..] uncaught)
+                if (
+                    call is { Outcome: CallOutcome.Substitutes, IsPiped: false }
+                    && Spof3001Destination.DestinationOfCall(client, call, context) is { } guarded
+                    && Uncaught(client, call, context, cancellationToken) is [var (_, attempt), ..] uncaught
+                )
                 {
                     var names = string.Join(" and ", uncaught.Select(u => u.Failure.Name).Distinct());
-                    var handler = attempt.Tree.GetRoot(cancellationToken).FindToken(attempt.Start).Parent!.FirstAncestorOrSelf<TryStatementSyntax>()!.Catches[0];
-                    return About(client, call, guarded, handler.CatchKeyword.GetLocation(), CatchMore, $" for {names}, which this handler does not catch");
+                    var handler = attempt
+                        .Tree.GetRoot(cancellationToken)
+                        .FindToken(attempt.Start)
+                        .Parent!.FirstAncestorOrSelf<TryStatementSyntax>()!
+                        .Catches[0];
+                    return About(
+                        client,
+                        call,
+                        guarded,
+                        handler.CatchKeyword.GetLocation(),
+                        CatchMore,
+                        $" for {names}, which this handler does not catch"
+                    );
                 }
             }
         }
@@ -53,31 +81,84 @@ internal sealed class Spof3002() : OperationRule(Rule)
     }
 
     /// <summary>True when another client is asked where this call has failed, or another class is registered for the client's interface.</summary>
-    private static bool HasSecondProvider(ClientFact client, CallSite call, FactContext context, CancellationToken cancellationToken) =>
-        HttpFacts.OfCompilation(context, cancellationToken).All.Any(other =>
-            !ReferenceEquals(other, client)
-            && (other.Calls.Any(c => c.AlternativeOf.Contains(call.Location)) || other.TypeNames.Intersect(client.TypeNames).Any()))
-        || client.TypeNames.Any(name => context.Compilation.SyntaxTrees.Any(tree => NameMentions.MentionsOfName(name, tree, cancellationToken).Any(m =>
-            m.Parent is TypeArgumentListSyntax { Arguments: { Count: 2 } arguments, Parent: GenericNameSyntax { Identifier.ValueText: var method } }
-            && method.IndexOf("Add", StringComparison.Ordinal) >= 0
-            && arguments[0] == m && TreeNames.NameOf(arguments[1]) is { } implementation && !client.TypeNames.Contains(implementation))));
+    private static bool HasSecondProvider(
+        ClientFact client,
+        CallSite call,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        HttpFacts
+            .OfCompilation(context, cancellationToken)
+            .All.Any(other =>
+                !ReferenceEquals(other, client)
+                && (
+                    other.Calls.Any(c => c.AlternativeOf.Contains(call.Location))
+                    || other.TypeNames.Intersect(client.TypeNames).Any()
+                )
+            )
+        || client.TypeNames.Any(name =>
+            context.Compilation.SyntaxTrees.Any(tree =>
+                NameMentions
+                    .MentionsOfName(name, tree, cancellationToken)
+                    .Any(m =>
+                        m.Parent
+                            is TypeArgumentListSyntax
+                            {
+                                Arguments: { Count: 2 } arguments,
+                                Parent: GenericNameSyntax { Identifier.ValueText: var method }
+                            }
+                        && method.IndexOf("Add", StringComparison.Ordinal) >= 0
+                        && arguments[0] == m
+                        && TreeNames.NameOf(arguments[1]) is { } implementation
+                        && !client.TypeNames.Contains(implementation)
+                    )
+            )
+        );
 
-    private RuleFinding About(ClientFact client, CallSite call, Spof3001Destination destination, Location at, string fix, string uncaught) =>
+    private RuleFinding About(
+        ClientFact client,
+        CallSite call,
+        Spof3001Destination destination,
+        Location at,
+        string fix,
+        string uncaught
+    ) =>
         Finding(at, fix, client.Name, destination.Description, call.Method, uncaught)
             .AlsoAt(call.Location)
-            .With("dependencyKind", "http").With("clientName", client.Name).With("configKey", client.Address.Key)
-            .With("host", destination.Host).With("category", destination.Category);
+            .With("dependencyKind", "http")
+            .With("clientName", client.Name)
+            .With("configKey", client.Address.Key)
+            .With("host", destination.Host)
+            .With("category", destination.Category);
 
     /// <summary>What the pipeline of the client throws when the server is silent or stays away, with the try statement that lets it through.</summary>
-    private static List<(Failure Failure, TryUse Attempt)> Uncaught(ClientFact client, CallSite site, FactContext context, CancellationToken cancellationToken)
+    private static List<(Failure Failure, TryUse Attempt)> Uncaught(
+        ClientFact client,
+        CallSite site,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (site.Failure != Failure.Usual || CallLimits.At(site, context, cancellationToken) is not { } call)
         {
             return [];
         }
 
-        var surroundings = new CallSurroundings(context, new CallerSearch(context, [.. context.Compilation.SyntaxTrees]), cancellationToken);
-        Failure?[] thrown = [client.Resilience.HasTimeout == true ? Failure.TimedOut : null, client.Resilience.HasCircuitBreaker == true ? Failure.OpenBreaker : null];
-        return [.. from failure in thrown.OfType<Failure>() from attempt in surroundings.PassedBy(call, failure) select (failure, attempt)];
+        var surroundings = new CallSurroundings(
+            context,
+            new CallerSearch(context, [.. context.Compilation.SyntaxTrees]),
+            cancellationToken
+        );
+        Failure?[] thrown =
+        [
+            client.Resilience.HasTimeout == true ? Failure.TimedOut : null,
+            client.Resilience.HasCircuitBreaker == true ? Failure.OpenBreaker : null,
+        ];
+        return
+        [
+            .. from failure in thrown.OfType<Failure>()
+            from attempt in surroundings.PassedBy(call, failure)
+            select (failure, attempt),
+        ];
     }
 }

@@ -12,15 +12,18 @@ internal sealed class Spof3003() : OperationRule(Rule)
     private const string Fix = "Add the standard resilience handler, or the strategy that is missing; delete what is not used.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF3003", DiagnosticSeverity.Warning,
+        "SPOF3003",
+        DiagnosticSeverity.Warning,
         "Resilience is declared but does nothing",
         "{0} looks like resilience but does nothing: {1}, so every failure of the other side goes straight to the caller",
-        "An empty pipeline, a NoOp policy, a policy that nothing executes, or one that is handed a task and does not await it makes one attempt and hands its failure on.");
+        "An empty pipeline, a NoOp policy, a policy that nothing executes, or one that is handed a task and does not await it makes one attempt and hands its failure on."
+    );
 
     /// <summary>Calls that run a function and wait for nothing: what is thrown after its first await passes them by.</summary>
     private static readonly string[] Synchronous = ["Execute", "ExecuteAndCapture"];
 
-    public override IReadOnlyList<string> Assemblies => [.. ResilienceCalls.Assemblies, "Polly", "Polly.Core", "Polly.Extensions"];
+    public override IReadOnlyList<string> Assemblies =>
+        [.. ResilienceCalls.Assemblies, "Polly", "Polly.Core", "Polly.Extensions"];
 
     public override IReadOnlyList<string> Calls =>
         [.. ResilienceCalls.Names, "AddRetry", "AddResiliencePipeline", .. Synchronous, .. Spof3003Unused.Makers];
@@ -36,37 +39,66 @@ internal sealed class Spof3003() : OperationRule(Rule)
 
         var (subject, reason) = call.TargetMethod.Name switch
         {
-            ResilienceCalls.Policy when ResilienceCalls.Is(call, context) => ("'AddPolicyHandler'", NoPolicy(call, context, cancellationToken)),
-            ResilienceCalls.OwnHandler when ResilienceCalls.Is(call, context) => ("'AddResilienceHandler'", NoStrategy(call, context, cancellationToken)),
-            "AddResiliencePipeline" when call.TargetMethod.ContainingType.IsInNamespace("Polly") => ("'AddResiliencePipeline'", NoStrategy(call, context, cancellationToken)),
-            ResilienceCalls.StandardHandler when ResilienceCalls.Is(call, context) => ("The retry of 'AddStandardResilienceHandler'", NoRetry(call, context, cancellationToken)),
-            "AddRetry" when call.TargetMethod.ContainingType.IsInNamespace("Polly") && call.Arguments.Argument("options") is { } options && RetryBudgets.OfOptions(options) > 0 =>
-                ("'AddRetry'", "it refuses options with a budget, which belong to 'AddRetryWithBudget', and each call throws before it is sent"),
+            ResilienceCalls.Policy when ResilienceCalls.Is(call, context) => (
+                "'AddPolicyHandler'",
+                NoPolicy(call, context, cancellationToken)
+            ),
+            ResilienceCalls.OwnHandler when ResilienceCalls.Is(call, context) => (
+                "'AddResilienceHandler'",
+                NoStrategy(call, context, cancellationToken)
+            ),
+            "AddResiliencePipeline" when call.TargetMethod.ContainingType.IsInNamespace("Polly") => (
+                "'AddResiliencePipeline'",
+                NoStrategy(call, context, cancellationToken)
+            ),
+            ResilienceCalls.StandardHandler when ResilienceCalls.Is(call, context) => (
+                "The retry of 'AddStandardResilienceHandler'",
+                NoRetry(call, context, cancellationToken)
+            ),
+            "AddRetry"
+                when call.TargetMethod.ContainingType.IsInNamespace("Polly")
+                    && call.Arguments.Argument("options") is { } options
+                    && RetryBudgets.OfOptions(options) > 0 => (
+                "'AddRetry'",
+                "it refuses options with a budget, which belong to 'AddRetryWithBudget', and each call throws before it is sent"
+            ),
             var name when Synchronous.Contains(name) => ($"'{name}'", NotAwaited(call)),
             _ when Spof3003Unused.Holder(call, cancellationToken) is { } holder => ($"'{holder.Name}'", "nothing executes it"),
             _ => ("", null),
         };
-        var finding = reason is null ? NotAsked(call, context, cancellationToken) : Finding(call.NameLocation(), Fix, subject, reason);
+        var finding = reason is null
+            ? NotAsked(call, context, cancellationToken)
+            : Finding(call.NameLocation(), Fix, subject, reason);
         return finding is null || DevelopmentOnly.Covers(operation) ? null : finding;
     }
 
     private static string? NotAwaited(IInvocationOperation call) =>
-        call.TargetMethod.ContainingType.IsInNamespace("Polly") && call.TargetMethod.TypeArguments.Concat(call.TargetMethod.ContainingType.TypeArguments).Any(CallProtection.IsTask)
-            ? "its function gives a task back at once, and only 'ExecuteAsync' awaits it" : null;
+        call.TargetMethod.ContainingType.IsInNamespace("Polly")
+        && call.TargetMethod.TypeArguments.Concat(call.TargetMethod.ContainingType.TypeArguments).Any(CallProtection.IsTask)
+            ? "its function gives a task back at once, and only 'ExecuteAsync' awaits it"
+            : null;
 
     /// <summary>Of a selector every answer must be a NoOp: one for some requests is a choice.</summary>
     private static string? NoPolicy(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        var policy = call.Arguments.FirstOrDefault(a => a.Parameter is { Ordinal: > 0, Name: "policy" or "policySelector" })?.Value;
-        return policy is not null && IsSettled(policy, context, cancellationToken)
-            && PolicyReader.ReadReturned(policy, context, cancellationToken) is { IsPresentOrUnknown: false } ? "its policy is a NoOp" : null;
+        var policy = call
+            .Arguments.FirstOrDefault(a => a.Parameter is { Ordinal: > 0, Name: "policy" or "policySelector" })
+            ?.Value;
+        return
+            policy is not null
+            && IsSettled(policy, context, cancellationToken)
+            && PolicyReader.ReadReturned(policy, context, cancellationToken) is { IsPresentOrUnknown: false }
+            ? "its policy is a NoOp"
+            : null;
     }
 
     private static string? NoStrategy(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        if (call.Arguments.Argument("configure") is not { } configure
+        if (
+            call.Arguments.Argument("configure") is not { } configure
             || SourceBodies.BodiesInCompilation(context).OfDelegate(configure, cancellationToken) is not { } body
-            || PipelineReader.ReadDelegate(configure, context, cancellationToken) is not { IsPresentOrUnknown: false })
+            || PipelineReader.ReadDelegate(configure, context, cancellationToken) is not { IsPresentOrUnknown: false }
+        )
         {
             return null;
         }
@@ -82,15 +114,30 @@ internal sealed class Spof3003() : OperationRule(Rule)
     {
         var sources = SourceBodies.BodiesInCompilation(context);
         var scopes = new List<IOperation> { value };
-        scopes.AddRange(value.DescendantsAndSelf().OfType<IInvocationOperation>()
-            .Select(i => sources.BodyOfMethod(i.TargetMethod, cancellationToken)).OfType<IOperation>());
-        return scopes.SelectMany(s => s.DescendantsAndSelf()).All(o => o switch
-        {
-            ILocalReferenceOperation local => LocalWrites.Single(local) is not null,
-            IFieldReferenceOperation field => field.Field.IsReadOnly && (sources.Initializer(field.Field, cancellationToken) is null || !sources.Assignments(field.Field, cancellationToken).Any()),
-            IPropertyReferenceOperation { Property: { SetMethod: not null } property } => !property.Type.IsInNamespace("Polly"),
-            _ => true,
-        });
+        scopes.AddRange(
+            value
+                .DescendantsAndSelf()
+                .OfType<IInvocationOperation>()
+                .Select(i => sources.BodyOfMethod(i.TargetMethod, cancellationToken))
+                .OfType<IOperation>()
+        );
+        return scopes
+            .SelectMany(s => s.DescendantsAndSelf())
+            .All(o =>
+                o switch
+                {
+                    ILocalReferenceOperation local => LocalWrites.Single(local) is not null,
+                    IFieldReferenceOperation field => field.Field.IsReadOnly
+                        && (
+                            sources.Initializer(field.Field, cancellationToken) is null
+                            || !sources.Assignments(field.Field, cancellationToken).Any()
+                        ),
+                    IPropertyReferenceOperation { Property: { SetMethod: not null } property } => !property.Type.IsInNamespace(
+                        "Polly"
+                    ),
+                    _ => true,
+                }
+            );
     }
 
     private static string? NoRetry(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
@@ -107,10 +154,22 @@ internal sealed class Spof3003() : OperationRule(Rule)
     /// </summary>
     private RuleFinding? NotAsked(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        if (!ResilienceCalls.Is(call, context) || !context.ReferencedAssemblies.Contains("Grpc.Net.ClientFactory") || DiscoveredServices.IsDefault(context, cancellationToken)
+        if (
+            !ResilienceCalls.Is(call, context)
+            || !context.ReferencedAssemblies.Contains("Grpc.Net.ClientFactory")
+            || DiscoveredServices.IsDefault(context, cancellationToken)
             || NamesInCode.NamesInCompilation(context).Mentions("ServiceConfig", cancellationToken)
-            || !HttpFacts.OfCompilation(context, cancellationToken).HandledBy(call).Any(c => c.IsGrpc && c.Handlers.FirstOrDefault(h => h.Repeats)?.Call.Syntax == call.Syntax
-                && !c.Handlers.Concat(c.Defaults.Handlers).Any(h => h.IsDiscovery || h.Method == "ConfigurePrimaryHttpMessageHandler")))
+            || !HttpFacts
+                .OfCompilation(context, cancellationToken)
+                .HandledBy(call)
+                .Any(c =>
+                    c.IsGrpc
+                    && c.Handlers.FirstOrDefault(h => h.Repeats)?.Call.Syntax == call.Syntax
+                    && !c
+                        .Handlers.Concat(c.Defaults.Handlers)
+                        .Any(h => h.IsDiscovery || h.Method == "ConfigurePrimaryHttpMessageHandler")
+                )
+        )
         {
             return null;
         }
@@ -119,7 +178,8 @@ internal sealed class Spof3003() : OperationRule(Rule)
             call.NameLocation(),
             "Give the channel a 'ServiceConfig' with a 'RetryPolicy' for 'Unavailable' whose 'InitialBackoff' is a second or more.",
             $"While the server refuses connections, as in a restart, '{call.TargetMethod.Name}'",
-            "a gRPC channel connects by itself and does not ask it");
+            "a gRPC channel connects by itself and does not ask it"
+        );
         return finding with { Severity = DiagnosticSeverity.Info };
     }
 }

@@ -6,9 +6,27 @@ internal static class Spof3003Unused
     /// <summary>Methods whose result is a policy or a pipeline.</summary>
     public static IReadOnlyList<string> Makers { get; } =
     [
-        "Build", "Retry", "RetryAsync", "RetryForever", "RetryForeverAsync", "WaitAndRetry", "WaitAndRetryAsync", "WaitAndRetryForever", "WaitAndRetryForeverAsync",
-        "CircuitBreaker", "CircuitBreakerAsync", "AdvancedCircuitBreaker", "AdvancedCircuitBreakerAsync", "Timeout", "TimeoutAsync",
-        "Fallback", "FallbackAsync", "Bulkhead", "BulkheadAsync", "Wrap", "WrapAsync",
+        "Build",
+        "Retry",
+        "RetryAsync",
+        "RetryForever",
+        "RetryForeverAsync",
+        "WaitAndRetry",
+        "WaitAndRetryAsync",
+        "WaitAndRetryForever",
+        "WaitAndRetryForeverAsync",
+        "CircuitBreaker",
+        "CircuitBreakerAsync",
+        "AdvancedCircuitBreaker",
+        "AdvancedCircuitBreakerAsync",
+        "Timeout",
+        "TimeoutAsync",
+        "Fallback",
+        "FallbackAsync",
+        "Bulkhead",
+        "BulkheadAsync",
+        "Wrap",
+        "WrapAsync",
     ];
 
     /// <summary>The private field that keeps what the call makes and is mentioned nowhere else; null when there is none.</summary>
@@ -25,12 +43,20 @@ internal static class Spof3003Unused
             ISimpleAssignmentOperation { Target: IFieldReferenceOperation target } => target.Field,
             _ => null,
         };
-        return field is { DeclaredAccessibility: Accessibility.Private, IsImplicitlyDeclared: false } && !IsRead(field, cancellationToken) ? field : null;
+        return
+            field is { DeclaredAccessibility: Accessibility.Private, IsImplicitlyDeclared: false }
+            && !IsRead(field, cancellationToken)
+            ? field
+            : null;
     }
 
     private static bool IsExecutable(ITypeSymbol? type) =>
         type?.IsInNamespace("Polly") == true
-        && (type.Name.EndsWith("Policy", StringComparison.Ordinal) || type.Name.StartsWith("ResiliencePipeline", StringComparison.Ordinal) || type.Name.EndsWith("PolicyWrap", StringComparison.Ordinal));
+        && (
+            type.Name.EndsWith("Policy", StringComparison.Ordinal)
+            || type.Name.StartsWith("ResiliencePipeline", StringComparison.Ordinal)
+            || type.Name.EndsWith("PolicyWrap", StringComparison.Ordinal)
+        );
 
     private static bool IsRead(IFieldSymbol field, CancellationToken cancellationToken)
     {
@@ -39,7 +65,10 @@ internal static class Spof3003Unused
             foreach (var name in reference.GetSyntax(cancellationToken).DescendantNodes().OfType<SimpleNameSyntax>())
             {
                 var use = TreeNames.Qualified(name);
-                if (name.Identifier.ValueText == field.Name && !(use.Parent is AssignmentExpressionSyntax assignment && assignment.Left == use))
+                if (
+                    name.Identifier.ValueText == field.Name
+                    && !(use.Parent is AssignmentExpressionSyntax assignment && assignment.Left == use)
+                )
                 {
                     return true;
                 }

@@ -9,13 +9,16 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3004() : OperationRule(Rule)
 {
-    private const string Fix = "Keep one handler that retries: remove the inner one, or take the default away with 'RemoveAllResilienceHandlers' first.";
+    private const string Fix =
+        "Keep one handler that retries: remove the inner one, or take the default away with 'RemoveAllResilienceHandlers' first.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF3004", DiagnosticSeverity.Warning,
+        "SPOF3004",
+        DiagnosticSeverity.Warning,
         "Resilience handlers are stacked",
         "'{0}' of client '{1}' stands inside of '{2}', which {3}: each attempt of one is repeated by the other{4}, so an outage is met with a multiple of the load",
-        "Handlers of one client add up, whether they are added in one chain, in two places or by the defaults of all clients; their retries multiply.");
+        "Handlers of one client add up, whether they are added in one chain, in two places or by the defaults of all clients; their retries multiply."
+    );
 
     public override IReadOnlyList<string> Assemblies => ResilienceCalls.Assemblies;
 
@@ -39,7 +42,9 @@ internal sealed class Spof3004() : OperationRule(Rule)
                 continue;
             }
 
-            var before = client.Defaults.Handlers.Where(h => !Branches.IsConditional(h.Entry.Syntax)).Concat(Before(client.Handlers, inner));
+            var before = client
+                .Defaults.Handlers.Where(h => !Branches.IsConditional(h.Entry.Syntax))
+                .Concat(Before(client.Handlers, inner));
             if (before.LastOrDefault(h => RetryLayers.RepeatsFailures(h, context, cancellationToken)) is { } outer)
             {
                 return Stacked(client.Name, inner, outer, client.Defaults.Handlers.Contains(outer));
@@ -47,7 +52,15 @@ internal sealed class Spof3004() : OperationRule(Rule)
 
             if (client.Defaults.Foreign is { } foreign && ResilienceNames.IsServiceDefaults(foreign.TargetMethod.Name))
             {
-                return Finding(call.NameLocation(), Fix, inner.Method, client.Name, foreign.TargetMethod.Name, "as a rule adds a standard handler to every client", "") with
+                return Finding(
+                    call.NameLocation(),
+                    Fix,
+                    inner.Method,
+                    client.Name,
+                    foreign.TargetMethod.Name,
+                    "as a rule adds a standard handler to every client",
+                    ""
+                ) with
                 {
                     Severity = DiagnosticSeverity.Info,
                     AdditionalLocations = ImmutableArray.Create(foreign.NameLocation()),
@@ -56,17 +69,29 @@ internal sealed class Spof3004() : OperationRule(Rule)
         }
 
         var defaults = clients.Defaults(cancellationToken).Handlers;
-        return defaults.FirstOrDefault(h => h.Call.Syntax == call.Syntax) is { } own && RetryLayers.RepeatsFailures(own, context, cancellationToken)
+        return
+            defaults.FirstOrDefault(h => h.Call.Syntax == call.Syntax) is { } own
+            && RetryLayers.RepeatsFailures(own, context, cancellationToken)
             && Before(defaults, own).LastOrDefault(h => RetryLayers.RepeatsFailures(h, context, cancellationToken)) is { } first
-                ? Stacked("(all)", own, first, false) : null;
+            ? Stacked("(all)", own, first, false)
+            : null;
     }
 
     private RuleFinding Stacked(string client, HandlerStep inner, HandlerStep outer, bool isDefault)
     {
         var product = inner.Attempts is { } a && outer.Attempts is { } b ? $" (up to {a * b} requests instead of {b})" : "";
-        return Finding(inner.Call.NameLocation(), Fix, inner.Method, client, outer.Method, isDefault ? "every client gets" : "already retries", product)
+        return Finding(
+                inner.Call.NameLocation(),
+                Fix,
+                inner.Method,
+                client,
+                outer.Method,
+                isDefault ? "every client gets" : "already retries",
+                product
+            )
             .AlsoAt(outer.Call.NameLocation())
-            .With("dependencyKind", "http").With("clientName", client);
+            .With("dependencyKind", "http")
+            .With("clientName", client);
     }
 
     /// <summary>Handlers that are sure to be outside of one.</summary>

@@ -13,10 +13,12 @@ internal sealed class Spof3005() : OperationRule(Rule)
         "Add the resilience handler first and 'AddServiceDiscovery' after it, in two statements on the builder: in one chain that order does not compile.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF3005", DiagnosticSeverity.Warning,
+        "SPOF3005",
+        DiagnosticSeverity.Warning,
         "Retries are pinned to the failed instance",
         "'{0}' is added after 'AddServiceDiscovery'{1}, so discovery picks one instance for all attempts: when several endpoints are configured and that one is lost, every attempt goes to it",
-        "Only what stands inside of the retries runs again for each attempt; discovery must be added after the resilience handler.");
+        "Only what stands inside of the retries runs again for each attempt; discovery must be added after the resilience handler."
+    );
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.Extensions.ServiceDiscovery"];
 
@@ -46,8 +48,11 @@ internal sealed class Spof3005() : OperationRule(Rule)
             }
 
             // Where the defaults retry too, stacking is the defect: without the inner handler the outer one moves on.
-            if (client.Defaults.Handlers.FirstOrDefault(h => h.IsDiscovery && !Branches.IsConditional(h.Entry.Syntax)) is { } common
-                && !client.Defaults.Handlers.Any(h => h.Repeats))
+            if (
+                client.Defaults.Handlers.FirstOrDefault(h => h.IsDiscovery && !Branches.IsConditional(h.Entry.Syntax))
+                    is { } common
+                && !client.Defaults.Handlers.Any(h => h.Repeats)
+            )
             {
                 return Pinned(handler, common, " of the defaults for all clients", client) with
                 {
@@ -57,13 +62,16 @@ internal sealed class Spof3005() : OperationRule(Rule)
         }
 
         var defaults = clients.Defaults(cancellationToken).Handlers;
-        return defaults.FirstOrDefault(h => h.Call.Syntax == call.Syntax) is { Repeats: true } shared
+        return
+            defaults.FirstOrDefault(h => h.Call.Syntax == call.Syntax) is { Repeats: true } shared
             && Spof3004.Before(defaults, shared).LastOrDefault(h => h.IsDiscovery) is { } first
-                ? Pinned(shared, first, "", null) : null;
+            ? Pinned(shared, first, "", null)
+            : null;
     }
 
     private RuleFinding Pinned(HandlerStep handler, HandlerStep discovery, string where, ClientFact? client) =>
         Finding(handler.Call.NameLocation(), Fix, handler.Method, where)
             .AlsoAt(discovery.Call.NameLocation())
-            .With("dependencyKind", "http").With("clientName", client?.Name);
+            .With("dependencyKind", "http")
+            .With("clientName", client?.Name);
 }

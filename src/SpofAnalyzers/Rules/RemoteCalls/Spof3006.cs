@@ -9,13 +9,16 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3006() : OperationRule(Rule)
 {
-    private const string Fix = "Give the handler a 'PooledConnectionLifetime' of a few minutes, or take clients from IHttpClientFactory.";
+    private const string Fix =
+        "Give the handler a 'PooledConnectionLifetime' of a few minutes, or take clients from IHttpClientFactory.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF3006", DiagnosticSeverity.Warning,
+        "SPOF3006",
+        DiagnosticSeverity.Warning,
         "Long-lived HttpClient never re-resolves DNS",
         "'{0}' keeps its connections for as long as the process lives, so it does not follow when DNS moves the name to a standby; its handler has no 'PooledConnectionLifetime'",
-        "A static or singleton HttpClient whose handler has no connection lifetime stays with the address that it resolved first, which defeats failover by DNS.");
+        "A static or singleton HttpClient whose handler has no connection lifetime stays with the address that it resolved first, which defeats failover by DNS."
+    );
 
     public override IReadOnlyList<string> Creations => ["HttpClient"];
 
@@ -24,25 +27,43 @@ internal sealed class Spof3006() : OperationRule(Rule)
     /// <summary>Of the registrations those without arguments (<c>AddSingleton&lt;HttpClient&gt;()</c>): the container makes the client.</summary>
     public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
         node is not InvocationExpressionSyntax call
-        || (call is { Expression: MemberAccessExpressionSyntax { Name: GenericNameSyntax { TypeArgumentList.Arguments: [var type] } }, ArgumentList.Arguments.Count: 0 }
-            && TreeNames.NameOf(type) == "HttpClient");
+        || (
+            call
+                is {
+                    Expression: MemberAccessExpressionSyntax
+                    {
+                        Name: GenericNameSyntax { TypeArgumentList.Arguments: [var type] }
+                    },
+                    ArgumentList.Arguments.Count: 0
+                }
+            && TreeNames.NameOf(type) == "HttpClient"
+        );
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation is IInvocationOperation { TargetMethod.TypeArguments: [var registered] } registration
-            ? MayConcern(operation.Syntax, context, cancellationToken) && IsSingletonRegistration(registration) && context.Is(registered, HttpMethods.HttpClient) && !DevelopmentOnly.Covers(operation)
-                ? Finding(registration.NameLocation(), Fix, "HttpClient") : null
-        : operation is IObjectCreationOperation creation
-        && context.Is(creation.Type, HttpMethods.HttpClient)
-        && KeepsConnections(creation.Arguments.Argument("handler"), context)
-        && (Holder(creation, context, cancellationToken) ?? HolderOfResult(creation, context, cancellationToken)) is { } holder
-        && !DevelopmentOnly.Covers(operation)
-        && !HttpFacts.IntroducedBy(operation, context, cancellationToken).Any(c => ClientAddresses.AreWithoutDns(c, context))
-            ? Finding(creation.Syntax.GetLocation(), Fix, holder) with { Severity = IsInHealthCheck(creation, cancellationToken) ? DiagnosticSeverity.Info : Rule.DefaultSeverity }
-            : null;
+            ? MayConcern(operation.Syntax, context, cancellationToken)
+            && IsSingletonRegistration(registration)
+            && context.Is(registered, HttpMethods.HttpClient)
+            && !DevelopmentOnly.Covers(operation)
+                ? Finding(registration.NameLocation(), Fix, "HttpClient")
+                : null
+            : operation is IObjectCreationOperation creation
+            && context.Is(creation.Type, HttpMethods.HttpClient)
+            && KeepsConnections(creation.Arguments.Argument("handler"), context)
+            && (Holder(creation, context, cancellationToken) ?? HolderOfResult(creation, context, cancellationToken))
+                is { } holder
+            && !DevelopmentOnly.Covers(operation)
+            && !HttpFacts.IntroducedBy(operation, context, cancellationToken).Any(c => ClientAddresses.AreWithoutDns(c, context))
+                ? Finding(creation.Syntax.GetLocation(), Fix, holder) with
+                {
+                    Severity = IsInHealthCheck(creation, cancellationToken) ? DiagnosticSeverity.Info : Rule.DefaultSeverity,
+                }
+                : null;
 
     /// <summary>No request waits for the client of a health check.</summary>
     private static bool IsInHealthCheck(IOperation creation, CancellationToken cancellationToken) =>
-        creation.SemanticModel?.GetEnclosingSymbol(creation.Syntax.SpanStart, cancellationToken)?.ContainingType?.AllInterfaces is [{ Name: "IHealthCheck" }];
+        creation.SemanticModel?.GetEnclosingSymbol(creation.Syntax.SpanStart, cancellationToken)?.ContainingType?.AllInterfaces
+            is [{ Name: "IHealthCheck" }];
 
     /// <summary>What keeps the client for as long as the process lives: a static member, a member of a singleton, or the container itself.</summary>
     private static string? Holder(IOperation creation, FactContext context, CancellationToken cancellationToken)
@@ -53,7 +74,14 @@ internal sealed class Spof3006() : OperationRule(Rule)
                 return LivesLong(field, context, cancellationToken);
             case IPropertyInitializerOperation { InitializedProperties: [var property, ..] }:
                 return LivesLong(property, context, cancellationToken);
-            case ISimpleAssignmentOperation { Target: IMemberReferenceOperation { Instance: null or IInstanceReferenceOperation, Member: IFieldSymbol or IPropertySymbol } target }:
+            case ISimpleAssignmentOperation
+            {
+                Target: IMemberReferenceOperation
+                {
+                    Instance: null or IInstanceReferenceOperation,
+                    Member: IFieldSymbol or IPropertySymbol
+                } target
+            }:
                 return LivesLong(target.Member, context, cancellationToken);
             case IArgumentOperation { Parent: IInvocationOperation call }:
                 return IsSingletonRegistration(call) ? "HttpClient" : null;
@@ -65,33 +93,50 @@ internal sealed class Spof3006() : OperationRule(Rule)
     }
 
     /// <summary>What keeps the result of the method that makes the client and hands it back, where it is called in one place.</summary>
-    private static string? HolderOfResult(IObjectCreationOperation creation, FactContext context, CancellationToken cancellationToken) =>
-        IsHandedBack(creation) && SourceBodies.BodiesInCompilation(context).EnclosingMethod(creation, cancellationToken) is { } method
+    private static string? HolderOfResult(
+        IObjectCreationOperation creation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        IsHandedBack(creation)
+        && SourceBodies.BodiesInCompilation(context).EnclosingMethod(creation, cancellationToken) is { } method
         && MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is { } call
-            ? Holder(call, context, cancellationToken) : null;
+            ? Holder(call, context, cancellationToken)
+            : null;
 
-    private static bool IsHandedBack(IOperation creation) => creation.User() switch
-    {
-        IReturnOperation => true,
-        IVariableInitializerOperation { Parent: IVariableDeclaratorOperation { Symbol: var local } } => creation.Root().Descendants()
-            .Any(o => o is IReturnOperation { ReturnedValue: { } value } && value.Core() is ILocalReferenceOperation returned && SymbolEqualityComparer.Default.Equals(returned.Local, local)),
-        _ => false,
-    };
+    private static bool IsHandedBack(IOperation creation) =>
+        creation.User() switch
+        {
+            IReturnOperation => true,
+            IVariableInitializerOperation { Parent: IVariableDeclaratorOperation { Symbol: var local } } => creation
+                .Root()
+                .Descendants()
+                .Any(o =>
+                    o is IReturnOperation { ReturnedValue: { } value }
+                    && value.Core() is ILocalReferenceOperation returned
+                    && SymbolEqualityComparer.Default.Equals(returned.Local, local)
+                ),
+            _ => false,
+        };
 
     private static string? LivesLong(ISymbol member, FactContext context, CancellationToken cancellationToken) =>
-        member.IsStatic || StateIndex.StateInCompilation(context).SingletonForms(member.ContainingType, cancellationToken).Count > 0 ? member.Name : null;
+        member.IsStatic
+        || StateIndex.StateInCompilation(context).SingletonForms(member.ContainingType, cancellationToken).Count > 0
+            ? member.Name
+            : null;
 
     private static bool IsSingletonRegistration(IInvocationOperation call) =>
         call.TargetMethod is { Name: "AddSingleton" or "TryAddSingleton" or "AddKeyedSingleton" or "TryAddKeyedSingleton" } method
         && method.ContainingType.IsInNamespace("Microsoft");
 
     /// <summary>True when the handler is one whose connections live for ever; a handler that cannot be seen may do anything.</summary>
-    private static bool KeepsConnections(IOperation? handler, FactContext context) => handler?.Core() switch
-    {
-        null => true,
-        IObjectCreationOperation creation when context.Is(creation.Type, "System.Net.Http.HttpClientHandler") => true,
-        IObjectCreationOperation creation when context.Is(creation.Type, "System.Net.Http.SocketsHttpHandler") =>
-            ObjectSettings.SettingsOfObject(creation)["PooledConnectionLifetime"] is null,
-        _ => false,
-    };
+    private static bool KeepsConnections(IOperation? handler, FactContext context) =>
+        handler?.Core() switch
+        {
+            null => true,
+            IObjectCreationOperation creation when context.Is(creation.Type, "System.Net.Http.HttpClientHandler") => true,
+            IObjectCreationOperation creation when context.Is(creation.Type, "System.Net.Http.SocketsHttpHandler") =>
+                ObjectSettings.SettingsOfObject(creation)["PooledConnectionLifetime"] is null,
+            _ => false,
+        };
 }

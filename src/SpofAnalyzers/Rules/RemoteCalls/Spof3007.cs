@@ -8,35 +8,55 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3007() : OperationRule(Rule)
 {
-    private const string Fix = "Set a time limit that fits the caller, or add a resilience handler with a timeout and keep the infinite one around it.";
+    private const string Fix =
+        "Set a time limit that fits the caller, or add a resilience handler with a timeout and keep the infinite one around it.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF3007", DiagnosticSeverity.Info,
+        "SPOF3007",
+        DiagnosticSeverity.Info,
         "Remote call can wait without limit",
         "{0} has no time limit{1}: when the other side hangs, the caller hangs with it, and so do all that wait for it",
-        "A dependency that hangs is worse than one that refuses: without a time limit it stops its callers too.");
+        "A dependency that hangs is worse than one that refuses: without a time limit it stops its callers too."
+    );
 
     public override IReadOnlyList<string> Assignments => ["Timeout", "MaxTimeout"];
 
     public override IReadOnlyList<string> Creations => ["TcpClient"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) => operation switch
-    {
-        ISimpleAssignmentOperation assignment => OfTimeout(assignment, context, cancellationToken),
-        IObjectCreationOperation creation when context.Is(creation.Type, "System.Net.Sockets.TcpClient") =>
-            TcpReads.WaitForever(creation) && CodePhase.PhaseOfOperation(creation, context, cancellationToken) == UsePhase.Request && !DevelopmentOnly.Covers(creation)
-                ? Finding(creation.Syntax.GetLocation(), Fix, "Reading from this 'TcpClient'", "") : null,
-        _ => null,
-    };
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+        operation switch
+        {
+            ISimpleAssignmentOperation assignment => OfTimeout(assignment, context, cancellationToken),
+            IObjectCreationOperation creation when context.Is(creation.Type, "System.Net.Sockets.TcpClient") =>
+                TcpReads.WaitForever(creation)
+                && CodePhase.PhaseOfOperation(creation, context, cancellationToken) == UsePhase.Request
+                && !DevelopmentOnly.Covers(creation)
+                    ? Finding(creation.Syntax.GetLocation(), Fix, "Reading from this 'TcpClient'", "")
+                    : null,
+            _ => null,
+        };
 
-    private RuleFinding? OfTimeout(ISimpleAssignmentOperation assignment, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? OfTimeout(
+        ISimpleAssignmentOperation assignment,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (assignment.Target is not IPropertyReferenceOperation { Property: { ContainingType: var type } } || !IsInfinite(assignment.Value) || DevelopmentOnly.Covers(assignment))
+        if (
+            assignment.Target is not IPropertyReferenceOperation { Property: { ContainingType: var type } }
+            || !IsInfinite(assignment.Value)
+            || DevelopmentOnly.Covers(assignment)
+        )
         {
             return null;
         }
 
-        if (context.Is(type, "RestSharp.RestClientOptions") || context.Is(type, "RestSharp.RestRequest") || context.Is(type, "System.Net.HttpWebRequest") || context.Is(type, "System.Net.WebRequest"))
+        if (
+            context.Is(type, "RestSharp.RestClientOptions")
+            || context.Is(type, "RestSharp.RestRequest")
+            || context.Is(type, "System.Net.HttpWebRequest")
+            || context.Is(type, "System.Net.WebRequest")
+        )
         {
             return Finding(assignment.Syntax.GetLocation(), Fix, $"This '{type.Name}'", "");
         }
@@ -46,13 +66,19 @@ internal sealed class Spof3007() : OperationRule(Rule)
             return null;
         }
 
-        foreach (var client in HttpFacts.OfCompilation(context, cancellationToken).All.Where(c => c.TimeoutsSet.Contains(assignment.Syntax)))
+        foreach (
+            var client in HttpFacts
+                .OfCompilation(context, cancellationToken)
+                .All.Where(c => c.TimeoutsSet.Contains(assignment.Syntax))
+        )
         {
             if (client.Resilience.HasTimeout == false && CallLimits.Unlimited(client, context, cancellationToken) is { } call)
             {
                 return Finding(assignment.Syntax.GetLocation(), Fix, $"Client '{client.Name}'", $" for '{call.Method}'")
                     .AlsoAt(call.Location)
-                    .With("dependencyKind", "http").With("clientName", client.Name).With("configKey", client.Address.Key);
+                    .With("dependencyKind", "http")
+                    .With("clientName", client.Name)
+                    .With("configKey", client.Address.Key);
             }
         }
 
@@ -65,8 +91,15 @@ internal sealed class Spof3007() : OperationRule(Rule)
         var core = value.Core();
         return core is IMemberReferenceOperation { Member: { Name: "InfiniteTimeSpan" or "MaxValue" } }
             || core.ConstantValue is { HasValue: true, Value: -1 or int.MaxValue }
-            || (core is IInvocationOperation { TargetMethod: { Name: "FromMilliseconds" or "FromSeconds", ContainingType.Name: "TimeSpan" }, Arguments: [var argument, ..] }
-                && argument.Value.ConstantValue is { HasValue: true, Value: -1 or -1L or -1d })
+            || (
+                core
+                    is IInvocationOperation
+                    {
+                        TargetMethod: { Name: "FromMilliseconds" or "FromSeconds", ContainingType.Name: "TimeSpan" },
+                        Arguments: [var argument, ..]
+                    }
+                && argument.Value.ConstantValue is { HasValue: true, Value: -1 or -1L or -1d }
+            )
             || core.Seconds() >= 24 * 3600;
     }
 }

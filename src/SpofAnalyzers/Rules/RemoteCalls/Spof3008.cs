@@ -9,17 +9,21 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3008() : OperationRule(Rule)
 {
-    private const string Fix = "Call 'options.Retry.DisableForUnsafeHttpMethods()', or send an 'Idempotency-Key' that stays the same for all attempts.";
+    private const string Fix =
+        "Call 'options.Retry.DisableForUnsafeHttpMethods()', or send an 'Idempotency-Key' that stays the same for all attempts.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF3008", DiagnosticSeverity.Info,
+        "SPOF3008",
+        DiagnosticSeverity.Info,
         "Unsafe requests to a payment provider are retried",
         "'{0}' of client '{1}' also repeats {2}, and no idempotency key is seen: when only the answer is lost, {3} is asked to do it again",
-        "The standard handler sends POST requests again like any other; a payment may then be made twice.");
+        "The standard handler sends POST requests again like any other; a payment may then be made twice."
+    );
 
     public override IReadOnlyList<string> Assemblies => ResilienceCalls.Assemblies;
 
-    public override IReadOnlyList<string> Calls => [.. ResilienceCalls.Names, "AddHttpClient", "AddRefitClient", "AddRefitGeneratedClient"];
+    public override IReadOnlyList<string> Calls =>
+        [.. ResilienceCalls.Names, "AddHttpClient", "AddRefitClient", "AddRefitGeneratedClient"];
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -32,7 +36,16 @@ internal sealed class Spof3008() : OperationRule(Rule)
         {
             foreach (var client in HttpFacts.OfCompilation(context, cancellationToken).HandledBy(call))
             {
-                if (FindingForHandler(client, client.Handlers.First(h => h.Call.Syntax == call.Syntax), call.NameLocation(), context, cancellationToken) is { } finding)
+                if (
+                    FindingForHandler(
+                        client,
+                        client.Handlers.First(h => h.Call.Syntax == call.Syntax),
+                        call.NameLocation(),
+                        context,
+                        cancellationToken
+                    ) is
+                    { } finding
+                )
                 {
                     return finding;
                 }
@@ -55,10 +68,20 @@ internal sealed class Spof3008() : OperationRule(Rule)
         return null;
     }
 
-    private RuleFinding? FindingForHandler(ClientFact client, HandlerStep handler, Location at, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? FindingForHandler(
+        ClientFact client,
+        HandlerStep handler,
+        Location at,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (handler.Adds.HasRetry != true || handler.Adds.Retries == 0
-            || !RetryLayers.RepeatsFailures(handler, context, cancellationToken) || RetryLayers.ChoosesMethods(handler.Call, context, cancellationToken))
+        if (
+            handler.Adds.HasRetry != true
+            || handler.Adds.Retries == 0
+            || !RetryLayers.RepeatsFailures(handler, context, cancellationToken)
+            || RetryLayers.ChoosesMethods(handler.Call, context, cancellationToken)
+        )
         {
             return null;
         }
@@ -66,12 +89,18 @@ internal sealed class Spof3008() : OperationRule(Rule)
         foreach (var call in client.Calls)
         {
             // What Send sends may be a query; only the methods that say so are certain.
-            if (call is { IsUnsafe: true, Method: not ("SendAsync" or "Send") } && Spof3001Destination.DestinationOfCall(client, call, context) is { Category: "payments" } destination
-                && !SpeaksOfIdempotency(client, handler, cancellationToken))
+            if (
+                call is { IsUnsafe: true, Method: not ("SendAsync" or "Send") }
+                && Spof3001Destination.DestinationOfCall(client, call, context) is { Category: "payments" } destination
+                && !SpeaksOfIdempotency(client, handler, cancellationToken)
+            )
             {
                 return Finding(at, Fix, handler.Method, client.Name, call.Method, destination.Description)
                     .AlsoAt(call.Location, handler.Call.NameLocation())
-                    .With("dependencyKind", "http").With("clientName", client.Name).With("host", destination.Host).With("category", destination.Category);
+                    .With("dependencyKind", "http")
+                    .With("clientName", client.Name)
+                    .With("host", destination.Host)
+                    .With("category", destination.Category);
             }
         }
 
@@ -80,9 +109,18 @@ internal sealed class Spof3008() : OperationRule(Rule)
 
     /// <summary>True when a file that calls, sets up or handles the client's requests mentions a key.</summary>
     private static bool SpeaksOfIdempotency(ClientFact client, HandlerStep handler, CancellationToken cancellationToken) =>
-        client.Calls.Select(c => c.Location.SourceTree)
+        client
+            .Calls.Select(c => c.Location.SourceTree)
             .Concat([client.Location.SourceTree, handler.Call.Syntax.SyntaxTree])
-            .Concat(client.Handlers.SelectMany(h => h.Call.TargetMethod.TypeArguments).SelectMany(t => t.DeclaringSyntaxReferences).Select(r => r.SyntaxTree))
-            .OfType<SyntaxTree>().Distinct()
-            .Any(tree => tree.GetText(cancellationToken).ToString().IndexOf("idempoten", StringComparison.OrdinalIgnoreCase) >= 0);
+            .Concat(
+                client
+                    .Handlers.SelectMany(h => h.Call.TargetMethod.TypeArguments)
+                    .SelectMany(t => t.DeclaringSyntaxReferences)
+                    .Select(r => r.SyntaxTree)
+            )
+            .OfType<SyntaxTree>()
+            .Distinct()
+            .Any(tree =>
+                tree.GetText(cancellationToken).ToString().IndexOf("idempoten", StringComparison.OrdinalIgnoreCase) >= 0
+            );
 }

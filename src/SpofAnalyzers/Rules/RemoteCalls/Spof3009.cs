@@ -11,13 +11,16 @@ internal sealed class Spof3009() : OperationRule(Rule)
     /// <summary>Methods that the result of the call is returned through.</summary>
     private const int MaxHops = 3;
 
-    private const string Fix = "Give hedging other hosts with 'ConfigureOrderedGroups', or add service discovery after it; else a retry does the same with less load.";
+    private const string Fix =
+        "Give hedging other hosts with 'ConfigureOrderedGroups', or add service discovery after it; else a retry does the same with less load.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF3009", DiagnosticSeverity.Info,
+        "SPOF3009",
+        DiagnosticSeverity.Info,
         "Hedging has nowhere else to go",
         "Hedging of client '{0}' has neither routes nor service discovery: its second attempt goes to the same host{1} and fails with it",
-        "Hedging is redundancy only where the second attempt can go somewhere else.");
+        "Hedging is redundancy only where the second attempt can go somewhere else."
+    );
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.Extensions.Http.Resilience"];
 
@@ -25,7 +28,11 @@ internal sealed class Spof3009() : OperationRule(Rule)
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation call || !ResilienceCalls.Is(call, context) || MayRoute(call, MaxHops, context, cancellationToken))
+        if (
+            operation is not IInvocationOperation call
+            || !ResilienceCalls.Is(call, context)
+            || MayRoute(call, MaxHops, context, cancellationToken)
+        )
         {
             return null;
         }
@@ -34,15 +41,23 @@ internal sealed class Spof3009() : OperationRule(Rule)
         {
             var hasDiscovery = client.Handlers.Concat(client.Defaults.Handlers).Any(h => h.IsDiscovery);
             var isOneHost = ClientAddresses.IsOneHost(client.Address, context);
-            if (client.Routes is not null || hasDiscovery || (client.Defaults.Foreign is not null && !isOneHost)
-                || IsBalanced(client.Address, context) || MayRedirect(client, cancellationToken, context))
+            if (
+                client.Routes is not null
+                || hasDiscovery
+                || (client.Defaults.Foreign is not null && !isOneHost)
+                || IsBalanced(client.Address, context)
+                || MayRedirect(client, cancellationToken, context)
+            )
             {
                 continue;
             }
 
             var host = ClientAddresses.Host(client.Address);
             return Finding(call.NameLocation(), Fix, client.Name, host is null ? "" : $" ('{host}')")
-                .With("dependencyKind", "http").With("clientName", client.Name).With("host", host).With("configKey", client.Address.Key);
+                .With("dependencyKind", "http")
+                .With("clientName", client.Name)
+                .With("host", host)
+                .With("configKey", client.Address.Key);
         }
 
         return null;
@@ -55,7 +70,10 @@ internal sealed class Spof3009() : OperationRule(Rule)
         while (at.User() is IInvocationOperation or IArgumentOperation { Parent: IInvocationOperation })
         {
             var next = at.User() is IArgumentOperation { Parent: { } parent } ? parent : at.User()!;
-            if (!((IInvocationOperation)next).TargetMethod.Name.StartsWith("Configure", StringComparison.Ordinal) && !((IInvocationOperation)next).TargetMethod.Name.StartsWith("SelectPipeline", StringComparison.Ordinal))
+            if (
+                !((IInvocationOperation)next).TargetMethod.Name.StartsWith("Configure", StringComparison.Ordinal)
+                && !((IInvocationOperation)next).TargetMethod.Name.StartsWith("SelectPipeline", StringComparison.Ordinal)
+            )
             {
                 return true;
             }
@@ -63,26 +81,49 @@ internal sealed class Spof3009() : OperationRule(Rule)
             at = next;
         }
 
-        return at.AssignmentsTo("ActionGenerator").Any() || at.User() switch
-        {
-            IExpressionStatementOperation or IReturnOperation { Parent: IBlockOperation { Parent: IAnonymousFunctionOperation } } => false,
-            IReturnOperation when hops > 0 && SourceBodies.BodiesInCompilation(context).EnclosingMethod(at, cancellationToken) is { } method =>
-                new CallerSearch(context, [.. context.Compilation.SyntaxTrees]).CallersOfMethod(method, cancellationToken) is not { Count: > 0 } callers
-                || callers.Any(c => MayRoute(c, hops - 1, context, cancellationToken)),
-            _ => true,
-        };
+        return at.AssignmentsTo("ActionGenerator").Any()
+            || at.User() switch
+            {
+                IExpressionStatementOperation
+                or IReturnOperation { Parent: IBlockOperation { Parent: IAnonymousFunctionOperation } } => false,
+                IReturnOperation
+                    when hops > 0
+                        && SourceBodies.BodiesInCompilation(context).EnclosingMethod(at, cancellationToken) is { } method =>
+                    new CallerSearch(context, [.. context.Compilation.SyntaxTrees]).CallersOfMethod(method, cancellationToken)
+                        is not { Count: > 0 } callers
+                        || callers.Any(c => MayRoute(c, hops - 1, context, cancellationToken)),
+                _ => true,
+            };
     }
 
     /// <summary>The platform may have several instances behind such a name.</summary>
     private static bool IsBalanced(AddressFact address, FactContext context) =>
         ClientAddresses.IsLogical(address)
-        || (ClientAddresses.Host(address) is { } host && HostClassifier.Classify(host, context.Options.Hosts).Class is HostClass.KubernetesService or HostClass.Consul or HostClass.SingleLabel or HostClass.PrivateName);
+        || (
+            ClientAddresses.Host(address) is { } host
+            && HostClassifier.Classify(host, context.Options.Hosts).Class
+                is HostClass.KubernetesService
+                    or HostClass.Consul
+                    or HostClass.SingleLabel
+                    or HostClass.PrivateName
+        );
 
     /// <summary>True when a handler of the client sets the address of a request, or cannot be read.</summary>
     private static bool MayRedirect(ClientFact client, CancellationToken cancellationToken, FactContext context) =>
-        client.Handlers.Where(h => h.Method is "AddHttpMessageHandler" or "ConfigurePrimaryHttpMessageHandler").Any(h =>
-            h.Call.TargetMethod.TypeArguments.FirstOrDefault() is not { } type
-                ? h.Adds.IsPresentOrUnknown
-                : type.DeclaringSyntaxReferences.IsEmpty || type.GetMembers().OfType<IMethodSymbol>().Any(m =>
-                    SourceBodies.BodiesInCompilation(context).BodyOfMethod(m, cancellationToken)?.AssignmentsTo("RequestUri").Any() == true));
+        client
+            .Handlers.Where(h => h.Method is "AddHttpMessageHandler" or "ConfigurePrimaryHttpMessageHandler")
+            .Any(h =>
+                h.Call.TargetMethod.TypeArguments.FirstOrDefault() is not { } type
+                    ? h.Adds.IsPresentOrUnknown
+                    : type.DeclaringSyntaxReferences.IsEmpty
+                        || type.GetMembers()
+                            .OfType<IMethodSymbol>()
+                            .Any(m =>
+                                SourceBodies
+                                    .BodiesInCompilation(context)
+                                    .BodyOfMethod(m, cancellationToken)
+                                    ?.AssignmentsTo("RequestUri")
+                                    .Any() == true
+                            )
+            );
 }

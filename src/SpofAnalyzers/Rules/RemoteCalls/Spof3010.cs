@@ -6,32 +6,44 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3010() : OperationRule(Rule)
 {
-    private const string Fix = "Retry a few times with exponential back-off and jitter, then fail or answer with a substitute; or put a circuit breaker around it.";
+    private const string Fix =
+        "Retry a few times with exponential back-off and jitter, then fail or answer with a substitute; or put a circuit breaker around it.";
 
     /// <summary>Words of conditions that an answer of a broken service fulfils.</summary>
-    private static readonly string[] Broken = ["IsSuccessStatusCode", "500", "ServerError", "Unavailable", "BadGateway", "GatewayTimeout"];
+    private static readonly string[] Broken =
+    [
+        "IsSuccessStatusCode",
+        "500",
+        "ServerError",
+        "Unavailable",
+        "BadGateway",
+        "GatewayTimeout",
+    ];
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF3010", DiagnosticSeverity.Warning,
+        "SPOF3010",
+        DiagnosticSeverity.Warning,
         "Unlimited retry",
         "{0} tries again without limit and without a circuit breaker: while the other side is away, every request stays here and adds to its load",
-        "A retry must end. Without a limit, callers pile up behind a dependency that is away, and the service stops with it.");
+        "A retry must end. Without a limit, callers pile up behind a dependency that is away, and the service stops with it."
+    );
 
     public override IReadOnlyList<string> Calls =>
-    [
-        "RetryForever", "RetryForeverAsync", "WaitAndRetryForever", "WaitAndRetryForeverAsync", .. HttpMethods.Names,
-    ];
+        ["RetryForever", "RetryForeverAsync", "WaitAndRetryForever", "WaitAndRetryForeverAsync", .. HttpMethods.Names];
 
     public override IReadOnlyList<string> Assignments => ["MaxRetryAttempts"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) => operation switch
-    {
-        IInvocationOperation call when HttpMethods.IsCall(call, context) => OfLoop(call, context, cancellationToken),
-        IInvocationOperation { TargetMethod: { ContainingType: var type, Name: var name } } call when type.IsInNamespace("Polly") => IsPoll(call) ? null
-            : OfUse(call, call, $"'{name}'", name.StartsWith("Wait", StringComparison.Ordinal), context, cancellationToken),
-        ISimpleAssignmentOperation assignment => OfOptions(assignment, context, cancellationToken),
-        _ => null,
-    };
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+        operation switch
+        {
+            IInvocationOperation call when HttpMethods.IsCall(call, context) => OfLoop(call, context, cancellationToken),
+            IInvocationOperation { TargetMethod: { ContainingType: var type, Name: var name } } call
+                when type.IsInNamespace("Polly") => IsPoll(call)
+                ? null
+                : OfUse(call, call, $"'{name}'", name.StartsWith("Wait", StringComparison.Ordinal), context, cancellationToken),
+            ISimpleAssignmentOperation assignment => OfOptions(assignment, context, cancellationToken),
+            _ => null,
+        };
 
     /// <summary>
     /// True where only answers are asked for again, and none that says that the other side is broken: until a job is done, or while a limit is
@@ -44,7 +56,9 @@ internal sealed class Spof3010() : OperationRule(Rule)
         for (; link is not null && isPoll; link = link.Receiver()?.Core() as IInvocationOperation)
         {
             var arguments = (link.Syntax as InvocationExpressionSyntax)?.ArgumentList.ToString() ?? "";
-            isPoll = link.TargetMethod.Name is "HandleResult" or "OrResult" && !Array.Exists(Broken, w => arguments.IndexOf(w, StringComparison.Ordinal) >= 0);
+            isPoll =
+                link.TargetMethod.Name is "HandleResult" or "OrResult"
+                && !Array.Exists(Broken, w => arguments.IndexOf(w, StringComparison.Ordinal) >= 0);
         }
 
         return isPoll;
@@ -52,8 +66,11 @@ internal sealed class Spof3010() : OperationRule(Rule)
 
     private RuleFinding? OfLoop(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        if (Spof3010Loop.Around(call) is not { } loop || DevelopmentOnly.Covers(call)
-            || (loop.Waits && RetryUse.IsInBackground(call, context, cancellationToken)))
+        if (
+            Spof3010Loop.Around(call) is not { } loop
+            || DevelopmentOnly.Covers(call)
+            || (loop.Waits && RetryUse.IsInBackground(call, context, cancellationToken))
+        )
         {
             return null;
         }
@@ -61,14 +78,22 @@ internal sealed class Spof3010() : OperationRule(Rule)
         return Finding(call.NameLocation(), Fix, $"The loop around '{call.TargetMethod.Name}'");
     }
 
-    private RuleFinding? OfOptions(ISimpleAssignmentOperation assignment, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? OfOptions(
+        ISimpleAssignmentOperation assignment,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         // The standard handlers end by their total timeout whatever the count.
-        if (assignment.Value.ConstantNumber() != int.MaxValue
-            || assignment.Target is not IPropertyReferenceOperation { Instance: IInstanceReferenceOperation, Property.ContainingType: var type } || !type.IsInNamespace("Polly")
+        if (
+            assignment.Value.ConstantNumber() != int.MaxValue
+            || assignment.Target
+                is not IPropertyReferenceOperation { Instance: IInstanceReferenceOperation, Property.ContainingType: var type }
+            || !type.IsInNamespace("Polly")
             || assignment.Parent?.Parent is not IObjectCreationOperation options
             || options.User() is not IArgumentOperation { Parent: IInvocationOperation { TargetMethod.Name: "AddRetry" } retry }
-            || IsBounded(retry))
+            || IsBounded(retry)
+        )
         {
             return null;
         }
@@ -91,11 +116,26 @@ internal sealed class Spof3010() : OperationRule(Rule)
             scope = parent;
         }
 
-        return scope.InThisFunction().OfType<IInvocationOperation>().Any(i => i.TargetMethod.Name == "AddCircuitBreaker"
-            || (i.TargetMethod.Name == "AddTimeout" && i.NameLocation().SourceSpan.Start < retry.NameLocation().SourceSpan.Start));
+        return scope
+            .InThisFunction()
+            .OfType<IInvocationOperation>()
+            .Any(i =>
+                i.TargetMethod.Name == "AddCircuitBreaker"
+                || (
+                    i.TargetMethod.Name == "AddTimeout"
+                    && i.NameLocation().SourceSpan.Start < retry.NameLocation().SourceSpan.Start
+                )
+            );
     }
 
-    private RuleFinding? OfUse(IOperation policy, IOperation at, string subject, bool waits, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? OfUse(
+        IOperation policy,
+        IOperation at,
+        string subject,
+        bool waits,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var use = RetryUse.RetriesOfPolicy(policy, context, cancellationToken);
         if (use.IsBounded || DevelopmentOnly.Covers(at) || (use.IsBackground && waits))

@@ -9,10 +9,12 @@ internal sealed class Spof3011() : OperationRule(Rule)
     private const string Fix = "Leave the retries of the client at their default, or wrap its calls in a pipeline of your own.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF3011", DiagnosticSeverity.Info,
+        "SPOF3011",
+        DiagnosticSeverity.Info,
         "SDK retries are switched off",
         "{0} leaves {1} without retries, and no pipeline around its calls is seen: the first short disturbance on the way to it is a failure",
-        "Clients of vendors come with retries that fit their service; without them and without a pipeline every disturbance surfaces.");
+        "Clients of vendors come with retries that fit their service; without them and without a pipeline every disturbance surfaces."
+    );
 
     public override IReadOnlyList<string> Assignments => ["MaxRetries", "MaxErrorRetry", "MaxNetworkRetries"];
 
@@ -26,14 +28,25 @@ internal sealed class Spof3011() : OperationRule(Rule)
             IObjectCreationOperation creation => OfCreation(creation, context),
             _ => null,
         };
-        return found is not { } sdk || DevelopmentOnly.Covers(operation) || SdkPipelines.PipelinesInCompilation(context, cancellationToken).Contains(sdk.Root)
+        return
+            found is not { } sdk
+            || DevelopmentOnly.Covers(operation)
+            || SdkPipelines.PipelinesInCompilation(context, cancellationToken).Contains(sdk.Root)
             ? null
-            : Finding(operation.Syntax.GetLocation(), Fix, sdk.Subject, sdk.Client).With("dependencyKind", "sdk").With("clientName", sdk.Client);
+            : Finding(operation.Syntax.GetLocation(), Fix, sdk.Subject, sdk.Client)
+                .With("dependencyKind", "sdk")
+                .With("clientName", sdk.Client);
     }
 
-    private static (string Subject, string Client, string Root)? OfSetting(ISimpleAssignmentOperation assignment, FactContext context)
+    private static (string Subject, string Client, string Root)? OfSetting(
+        ISimpleAssignmentOperation assignment,
+        FactContext context
+    )
     {
-        if (assignment.Value.ConstantNumber() != 0 || assignment.Target is not IPropertyReferenceOperation { Property: { ContainingType: var type, Name: var name } })
+        if (
+            assignment.Value.ConstantNumber() != 0
+            || assignment.Target is not IPropertyReferenceOperation { Property: { ContainingType: var type, Name: var name } }
+        )
         {
             return null;
         }
@@ -41,41 +54,61 @@ internal sealed class Spof3011() : OperationRule(Rule)
         return name switch
         {
             "MaxRetries" when context.Is(type, "Azure.Core.RetryOptions") => ("'MaxRetries = 0'", "the Azure client", "Azure"),
-            "MaxErrorRetry" when context.Is(type, "Amazon.Runtime.ClientConfig") => ("'MaxErrorRetry = 0'", "the AWS client", "Amazon"),
-            "MaxNetworkRetries" when context.Is(type, "Stripe.StripeConfiguration") => ("'MaxNetworkRetries = 0'", "the Stripe client", "Stripe"),
+            "MaxErrorRetry" when context.Is(type, "Amazon.Runtime.ClientConfig") => (
+                "'MaxErrorRetry = 0'",
+                "the AWS client",
+                "Amazon"
+            ),
+            "MaxNetworkRetries" when context.Is(type, "Stripe.StripeConfiguration") => (
+                "'MaxNetworkRetries = 0'",
+                "the Stripe client",
+                "Stripe"
+            ),
             "MaxRetries" when type.IsInNamespace("Anthropic") => ("'MaxRetries = 0'", "the Anthropic client", "Anthropic"),
             _ => null,
         };
     }
 
-    private static (string Subject, string Client, string Root)? OfCreation(IObjectCreationOperation creation, FactContext context)
+    private static (string Subject, string Client, string Root)? OfCreation(
+        IObjectCreationOperation creation,
+        FactContext context
+    )
     {
         if (context.Is(creation.Type, "System.ClientModel.Primitives.ClientRetryPolicy"))
         {
-            return creation.Arguments.Argument("maxRetries").ConstantNumber() == 0 ? ("'ClientRetryPolicy(0)'", "the client", "OpenAI") : null;
+            return creation.Arguments.Argument("maxRetries").ConstantNumber() == 0
+                ? ("'ClientRetryPolicy(0)'", "the client", "OpenAI")
+                : null;
         }
 
         if (context.Is(creation.Type, "Stripe.SystemNetHttpClient"))
         {
-            return creation.Arguments.Argument("maxNetworkRetries").ConstantNumber() == 0 && creation.Arguments.Argument("httpClient") is null
-                ? ("'maxNetworkRetries: 0'", "the Stripe client", "Stripe") : null;
+            return
+                creation.Arguments.Argument("maxNetworkRetries").ConstantNumber() == 0
+                && creation.Arguments.Argument("httpClient") is null
+                ? ("'maxNetworkRetries: 0'", "the Stripe client", "Stripe")
+                : null;
         }
 
         return context.Is(creation.Type, "SendGrid.SendGridClient") && HasNoReliability(creation)
-            ? ("'SendGridClient' without 'ReliabilitySettings'", "SendGrid", "SendGrid") : null;
+            ? ("'SendGridClient' without 'ReliabilitySettings'", "SendGrid", "SendGrid")
+            : null;
     }
 
     /// <summary>A client of one's own may retry, and options that are made elsewhere may say so.</summary>
     private static bool HasNoReliability(IObjectCreationOperation creation)
     {
-        if (creation.Arguments.Argument("httpClient")?.Core() is { ConstantValue: not { HasValue: true, Value: null } }
-            || creation.Arguments.Argument("webProxy")?.Core() is { ConstantValue: not { HasValue: true, Value: null } })
+        if (
+            creation.Arguments.Argument("httpClient")?.Core() is { ConstantValue: not { HasValue: true, Value: null } }
+            || creation.Arguments.Argument("webProxy")?.Core() is { ConstantValue: not { HasValue: true, Value: null } }
+        )
         {
             return false;
         }
 
         return creation.Arguments.Argument("options") is not { } options
             ? creation.Arguments.Argument("apiKey") is not null
-            : ObjectSettings.SettingsOfObject(options) is { Origin: IObjectCreationOperation } settings && settings["ReliabilitySettings"] is null;
+            : ObjectSettings.SettingsOfObject(options) is { Origin: IObjectCreationOperation } settings
+                && settings["ReliabilitySettings"] is null;
     }
 }

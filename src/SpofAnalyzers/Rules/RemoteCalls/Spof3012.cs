@@ -9,15 +9,19 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3012() : OperationRule(Rule)
 {
-    private const string Fix = "Set 'ServiceConfig' of the channel options with a 'MethodConfig' that has a 'RetryPolicy' whose 'InitialBackoff' is a second or more, or a 'HedgingPolicy'.";
+    private const string Fix =
+        "Set 'ServiceConfig' of the channel options with a 'MethodConfig' that has a 'RetryPolicy' whose 'InitialBackoff' is a second or more, or a 'HedgingPolicy'.";
     private const string Extensions = "Microsoft.Extensions.DependencyInjection.GrpcClientServiceExtensions";
     private const string Channel = "Grpc.Net.Client.GrpcChannel";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF3012", DiagnosticSeverity.Info,
+        "SPOF3012",
+        DiagnosticSeverity.Info,
         "gRPC client has no retry or hedging policy",
         "gRPC client '{0}' has neither a retry nor a hedging policy: the first call that meets a lost connection or an unavailable server fails",
-        "Without a policy in its service configuration a gRPC channel makes one attempt.", isEnabledByDefault: false);
+        "Without a policy in its service configuration a gRPC channel makes one attempt.",
+        isEnabledByDefault: false
+    );
 
     public override IReadOnlyList<string> Assemblies => ["Grpc.Net.Client", "Grpc.Net.ClientFactory"];
 
@@ -25,33 +29,63 @@ internal sealed class Spof3012() : OperationRule(Rule)
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation call || !(context.Is(call.TargetMethod.ContainingType, Extensions) || context.Is(call.TargetMethod.ContainingType, Channel))
+        if (
+            operation is not IInvocationOperation call
+            || !(
+                context.Is(call.TargetMethod.ContainingType, Extensions) || context.Is(call.TargetMethod.ContainingType, Channel)
+            )
             || DevelopmentOnly.Covers(call)
             || (call.Arguments.Argument("channelOptions") is { } options && !IsBare(options))
-            || call.Root().AssignmentsTo("ServiceConfig").Any(a => MayRetry(a.Value)))
+            || call.Root().AssignmentsTo("ServiceConfig").Any(a => MayRetry(a.Value))
+        )
         {
             return null;
         }
 
         var client = HttpFacts.IntroducedBy(operation, context, cancellationToken).FirstOrDefault(c => c.IsGrpc);
-        return client is null || client.Use == ClientUse.Nowhere || client.Resilience.IsPresentOrUnknown || HasRetryingInterceptor(call)
+        return
+            client is null
+            || client.Use == ClientUse.Nowhere
+            || client.Resilience.IsPresentOrUnknown
+            || HasRetryingInterceptor(call)
             ? null
-            : Finding(call.NameLocation(), Fix, client.Name).With("dependencyKind", "grpc").With("clientName", client.Name).With("configKey", client.Address.Key);
+            : Finding(call.NameLocation(), Fix, client.Name)
+                .With("dependencyKind", "grpc")
+                .With("clientName", client.Name)
+                .With("configKey", client.Address.Key);
     }
 
     /// <summary>True for options that are made here and bring neither a handler nor a client that may retry.</summary>
     private static bool IsBare(IOperation options) =>
         ObjectSettings.SettingsOfObject(options) is { Origin: IObjectCreationOperation } settings
         && settings["HttpClient"] is null
-        && settings["HttpHandler"]?.Core() is null or IObjectCreationOperation { Type.Name: "HttpClientHandler" or "SocketsHttpHandler" };
+        && settings["HttpHandler"]?.Core()
+            is null
+                or IObjectCreationOperation { Type.Name: "HttpClientHandler" or "SocketsHttpHandler" };
 
     /// <summary>True when a policy is written, or when the configuration comes from elsewhere.</summary>
     private static bool MayRetry(IOperation value) =>
         value.Core() is not IObjectCreationOperation creation
-        || creation.DescendantsAndSelf().Any(o => o is IObjectCreationOperation { Type.Name: "RetryPolicy" or "HedgingPolicy" }
-            || (o is ILocalReferenceOperation or IParameterReferenceOperation or IFieldReferenceOperation or IInvocationOperation { Type.Name: "MethodConfig" }));
+        || creation
+            .DescendantsAndSelf()
+            .Any(o =>
+                o is IObjectCreationOperation { Type.Name: "RetryPolicy" or "HedgingPolicy" }
+                || (
+                    o
+                    is ILocalReferenceOperation
+                        or IParameterReferenceOperation
+                        or IFieldReferenceOperation
+                        or IInvocationOperation { Type.Name: "MethodConfig" }
+                )
+            );
 
     private static bool HasRetryingInterceptor(IInvocationOperation registration) =>
-        registration.Root().Descendants().OfType<IInvocationOperation>().Any(i => i.TargetMethod.Name == "AddInterceptor"
-            && (i.TargetMethod.TypeArguments.Length == 0 || ResilienceNames.Speaks(i.TargetMethod.TypeArguments[0].Name)));
+        registration
+            .Root()
+            .Descendants()
+            .OfType<IInvocationOperation>()
+            .Any(i =>
+                i.TargetMethod.Name == "AddInterceptor"
+                && (i.TargetMethod.TypeArguments.Length == 0 || ResilienceNames.Speaks(i.TargetMethod.TypeArguments[0].Name))
+            );
 }

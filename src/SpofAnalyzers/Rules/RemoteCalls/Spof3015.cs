@@ -6,19 +6,29 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF3015: a second instance of a service helps only those callers who give up on the first one and ask again.</summary>
 internal sealed class Spof3015() : BareClientRule(Rule)
 {
-    private const string Fix = "Add 'AddStandardResilienceHandler(o => o.Retry.DisableForUnsafeHttpMethods())' to the client, or at least a 'Timeout' that fits its caller.";
+    private const string Fix =
+        "Add 'AddStandardResilienceHandler(o => o.Retry.DisableForUnsafeHttpMethods())' to the client, or at least a 'Timeout' that fits its caller.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3015",
         DiagnosticSeverity.Info,
         "Client of an own service has no retry, timeout or fallback",
         "Client '{0}' calls {1} with neither retry, timeout of its own nor fallback{3}: when one instance of it restarts, {2} fails, and when one hangs, the caller waits 100 s",
-        "Instances restart with every release. A caller that neither gives up nor asks again fails with each of them, however many there are.");
+        "Instances restart with every release. A caller that neither gives up nor asks again fails with each of them, however many there are."
+    );
 
-    protected override RuleFinding? JudgeCall(ClientFact client, CallSite call, FactContext context, CancellationToken cancellationToken) =>
-        client.TimeoutsSet.Count == 0 && call is { Fails: true, IsLimited: false, Location.SourceTree: { } file }
-        && Spof3001Destination.DestinationOfCall(client, call, context) is null && OwnService(call.AddressWith(client), context) is { } service
-        && !OwnDeadlines.In([file], cancellationToken) && !IsHealthCheck(call, context, cancellationToken)
+    protected override RuleFinding? JudgeCall(
+        ClientFact client,
+        CallSite call,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        client.TimeoutsSet.Count == 0
+        && call is { Fails: true, IsLimited: false, Location.SourceTree: { } file }
+        && Spof3001Destination.DestinationOfCall(client, call, context) is null
+        && OwnService(call.AddressWith(client), context) is { } service
+        && !OwnDeadlines.In([file], cancellationToken)
+        && !IsHealthCheck(call, context, cancellationToken)
             ? About(client, call, service, Fix, context)
             : null;
 
@@ -26,7 +36,14 @@ internal sealed class Spof3015() : BareClientRule(Rule)
     private static string? OwnService(AddressFact address, FactContext context)
     {
         var stated = address.Key is { } setting ? context.Configuration.Lookup(setting) : [];
-        if (stated.Select(s => s.Value).Append(address.Text ?? "").SelectMany(t => UriText.Parse(t)?.Endpoints ?? []).FirstOrDefault() is not { Host: var host })
+        if (
+            stated
+                .Select(s => s.Value)
+                .Append(address.Text ?? "")
+                .SelectMany(t => UriText.Parse(t)?.Endpoints ?? [])
+                .FirstOrDefault()
+            is not { Host: var host }
+        )
         {
             return address.Key is { } key && context.Configuration.IsLocalAnywhere(key) ? $"the service at '{key}'" : null;
         }
@@ -34,8 +51,13 @@ internal sealed class Spof3015() : BareClientRule(Rule)
         return HostClassifier.Classify(host, context.Options.Hosts).Class switch
         {
             _ when HostSuffixes.Contain(context.Options.AllowedHosts, host) => null,
-            HostClass.SingleLabel or HostClass.KubernetesService or HostClass.Consul or HostClass.Internal or HostClass.PrivateName or HostClass.PrivateIp
-                or HostClass.Own => $"'{host}'",
+            HostClass.SingleLabel
+            or HostClass.KubernetesService
+            or HostClass.Consul
+            or HostClass.Internal
+            or HostClass.PrivateName
+            or HostClass.PrivateIp
+            or HostClass.Own => $"'{host}'",
             HostClass.PublicName when HostOwner.IsLikely(host, context) => $"'{host}'",
             HostClass.Loopback when address.Key is { } key && stated.Count == 0 => $"the service at '{key}'",
             _ => null,
@@ -44,5 +66,8 @@ internal sealed class Spof3015() : BareClientRule(Rule)
 
     /// <summary>A health check is there to fail.</summary>
     private static bool IsHealthCheck(CallSite call, FactContext context, CancellationToken cancellationToken) =>
-        CallLimits.At(call, context, cancellationToken)?.EnclosingSymbol()?.ContainingType?.AllInterfaces.Any(i => i.Name == "IHealthCheck") == true;
+        CallLimits
+            .At(call, context, cancellationToken)
+            ?.EnclosingSymbol()
+            ?.ContainingType?.AllInterfaces.Any(i => i.Name == "IHealthCheck") == true;
 }

@@ -6,46 +6,66 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF3016: a lazy value keeps what its function threw. Where it lives as long as the process, an outage of seconds lasts until the next restart.</summary>
 internal sealed class Spof3016() : OperationRule(Rule)
 {
-    private const string Fix = "Keep the result only when the call has succeeded: connect under a SemaphoreSlim while the field is null, or replace the lazy value when it has failed.";
+    private const string Fix =
+        "Keep the result only when the call has succeeded: connect under a SemaphoreSlim while the field is null, or replace the lazy value when it has failed.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3016",
         DiagnosticSeverity.Warning,
         "Failure of the first remote call is kept",
         "'{0}' keeps the outcome of its first '{1}', a failure too: if the server is away at that moment, every later use fails until the process is restarted",
-        "Lazy<T> throws the same exception at every use, and a task that has failed stays failed.");
+        "Lazy<T> throws the same exception at every use, and a task that has failed stays failed."
+    );
 
     public override IReadOnlyList<string> Creations => ["Lazy"];
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IObjectCreationOperation { Type: INamedTypeSymbol { TypeArguments: [var value] } type } lazy || !type.IsInNamespace("System")
+        if (
+            operation is not IObjectCreationOperation { Type: INamedTypeSymbol { TypeArguments: [var value] } type } lazy
+            || !type.IsInNamespace("System")
             || lazy.Arguments.Argument("valueFactory") is not { } factory
-            || (!CallProtection.IsTask(value) && lazy.Arguments.Argument("mode")?.Core() is IFieldReferenceOperation { Field.Name: "PublicationOnly" })
-            || Holder(lazy) is not { } holder || MemberWrites.WritesInCompilation(context).SingleValue(holder, cancellationToken) is null
-            || Called(factory, context, cancellationToken) is not { } called)
+            || (
+                !CallProtection.IsTask(value)
+                && lazy.Arguments.Argument("mode")?.Core() is IFieldReferenceOperation { Field.Name: "PublicationOnly" }
+            )
+            || Holder(lazy) is not { } holder
+            || MemberWrites.WritesInCompilation(context).SingleValue(holder, cancellationToken) is null
+            || Called(factory, context, cancellationToken) is not { } called
+        )
         {
             return null;
         }
 
         // What fails in a hosted service ends the process, and the lazy value with it.
-        return !CodePhase.IsHosted(holder.ContainingType) && (holder.IsStatic || StateIndex.StateInCompilation(context).SingletonForms(holder.ContainingType, cancellationToken).Count > 0)
-            ? Finding(holder.Locations[0], Fix, holder.ContainingType.Name + "." + holder.Name, called.Name).AlsoAt(factory.Syntax.GetLocation())
+        return
+            !CodePhase.IsHosted(holder.ContainingType)
+            && (
+                holder.IsStatic
+                || StateIndex.StateInCompilation(context).SingletonForms(holder.ContainingType, cancellationToken).Count > 0
+            )
+            ? Finding(holder.Locations[0], Fix, holder.ContainingType.Name + "." + holder.Name, called.Name)
+                .AlsoAt(factory.Syntax.GetLocation())
             : null;
     }
 
     /// <summary>The member that is given the value when its owner is made.</summary>
-    private static ISymbol? Holder(IOperation lazy) => lazy.User() switch
-    {
-        IFieldInitializerOperation { InitializedFields: [var field] } => field,
-        IPropertyInitializerOperation { InitializedProperties: [var property] } => property,
-        ISimpleAssignmentOperation { Target: IMemberReferenceOperation target }
-            when lazy.EnclosingSymbol() is IMethodSymbol { MethodKind: MethodKind.Constructor or MethodKind.StaticConstructor } => target.Member,
-        _ => null,
-    };
+    private static ISymbol? Holder(IOperation lazy) =>
+        lazy.User() switch
+        {
+            IFieldInitializerOperation { InitializedFields: [var field] } => field,
+            IPropertyInitializerOperation { InitializedProperties: [var property] } => property,
+            ISimpleAssignmentOperation { Target: IMemberReferenceOperation target }
+                when lazy.EnclosingSymbol()
+                    is IMethodSymbol { MethodKind: MethodKind.Constructor or MethodKind.StaticConstructor } => target.Member,
+            _ => null,
+        };
 
     private static IMethodSymbol? Called(IOperation factory, FactContext context, CancellationToken cancellationToken) =>
-        SourceBodies.BodiesInCompilation(context).OfDelegate(factory, cancellationToken) is { } body ? new RemoteWork(context, cancellationToken).FailingIn(body)?.TargetMethod
-        : factory.Core() is IDelegateCreationOperation { Target: IMethodReferenceOperation { Method: var method } } && RemoteWork.Needed(method, context) is not null ? method
+        SourceBodies.BodiesInCompilation(context).OfDelegate(factory, cancellationToken) is { } body
+            ? new RemoteWork(context, cancellationToken).FailingIn(body)?.TargetMethod
+        : factory.Core() is IDelegateCreationOperation { Target: IMethodReferenceOperation { Method: var method } }
+        && RemoteWork.Needed(method, context) is not null
+            ? method
         : null;
 }

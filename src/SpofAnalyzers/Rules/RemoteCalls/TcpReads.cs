@@ -17,7 +17,9 @@ internal static class TcpReads
         {
             switch (operation)
             {
-                case IInvocationOperation { TargetMethod.Name: "GetStream", Instance: { } owner } when owner.Core() is ILocalReferenceOperation opened && SymbolEqualityComparer.Default.Equals(opened.Local, local):
+                case IInvocationOperation { TargetMethod.Name: "GetStream", Instance: { } owner }
+                    when owner.Core() is ILocalReferenceOperation opened
+                        && SymbolEqualityComparer.Default.Equals(opened.Local, local):
                     opens = true;
                     break;
                 case IInvocationOperation { TargetMethod.Name: "CancelAfter" or "WaitAsync" or "WhenAny" or "Poll" }:
@@ -25,7 +27,11 @@ internal static class TcpReads
                 case IObjectCreationOperation { Type.Name: "CancellationTokenSource", Arguments.Length: > 0 }:
                     return false;
                 case IInvocationOperation read when IsRead(read):
-                    if (read.Arguments.Any(a => a is { ArgumentKind: ArgumentKind.Explicit, Parameter.Type.Name: "CancellationToken" }))
+                    if (
+                        read.Arguments.Any(a =>
+                            a is { ArgumentKind: ArgumentKind.Explicit, Parameter.Type.Name: "CancellationToken" }
+                        )
+                    )
                     {
                         return false;
                     }
@@ -39,6 +45,15 @@ internal static class TcpReads
     }
 
     private static bool IsRead(IInvocationOperation call) =>
-        call.TargetMethod.Name is "Read" or "ReadAsync" or "ReadExactly" or "ReadExactlyAsync" or "ReadByte" or "ReadLine" or "ReadLineAsync" or "ReadToEnd" or "ReadToEndAsync"
+        call.TargetMethod.Name
+            is "Read"
+                or "ReadAsync"
+                or "ReadExactly"
+                or "ReadExactlyAsync"
+                or "ReadByte"
+                or "ReadLine"
+                or "ReadLineAsync"
+                or "ReadToEnd"
+                or "ReadToEndAsync"
         && call.Instance?.Type?.Name is "NetworkStream" or "Stream" or "SslStream" or "StreamReader" or "BinaryReader";
 }

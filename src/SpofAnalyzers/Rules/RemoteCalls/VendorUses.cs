@@ -25,8 +25,13 @@ internal sealed class VendorUses(FactContext context)
     private List<INamedTypeSymbol> Find(string vendor, CancellationToken cancellationToken)
     {
         var found = new List<INamedTypeSymbol>();
-        var isGlobal = context.Compilation.SyntaxTrees.Any(t => t.GetRoot(cancellationToken) is CompilationUnitSyntax unit
-            && unit.Usings.Any(u => !u.GlobalKeyword.IsKind(Microsoft.CodeAnalysis.CSharp.SyntaxKind.None) && u.Name?.ToString().StartsWith(vendor, StringComparison.Ordinal) == true));
+        var isGlobal = context.Compilation.SyntaxTrees.Any(t =>
+            t.GetRoot(cancellationToken) is CompilationUnitSyntax unit
+            && unit.Usings.Any(u =>
+                !u.GlobalKeyword.IsKind(Microsoft.CodeAnalysis.CSharp.SyntaxKind.None)
+                && u.Name?.ToString().StartsWith(vendor, StringComparison.Ordinal) == true
+            )
+        );
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
             if (!isGlobal && !TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention(vendor))
@@ -37,8 +42,17 @@ internal sealed class VendorUses(FactContext context)
             var model = context.Model(tree);
             foreach (var declaration in tree.GetRoot(cancellationToken).DescendantNodes().OfType<ClassDeclarationSyntax>())
             {
-                if (model.GetDeclaredSymbol(declaration, cancellationToken) is INamedTypeSymbol { IsStatic: false } type && !IsAdapter(type) && !found.Exists(f => SymbolEqualityComparer.Default.Equals(f, type))
-                    && declaration.DescendantNodes().OfType<SimpleNameSyntax>().Any(n => model.GetSymbolInfo(n, cancellationToken).Symbol is INamedTypeSymbol used && Root(used) == vendor))
+                if (
+                    model.GetDeclaredSymbol(declaration, cancellationToken) is INamedTypeSymbol { IsStatic: false } type
+                    && !IsAdapter(type)
+                    && !found.Exists(f => SymbolEqualityComparer.Default.Equals(f, type))
+                    && declaration
+                        .DescendantNodes()
+                        .OfType<SimpleNameSyntax>()
+                        .Any(n =>
+                            model.GetSymbolInfo(n, cancellationToken).Symbol is INamedTypeSymbol used && Root(used) == vendor
+                        )
+                )
                 {
                     found.Add(type);
                 }
@@ -50,5 +64,7 @@ internal sealed class VendorUses(FactContext context)
 
     /// <summary>A class behind an interface of this code is what the rule asks for; the entry point only puts things together.</summary>
     private static bool IsAdapter(INamedTypeSymbol type) =>
-        type.Name is "Program" or "Startup" || type.AllInterfaces.Any(i => !i.DeclaringSyntaxReferences.IsEmpty) || (type.BaseType is { IsAbstract: true, DeclaringSyntaxReferences.IsEmpty: false });
+        type.Name is "Program" or "Startup"
+        || type.AllInterfaces.Any(i => !i.DeclaringSyntaxReferences.IsEmpty)
+        || (type.BaseType is { IsAbstract: true, DeclaringSyntaxReferences.IsEmpty: false });
 }

@@ -17,21 +17,42 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation call || !IsCache(call) || context.Options.StateMinTier == StateTier.A
-            || (IsHandedOver(call, context, cancellationToken) is var isHandedOver && isHandedOver ? call.Arguments.Argument("value")?.Core() : Brought(call)) is not { Type: { } type }
+        if (
+            operation is not IInvocationOperation call
+            || !IsCache(call)
+            || context.Options.StateMinTier == StateTier.A
+            || (
+                IsHandedOver(call, context, cancellationToken) is var isHandedOver && isHandedOver
+                    ? call.Arguments.Argument("value")?.Core()
+                    : Brought(call)
+            )
+                is not { Type: { } type }
             || (StateIndex.StateInCompilation(context).Content.Find(type) ?? (isHandedOver ? type : null)) is not { } item
             || context.Options.StateTypesIgnored.Contains(item.Name)
-            || !(isHandedOver || ServedCode.Contains(operation, context)) || DevelopmentOnly.Covers(operation)
-            || WriteThrough.IsIn(RuntimeCode.ScopeOf(operation)) || (!isHandedOver && HasOtherSource(type, context, cancellationToken)))
+            || !(isHandedOver || ServedCode.Contains(operation, context))
+            || DevelopmentOnly.Covers(operation)
+            || WriteThrough.IsIn(RuntimeCode.ScopeOf(operation))
+            || (!isHandedOver && HasOtherSource(type, context, cancellationToken))
+        )
         {
             return null;
         }
 
-        return Finding(call.NameLocation(), Spof4001.Fix, call.Receiver()?.Syntax.ToString() ?? "cache", Cache, item.Name, "added here, and nothing else keeps it") with
+        return Finding(
+            call.NameLocation(),
+            Spof4001.Fix,
+            call.Receiver()?.Syntax.ToString() ?? "cache",
+            Cache,
+            item.Name,
+            "added here, and nothing else keeps it"
+        ) with
         {
             Severity = DiagnosticSeverity.Info,
             Replicated = isHandedOver ? (Spof4001.Consequence, null) : null,
-            Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState").Add("stateShape", "map").Add("stateTier", "B"),
+            Properties = ImmutableDictionary<string, string?>
+                .Empty.Add("dependencyKind", "inProcessState")
+                .Add("stateShape", "map")
+                .Add("stateTier", "B"),
         };
     }
 
@@ -43,33 +64,60 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
     {
         var (key, value) = (call.Arguments.Argument("key"), call.Arguments.Argument("value")?.Core());
         return MakingOf(key).Any(IsDrawn)
-            || (key?.Core() is { ConstantValue.HasValue: false } && !Reads(RuntimeCode.ScopeOf(call))
-                && ((value?.Type is { SpecialType: SpecialType.System_String or SpecialType.System_Int32 } && MakingOf(value).Concat(value.DescendantsAndSelf()).Any(IsDrawn))
-                    || IsTakenOut(call, context, cancellationToken)));
+            || (
+                key?.Core() is { ConstantValue.HasValue: false }
+                && !Reads(RuntimeCode.ScopeOf(call))
+                && (
+                    (
+                        value?.Type is { SpecialType: SpecialType.System_String or SpecialType.System_Int32 }
+                        && MakingOf(value).Concat(value.DescendantsAndSelf()).Any(IsDrawn)
+                    ) || IsTakenOut(call, context, cancellationToken)
+                )
+            );
 
-        IEnumerable<IOperation> MakingOf(IOperation? used) => used.DescendantsAndSelf().OfType<ILocalReferenceOperation>()
-            .SelectMany(local => SourceBodies.BodiesInCompilation(context).Initializer(local.Local, cancellationToken).DescendantsAndSelf());
+        IEnumerable<IOperation> MakingOf(IOperation? used) =>
+            used.DescendantsAndSelf()
+                .OfType<ILocalReferenceOperation>()
+                .SelectMany(local =>
+                    SourceBodies.BodiesInCompilation(context).Initializer(local.Local, cancellationToken).DescendantsAndSelf()
+                );
     }
 
-    private static bool IsDrawn(IOperation made) => made is IInvocationOperation { TargetMethod: { Name: "NewGuid" } or { ContainingType.Name: "RandomNumberGenerator" or "Random" } };
+    private static bool IsDrawn(IOperation made) =>
+        made
+            is IInvocationOperation
+            {
+                TargetMethod: { Name: "NewGuid" } or { ContainingType.Name: "RandomNumberGenerator" or "Random" }
+            };
 
     /// <summary>True where other code of the same class reads an entry and removes it, and puts none in. Who only removes one takes a copy for stale.</summary>
     private static bool IsTakenOut(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        CallSearch.CallsByName("Remove", context, cancellationToken).Where(removal => IsOn(removal, "Remove") && removal.Syntax.SyntaxTree == call.Syntax.SyntaxTree
-            && removal.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>() == call.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>())
-            .Select(RuntimeCode.ScopeOf).Any(scope => Reads(scope) && !WriteThrough.IsIn(scope) && !scope.Descendants().Any(o => IsOn(o, "Set")));
+        CallSearch
+            .CallsByName("Remove", context, cancellationToken)
+            .Where(removal =>
+                IsOn(removal, "Remove")
+                && removal.Syntax.SyntaxTree == call.Syntax.SyntaxTree
+                && removal.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()
+                    == call.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()
+            )
+            .Select(RuntimeCode.ScopeOf)
+            .Any(scope => Reads(scope) && !WriteThrough.IsIn(scope) && !scope.Descendants().Any(o => IsOn(o, "Set")));
 
     private static bool Reads(IOperation scope) => scope.Descendants().Any(o => IsOn(o, "TryGetValue") || IsOn(o, "Get"));
 
     private static bool IsOn(IOperation operation, string method) =>
-        operation is IInvocationOperation { TargetMethod: { ContainingType.Name: Cache or "CacheExtensions" } called } && called.Name == method;
+        operation is IInvocationOperation { TargetMethod: { ContainingType.Name: Cache or "CacheExtensions" } called }
+        && called.Name == method;
 
     /// <summary>The value, where it is a parameter of the code that answers.</summary>
-    private static IParameterReferenceOperation? Brought(IInvocationOperation call) => call.Arguments.Argument("value")?.Core() as IParameterReferenceOperation;
+    private static IParameterReferenceOperation? Brought(IInvocationOperation call) =>
+        call.Arguments.Argument("value")?.Core() as IParameterReferenceOperation;
 
     /// <summary>True when a factory makes such entries, or another place puts in what it got elsewhere.</summary>
     private static bool HasOtherSource(ITypeSymbol type, FactContext context, CancellationToken cancellationToken) =>
-        new[] { "GetOrCreate", "GetOrCreateAsync" }.SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken)).Any(c => IsOf(c, type))
+        new[] { "GetOrCreate", "GetOrCreateAsync" }
+            .SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))
+            .Any(c => IsOf(c, type))
         || CallSearch.CallsByName("Set", context, cancellationToken).Any(c => IsCache(c) && IsOf(c, type) && Brought(c) is null);
 
     private static bool IsOf(IInvocationOperation call, ITypeSymbol type) =>

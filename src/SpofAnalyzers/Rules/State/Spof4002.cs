@@ -8,25 +8,45 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4002() : OperationRule(Rule)
 {
-    private const string Fix = "Write the work to an outbox table or a broker before it is accepted, and let the worker take it from there.";
+    private const string Fix =
+        "Write the work to an outbox table or a broker before it is accepted, and let the worker take it from there.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF4002", DiagnosticSeverity.Warning,
+        "SPOF4002",
+        DiagnosticSeverity.Warning,
         "Accepted work is queued only in memory",
         "'{0}' {1}: it is lost when this process stops, and whoever handed it over was told that it was accepted",
-        "Work that was accepted and waits in a channel, a queue or a task of this process is lost with it. Write it to an outbox table or a broker first.");
+        "Work that was accepted and waits in a channel, a queue or a task of this process is lost with it. Write it to an outbox table or a broker first."
+    );
 
     /// <summary>Words that say that somebody counts on the work.</summary>
-    private static readonly string[] Weighty = ["Order", "Payment", "Invoice", "Audit", "Mail", "Email", "Notification", "Webhook", "WebHook", "Event"];
+    private static readonly string[] Weighty =
+    [
+        "Order",
+        "Payment",
+        "Invoice",
+        "Audit",
+        "Mail",
+        "Email",
+        "Notification",
+        "Webhook",
+        "WebHook",
+        "Event",
+    ];
 
     public override IReadOnlyList<string> Calls => ["Enqueue", "TryWrite", "WriteAsync", "Add", "TryAdd", "Push", "Run"];
 
-    public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) => node switch
-    {
-        InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Run", Expression: var receiver } } =>
-            receiver is IdentifierNameSyntax { Identifier.ValueText: "Task" } or MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Task" },
-        _ => HostedServiceNames.NamesInCompilation(context, cancellationToken).AreWritten,
-    };
+    public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
+        node switch
+        {
+            InvocationExpressionSyntax
+            {
+                Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Run", Expression: var receiver }
+            } => receiver
+                is IdentifierNameSyntax { Identifier.ValueText: "Task" }
+                    or MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Task" },
+            _ => HostedServiceNames.NamesInCompilation(context, cancellationToken).AreWritten,
+        };
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -36,47 +56,86 @@ internal sealed class Spof4002() : OperationRule(Rule)
         }
 
         return call.Instance is { } instance
-            ? ContainerOperations.IsReceiver(instance.Type) ? Queue(call, context, cancellationToken) ?? Channel(call, context, cancellationToken) ?? Functions(call, context, cancellationToken) : null
-            : method.Name == "Run" && context.Is(type, "System.Threading.Tasks.Task") && Spof4002Tasks.Item(call, context) is { } item && !DevelopmentOnly.Covers(call)
-                ? FindingAt(call, "Task.Run", $"goes on with {item.Name} after the request was answered", IsWeighty(item.Name), [])
+            ? ContainerOperations.IsReceiver(instance.Type)
+                ? Queue(call, context, cancellationToken)
+                    ?? Channel(call, context, cancellationToken)
+                    ?? Functions(call, context, cancellationToken)
+                : null
+            : method.Name == "Run"
+            && context.Is(type, "System.Threading.Tasks.Task")
+            && Spof4002Tasks.Item(call, context) is { } item
+            && !DevelopmentOnly.Covers(call)
+                ? FindingAt(
+                    call,
+                    "Task.Run",
+                    $"goes on with {item.Name} after the request was answered",
+                    IsWeighty(item.Name),
+                    []
+                )
                 : null;
     }
 
     /// <summary>A field that a hosted service empties, at the place that fills it.</summary>
     private RuleFinding? Queue(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        if (Spof4002Channels.Held(call.Instance!) is not IMemberReferenceOperation { Member: { ContainingType: var owner } member }
-            || !owner.Locations.Any(l => l.IsInSource) || !MayWait(call.Instance!.Type!, owner)
-            || StateFacts.OfType(owner, StateIndex.StateInCompilation(context), cancellationToken).FirstOrDefault(f => IsThis(f, member, call)) is not { } fact
+        if (
+            Spof4002Channels.Held(call.Instance!)
+                is not IMemberReferenceOperation { Member: { ContainingType: var owner } member }
+            || !owner.Locations.Any(l => l.IsInSource)
+            || !MayWait(call.Instance!.Type!, owner)
+            || StateFacts
+                .OfType(owner, StateIndex.StateInCompilation(context), cancellationToken)
+                .FirstOrDefault(f => IsThis(f, member, call))
+                is not { } fact
             || ContainerOperations.DropsItems(owner, cancellationToken)
-            || Spof4002Channels.ArePersistedBefore(call, context, cancellationToken))
+            || Spof4002Channels.ArePersistedBefore(call, context, cancellationToken)
+        )
         {
             return null;
         }
 
         return FindingAt(
-            call, owner.Name + "." + member.Name, $"holds accepted {fact.Element} in memory until a hosted service takes it",
-            fact.Tier == StateTier.A && (IsWeighty(fact.Element) || IsWeighty(owner.Name)), [fact.Location, fact.Removal]);
+            call,
+            owner.Name + "." + member.Name,
+            $"holds accepted {fact.Element} in memory until a hosted service takes it",
+            fact.Tier == StateTier.A && (IsWeighty(fact.Element) || IsWeighty(owner.Name)),
+            [fact.Location, fact.Removal]
+        );
     }
 
     /// <summary>A channel that the container hands to the code that fills it and to the hosted service that empties it.</summary>
     private RuleFinding? Channel(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        Spof4002Channels.Shared(call, context, cancellationToken) is { } shared && !DevelopmentOnly.Covers(call)
-            && !Spof4002Channels.ArePersistedBefore(call, context, cancellationToken)
+        Spof4002Channels.Shared(call, context, cancellationToken) is { } shared
+        && !DevelopmentOnly.Covers(call)
+        && !Spof4002Channels.ArePersistedBefore(call, context, cancellationToken)
             ? FindingAt(
-                call, $"Channel<{shared.Item.Name}>", $"holds accepted {shared.Item.Name} in memory until a hosted service takes it", IsWeighty(shared.Item.Name),
-                [shared.Creation.NameLocation(), shared.Reading.NameLocation()])
+                call,
+                $"Channel<{shared.Item.Name}>",
+                $"holds accepted {shared.Item.Name} in memory until a hosted service takes it",
+                IsWeighty(shared.Item.Name),
+                [shared.Creation.NameLocation(), shared.Reading.NameLocation()]
+            )
             : null;
 
     /// <summary>A queue of functions, at the place that fills it.</summary>
     private RuleFinding? Functions(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         Spof4002Functions.Find(call, context, cancellationToken) is var (queue, item, places) && !DevelopmentOnly.Covers(call)
             ? FindingAt(
-                call, queue.ContainingType.Name + "." + queue.Name, $"holds accepted {item.Name} in memory until a hosted service takes it",
-                IsWeighty(item.Name) || IsWeighty(queue.ContainingType.Name), places.Cast<Location?>())
+                call,
+                queue.ContainingType.Name + "." + queue.Name,
+                $"holds accepted {item.Name} in memory until a hosted service takes it",
+                IsWeighty(item.Name) || IsWeighty(queue.ContainingType.Name),
+                places.Cast<Location?>()
+            )
             : null;
 
-    private RuleFinding FindingAt(IInvocationOperation call, string what, string how, bool isWeighty, IEnumerable<Location?> additional) =>
+    private RuleFinding FindingAt(
+        IInvocationOperation call,
+        string what,
+        string how,
+        bool isWeighty,
+        IEnumerable<Location?> additional
+    ) =>
         Finding(call.NameLocation(), Fix, what, how) with
         {
             Severity = isWeighty ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
@@ -92,7 +151,8 @@ internal sealed class Spof4002() : OperationRule(Rule)
     private static bool IsThis(StateFact fact, ISymbol member, IOperation call) =>
         fact is { IsDrainedByHostedService: true, IsMessagingPersistence: false, Insertion: { } insertion }
         && SymbolEqualityComparer.Default.Equals(fact.Member.OriginalDefinition, member.OriginalDefinition)
-        && insertion.SourceTree == call.Syntax.SyntaxTree && insertion.SourceSpan.IntersectsWith(call.Syntax.Span);
+        && insertion.SourceTree == call.Syntax.SyntaxTree
+        && insertion.SourceSpan.IntersectsWith(call.Syntax.Span);
 
     private static bool IsWeighty(string name) => Weighty.Any(w => name.IndexOf(w, StringComparison.Ordinal) >= 0);
 }

@@ -11,28 +11,45 @@ internal static class Spof4002Channels
 
     /// <summary>The field, property or parameter that holds the container; for a channel's writer the channel.</summary>
     public static IOperation Held(IOperation receiver) =>
-        receiver.Unwrapped() is IPropertyReferenceOperation { Property.Name: "Writer", Instance: { } channel } writer && ContainerOperations.IsChannelEnd(writer.Type!)
-            ? channel.Unwrapped() : receiver.Unwrapped();
+        receiver.Unwrapped() is IPropertyReferenceOperation { Property.Name: "Writer", Instance: { } channel } writer
+        && ContainerOperations.IsChannelEnd(writer.Type!)
+            ? channel.Unwrapped()
+            : receiver.Unwrapped();
 
     /// <summary>The channel that is injected where the call writes to it; null unless its creation and a hosted service that reads it are in sight.</summary>
     public static (INamedTypeSymbol Item, IOperation Creation, IOperation Reading)? Shared(
-        IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var held = Held(call.Instance!);
-        if (held is not (IParameterReferenceOperation or IFieldReferenceOperation or IPropertyReferenceOperation)
+        if (
+            held is not (IParameterReferenceOperation or IFieldReferenceOperation or IPropertyReferenceOperation)
             || held.Type is not INamedTypeSymbol { Name: "Channel" or "ChannelWriter", TypeArguments: [INamedTypeSymbol item] }
-            || call.EnclosingSymbol()?.ContainingType is not { } type || CodePhase.IsHosted(type)
-            || StateIndex.StateInCompilation(context).Content.Find(item) is not { } domain)
+            || call.EnclosingSymbol()?.ContainingType is not { } type
+            || CodePhase.IsHosted(type)
+            || StateIndex.StateInCompilation(context).Content.Find(item) is not { } domain
+        )
         {
             return null;
         }
 
-        var creation = Creating.SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))
-            .FirstOrDefault(c => c.TargetMethod.TypeArguments is [var made] && SymbolEqualityComparer.Default.Equals(made, item) && IsRegistered(c));
-        var reading = Reading.SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))
-            .FirstOrDefault(c => c.Instance?.Type is INamedTypeSymbol { TypeArguments: [var read] } && SymbolEqualityComparer.Default.Equals(read, item)
-                && CodePhase.IsHosted(c.EnclosingSymbol()?.ContainingType));
-        return creation is not null && reading is not null && !ContainerOperations.MentionsDrop(creation.Syntax) ? (domain, creation, reading) : null;
+        var creation = Creating
+            .SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))
+            .FirstOrDefault(c =>
+                c.TargetMethod.TypeArguments is [var made] && SymbolEqualityComparer.Default.Equals(made, item) && IsRegistered(c)
+            );
+        var reading = Reading
+            .SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))
+            .FirstOrDefault(c =>
+                c.Instance?.Type is INamedTypeSymbol { TypeArguments: [var read] }
+                && SymbolEqualityComparer.Default.Equals(read, item)
+                && CodePhase.IsHosted(c.EnclosingSymbol()?.ContainingType)
+            );
+        return creation is not null && reading is not null && !ContainerOperations.MentionsDrop(creation.Syntax)
+            ? (domain, creation, reading)
+            : null;
     }
 
     /// <summary>True when the code that hands the item over has written something to a store: its own function, or all who call it.</summary>
@@ -51,7 +68,10 @@ internal static class Spof4002Channels
         var isCalled = false;
         foreach (var (name, model) in StateIndex.StateInCompilation(context).References(method, cancellationToken))
         {
-            if (TreeNames.InvocationOf(name) is { } syntax && model.GetOperation(syntax, cancellationToken) is IInvocationOperation caller)
+            if (
+                TreeNames.InvocationOf(name) is { } syntax
+                && model.GetOperation(syntax, cancellationToken) is IInvocationOperation caller
+            )
             {
                 if (!WritesBefore(caller))
                 {
@@ -67,8 +87,15 @@ internal static class Spof4002Channels
 
     /// <summary>True when the function that the operation stands in persists something in front of it.</summary>
     public static bool WritesBefore(IOperation operation) =>
-        RuntimeCode.ScopeOf(operation).Descendants().OfType<IInvocationOperation>()
-            .Any(c => c.Syntax.SpanStart < operation.Syntax.SpanStart && !c.Syntax.Contains(operation.Syntax) && WriteThrough.Persists(c));
+        RuntimeCode
+            .ScopeOf(operation)
+            .Descendants()
+            .OfType<IInvocationOperation>()
+            .Any(c =>
+                c.Syntax.SpanStart < operation.Syntax.SpanStart
+                && !c.Syntax.Contains(operation.Syntax)
+                && WriteThrough.Persists(c)
+            );
 
     /// <summary>Handed to the container: in the arguments of a registration, or kept in a local that is.</summary>
     private static bool IsRegistered(IOperation creation)
@@ -80,7 +107,9 @@ internal static class Spof4002Channels
                 case IInvocationOperation { TargetMethod.Name: "AddSingleton" or "TryAddSingleton" or "AddKeyedSingleton" }:
                     return true;
                 case IVariableDeclaratorOperation { Symbol: var local }:
-                    return at.Root().Descendants().OfType<ILocalReferenceOperation>()
+                    return at.Root()
+                        .Descendants()
+                        .OfType<ILocalReferenceOperation>()
                         .Any(r => SymbolEqualityComparer.Default.Equals(r.Local, local) && IsRegistered(r));
             }
         }

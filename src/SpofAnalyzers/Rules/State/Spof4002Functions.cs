@@ -9,14 +9,21 @@ namespace SpofAnalyzers.Rules;
 internal static class Spof4002Functions
 {
     /// <summary>The queue, the work in it and the places that show it; null unless a hosted service takes the functions out and one of them works on an item of the system.</summary>
-    public static (ISymbol Queue, INamedTypeSymbol Item, ImmutableArray<Location> Places)? Find(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    public static (ISymbol Queue, INamedTypeSymbol Item, ImmutableArray<Location> Places)? Find(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (call.Instance?.Type is not INamedTypeSymbol { TypeArguments: [{ TypeKind: TypeKind.Delegate } function] }
-            || Spof4002Channels.Held(call.Instance) is not IMemberReferenceOperation { Member: { ContainingType: var owner } queue }
+        if (
+            call.Instance?.Type is not INamedTypeSymbol { TypeArguments: [{ TypeKind: TypeKind.Delegate } function] }
+            || Spof4002Channels.Held(call.Instance)
+                is not IMemberReferenceOperation { Member: { ContainingType: var owner } queue }
             || owner.DeclaringSyntaxReferences.IsEmpty
             || ContainerOperations.DropsItems(owner, cancellationToken)
             || Work(call, context, cancellationToken) is not var (item, handed)
-            || !IsTakenByHostedService(owner, function, context, cancellationToken))
+            || !IsTakenByHostedService(owner, function, context, cancellationToken)
+        )
         {
             return null;
         }
@@ -25,23 +32,32 @@ internal static class Spof4002Functions
     }
 
     /// <summary>What a function works on that the call puts in, or that somebody gives to the method around it.</summary>
-    private static (INamedTypeSymbol Item, Location Handed)? Work(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    private static (INamedTypeSymbol Item, Location Handed)? Work(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (ItemOf(call, call.Arguments, context) is { } own)
         {
             return (own, call.NameLocation());
         }
 
-        if (!call.Arguments.Any(a => a.Value.Core() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate })
-            || SourceBodies.BodiesInCompilation(context).EnclosingMethod(call, cancellationToken) is not { } method)
+        if (
+            !call.Arguments.Any(a => a.Value.Core() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate })
+            || SourceBodies.BodiesInCompilation(context).EnclosingMethod(call, cancellationToken) is not { } method
+        )
         {
             return null;
         }
 
         foreach (var (name, model) in StateIndex.StateInCompilation(context).References(method, cancellationToken))
         {
-            if (TreeNames.InvocationOf(name) is { } syntax && model.GetOperation(syntax, cancellationToken) is IInvocationOperation caller
-                && ItemOf(caller, caller.Arguments, context) is { } item)
+            if (
+                TreeNames.InvocationOf(name) is { } syntax
+                && model.GetOperation(syntax, cancellationToken) is IInvocationOperation caller
+                && ItemOf(caller, caller.Arguments, context) is { } item
+            )
             {
                 return (item, caller.NameLocation());
             }
@@ -50,28 +66,52 @@ internal static class Spof4002Functions
         return null;
     }
 
-    private static INamedTypeSymbol? ItemOf(IOperation handing, ImmutableArray<IArgumentOperation> arguments, FactContext context) =>
+    private static INamedTypeSymbol? ItemOf(
+        IOperation handing,
+        ImmutableArray<IArgumentOperation> arguments,
+        FactContext context
+    ) =>
         arguments.Select(a => ObjectSettings.Lambda(a.Value)).FirstOrDefault(l => l is not null) is { } lambda
-        && !DevelopmentOnly.Covers(handing) && !Spof4002Channels.WritesBefore(handing)
-            ? Spof4002Tasks.Captured(lambda).Concat(lambda.Body.Descendants().OfType<IObjectCreationOperation>().Select(c => c.Type!))
-                .Select(StateIndex.StateInCompilation(context).Content.Find).FirstOrDefault(t => t is not null)
+        && !DevelopmentOnly.Covers(handing)
+        && !Spof4002Channels.WritesBefore(handing)
+            ? Spof4002Tasks
+                .Captured(lambda)
+                .Concat(lambda.Body.Descendants().OfType<IObjectCreationOperation>().Select(c => c.Type!))
+                .Select(StateIndex.StateInCompilation(context).Content.Find)
+                .FirstOrDefault(t => t is not null)
             : null;
 
     /// <summary>The owner is the hosted service, or hands functions out by a member that one uses.</summary>
-    private static bool IsTakenByHostedService(INamedTypeSymbol owner, ITypeSymbol function, FactContext context, CancellationToken cancellationToken) =>
+    private static bool IsTakenByHostedService(
+        INamedTypeSymbol owner,
+        ITypeSymbol function,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         CodePhase.IsHosted(owner)
-        || owner.GetMembers().Any(member => HandsOut(member, function) && StateIndex.StateInCompilation(context).References(member, cancellationToken)
-            .Any(r => CodePhase.IsHosted(r.Model.GetEnclosingSymbol(r.Name.SpanStart, cancellationToken)?.ContainingType)));
+        || owner
+            .GetMembers()
+            .Any(member =>
+                HandsOut(member, function)
+                && StateIndex
+                    .StateInCompilation(context)
+                    .References(member, cancellationToken)
+                    .Any(r => CodePhase.IsHosted(r.Model.GetEnclosingSymbol(r.Name.SpanStart, cancellationToken)?.ContainingType))
+            );
 
-    private static bool HandsOut(ISymbol member, ITypeSymbol function) => member switch
-    {
-        IMethodSymbol { MethodKind: MethodKind.Ordinary } method =>
-            Holds(method.ReturnType, function) || method.Parameters.Any(p => p.RefKind == RefKind.Out && Holds(p.Type, function)),
-        IPropertySymbol property => Holds(property.Type, function),
-        IFieldSymbol { DeclaredAccessibility: not Accessibility.Private } field => Holds(field.Type, function),
-        _ => false,
-    };
+    private static bool HandsOut(ISymbol member, ITypeSymbol function) =>
+        member switch
+        {
+            IMethodSymbol { MethodKind: MethodKind.Ordinary } method => Holds(method.ReturnType, function)
+                || method.Parameters.Any(p => p.RefKind == RefKind.Out && Holds(p.Type, function)),
+            IPropertySymbol property => Holds(property.Type, function),
+            IFieldSymbol { DeclaredAccessibility: not Accessibility.Private } field => Holds(field.Type, function),
+            _ => false,
+        };
 
     private static bool Holds(ITypeSymbol type, ITypeSymbol function) =>
-        SymbolEqualityComparer.Default.Equals(type, function) || (type is INamedTypeSymbol { TypeKind: not TypeKind.Delegate } named && named.TypeArguments.Any(a => Holds(a, function)));
+        SymbolEqualityComparer.Default.Equals(type, function)
+        || (
+            type is INamedTypeSymbol { TypeKind: not TypeKind.Delegate } named && named.TypeArguments.Any(a => Holds(a, function))
+        );
 }

@@ -8,25 +8,35 @@ internal static class Spof4002Tasks
     /// <summary>The item of the system that the task works on; null unless the task is let go, in code that answers a request, before anything was written.</summary>
     public static INamedTypeSymbol? Item(IInvocationOperation run, FactContext context) =>
         IsLetGo(run)
-        && run.Arguments.FirstOrDefault()?.Value is { } argument && ObjectSettings.Lambda(argument) is { } lambda
+        && run.Arguments.FirstOrDefault()?.Value is { } argument
+        && ObjectSettings.Lambda(argument) is { } lambda
         && AnswersRequest(run)
         && !Spof4002Channels.WritesBefore(run)
             ? Captured(lambda).Select(StateIndex.StateInCompilation(context).Content.Find).FirstOrDefault(t => t is not null)
             : null;
 
-    private static bool IsLetGo(IOperation run) => run.User() switch
-    {
-        IExpressionStatementOperation => true,
-        ISimpleAssignmentOperation { Target: IDiscardOperation } => true,
-        _ => false,
-    };
+    private static bool IsLetGo(IOperation run) =>
+        run.User() switch
+        {
+            IExpressionStatementOperation => true,
+            ISimpleAssignmentOperation { Target: IDiscardOperation } => true,
+            _ => false,
+        };
 
     /// <summary>Inside of a controller, a hub, a consumer, or the handler of an endpoint.</summary>
     private static bool AnswersRequest(IOperation operation)
     {
-        if (operation.Ancestors().OfType<IAnonymousFunctionOperation>().Select(l => l.ReceivingCall()?.TargetMethod).FirstOrDefault(m => m is not null) is { } receiver)
+        if (
+            operation
+                .Ancestors()
+                .OfType<IAnonymousFunctionOperation>()
+                .Select(l => l.ReceivingCall()?.TargetMethod)
+                .FirstOrDefault(m => m is not null) is
+            { } receiver
+        )
         {
-            return receiver.Name.StartsWith("Map", StringComparison.Ordinal) && receiver.ContainingType.IsInNamespace("Microsoft");
+            return receiver.Name.StartsWith("Map", StringComparison.Ordinal)
+                && receiver.ContainingType.IsInNamespace("Microsoft");
         }
 
         return operation.EnclosingSymbol()?.ContainingType is { } type

@@ -6,13 +6,16 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4004() : OperationRule(Rule)
 {
-    private const string Fix = "Keep the keys where all replicas read them: PersistKeysToDbContext, PersistKeysToStackExchangeRedis, PersistKeysToAzureBlobStorage.";
+    private const string Fix =
+        "Keep the keys where all replicas read them: PersistKeysToDbContext, PersistKeysToStackExchangeRedis, PersistKeysToAzureBlobStorage.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF4004", DiagnosticSeverity.Warning,
+        "SPOF4004",
+        DiagnosticSeverity.Warning,
         "Data-protection keys are not shared",
         "'{0}' {1}",
-        "Authentication cookies, sessions and antiforgery tokens are protected with the keys of data protection. Keys that one machine keeps for itself are lost with it, and no other replica can read what they protect.");
+        "Authentication cookies, sessions and antiforgery tokens are protected with the keys of data protection. Keys that one machine keeps for itself are lost with it, and no other replica can read what they protect."
+    );
 
     /// <summary>Calls that make the application issue protected cookies or tokens, the most telling first, with the type that declares them.</summary>
     private static readonly (string Name, string Type)[] Issuers =
@@ -36,17 +39,30 @@ internal sealed class Spof4004() : OperationRule(Rule)
     /// <summary>Calls of IdentityServer and OpenIddict by which each instance makes the keys of its tokens itself.</summary>
     private static readonly string[] TokenKeys =
     [
-        "AddDeveloperSigningCredential", "AddDevelopmentSigningCertificate", "AddDevelopmentEncryptionCertificate", "AddEphemeralSigningKey", "AddEphemeralEncryptionKey",
+        "AddDeveloperSigningCredential",
+        "AddDevelopmentSigningCertificate",
+        "AddDevelopmentEncryptionCertificate",
+        "AddEphemeralSigningKey",
+        "AddEphemeralEncryptionKey",
     ];
 
     /// <summary>Names that show pages or forms, whose tokens are what MVC protects.</summary>
     private static readonly string[] Pages =
     [
-        "View", "PartialView", "ViewResult", "PageModel", "MapRazorPages", "TempData", "IAntiforgery", "ValidateAntiForgeryToken", "AutoValidateAntiforgeryToken",
+        "View",
+        "PartialView",
+        "ViewResult",
+        "PageModel",
+        "MapRazorPages",
+        "TempData",
+        "IAntiforgery",
+        "ValidateAntiForgeryToken",
+        "AutoValidateAntiforgeryToken",
         "AutoValidateAntiforgeryTokenAttribute",
     ];
 
-    public override IReadOnlyList<string> Calls => [.. Issuers.Select(i => i.Name), .. TokenKeys, "UseEphemeralDataProtectionProvider", "PersistKeysToFileSystem"];
+    public override IReadOnlyList<string> Calls =>
+        [.. Issuers.Select(i => i.Name), .. TokenKeys, "UseEphemeralDataProtectionProvider", "PersistKeysToFileSystem"];
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -57,83 +73,135 @@ internal sealed class Spof4004() : OperationRule(Rule)
 
         if (TokenKeys.Contains(name))
         {
-            return call.Type?.Name is "IIdentityServerBuilder" or "OpenIddictServerBuilder" && MayRunInProduction(call) ? OfTokenKeys(call) : null;
+            return call.Type?.Name is "IIdentityServerBuilder" or "OpenIddictServerBuilder" && MayRunInProduction(call)
+                ? OfTokenKeys(call)
+                : null;
         }
 
         if (type == "DataProtectionBuilderExtensions")
         {
             return !MayRunInProduction(call) ? null
-                : name == "UseEphemeralDataProtectionProvider" && !(RegistrationBranch.IsConditional(operation.Syntax) && HasOther(context, cancellationToken))
-                    ? FindingAt(call, "makes keys that live as long as this process: every restart makes all cookies and tokens invalid, and another replica cannot read them", DiagnosticSeverity.Warning)
+                : name == "UseEphemeralDataProtectionProvider"
+                && !(RegistrationBranch.IsConditional(operation.Syntax) && HasOther(context, cancellationToken))
+                    ? FindingAt(
+                        call,
+                        "makes keys that live as long as this process: every restart makes all cookies and tokens invalid, and another replica cannot read them",
+                        DiagnosticSeverity.Warning
+                    )
                 : name == "PersistKeysToFileSystem" ? OfFolder(call)
                 : null;
         }
 
-        return Issuers.Contains((name, type)) && !DevelopmentOnly.Covers(operation) && IsFirst(call, context, cancellationToken)
+        return
+            Issuers.Contains((name, type))
+            && !DevelopmentOnly.Covers(operation)
+            && IsFirst(call, context, cancellationToken)
             && !IsConfigured(context, cancellationToken)
-            ? FindingAt(call, "protects cookies and tokens with keys that only this machine keeps: they become invalid when it is replaced, and another replica cannot read them", DiagnosticSeverity.Info)
+            ? FindingAt(
+                call,
+                "protects cookies and tokens with keys that only this machine keeps: they become invalid when it is replaced, and another replica cannot read them",
+                DiagnosticSeverity.Info
+            )
             : null;
     }
 
     /// <summary>Whether the folder is a volume that replicas share, only the platform knows; a network share is one.</summary>
     private RuleFinding? OfFolder(IInvocationOperation call)
     {
-        var path = call.Arguments.Argument("directory")?.Core() is IObjectCreationOperation { Arguments: [{ Value: var given }] } ? given.ConstantValue : default;
+        var path = call.Arguments.Argument("directory")?.Core() is IObjectCreationOperation { Arguments: [{ Value: var given }] }
+            ? given.ConstantValue
+            : default;
         return path is { HasValue: true, Value: string folder }
-            ? folder.StartsWith(@"\\", StringComparison.Ordinal) ? null : FindingAt(call, Message("'" + folder + "'"), DiagnosticSeverity.Info, folder)
+            ? folder.StartsWith(@"\\", StringComparison.Ordinal)
+                ? null
+                : FindingAt(call, Message("'" + folder + "'"), DiagnosticSeverity.Info, folder)
             : FindingAt(call, Message("a folder"), DiagnosticSeverity.Info, "");
 
-        static string Message(string where) => $"keeps the keys in {where}: another replica can read the cookies only if that is a volume that all replicas share";
+        static string Message(string where) =>
+            $"keeps the keys in {where}: another replica can read the cookies only if that is a volume that all replicas share";
     }
 
-    private RuleFinding FindingAt(IInvocationOperation call, string message, DiagnosticSeverity severity, string folder = "~/.aspnet/DataProtection-Keys") =>
+    private RuleFinding FindingAt(
+        IInvocationOperation call,
+        string message,
+        DiagnosticSeverity severity,
+        string folder = "~/.aspnet/DataProtection-Keys"
+    ) =>
         Finding(call.NameLocation(), Fix, call.TargetMethod.Name, message) with
         {
             Severity = severity,
 
             // Many who ask for views render no form.
-            Replicated = call.TargetMethod.Name is "AddMvc" or "AddControllersWithViews" ? null : ("each refuses the cookies and forms of the others now", folder),
+            Replicated = call.TargetMethod.Name is "AddMvc" or "AddControllersWithViews"
+                ? null
+                : ("each refuses the cookies and forms of the others now", folder),
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
         };
 
     /// <summary>One finding for the application: at its most telling call.</summary>
     private static bool IsFirst(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        Issuers.Where(i => i.Name is not ("AddMvc" or "AddControllersWithViews") || !ServesProgramsOnly(context, cancellationToken))
-            .SelectMany(i => CallSearch.CallsByName(i.Name, context, cancellationToken).Where(c => c.TargetMethod.ContainingType?.Name == i.Type && !DevelopmentOnly.Covers(c)))
-            .FirstOrDefault()?.Syntax == call.Syntax;
+        Issuers
+            .Where(i => i.Name is not ("AddMvc" or "AddControllersWithViews") || !ServesProgramsOnly(context, cancellationToken))
+            .SelectMany(i =>
+                CallSearch
+                    .CallsByName(i.Name, context, cancellationToken)
+                    .Where(c => c.TargetMethod.ContainingType?.Name == i.Type && !DevelopmentOnly.Covers(c))
+            )
+            .FirstOrDefault()
+            ?.Syntax == call.Syntax;
 
     private static bool IsConfigured(FactContext context, CancellationToken cancellationToken) =>
         HasRepository(context, cancellationToken)
         || CallSearch.Mentions(context, cancellationToken, "PersistKeysToFileSystem", "UseEphemeralDataProtectionProvider")
         || CallSearch.Says("ReadOnlyDataProtectionKeyDirectory", context, cancellationToken)
         || context.Configuration.HasKey(k => k.EndsWith("ReadOnlyDataProtectionKeyDirectory", StringComparison.OrdinalIgnoreCase))
-        || HostSetup.SetupInCompilation(context).MayConfigureElsewhere(["DataProtection"], ["AddDataProtection", "IXmlRepository", "XmlRepository", "KeyManagementOptions"], cancellationToken);
+        || HostSetup
+            .SetupInCompilation(context)
+            .MayConfigureElsewhere(
+                ["DataProtection"],
+                ["AddDataProtection", "IXmlRepository", "XmlRepository", "KeyManagementOptions"],
+                cancellationToken
+            );
 
     /// <summary>True when another arm may give the keys a longer life.</summary>
     private static bool HasOther(FactContext context, CancellationToken cancellationToken) =>
-        HasRepository(context, cancellationToken)
-        || CallSearch.Mentions(context, cancellationToken, "PersistKeysToFileSystem");
+        HasRepository(context, cancellationToken) || CallSearch.Mentions(context, cancellationToken, "PersistKeysToFileSystem");
 
     /// <summary>True when keys are given a place other than a folder.</summary>
     private static bool HasRepository(FactContext context, CancellationToken cancellationToken) =>
-        CallSearch.AnyName(n => n.StartsWith("PersistKeysTo", StringComparison.Ordinal) && n != "PersistKeysToFileSystem", context, cancellationToken)
-        || CallSearch.Mentions(context, cancellationToken, "XmlRepository", "IXmlRepository");
+        CallSearch.AnyName(
+            n => n.StartsWith("PersistKeysTo", StringComparison.Ordinal) && n != "PersistKeysToFileSystem",
+            context,
+            cancellationToken
+        ) || CallSearch.Mentions(context, cancellationToken, "XmlRepository", "IXmlRepository");
 
-    private static bool MayRunInProduction(IOperation call) => !DevelopmentOnly.Covers(call) && !RegistrationBranch.IsOutsideOfProduction(call.Syntax);
+    private static bool MayRunInProduction(IOperation call) =>
+        !DevelopmentOnly.Covers(call) && !RegistrationBranch.IsOutsideOfProduction(call.Syntax);
 
     /// <summary>True when its controllers are in sight, and none shows a page.</summary>
     private static bool ServesProgramsOnly(FactContext context, CancellationToken cancellationToken) =>
-        CallSearch.Mentions(context, cancellationToken, "ApiController", "ControllerBase", "Controller") && !CallSearch.Mentions(context, cancellationToken, Pages);
+        CallSearch.Mentions(context, cancellationToken, "ApiController", "ControllerBase", "Controller")
+        && !CallSearch.Mentions(context, cancellationToken, Pages);
 
     /// <summary>A key for developers lies in a file, which an image may bring to all instances.</summary>
     private RuleFinding OfTokenKeys(IInvocationOperation call)
     {
-        var isCertain = !RegistrationBranch.IsConditional(call.Syntax)
-            && (call.TargetMethod.Name.StartsWith("AddEphemeral", StringComparison.Ordinal) || call.Arguments.Argument("persistKey")?.ConstantValue.Value is false);
+        var isCertain =
+            !RegistrationBranch.IsConditional(call.Syntax)
+            && (
+                call.TargetMethod.Name.StartsWith("AddEphemeral", StringComparison.Ordinal)
+                || call.Arguments.Argument("persistKey")?.ConstantValue.Value is false
+            );
         var finding = FindingAt(
             call,
             "lets each instance make its own key for tokens: another replica refuses them, and replacing this one signs everybody out",
-            isCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info);
-        return finding with { Fix = "Give all replicas the same certificate: AddSigningCredential, AddSigningCertificate, AddEncryptionCertificate.", Replicated = null };
+            isCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info
+        );
+        return finding with
+        {
+            Fix =
+                "Give all replicas the same certificate: AddSigningCredential, AddSigningCertificate, AddEncryptionCertificate.",
+            Replicated = null,
+        };
     }
 }

@@ -7,28 +7,44 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof4005() : OperationRule(Rule)
 {
     private const string HubFix = "Add a backplane: AddStackExchangeRedis or AddAzureSignalR behind AddSignalR.";
-    private const string CircuitFix = "Let the load balancer keep a user on one replica, or use AddAzureSignalR; keep what must not be lost outside of the circuit.";
+    private const string CircuitFix =
+        "Let the load balancer keep a user on one replica, or use AddAzureSignalR; keep what must not be lost outside of the circuit.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF4005", DiagnosticSeverity.Info,
+        "SPOF4005",
+        DiagnosticSeverity.Info,
         "SignalR has no backplane",
         "'{0}' {1}",
-        "Connections of SignalR belong to one process. Messages reach clients of other replicas through a backplane only; circuits of Blazor Server live and die with their replica.");
+        "Connections of SignalR belong to one process. Messages reach clients of other replicas through a backplane only; circuits of Blazor Server live and die with their replica."
+    );
 
     /// <summary>Methods of the server builder that say how messages are written, not whom they reach.</summary>
     private static readonly HashSet<string> Harmless = new(StringComparer.Ordinal)
     {
-        "AddJsonProtocol", "AddMessagePackProtocol", "AddNewtonsoftJsonProtocol", "AddHubOptions", "AddBlazorHubOptions", "AddCircuitOptions", "AddSignalRCore",
+        "AddJsonProtocol",
+        "AddMessagePackProtocol",
+        "AddNewtonsoftJsonProtocol",
+        "AddHubOptions",
+        "AddBlazorHubOptions",
+        "AddCircuitOptions",
+        "AddSignalRCore",
     };
 
     public override IReadOnlyList<string> Calls => ["AddSignalR", "AddServerSideBlazor", "AddInteractiveServerComponents"];
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation { TargetMethod: { ContainingType.Name: var type } method } call
-            || type is not ("SignalRDependencyInjectionExtensions" or "ComponentServiceCollectionExtensions" or "ServerRazorComponentsBuilderExtensions")
+        if (
+            operation is not IInvocationOperation { TargetMethod: { ContainingType.Name: var type } method } call
+            || type
+                is not (
+                    "SignalRDependencyInjectionExtensions"
+                    or "ComponentServiceCollectionExtensions"
+                    or "ServerRazorComponentsBuilderExtensions"
+                )
             || DevelopmentOnly.Covers(operation)
-            || HasBackplane(context, cancellationToken))
+            || HasBackplane(context, cancellationToken)
+        )
         {
             return null;
         }
@@ -40,33 +56,60 @@ internal sealed class Spof4005() : OperationRule(Rule)
         }
 
         var finding = Finding(
-            call.NameLocation(),
-            isHub ? HubFix : CircuitFix,
-            method.Name,
-            isHub
-                ? "has no backplane: a message reaches only clients that are connected to the replica that sends it, so the service cannot run twice"
-                : "keeps the circuit of each user in the memory of one replica: it ends with the replica, and several replicas need sticky sessions")
+                call.NameLocation(),
+                isHub ? HubFix : CircuitFix,
+                method.Name,
+                isHub
+                    ? "has no backplane: a message reaches only clients that are connected to the replica that sends it, so the service cannot run twice"
+                    : "keeps the circuit of each user in the memory of one replica: it ends with the replica, and several replicas need sticky sessions"
+            )
             .With("dependencyKind", "inProcessState");
         return isHub ? finding.WithSeveralInstances("clients miss messages now") : finding;
     }
 
     private static bool HasBackplane(FactContext context, CancellationToken cancellationToken) =>
-        CallSearch.Mentions(context, cancellationToken, "AddStackExchangeRedis", "AddAzureSignalR", "AddNamedAzureSignalR", "HubLifetimeManager")
-        || HostSetup.SetupInCompilation(context).Methods(cancellationToken).Any(m =>
-            ((m.Extended() ?? m.Parameters.FirstOrDefault())?.Type.Name ?? m.ContainingType.Name) is "ISignalRServerBuilder" or "ISignalRBuilder" && !Harmless.Contains(m.Name))
-        || HostSetup.SetupInCompilation(context).MayConfigureElsewhere(
-            ["SignalR.StackExchangeRedis", "Azure.SignalR", "SignalR.Redis", "SignalR.Orleans", "SignalR.SqlServer"],
-            ["AddStackExchangeRedis", "AddAzureSignalR", "HubLifetimeManager"], cancellationToken)
+        CallSearch.Mentions(
+            context,
+            cancellationToken,
+            "AddStackExchangeRedis",
+            "AddAzureSignalR",
+            "AddNamedAzureSignalR",
+            "HubLifetimeManager"
+        )
+        || HostSetup
+            .SetupInCompilation(context)
+            .Methods(cancellationToken)
+            .Any(m =>
+                ((m.Extended() ?? m.Parameters.FirstOrDefault())?.Type.Name ?? m.ContainingType.Name)
+                    is "ISignalRServerBuilder"
+                        or "ISignalRBuilder"
+                && !Harmless.Contains(m.Name)
+            )
+        || HostSetup
+            .SetupInCompilation(context)
+            .MayConfigureElsewhere(
+                ["SignalR.StackExchangeRedis", "Azure.SignalR", "SignalR.Redis", "SignalR.Orleans", "SignalR.SqlServer"],
+                ["AddStackExchangeRedis", "AddAzureSignalR", "HubLifetimeManager"],
+                cancellationToken
+            )
         || context.Compilation.SyntaxTrees.Any(t => HasUnknownExtension(t, context, cancellationToken));
 
     /// <summary>True when the builder is given something by a method whose library is not at hand, such as an older backplane.</summary>
     private static bool HasUnknownExtension(SyntaxTree tree, FactContext context, CancellationToken cancellationToken)
     {
         var names = TreeNames.NamesInFile(tree, cancellationToken);
-        return (names.Calls("AddSignalR").Count > 0 || TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention("ISignalRServerBuilder"))
-            && names.CallNames.Where(n => n.StartsWith("Add", StringComparison.Ordinal) && !Harmless.Contains(n)).SelectMany(names.Calls).Any(
-                c => NameMatch.Receiver(c) is { } on && context.Model(tree).GetTypeInfo(on, cancellationToken).Type?.Name == "ISignalRServerBuilder"
-                    && UnboundCalls.IsUnbound(c, context.Model(tree), cancellationToken));
+        return (
+                names.Calls("AddSignalR").Count > 0
+                || TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention("ISignalRServerBuilder")
+            )
+            && names
+                .CallNames.Where(n => n.StartsWith("Add", StringComparison.Ordinal) && !Harmless.Contains(n))
+                .SelectMany(names.Calls)
+                .Any(c =>
+                    NameMatch.Receiver(c) is { } on
+                    && context.Model(tree).GetTypeInfo(on, cancellationToken).Type?.Name == "ISignalRServerBuilder"
+                    && UnboundCalls.IsUnbound(c, context.Model(tree), cancellationToken)
+                );
     }
 
     /// <summary>
@@ -78,12 +121,17 @@ internal sealed class Spof4005() : OperationRule(Rule)
         var hasHub = false;
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
-            if (NameMentions.MentionsOfName("IHubContext", tree, cancellationToken).Any() || NameMentions.MentionsOfName("Clients", tree, cancellationToken).Any(IsWide))
+            if (
+                NameMentions.MentionsOfName("IHubContext", tree, cancellationToken).Any()
+                || NameMentions.MentionsOfName("Clients", tree, cancellationToken).Any(IsWide)
+            )
             {
                 return false;
             }
 
-            hasHub |= NameMentions.MentionsOfName("Hub", tree, cancellationToken).Any(m => m.Parent is BaseTypeSyntax or QualifiedNameSyntax { Parent: BaseTypeSyntax });
+            hasHub |= NameMentions
+                .MentionsOfName("Hub", tree, cancellationToken)
+                .Any(m => m.Parent is BaseTypeSyntax or QualifiedNameSyntax { Parent: BaseTypeSyntax });
         }
 
         return hasHub;

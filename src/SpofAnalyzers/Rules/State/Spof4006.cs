@@ -7,19 +7,23 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof4006() : OperationRule(Rule)
 {
     private const string HangfireFix = "Give Hangfire a storage that survives: SQL Server, PostgreSQL or Redis.";
-    private const string CoravelFix = "Let each job take a lock in a shared store; 'PreventOverlapping' holds within one process only.";
+    private const string CoravelFix =
+        "Let each job take a lock in a shared store; 'PreventOverlapping' holds within one process only.";
     private const string QuartzFix = "Use UsePersistentStore with UseClustering.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF4006", DiagnosticSeverity.Warning,
+        "SPOF4006",
+        DiagnosticSeverity.Warning,
         "Jobs or schedules are kept in memory",
         "{0} keeps its jobs in the memory of this process ('{1}'): {2}",
-        "Jobs that were accepted and triggers that were set at run time are gone after a restart, and replicas do not share them. A persistent store keeps them, and lets another replica take over.");
+        "Jobs that were accepted and triggers that were set at run time are gone after a restart, and replicas do not share them. A persistent store keeps them, and lets another replica take over."
+    );
 
     /// <summary>Words in the name of a job that only brings a copy up to date: what it misses, the next start makes good.</summary>
     private static readonly string[] Refreshing = ["Cache", "Refresh", "Warmup", "WarmUp", "Reload"];
 
-    public override IReadOnlyList<string> Calls => ["UseInMemoryStorage", "UseMemoryStorage", "UseInMemoryStore", "AddQuartz", "UseScheduler"];
+    public override IReadOnlyList<string> Calls =>
+        ["UseInMemoryStorage", "UseMemoryStorage", "UseInMemoryStore", "AddQuartz", "UseScheduler"];
 
     public override IReadOnlyList<string> Creations => ["InMemoryStorage", "MemoryStorage"];
 
@@ -27,18 +31,36 @@ internal sealed class Spof4006() : OperationRule(Rule)
     {
         var finding = operation switch
         {
-            IObjectCreationOperation creation when creation.Type.IsInNamespace("Hangfire") => Hangfire(creation, creation.Type!.Name, context, cancellationToken),
-            IInvocationOperation { TargetMethod: { Name: "AddQuartz", ContainingType: var type } } call when type.IsInNamespace("Quartz") || IsForServices(call) =>
-                Quartz(call, context, cancellationToken),
-            IInvocationOperation { TargetMethod: { Name: "UseInMemoryStore", ContainingType: var type } } call when type.IsInNamespace("Quartz") =>
-                Store(call, context, cancellationToken),
-            IInvocationOperation { TargetMethod: { Name: "UseInMemoryStorage" or "UseMemoryStorage", ContainingType: var type } } call when type.IsInNamespace("Hangfire") =>
-                Hangfire(call, call.TargetMethod.Name, context, cancellationToken),
-            IInvocationOperation { TargetMethod: { Name: "UseScheduler", ContainingType: var type } } call when type.IsInNamespace("Coravel") && !RefreshesOnly(context, cancellationToken) =>
-                FindingAt(call, CoravelFix, "Coravel", "UseScheduler", "what is due while it is stopped is left out, and every replica runs every schedule") with { Severity = DiagnosticSeverity.Info },
+            IObjectCreationOperation creation when creation.Type.IsInNamespace("Hangfire") => Hangfire(
+                creation,
+                creation.Type!.Name,
+                context,
+                cancellationToken
+            ),
+            IInvocationOperation { TargetMethod: { Name: "AddQuartz", ContainingType: var type } } call
+                when type.IsInNamespace("Quartz") || IsForServices(call) => Quartz(call, context, cancellationToken),
+            IInvocationOperation { TargetMethod: { Name: "UseInMemoryStore", ContainingType: var type } } call
+                when type.IsInNamespace("Quartz") => Store(call, context, cancellationToken),
+            IInvocationOperation
+            {
+                TargetMethod: { Name: "UseInMemoryStorage" or "UseMemoryStorage", ContainingType: var type }
+            } call when type.IsInNamespace("Hangfire") => Hangfire(call, call.TargetMethod.Name, context, cancellationToken),
+            IInvocationOperation { TargetMethod: { Name: "UseScheduler", ContainingType: var type } } call
+                when type.IsInNamespace("Coravel") && !RefreshesOnly(context, cancellationToken) => FindingAt(
+                call,
+                CoravelFix,
+                "Coravel",
+                "UseScheduler",
+                "what is due while it is stopped is left out, and every replica runs every schedule"
+            ) with
+            {
+                Severity = DiagnosticSeverity.Info,
+            },
             _ => null,
         };
-        return finding is null || DevelopmentOnly.Covers(operation) || RegistrationBranch.AsksForMemory(operation.Syntax) ? null : finding;
+        return finding is null || DevelopmentOnly.Covers(operation) || RegistrationBranch.AsksForMemory(operation.Syntax)
+            ? null
+            : finding;
     }
 
     /// <summary>An arm of a choice between stores is an option, no decision.</summary>
@@ -53,32 +75,66 @@ internal sealed class Spof4006() : OperationRule(Rule)
     /// <summary>Every start declares the recurring jobs anew: what can be lost is a run that was due in between.</summary>
     private static bool OnlyRecurs(FactContext context, CancellationToken cancellationToken) =>
         CallSearch.Mentions(context, cancellationToken, "RecurringJob", "IRecurringJobManager")
-        && !CallSearch.Mentions(context, cancellationToken, "BackgroundJob", "IBackgroundJobClient", "IBackgroundJobClientV2", "Enqueue", "Schedule");
+        && !CallSearch.Mentions(
+            context,
+            cancellationToken,
+            "BackgroundJob",
+            "IBackgroundJobClient",
+            "IBackgroundJobClientV2",
+            "Enqueue",
+            "Schedule"
+        );
 
     private RuleFinding? Store(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         RegistrationBranch.IsConditional(call.Syntax) && CallSearch.Mentions(context, cancellationToken, "UsePersistentStore")
             ? null
-            : FindingAt(call, QuartzFix, "Quartz", "UseInMemoryStore", "what was scheduled while it ran is lost when it stops, and every replica fires every trigger");
+            : FindingAt(
+                call,
+                QuartzFix,
+                "Quartz",
+                "UseInMemoryStore",
+                "what was scheduled while it ran is lost when it stops, and every replica fires every trigger"
+            );
 
     /// <summary>Without a word about a store, Quartz takes the one in memory; properties and configuration may name another.</summary>
     private RuleFinding? Quartz(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         call.Arguments.Argument("properties") is not null
-        || CallSearch.Mentions(context, cancellationToken, "UsePersistentStore", "UseInMemoryStore", "SetProperty", "JobStoreTX", "JobStoreType")
+        || CallSearch.Mentions(
+            context,
+            cancellationToken,
+            "UsePersistentStore",
+            "UseInMemoryStore",
+            "SetProperty",
+            "JobStoreTX",
+            "JobStoreType"
+        )
         || CallSearch.Says("jobStore", context, cancellationToken)
         || context.Configuration.HasKey(k => k.IndexOf("jobStore", StringComparison.OrdinalIgnoreCase) >= 0)
-        || HostSetup.SetupInCompilation(context).MayConfigureElsewhere(["Quartz"], ["UsePersistentStore", "QuartzOptions"], cancellationToken)
+        || HostSetup
+            .SetupInCompilation(context)
+            .MayConfigureElsewhere(["Quartz"], ["UsePersistentStore", "QuartzOptions"], cancellationToken)
         || RefreshesOnly(context, cancellationToken)
             ? null
-            : FindingAt(call, QuartzFix, "Quartz", "AddQuartz", "no store is configured, so what was scheduled while it ran is lost when it stops, and every replica fires every trigger") with
+            : FindingAt(
+                call,
+                QuartzFix,
+                "Quartz",
+                "AddQuartz",
+                "no store is configured, so what was scheduled while it ran is lost when it stops, and every replica fires every trigger"
+            ) with
             {
                 Severity = DiagnosticSeverity.Info,
             };
 
     private RuleFinding FindingAt(IOperation at, string fix, string product, string marker, string loss) =>
-        Finding(at.NameLocation(), fix, product, marker, loss).With("dependencyKind", "inProcessState").WithSeveralInstances("each of them runs every recurring job now");
+        Finding(at.NameLocation(), fix, product, marker, loss)
+            .With("dependencyKind", "inProcessState")
+            .WithSeveralInstances("each of them runs every recurring job now");
 
     private static bool IsOtherStorage(string name) =>
-        name.StartsWith("Use", StringComparison.Ordinal) && name.EndsWith("Storage", StringComparison.Ordinal) && name is not ("UseInMemoryStorage" or "UseMemoryStorage");
+        name.StartsWith("Use", StringComparison.Ordinal)
+        && name.EndsWith("Storage", StringComparison.Ordinal)
+        && name is not ("UseInMemoryStorage" or "UseMemoryStorage");
 
     private static bool IsForServices(IInvocationOperation call) =>
         call.TargetMethod.ContainingAssembly?.Name.StartsWith("Quartz", StringComparison.Ordinal) == true;
@@ -86,8 +142,11 @@ internal sealed class Spof4006() : OperationRule(Rule)
     /// <summary>True when all jobs that are declared have such a name, and there is one.</summary>
     private static bool RefreshesOnly(FactContext context, CancellationToken cancellationToken)
     {
-        var jobs = new[] { "AddJob", "ScheduleJob", "Schedule" }.SelectMany(name => CallSearch.CallsByName(name, context, cancellationToken))
-            .SelectMany(c => c.TargetMethod.TypeArguments).Select(t => t.Name).ToArray();
+        var jobs = new[] { "AddJob", "ScheduleJob", "Schedule" }
+            .SelectMany(name => CallSearch.CallsByName(name, context, cancellationToken))
+            .SelectMany(c => c.TargetMethod.TypeArguments)
+            .Select(t => t.Name)
+            .ToArray();
         return jobs.Length > 0 && jobs.All(j => Refreshing.Any(w => j.IndexOf(w, StringComparison.Ordinal) >= 0));
     }
 }

@@ -6,26 +6,41 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4010() : OperationRule(Rule)
 {
-    public const string Fix = "Take the lock where all replicas see it: in the database (sp_getapplock, pg_advisory_lock), in Redis, or as a lease.";
+    public const string Fix =
+        "Take the lock where all replicas see it: in the database (sp_getapplock, pg_advisory_lock), in Redis, or as a lease.";
 
     public static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF4010", DiagnosticSeverity.Info,
+        "SPOF4010",
+        DiagnosticSeverity.Info,
         "Coordination works on one machine only",
         "{0} works on one machine only: two replicas both get it, and what it guards runs twice",
-        "Named mutexes, lock files and static flags are known to one machine or process. Replicas need a lock in a store that they share.");
+        "Named mutexes, lock files and static flags are known to one machine or process. Replicas need a lock in a store that they share."
+    );
 
     private static readonly string[] SharedProviders =
     [
-        "PostgresDistributedSynchronizationProvider", "RedisDistributedSynchronizationProvider", "SqlDistributedSynchronizationProvider",
-        "AzureBlobLeaseDistributedSynchronizationProvider", "MySqlDistributedSynchronizationProvider", "OracleDistributedSynchronizationProvider",
-        "ZooKeeperDistributedSynchronizationProvider", "MongoDistributedSynchronizationProvider",
+        "PostgresDistributedSynchronizationProvider",
+        "RedisDistributedSynchronizationProvider",
+        "SqlDistributedSynchronizationProvider",
+        "AzureBlobLeaseDistributedSynchronizationProvider",
+        "MySqlDistributedSynchronizationProvider",
+        "OracleDistributedSynchronizationProvider",
+        "ZooKeeperDistributedSynchronizationProvider",
+        "MongoDistributedSynchronizationProvider",
     ];
 
     public override IReadOnlyList<string> Creations =>
-    [
-        "Mutex", "Semaphore", "EventWaitHandle", "FileStream",
-        "WaitHandleDistributedSynchronizationProvider", "FileDistributedSynchronizationProvider", "FileDistributedLock", "WaitHandleDistributedSemaphore", "EventWaitHandleDistributedLock",
-    ];
+        [
+            "Mutex",
+            "Semaphore",
+            "EventWaitHandle",
+            "FileStream",
+            "WaitHandleDistributedSynchronizationProvider",
+            "FileDistributedSynchronizationProvider",
+            "FileDistributedLock",
+            "WaitHandleDistributedSemaphore",
+            "EventWaitHandleDistributedLock",
+        ];
 
     public override IReadOnlyList<string> Calls => ["Open"];
 
@@ -33,12 +48,20 @@ internal sealed class Spof4010() : OperationRule(Rule)
     {
         var subject = operation switch
         {
-            IObjectCreationOperation creation when creation.Type.IsInNamespace("Medallion") =>
-                RegistrationBranch.IsConditional(creation.Syntax) && CallSearch.Mentions(context, cancellationToken, SharedProviders) ? null : "'" + creation.Type!.Name + "'",
-            IObjectCreationOperation { Type: { Name: "Mutex" or "Semaphore" or "EventWaitHandle" } type } creation when type.IsInNamespace("System") =>
-                Spof4010Locks.Named(creation, context, cancellationToken),
-            IObjectCreationOperation creation when context.Is(creation.Type, "System.IO.FileStream") => Spof4010Locks.File(creation.Arguments, context, cancellationToken),
-            IInvocationOperation { TargetMethod.ContainingType: var type } call when context.Is(type, "System.IO.File") => Spof4010Locks.File(call.Arguments, context, cancellationToken),
+            IObjectCreationOperation creation when creation.Type.IsInNamespace("Medallion") => RegistrationBranch.IsConditional(
+                creation.Syntax
+            ) && CallSearch.Mentions(context, cancellationToken, SharedProviders)
+                ? null
+                : "'" + creation.Type!.Name + "'",
+            IObjectCreationOperation { Type: { Name: "Mutex" or "Semaphore" or "EventWaitHandle" } type } creation
+                when type.IsInNamespace("System") => Spof4010Locks.Named(creation, context, cancellationToken),
+            IObjectCreationOperation creation when context.Is(creation.Type, "System.IO.FileStream") => Spof4010Locks.File(
+                creation.Arguments,
+                context,
+                cancellationToken
+            ),
+            IInvocationOperation { TargetMethod.ContainingType: var type } call when context.Is(type, "System.IO.File") =>
+                Spof4010Locks.File(call.Arguments, context, cancellationToken),
             _ => null,
         };
         return subject is null || DevelopmentOnly.Covers(operation)

@@ -6,13 +6,21 @@ internal sealed class Spof4010Guards() : TypeRule(Spof4010.Rule)
     /// <summary>Flags that say what happened once in this process, and are true of this process only.</summary>
     private static readonly string[] Local = ["init", "dispos", "warn", "log", "metric", "ready", "warm", "cache"];
 
-    public override IReadOnlyList<string> Bases => ["ControllerBase", "Hub", "PageModel", "BackgroundService", "IHostedService", "IJob", .. PassingCalls.Consumers];
+    public override IReadOnlyList<string> Bases =>
+        ["ControllerBase", "Hub", "PageModel", "BackgroundService", "IHostedService", "IJob", .. PassingCalls.Consumers];
 
     public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
     {
         foreach (var flag in type.GetMembers().OfType<IFieldSymbol>().Where(IsFlag))
         {
-            if (type.GetMembers().OfType<IMethodSymbol>().Any(m => SourceBodies.BodiesInCompilation(context).BodyOfMethod(m, cancellationToken) is { } body && Guards(body, flag)))
+            if (
+                type.GetMembers()
+                    .OfType<IMethodSymbol>()
+                    .Any(m =>
+                        SourceBodies.BodiesInCompilation(context).BodyOfMethod(m, cancellationToken) is { } body
+                        && Guards(body, flag)
+                    )
+            )
             {
                 return Finding(flag.Locations[0], Spof4010.Fix, $"The static flag '{flag.Name}'").With("dependencyKind", "lock");
             }
@@ -22,14 +30,23 @@ internal sealed class Spof4010Guards() : TypeRule(Spof4010.Rule)
     }
 
     private static bool IsFlag(IFieldSymbol field) =>
-        field is { IsStatic: true, IsReadOnly: false, IsConst: false, IsImplicitlyDeclared: false, Type.SpecialType: SpecialType.System_Boolean or SpecialType.System_Int32 }
+        field
+            is {
+                IsStatic: true,
+                IsReadOnly: false,
+                IsConst: false,
+                IsImplicitlyDeclared: false,
+                Type.SpecialType: SpecialType.System_Boolean or SpecialType.System_Int32
+            }
         && !field.GetAttributes().Any(a => a.AttributeClass?.Name == "ThreadStaticAttribute")
         && !Local.Any(w => field.Name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
 
     /// <summary>Asked in a condition, set, and cleared again.</summary>
     private static bool Guards(IOperation body, IFieldSymbol flag)
     {
-        bool isAsked = false, isSet = false, isCleared = false;
+        bool isAsked = false,
+            isSet = false,
+            isCleared = false;
         foreach (var operation in body.Descendants())
         {
             switch (operation)
@@ -40,8 +57,11 @@ internal sealed class Spof4010Guards() : TypeRule(Spof4010.Rule)
                 case ISimpleAssignmentOperation assignment when Is(assignment.Target, flag):
                     Note(assignment.Value);
                     break;
-                case IInvocationOperation { TargetMethod: { Name: "Exchange" or "CompareExchange" or "Write", ContainingType.Name: "Interlocked" or "Volatile" } } call
-                    when call.Arguments.Length > 1 && Is(call.Arguments[0].Value, flag):
+                case IInvocationOperation
+                {
+                    TargetMethod:
+                    { Name: "Exchange" or "CompareExchange" or "Write", ContainingType.Name: "Interlocked" or "Volatile" }
+                } call when call.Arguments.Length > 1 && Is(call.Arguments[0].Value, flag):
                     Note(call.Arguments[1].Value);
                     break;
             }

@@ -16,8 +16,33 @@ internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
     /// <summary>Names by which Entity Framework Core asks the database.</summary>
     private static readonly string[] Asking =
     [
-        "Find", "FindAsync", "First", "FirstAsync", "FirstOrDefault", "FirstOrDefaultAsync", "Single", "SingleAsync", "SingleOrDefault", "SingleOrDefaultAsync", "Any", "AnyAsync", "Count",
-        "CountAsync", "LongCountAsync", "Sum", "SumAsync", "Max", "MaxAsync", "Min", "MinAsync", "ToList", "ToListAsync", "ToArray", "ToArrayAsync", "ToDictionaryAsync", "LastOrDefaultAsync",
+        "Find",
+        "FindAsync",
+        "First",
+        "FirstAsync",
+        "FirstOrDefault",
+        "FirstOrDefaultAsync",
+        "Single",
+        "SingleAsync",
+        "SingleOrDefault",
+        "SingleOrDefaultAsync",
+        "Any",
+        "AnyAsync",
+        "Count",
+        "CountAsync",
+        "LongCountAsync",
+        "Sum",
+        "SumAsync",
+        "Max",
+        "MaxAsync",
+        "Min",
+        "MinAsync",
+        "ToList",
+        "ToListAsync",
+        "ToArray",
+        "ToArrayAsync",
+        "ToDictionaryAsync",
+        "LastOrDefaultAsync",
     ];
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.EntityFrameworkCore"];
@@ -29,14 +54,19 @@ internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation { Instance: IFieldReferenceOperation { Field: var gate } } wait
+        if (
+            operation is not IInvocationOperation { Instance: IFieldReferenceOperation { Field: var gate } } wait
             || !context.Is(wait.TargetMethod.ContainingType, "System.Threading.SemaphoreSlim")
-            || IsLocal(gate.Name) || IsLocal(gate.ContainingType.Name) || !IsOneForAll(gate, context, cancellationToken)
-            || operation.EnclosingSymbol() is not { } method || IsLocal(method.Name)
+            || IsLocal(gate.Name)
+            || IsLocal(gate.ContainingType.Name)
+            || !IsOneForAll(gate, context, cancellationToken)
+            || operation.EnclosingSymbol() is not { } method
+            || IsLocal(method.Name)
             || Change(wait, context, cancellationToken) is not { } change
             || DevelopmentOnly.Covers(operation)
             || CodePhase.PhaseOfOperation(operation, context, cancellationToken) == UsePhase.Startup
-            || CallSearch.Mentions(context, cancellationToken, "UseSqlite"))
+            || CallSearch.Mentions(context, cancellationToken, "UseSqlite")
+        )
         {
             return null;
         }
@@ -48,20 +78,47 @@ internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
 
     /// <summary>One semaphore for the whole process that lets one through at a time.</summary>
     private static bool IsOneForAll(IFieldSymbol gate, FactContext context, CancellationToken cancellationToken) =>
-        SourceBodies.BodiesInCompilation(context).Initializer(gate, cancellationToken)?.Core() is IObjectCreationOperation creation
+        SourceBodies.BodiesInCompilation(context).Initializer(gate, cancellationToken)?.Core()
+            is IObjectCreationOperation creation
         && creation.Arguments.Argument("initialCount") is { ConstantValue: { HasValue: true, Value: 1 } }
-        && (gate.IsStatic || (!CodePhase.IsHosted(gate.ContainingType) && StateIndex.StateInCompilation(context).SingletonForms(gate.ContainingType, cancellationToken).Count > 0));
+        && (
+            gate.IsStatic
+            || (
+                !CodePhase.IsHosted(gate.ContainingType)
+                && StateIndex.StateInCompilation(context).SingletonForms(gate.ContainingType, cancellationToken).Count > 0
+            )
+        );
 
     /// <summary>What is saved behind the wait, after the database was asked: here, or in what is called from here.</summary>
-    private static IInvocationOperation? Change(IInvocationOperation wait, FactContext context, CancellationToken cancellationToken)
+    private static IInvocationOperation? Change(
+        IInvocationOperation wait,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        var guarded = wait.Root().Descendants().OfType<IInvocationOperation>().Where(c => c.Syntax.SpanStart > wait.Syntax.SpanStart).ToArray();
-        var all = guarded.Concat(guarded.Select(c => SourceBodies.BodiesInCompilation(context).BodyOfMethod(c.TargetMethod, cancellationToken)).OfType<IOperation>().SelectMany(b => b.Descendants()).OfType<IInvocationOperation>()).ToArray();
+        var guarded = wait.Root()
+            .Descendants()
+            .OfType<IInvocationOperation>()
+            .Where(c => c.Syntax.SpanStart > wait.Syntax.SpanStart)
+            .ToArray();
+        var all = guarded
+            .Concat(
+                guarded
+                    .Select(c => SourceBodies.BodiesInCompilation(context).BodyOfMethod(c.TargetMethod, cancellationToken))
+                    .OfType<IOperation>()
+                    .SelectMany(b => b.Descendants())
+                    .OfType<IInvocationOperation>()
+            )
+            .ToArray();
         var isAsked = false;
         foreach (var call in all)
         {
             isAsked |= Asks(call.TargetMethod);
-            if (isAsked && call.TargetMethod.Name is SaveChanges or SaveChanges + "Async" && context.IsOrInherits(call.TargetMethod.ContainingType, "Microsoft.EntityFrameworkCore.DbContext"))
+            if (
+                isAsked
+                && call.TargetMethod.Name is SaveChanges or SaveChanges + "Async"
+                && context.IsOrInherits(call.TargetMethod.ContainingType, "Microsoft.EntityFrameworkCore.DbContext")
+            )
             {
                 return call;
             }
@@ -72,7 +129,10 @@ internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
 
     private static bool Asks(IMethodSymbol method) =>
         Asking.Contains(method.Name, StringComparer.Ordinal)
-        && (method.ContainingType is { Name: "Queryable", ContainingNamespace.Name: "Linq" } || method.ContainingType.IsInNamespace("Microsoft"));
+        && (
+            method.ContainingType is { Name: "Queryable", ContainingNamespace.Name: "Linq" }
+            || method.ContainingType.IsInNamespace("Microsoft")
+        );
 
     private static bool IsLocal(string name) => Local.Any(w => name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
 }

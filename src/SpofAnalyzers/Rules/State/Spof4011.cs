@@ -6,26 +6,58 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4011() : OperationRule(Rule)
 {
-    private const string Fix = "Write to blob storage or a database, or make the root configurable and mount a volume that all replicas share.";
+    private const string Fix =
+        "Write to blob storage or a database, or make the root configurable and mount a volume that all replicas share.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF4011", DiagnosticSeverity.Info,
+        "SPOF4011",
+        DiagnosticSeverity.Info,
         "Server writes durable data to its own disk",
         "'{0}' writes below '{1}' on the disk of this machine: it is lost with the machine or container, and another replica does not have it",
-        "Files below the folder of the program live on the disk of one machine or container. Keep them in blob storage, in a database or on a shared volume.", isEnabledByDefault: false);
+        "Files below the folder of the program live on the disk of one machine or container. Keep them in blob storage, in a database or on a shared volume.",
+        isEnabledByDefault: false
+    );
 
     /// <summary>Names by which files are read again or served.</summary>
     private static readonly string[] Readers =
     [
-        "ReadAllText", "ReadAllTextAsync", "ReadAllBytes", "ReadAllBytesAsync", "ReadAllLines", "ReadAllLinesAsync", "ReadLines", "OpenRead", "OpenText", "PhysicalFile", "PhysicalFileResult",
-        "PhysicalFileProvider", "SendFileAsync", "UseStaticFiles", "MapStaticAssets", "StreamReader",
+        "ReadAllText",
+        "ReadAllTextAsync",
+        "ReadAllBytes",
+        "ReadAllBytesAsync",
+        "ReadAllLines",
+        "ReadAllLinesAsync",
+        "ReadLines",
+        "OpenRead",
+        "OpenText",
+        "PhysicalFile",
+        "PhysicalFileResult",
+        "PhysicalFileProvider",
+        "SendFileAsync",
+        "UseStaticFiles",
+        "MapStaticAssets",
+        "StreamReader",
     ];
 
     public override IReadOnlyList<string> Calls =>
-    [
-        "WriteAllText", "WriteAllTextAsync", "WriteAllBytes", "WriteAllBytesAsync", "WriteAllLines", "WriteAllLinesAsync",
-        "AppendAllText", "AppendAllTextAsync", "AppendAllLines", "AppendAllLinesAsync", "Create", "CreateText", "AppendText", "OpenWrite", "Copy", "Move",
-    ];
+        [
+            "WriteAllText",
+            "WriteAllTextAsync",
+            "WriteAllBytes",
+            "WriteAllBytesAsync",
+            "WriteAllLines",
+            "WriteAllLinesAsync",
+            "AppendAllText",
+            "AppendAllTextAsync",
+            "AppendAllLines",
+            "AppendAllLinesAsync",
+            "Create",
+            "CreateText",
+            "AppendText",
+            "OpenWrite",
+            "Copy",
+            "Move",
+        ];
 
     public override IReadOnlyList<string> Creations => ["FileStream", "StreamWriter"];
 
@@ -33,25 +65,38 @@ internal sealed class Spof4011() : OperationRule(Rule)
     {
         var (name, path) = operation switch
         {
-            IInvocationOperation call when context.Is(call.TargetMethod.ContainingType, "System.IO.File") =>
-                ("File." + call.TargetMethod.Name, call.Arguments.Argument("destFileName") ?? call.Arguments.Argument("path")),
-            IObjectCreationOperation creation when context.Is(creation.Type, "System.IO.StreamWriter") || (context.Is(creation.Type, "System.IO.FileStream") && Writes(creation)) =>
-                (creation.Type!.Name, creation.Arguments.Argument("path")),
+            IInvocationOperation call when context.Is(call.TargetMethod.ContainingType, "System.IO.File") => (
+                "File." + call.TargetMethod.Name,
+                call.Arguments.Argument("destFileName") ?? call.Arguments.Argument("path")
+            ),
+            IObjectCreationOperation creation
+                when context.Is(creation.Type, "System.IO.StreamWriter")
+                    || (context.Is(creation.Type, "System.IO.FileStream") && Writes(creation)) => (
+                creation.Type!.Name,
+                creation.Arguments.Argument("path")
+            ),
             _ => default,
         };
-        return path is not null
+        return
+            path is not null
             && Spof4011Paths.Root(path, context, cancellationToken) is { } root
             && !DevelopmentOnly.Covers(operation)
             && CodePhase.PhaseOfOperation(operation, context, cancellationToken) != UsePhase.Startup
             && CallSearch.Mentions(context, cancellationToken, Readers)
-                ? Finding(operation.NameLocation(), Fix, name, root).With("dependencyKind", "localDisk")
-                    .WithSeveralInstances("each sees only the files that it wrote itself", path: "")
-                : null;
+            ? Finding(operation.NameLocation(), Fix, name, root)
+                .With("dependencyKind", "localDisk")
+                .WithSeveralInstances("each sees only the files that it wrote itself", path: "")
+            : null;
     }
 
     /// <summary>True when the mode makes or changes a file.</summary>
     private static bool Writes(IObjectCreationOperation stream) =>
         stream.Arguments.Argument("mode") is { ConstantValue: { HasValue: true, Value: int mode } }
-        && (FileMode)mode is FileMode.Create or FileMode.CreateNew or FileMode.OpenOrCreate or FileMode.Append or FileMode.Truncate
+        && (FileMode)mode
+            is FileMode.Create
+                or FileMode.CreateNew
+                or FileMode.OpenOrCreate
+                or FileMode.Append
+                or FileMode.Truncate
         && stream.Arguments.Argument("access") is not { ConstantValue: { HasValue: true, Value: (int)FileAccess.Read } };
 }

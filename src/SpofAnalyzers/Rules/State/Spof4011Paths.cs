@@ -22,15 +22,25 @@ internal static class Spof4011Paths
 
         return parts[0] switch
         {
-            IPropertyReferenceOperation { Property: { Name: "ContentRootPath" or "WebRootPath" or "BaseDirectory" or "CurrentDirectory" } property } when IsFramework(property) => property.Name,
-            IInvocationOperation { TargetMethod: { Name: "GetCurrentDirectory", ContainingType.Name: "Directory" } method } => method.Name,
+            IPropertyReferenceOperation
+            {
+                Property: { Name: "ContentRootPath" or "WebRootPath" or "BaseDirectory" or "CurrentDirectory" } property
+            } when IsFramework(property) => property.Name,
+            IInvocationOperation { TargetMethod: { Name: "GetCurrentDirectory", ContainingType.Name: "Directory" } method } =>
+                method.Name,
             { ConstantValue: { HasValue: true, Value: string text } } => Kept.FirstOrDefault(k => StartsWithFolder(text, k)),
             _ => null,
         };
     }
 
     /// <summary>The values that a path is joined from; false when it is too long to follow.</summary>
-    private static bool Split(IOperation path, List<IOperation> parts, FactContext context, CancellationToken cancellationToken, int depth)
+    private static bool Split(
+        IOperation path,
+        List<IOperation> parts,
+        FactContext context,
+        CancellationToken cancellationToken,
+        int depth
+    )
     {
         if (depth > MaxSteps)
         {
@@ -46,23 +56,37 @@ internal static class Spof4011Paths
             case ILocalReferenceOperation local when LocalWrites.Single(local) is { } written:
                 inner = [written];
                 break;
-            case IFieldReferenceOperation { Field: { } field } reference when SourceBodies.BodiesInCompilation(context).Values(field, cancellationToken).ToArray() is [var only] && only != reference:
+            case IFieldReferenceOperation { Field: { } field } reference
+                when SourceBodies.BodiesInCompilation(context).Values(field, cancellationToken).ToArray() is [var only]
+                    && only != reference:
                 inner = [only];
                 break;
-            case IInvocationOperation { TargetMethod: { IsVirtual: false, IsOverride: false } own } when MemberWrites.WritesInCompilation(context).Returned(own.OriginalDefinition, cancellationToken) is { } returned:
+            case IInvocationOperation { TargetMethod: { IsVirtual: false, IsOverride: false } own }
+                when MemberWrites.WritesInCompilation(context).Returned(own.OriginalDefinition, cancellationToken)
+                    is { } returned:
                 inner = [returned];
                 break;
-            case IPropertyReferenceOperation { Property: { IsVirtual: false, IsOverride: false } own } when MemberWrites.WritesInCompilation(context).Returned(own.OriginalDefinition, cancellationToken) is { } held:
+            case IPropertyReferenceOperation { Property: { IsVirtual: false, IsOverride: false } own }
+                when MemberWrites.WritesInCompilation(context).Returned(own.OriginalDefinition, cancellationToken) is { } held:
                 inner = [held];
                 break;
-            case IInvocationOperation { TargetMethod: { Name: "Combine" or "Join" or "GetFullPath", ContainingType.Name: "Path" } } join:
-                inner = join.Arguments.SelectMany(a => a.Value is IArrayCreationOperation { Initializer.ElementValues: var elements } ? elements.AsEnumerable() : [a.Value]);
+            case IInvocationOperation
+            {
+                TargetMethod: { Name: "Combine" or "Join" or "GetFullPath", ContainingType.Name: "Path" }
+            } join:
+                inner = join.Arguments.SelectMany(a =>
+                    a.Value is IArrayCreationOperation { Initializer.ElementValues: var elements }
+                        ? elements.AsEnumerable()
+                        : [a.Value]
+                );
                 break;
             case IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } sum:
                 inner = [sum.LeftOperand, sum.RightOperand];
                 break;
             case IInterpolatedStringOperation { Parts: var pieces }:
-                inner = pieces.Select(p => p is IInterpolatedStringTextOperation text ? text.Text : ((IInterpolationOperation)p).Expression);
+                inner = pieces.Select(p =>
+                    p is IInterpolatedStringTextOperation text ? text.Text : ((IInterpolationOperation)p).Expression
+                );
                 break;
             case var other:
                 parts.Add(other);
@@ -83,7 +107,9 @@ internal static class Spof4011Paths
             IParameterReferenceOperation parameter => parameter.Parameter.Name,
             _ => "",
         };
-        return Passing.Any(w => text.IndexOf(w, StringComparison.OrdinalIgnoreCase) is var at and >= 0 && !IsInsideWord(text, at));
+        return Passing.Any(w =>
+            text.IndexOf(w, StringComparison.OrdinalIgnoreCase) is var at and >= 0 && !IsInsideWord(text, at)
+        );
     }
 
     /// <summary>"catalog" and "attempt" are no logs and no temporary files.</summary>

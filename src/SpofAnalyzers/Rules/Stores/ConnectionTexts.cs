@@ -6,34 +6,72 @@ namespace SpofAnalyzers.Rules;
 internal static class ConnectionTexts
 {
     public static ConnectionDriver DriverOf(Server server) =>
-        server == Server.SqlServer ? ConnectionDriver.SqlClient : server == Server.PostgreSql ? ConnectionDriver.Npgsql
-        : server == Server.MySql ? ConnectionDriver.MySqlConnector : ConnectionDriver.Other;
+        server == Server.SqlServer ? ConnectionDriver.SqlClient
+        : server == Server.PostgreSql ? ConnectionDriver.Npgsql
+        : server == Server.MySql ? ConnectionDriver.MySqlConnector
+        : ConnectionDriver.Other;
 
-    public static ConnectionUse UseOf(ConnectionDriver driver, string name, AddressFact address, IReadOnlyCollection<string> options, FactContext context) =>
-        new(driver, name, address.Key, options, ConnectionValues.ExemptHosts(context));
+    public static ConnectionUse UseOf(
+        ConnectionDriver driver,
+        string name,
+        AddressFact address,
+        IReadOnlyCollection<string> options,
+        FactContext context
+    ) => new(driver, name, address.Key, options, ConnectionValues.ExemptHosts(context));
 
     /// <summary>The worst that the rule says of a known text, with each file that shows the same. Null where it says nothing, and no deployment can give another text.</summary>
-    public static RuleFinding? Judge(DiagnosticDescriptor rule, Location at, ConnectionUse use, AddressFact address, FactContext context)
+    public static RuleFinding? Judge(
+        DiagnosticDescriptor rule,
+        Location at,
+        ConnectionUse use,
+        AddressFact address,
+        FactContext context
+    )
     {
-        var finding = new RuleFinding(rule, "", DiagnosticSeverity.Info, at, ImmutableArray<Location>.Empty, ImmutableArray<string>.Empty, ImmutableDictionary<string, string?>.Empty)
+        var finding = new RuleFinding(
+            rule,
+            "",
+            DiagnosticSeverity.Info,
+            at,
+            ImmutableArray<Location>.Empty,
+            ImmutableArray<string>.Empty,
+            ImmutableDictionary<string, string?>.Empty
+        )
         {
             Connection = address.Key is null ? null : (use, address),
-        }.With("dependencyKind", "database").With("configKey", address.Key);
-        var judged = ConnectionValues.KnownConnectionStrings(address, context).Select(v => (v.Text, v.Source, Verdict: use.Judge(rule.Id, v.Text, null)))
-            .Where(v => v.Verdict is not null).OrderByDescending(v => v.Verdict!.IsWarning).ToArray();
+        }
+            .With("dependencyKind", "database")
+            .With("configKey", address.Key);
+        var judged = ConnectionValues
+            .KnownConnectionStrings(address, context)
+            .Select(v => (v.Text, v.Source, Verdict: use.Judge(rule.Id, v.Text, null)))
+            .Where(v => v.Verdict is not null)
+            .OrderByDescending(v => v.Verdict!.IsWarning)
+            .ToArray();
         if (judged is not [var worst, ..])
         {
             return address.Key is null ? null : finding with { IsOpen = true };
         }
 
-        var files = judged.Where(v => v.Verdict!.Fix == worst.Verdict!.Fix).Select(v => v.Source).OfType<ConfigurationValue>().ToArray();
-        var verdict = files.Length == 0 ? worst.Verdict! : use.Judge(rule.Id, worst.Text, string.Join(", ", files.Select(ConnectionValues.PlaceOf)))!;
-        finding = finding.With("host", verdict.Host).AlsoAt([.. files.Select(f => f.Location).DefaultIfEmpty(address.Location)]) with
+        var files = judged
+            .Where(v => v.Verdict!.Fix == worst.Verdict!.Fix)
+            .Select(v => v.Source)
+            .OfType<ConfigurationValue>()
+            .ToArray();
+        var verdict =
+            files.Length == 0
+                ? worst.Verdict!
+                : use.Judge(rule.Id, worst.Text, string.Join(", ", files.Select(ConnectionValues.PlaceOf)))!;
+        finding = finding
+            .With("host", verdict.Host)
+            .AlsoAt([.. files.Select(f => f.Location).DefaultIfEmpty(address.Location)]) with
         {
             Fix = verdict.Fix,
             Severity = verdict.IsWarning ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
             Arguments = verdict.Arguments.ToImmutableArray(),
         };
-        return verdict.Edit is var (kind, value) && files.Length == 0 && address.Location.SourceTree == at.SourceTree ? finding.With(kind, value) : finding;
+        return verdict.Edit is var (kind, value) && files.Length == 0 && address.Location.SourceTree == at.SourceTree
+            ? finding.With(kind, value)
+            : finding;
     }
 }

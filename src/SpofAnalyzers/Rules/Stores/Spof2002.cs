@@ -9,19 +9,41 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof2002() : OperationRule(Rule)
 {
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF2002", DiagnosticSeverity.Warning,
+        "SPOF2002",
+        DiagnosticSeverity.Warning,
         "Failover settings contradict or cancel each other",
         "The failover settings of {0} do not work together: {1}",
-        "Failover settings that exclude each other stop the connection itself, at run time and not before.");
+        "Failover settings that exclude each other stop the connection itself, at run time and not before."
+    );
 
     public override IReadOnlyList<string> Calls =>
-        ["UseSqlServer", "AddSqlServer", "UseNpgsql", "AddNpgsql", "AddNpgsqlDataSource", "AddNpgsqlSlimDataSource", "UseMySQL", "Create", "Connect", "ConnectAsync", "AddStackExchangeRedisCache"];
+        [
+            "UseSqlServer",
+            "AddSqlServer",
+            "UseNpgsql",
+            "AddNpgsql",
+            "AddNpgsqlDataSource",
+            "AddNpgsqlSlimDataSource",
+            "UseMySQL",
+            "Create",
+            "Connect",
+            "ConnectAsync",
+            "AddStackExchangeRedisCache",
+        ];
 
     public override IReadOnlyList<string> Creations =>
-        ["SqlConnection", "NpgsqlConnection", "NpgsqlDataSourceBuilder", "NpgsqlSlimDataSourceBuilder", "MySqlConnection", "CosmosClientOptions"];
+        [
+            "SqlConnection",
+            "NpgsqlConnection",
+            "NpgsqlDataSourceBuilder",
+            "NpgsqlSlimDataSourceBuilder",
+            "MySqlConnection",
+            "CosmosClientOptions",
+        ];
 
     public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
-        node is not InvocationExpressionSyntax call || TreeNames.NameOf(call) switch
+        node is not InvocationExpressionSyntax call
+        || TreeNames.NameOf(call) switch
         {
             "Create" => call.Expression.ToString().EndsWith("NpgsqlDataSource.Create", StringComparison.Ordinal),
             "Connect" or "ConnectAsync" => context.ReferencedAssemblies.Contains("StackExchange.Redis"),
@@ -35,55 +57,86 @@ internal sealed class Spof2002() : OperationRule(Rule)
             return OfCosmos(cosmos, context);
         }
 
-        if (ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
-            || (fact.Address.IsThroughBuilder && !(fact.Server == Server.PostgreSql && LeavesRoleOpen(context, cancellationToken)))
+        if (
+            ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
+            || (
+                fact.Address.IsThroughBuilder && !(fact.Server == Server.PostgreSql && LeavesRoleOpen(context, cancellationToken))
+            )
             || (fact.Server == Server.Redis && CallSearch.Mentions(context, cancellationToken, "ServiceName", "CommandMap"))
-            || IsSetFurther(operation) || ConnectionValues.IsIgnored(fact.Address.Key, context))
+            || IsSetFurther(operation)
+            || ConnectionValues.IsIgnored(fact.Address.Key, context)
+        )
         {
             return null;
         }
 
-        var options = fact.Server == Server.PostgreSql ? [.. fact.Options, .. context.GetOrCreate(c => new ProgramUse(c, cancellationToken)).Options] : fact.Options;
+        var options =
+            fact.Server == Server.PostgreSql
+                ? [.. fact.Options, .. context.GetOrCreate(c => new ProgramUse(c, cancellationToken)).Options]
+                : fact.Options;
         var use = ConnectionTexts.UseOf(DriverOf(operation, fact), fact.Name, fact.Address, options, context);
         return ConnectionTexts.Judge(Rule, fact.Location, use, fact.Address, context)?.With("clientName", fact.Name);
     }
 
     /// <summary>True where no builder of Npgsql is told a role, and none both a text and hosts: then either is all that counts.</summary>
     private static bool LeavesRoleOpen(FactContext context, CancellationToken cancellationToken) =>
-        !CallSearch.Mentions(context, cancellationToken, "TargetSessionAttributes") && !CallSearch.Says("Session", context, cancellationToken)
-        && context.Compilation.SyntaxTrees.SelectMany(tree => TreeNames.NamesInFile(tree, cancellationToken).Creations("NpgsqlConnectionStringBuilder"))
-            .All(made => made.ArgumentList is not { Arguments.Count: > 0 } || !CallSearch.Mentions(context, cancellationToken, "Host"));
+        !CallSearch.Mentions(context, cancellationToken, "TargetSessionAttributes")
+        && !CallSearch.Says("Session", context, cancellationToken)
+        && context
+            .Compilation.SyntaxTrees.SelectMany(tree =>
+                TreeNames.NamesInFile(tree, cancellationToken).Creations("NpgsqlConnectionStringBuilder")
+            )
+            .All(made =>
+                made.ArgumentList is not { Arguments.Count: > 0 } || !CallSearch.Mentions(context, cancellationToken, "Host")
+            );
 
     private static ConnectionDriver DriverOf(IOperation operation, ConnectionFact fact)
     {
         var made = (operation as IObjectCreationOperation)?.Type;
         return made?.IsInNamespace("System") == true ? ConnectionDriver.OldSqlClient
-            : operation is IInvocationOperation { TargetMethod.Name: "UseMySQL" } || made?.IsInNamespace("MySql") == true ? ConnectionDriver.MySqlData
+            : operation is IInvocationOperation { TargetMethod.Name: "UseMySQL" } || made?.IsInNamespace("MySql") == true
+                ? ConnectionDriver.MySqlData
             : fact.Server == Server.Redis ? ConnectionDriver.Redis
             : ConnectionTexts.DriverOf(fact.Server);
     }
 
     /// <summary>True when code next to the text sets the host or the role too, so that the text is not the whole.</summary>
     private static bool IsSetFurther(IOperation operation) =>
-        operation.AssignmentsTo("Host").Any() || operation.AssignmentsTo("TargetSessionAttributes").Any()
-        || (operation is IObjectCreationOperation creation && ObjectSettings.SettingsOfObject(creation) is var settings
-            && (settings["Host"] ?? settings["TargetSessionAttributes"] ?? settings["ConnectionString"]) is not null);
+        operation.AssignmentsTo("Host").Any()
+        || operation.AssignmentsTo("TargetSessionAttributes").Any()
+        || (
+            operation is IObjectCreationOperation creation
+            && ObjectSettings.SettingsOfObject(creation) is var settings
+            && (settings["Host"] ?? settings["TargetSessionAttributes"] ?? settings["ConnectionString"]) is not null
+        );
 
     /// <summary>Only what the initializer itself sets: settings of two branches do not meet.</summary>
     private RuleFinding? OfCosmos(IObjectCreationOperation creation, FactContext context)
     {
-        if (!context.Is(creation.Type, "Microsoft.Azure.Cosmos.CosmosClientOptions") || creation.Initializer is null || DevelopmentOnly.Covers(creation))
+        if (
+            !context.Is(creation.Type, "Microsoft.Azure.Cosmos.CosmosClientOptions")
+            || creation.Initializer is null
+            || DevelopmentOnly.Covers(creation)
+        )
         {
             return null;
         }
 
-        var set = creation.Initializer.Initializers.OfType<ISimpleAssignmentOperation>()
-            .Where(a => a.Target is IPropertyReferenceOperation && a.Value.Core().ConstantValue is not { HasValue: true, Value: null or "" or false })
-            .Select(a => ((IPropertyReferenceOperation)a.Target).Property.Name).ToList();
+        var set = creation
+            .Initializer.Initializers.OfType<ISimpleAssignmentOperation>()
+            .Where(a =>
+                a.Target is IPropertyReferenceOperation
+                && a.Value.Core().ConstantValue is not { HasValue: true, Value: null or "" or false }
+            )
+            .Select(a => ((IPropertyReferenceOperation)a.Target).Property.Name)
+            .ToList();
         var hasRegion = set.Contains("ApplicationRegion");
         var hasPreferred = set.Contains("ApplicationPreferredRegions");
-        var losing = (hasRegion || hasPreferred) && set.Contains("LimitToEndpoint") && IsConstantTrue(creation, "LimitToEndpoint") ? "LimitToEndpoint"
-            : hasRegion && hasPreferred ? "ApplicationRegion" : null;
+        var losing =
+            (hasRegion || hasPreferred) && set.Contains("LimitToEndpoint") && IsConstantTrue(creation, "LimitToEndpoint")
+                ? "LimitToEndpoint"
+            : hasRegion && hasPreferred ? "ApplicationRegion"
+            : null;
         if (losing is null)
         {
             return null;
@@ -91,12 +144,17 @@ internal sealed class Spof2002() : OperationRule(Rule)
 
         var other = hasPreferred ? "ApplicationPreferredRegions" : "ApplicationRegion";
         return Finding(
-            creation.NameLocation(), "Remove '" + losing + "'.", "the Cosmos DB client",
-            "'" + losing + "' and '" + other + "' exclude each other, and the client throws when it is made")
-            .With("dependencyKind", "database").With(FailoverConflict.RemoveSetting, losing);
+                creation.NameLocation(),
+                "Remove '" + losing + "'.",
+                "the Cosmos DB client",
+                "'" + losing + "' and '" + other + "' exclude each other, and the client throws when it is made"
+            )
+            .With("dependencyKind", "database")
+            .With(FailoverConflict.RemoveSetting, losing);
     }
 
-    private static bool IsConstantTrue(IObjectCreationOperation creation, string property) => ObjectSettings.SettingsOfObject(creation).IsConstant(property, true);
+    private static bool IsConstantTrue(IObjectCreationOperation creation, string property) =>
+        ObjectSettings.SettingsOfObject(creation).IsConstant(property, true);
 
     /// <summary>Whether the program writes, and whether it asks for one connection string at most. By names: nothing is bound.</summary>
     private sealed class ProgramUse
@@ -105,14 +163,22 @@ internal sealed class Spof2002() : OperationRule(Rule)
 
         public ProgramUse(FactContext context, CancellationToken cancellationToken)
         {
-            if (Writing.SelectMany(Mentions).Any() || CallSearch.Says("INSERT", context, cancellationToken) || CallSearch.Says("insert", context, cancellationToken))
+            if (
+                Writing.SelectMany(Mentions).Any()
+                || CallSearch.Says("INSERT", context, cancellationToken)
+                || CallSearch.Says("insert", context, cancellationToken)
+            )
             {
-                var texts = Mentions("GetConnectionString").Select(name => name.FirstAncestorOrSelf<InvocationExpressionSyntax>()?.ArgumentList.ToString());
+                var texts = Mentions("GetConnectionString")
+                    .Select(name => name.FirstAncestorOrSelf<InvocationExpressionSyntax>()?.ArgumentList.ToString());
                 Options = texts.Distinct().Skip(1).Any() ? [ConnectionUse.Writes] : [ConnectionUse.Writes, ConnectionUse.Alone];
             }
 
             IEnumerable<SyntaxNode> Mentions(string name) =>
-                context.Sources.Others.Prepend(context.Compilation).SelectMany(c => c.SyntaxTrees).SelectMany(tree => NameMentions.MentionsOfName(name, tree, cancellationToken));
+                context
+                    .Sources.Others.Prepend(context.Compilation)
+                    .SelectMany(c => c.SyntaxTrees)
+                    .SelectMany(tree => NameMentions.MentionsOfName(name, tree, cancellationToken));
         }
 
         public string[] Options { get; } = [];

@@ -16,14 +16,28 @@ internal sealed class Spof2003() : OperationRule(Rule)
     public const string ErrorNumber = "errorNumber";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF2003", DiagnosticSeverity.Info,
+        "SPOF2003",
+        DiagnosticSeverity.Info,
         "EF Core context does not retry transient faults",
         "{0} {1}, so a failover of its {2} database that takes a few seconds fails every query of these seconds; '{3}' would repeat them",
-        "The relational providers of EF Core do not retry by default, except those of Azure SQL.");
+        "The relational providers of EF Core do not retry by default, except those of Azure SQL."
+    );
 
-    private static readonly string[] OwnTransactions = ["BeginTransaction", "BeginTransactionAsync", "UseTransaction", "UseTransactionAsync", "TransactionScope"];
+    private static readonly string[] OwnTransactions =
+    [
+        "BeginTransaction",
+        "BeginTransactionAsync",
+        "UseTransaction",
+        "UseTransactionAsync",
+        "TransactionScope",
+    ];
 
-    private static readonly string[] RetriesSetElsewhere = ["EnableRetryOnFailureByDefault", "IExecutionStrategyFactory", .. ClientApis.Enriching.Keys];
+    private static readonly string[] RetriesSetElsewhere =
+    [
+        "EnableRetryOnFailureByDefault",
+        "IExecutionStrategyFactory",
+        .. ClientApis.Enriching.Keys,
+    ];
 
     /// <summary>What shows that the program runs on Windows, where a lost connection has a number that EF Core knows.</summary>
     private static readonly string[] WindowsHosting = ["UseWindowsService", "AddWindowsService", "UseIIS", "UseIISIntegration"];
@@ -32,45 +46,69 @@ internal sealed class Spof2003() : OperationRule(Rule)
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation { TargetMethod: { } method } call
-            || ClientApis.Connection(method) is not { Server: { IsRelational: true } server, Receivers: ["DbContextOptionsBuilder" or "IServiceCollection"] }
+        if (
+            operation is not IInvocationOperation { TargetMethod: { } method } call
+            || ClientApis.Connection(method)
+                is not { Server: { IsRelational: true } server, Receivers: ["DbContextOptionsBuilder" or "IServiceCollection"] }
             || !IsToldWhere(call)
-            || DevelopmentOnly.Covers(operation) || IsMigrator(context)
-            || NamesInCode.NamesInCompilation(context).MentionsAny(RetriesSetElsewhere, cancellationToken))
+            || DevelopmentOnly.Covers(operation)
+            || IsMigrator(context)
+            || NamesInCode.NamesInCompilation(context).MentionsAny(RetriesSetElsewhere, cancellationToken)
+        )
         {
             return null;
         }
 
         var retries = Spof2003Strategy.CallsForRetries(call, context, cancellationToken).ToList();
-        if (retries.Any(r => r is not { TargetMethod.Name: "EnableRetryOnFailure" } || !LostConnections.AreLeftOut(r, server))
-            || (retries.Count > 0 && NamesInCode.NamesInCompilation(context).MentionsAny(WindowsHosting, cancellationToken)))
+        if (
+            retries.Any(r => r is not { TargetMethod.Name: "EnableRetryOnFailure" } || !LostConnections.AreLeftOut(r, server))
+            || (retries.Count > 0 && NamesInCode.NamesInCompilation(context).MentionsAny(WindowsHosting, cancellationToken))
+        )
         {
             return null;
         }
 
         var name = ConnectionNames.ContextType(operation, context)?.Name;
         var number = server.Driver?.UnlistedLoss?.ToString(CultureInfo.InvariantCulture);
-        var remedy = number is null ? "EnableRetryOnFailure()" : "EnableRetryOnFailure(errorNumbersToAdd: new[] { " + number + " })";
-        var properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "database").Add("clientName", name).Add(ErrorNumber, number);
+        var remedy = number is null
+            ? "EnableRetryOnFailure()"
+            : "EnableRetryOnFailure(errorNumbersToAdd: new[] { " + number + " })";
+        var properties = ImmutableDictionary<string, string?>
+            .Empty.Add("dependencyKind", "database")
+            .Add("clientName", name)
+            .Add(ErrorNumber, number);
         return Finding(
             operation.NameLocation(),
-            "Call '" + remedy + "' on the provider's options. Transactions that the code begins itself must then run inside 'CreateExecutionStrategy().Execute…'.",
+            "Call '"
+                + remedy
+                + "' on the provider's options. Transactions that the code begins itself must then run inside 'CreateExecutionStrategy().Execute…'.",
             name ?? "The context",
-            retries.Count == 0 ? "has no retrying execution strategy" : "repeats no query whose connection is lost on Linux, where that is error " + number + " and not in the strategy's list",
+            retries.Count == 0
+                ? "has no retrying execution strategy"
+                : "repeats no query whose connection is lost on Linux, where that is error "
+                    + number
+                    + " and not in the strategy's list",
             server.Product!,
-            remedy) with
+            remedy
+        ) with
         {
             AdditionalLocations = retries.Select(r => r!.Syntax.GetLocation()).ToImmutableArray(),
-            Properties = NamesInCode.NamesInCompilation(context).MentionsAny(OwnTransactions, cancellationToken) ? properties.Add(Transactions, "true") : properties,
+            Properties = NamesInCode.NamesInCompilation(context).MentionsAny(OwnTransactions, cancellationToken)
+                ? properties.Add(Transactions, "true")
+                : properties,
         };
     }
 
     /// <summary>A connection that is passed belongs to someone else, and a context without one is completed elsewhere.</summary>
     private static bool IsToldWhere(IInvocationOperation call) =>
-        (call.Arguments.Argument("connectionString") ?? call.Arguments.Argument("dataSource")) is { ConstantValue: not { HasValue: true, Value: null } };
+        (call.Arguments.Argument("connectionString") ?? call.Arguments.Argument("dataSource"))
+            is { ConstantValue: not { HasValue: true, Value: null } };
 
     /// <summary>A program that migrates and ends is started again when it fails.</summary>
     private static bool IsMigrator(FactContext context) =>
         context.Compilation.AssemblyName is { } name
-        && (name.IndexOf("Migrat", StringComparison.OrdinalIgnoreCase) >= 0 || name.EndsWith("DbUp", StringComparison.OrdinalIgnoreCase));
+        && (
+            name.IndexOf("Migrat", StringComparison.OrdinalIgnoreCase) >= 0
+            || name.EndsWith("DbUp", StringComparison.OrdinalIgnoreCase)
+        );
 }

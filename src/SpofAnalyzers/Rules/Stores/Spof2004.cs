@@ -8,13 +8,16 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2004() : OperationRule(Rule)
 {
-    private const string Fix = "Run the transaction inside 'db.Database.CreateExecutionStrategy().ExecuteAsync(…)', so that all of it is repeated.";
+    private const string Fix =
+        "Run the transaction inside 'db.Database.CreateExecutionStrategy().ExecuteAsync(…)', so that all of it is repeated.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF2004", DiagnosticSeverity.Info,
+        "SPOF2004",
+        DiagnosticSeverity.Info,
         "Retrying strategy combined with a manual transaction",
         "{0} retries transient faults, and this transaction is begun outside of an execution strategy: the first query or save in it throws, because a part of a transaction cannot be repeated",
-        "With EnableRetryOnFailure a transaction must run inside the execution strategy.");
+        "With EnableRetryOnFailure a transaction must run inside the execution strategy."
+    );
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.EntityFrameworkCore"];
 
@@ -22,12 +25,15 @@ internal sealed class Spof2004() : OperationRule(Rule)
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation call
-            || call.Receiver()?.Unwrapped() is not IPropertyReferenceOperation { Property.Name: "Database", Instance.Type: INamedTypeSymbol type }
+        if (
+            operation is not IInvocationOperation call
+            || call.Receiver()?.Unwrapped()
+                is not IPropertyReferenceOperation { Property.Name: "Database", Instance.Type: INamedTypeSymbol type }
             || !context.IsOrInherits(type, "Microsoft.EntityFrameworkCore.DbContext")
             || DevelopmentOnly.Covers(operation)
             || RetryingContexts.ContextsInCompilation(context, cancellationToken).IsCertain(type) is not { } isCertain
-            || StrategyBlocks.BlocksInCompilation(context, cancellationToken).MayContain(operation))
+            || StrategyBlocks.BlocksInCompilation(context, cancellationToken).MayContain(operation)
+        )
         {
             return null;
         }
@@ -36,7 +42,9 @@ internal sealed class Spof2004() : OperationRule(Rule)
         {
             Severity = isCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
             AdditionalLocations = RetryingContexts.ContextsInCompilation(context, cancellationToken).PlacesOf(type),
-            Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "database").Add("clientName", type.Name),
+            Properties = ImmutableDictionary<string, string?>
+                .Empty.Add("dependencyKind", "database")
+                .Add("clientName", type.Name),
         };
     }
 }

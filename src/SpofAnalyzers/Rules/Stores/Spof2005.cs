@@ -9,15 +9,37 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof2005() : OperationRule(Rule)
 {
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF2005", DiagnosticSeverity.Info,
+        "SPOF2005",
+        DiagnosticSeverity.Info,
         "Server state lives in an embedded or attached database file",
         "{0} keeps its data in {1}: nothing takes over when that machine or its disk is lost, and an instance on another machine has none of them",
-        "An embedded database is a file of one machine.");
+        "An embedded database is a file of one machine."
+    );
 
     private static readonly string[] Providers =
-        ["UseSqlite", "UseSqlServer", "UseAzureSql", "UseNpgsql", "UseMySql", "UseMySQL", "UseOracle", "UseCosmos", "UseInMemoryDatabase", "UseFirebird", "UseMongoDB"];
+    [
+        "UseSqlite",
+        "UseSqlServer",
+        "UseAzureSql",
+        "UseNpgsql",
+        "UseMySql",
+        "UseMySQL",
+        "UseOracle",
+        "UseCosmos",
+        "UseInMemoryDatabase",
+        "UseFirebird",
+        "UseMongoDB",
+    ];
 
-    private static readonly string[] Connections = ["SqliteConnection", "SqlConnection", "NpgsqlConnection", "MySqlConnection", "OracleConnection", "LiteDatabase"];
+    private static readonly string[] Connections =
+    [
+        "SqliteConnection",
+        "SqlConnection",
+        "NpgsqlConnection",
+        "MySqlConnection",
+        "OracleConnection",
+        "LiteDatabase",
+    ];
 
     public override IReadOnlyList<string> Calls => ["UseSqlite", "AddSqlite", "UseSqlServer", "AddSqlServer"];
 
@@ -25,25 +47,44 @@ internal sealed class Spof2005() : OperationRule(Rule)
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (AddressOf(operation, context, cancellationToken) is not var (address, isEmbedded) || ConnectionValues.IsIgnored(address.Key, context))
+        if (
+            AddressOf(operation, context, cancellationToken) is not var (address, isEmbedded)
+            || ConnectionValues.IsIgnored(address.Key, context)
+        )
         {
             return null;
         }
 
         var contextType = ConnectionNames.ContextType(operation, context);
-        if (DevelopmentOnly.Covers(operation) || SampleProjects.Is(context.Compilation) || IsOneOfSeveral(operation, cancellationToken)
-            || ((contextType ?? operation.EnclosingSymbol()?.ContainingType) is { } type && DatabaseFile.IsExpendable(type.Name)))
+        if (
+            DevelopmentOnly.Covers(operation)
+            || SampleProjects.Is(context.Compilation)
+            || IsOneOfSeveral(operation, cancellationToken)
+            || ((contextType ?? operation.EnclosingSymbol()?.ContainingType) is { } type && DatabaseFile.IsExpendable(type.Name))
+        )
         {
             return null;
         }
 
         var name = contextType?.Name ?? ConnectionNames.NameOfConnection(operation, Server.SqlServer, address);
-        var use = ConnectionTexts.UseOf(isEmbedded ? ConnectionDriver.Embedded : ConnectionDriver.SqlClient, name == Server.SqlServer.Name ? "The service" : name, address, [], context);
-        return ConnectionTexts.Judge(Rule, operation.NameLocation(), use, address, context)?.With("clientName", name)
+        var use = ConnectionTexts.UseOf(
+            isEmbedded ? ConnectionDriver.Embedded : ConnectionDriver.SqlClient,
+            name == Server.SqlServer.Name ? "The service" : name,
+            address,
+            [],
+            context
+        );
+        return ConnectionTexts
+            .Judge(Rule, operation.NameLocation(), use, address, context)
+            ?.With("clientName", name)
             .WithSeveralInstances("each has a file of its own, so answers differ now", path: "");
     }
 
-    private static (AddressFact Address, bool IsEmbedded)? AddressOf(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    private static (AddressFact Address, bool IsEmbedded)? AddressOf(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var (owner, arguments) = operation switch
         {
@@ -51,13 +92,22 @@ internal sealed class Spof2005() : OperationRule(Rule)
             IObjectCreationOperation creation => (creation.Type?.Name, creation.Arguments),
             _ => default,
         };
-        if (owner is "SqliteDbContextOptionsBuilderExtensions" or "SqliteServiceCollectionExtensions" or "SqliteConnection" or "LiteDatabase")
+        if (
+            owner
+            is "SqliteDbContextOptionsBuilderExtensions"
+                or "SqliteServiceCollectionExtensions"
+                or "SqliteConnection"
+                or "LiteDatabase"
+        )
         {
             return arguments.Argument("connectionString") is { Type.SpecialType: SpecialType.System_String } text
-                ? (AddressResolver.Resolve(text, context, cancellationToken), true) : null;
+                ? (AddressResolver.Resolve(text, context, cancellationToken), true)
+                : null;
         }
 
-        return ConnectionFacts.From(operation, context, cancellationToken) is { } fact && fact.Server == Server.SqlServer ? (fact.Address, false) : null;
+        return ConnectionFacts.From(operation, context, cancellationToken) is { } fact && fact.Server == Server.SqlServer
+            ? (fact.Address, false)
+            : null;
     }
 
     /// <summary>One arm of a provider switch: the type, or the top-level program, has another provider.</summary>
@@ -67,7 +117,15 @@ internal sealed class Spof2005() : OperationRule(Rule)
         var names = TreeNames.NamesInFile(tree, cancellationToken);
         var scope = (operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>() ?? tree.GetRoot(cancellationToken)).Span;
         var own = operation is IInvocationOperation call ? call.TargetMethod.Name : operation.Type?.Name;
-        return Providers.Where(p => p != own).Any(p => names.Calls(p).Any(c => scope.Contains(c.Span) && c != operation.Syntax && !c.Span.Contains(operation.Syntax.Span)))
-            || Connections.Where(c => c != own).Any(t => names.Creations(t).Any(c => scope.Contains(c.Span) && !operation.Syntax.Span.Contains(c.Span)));
+        return Providers
+                .Where(p => p != own)
+                .Any(p =>
+                    names
+                        .Calls(p)
+                        .Any(c => scope.Contains(c.Span) && c != operation.Syntax && !c.Span.Contains(operation.Syntax.Span))
+                )
+            || Connections
+                .Where(c => c != own)
+                .Any(t => names.Creations(t).Any(c => scope.Contains(c.Span) && !operation.Syntax.Span.Contains(c.Span)));
     }
 }

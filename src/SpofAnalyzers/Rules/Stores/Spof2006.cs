@@ -8,19 +8,37 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2006() : OperationRule(Rule)
 {
-    private const string Fix = "Use a database outside of the process, and choose the in-memory one in development or tests only.";
+    private const string Fix =
+        "Use a database outside of the process, and choose the in-memory one in development or tests only.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF2006", DiagnosticSeverity.Warning,
+        "SPOF2006",
+        DiagnosticSeverity.Warning,
         "In-memory database provider in production code",
         "{0} keeps its data in the memory of this process: a restart loses it, a second instance has none of it, and nothing takes over",
-        "An in-memory database lives and dies with one process.");
+        "An in-memory database lives and dies with one process."
+    );
 
     /// <summary>Beside one of these SQLite in memory is no store of record.</summary>
     private static readonly string[] OtherStores =
     [
-        "UseSqlServer", "UseAzureSql", "UseNpgsql", "UseMySql", "UseMySQL", "UseOracle", "UseCosmos", "UseFirebird", "UseMongoDB", "SqlConnection", "NpgsqlConnection",
-        "NpgsqlDataSource", "MySqlConnection", "OracleConnection", "MongoClient", "CosmosClient", "LiteDatabase",
+        "UseSqlServer",
+        "UseAzureSql",
+        "UseNpgsql",
+        "UseMySql",
+        "UseMySQL",
+        "UseOracle",
+        "UseCosmos",
+        "UseFirebird",
+        "UseMongoDB",
+        "SqlConnection",
+        "NpgsqlConnection",
+        "NpgsqlDataSource",
+        "MySqlConnection",
+        "OracleConnection",
+        "MongoClient",
+        "CosmosClient",
+        "LiteDatabase",
     ];
 
     public override IReadOnlyList<string> Calls => ["UseInMemoryDatabase", "UseSqlite"];
@@ -35,37 +53,53 @@ internal sealed class Spof2006() : OperationRule(Rule)
         var isMemory = method.ContainingType.Name switch
         {
             "InMemoryDbContextOptionsExtensions" => true,
-            "SqliteDbContextOptionsBuilderExtensions" => IsMemory(call, context, cancellationToken) && !NamesInCode.NamesInCompilation(context).MentionsAny(OtherStores, cancellationToken),
+            "SqliteDbContextOptionsBuilderExtensions" => IsMemory(call, context, cancellationToken)
+                && !NamesInCode.NamesInCompilation(context).MentionsAny(OtherStores, cancellationToken),
             _ => false,
         };
-        if (!isMemory || DevelopmentOnly.Covers(operation)
-            || !UnconditionalCode.Contains(operation, context, cancellationToken) || IsInUnusedContext(operation, context, cancellationToken))
+        if (
+            !isMemory
+            || DevelopmentOnly.Covers(operation)
+            || !UnconditionalCode.Contains(operation, context, cancellationToken)
+            || IsInUnusedContext(operation, context, cancellationToken)
+        )
         {
             return null;
         }
 
         var name = ConnectionNames.ContextType(operation, context)?.Name;
-        return Finding(operation.NameLocation(), Fix, name ?? "The context").With("dependencyKind", "database").With("clientName", name);
+        return Finding(operation.NameLocation(), Fix, name ?? "The context")
+            .With("dependencyKind", "database")
+            .With("clientName", name);
     }
 
     /// <summary>A context that configures itself and that this program never names: it is there for tests.</summary>
     private static bool IsInUnusedContext(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation.EnclosingSymbol()?.ContainingType is { } type
         && type.GetMembers("OnConfiguring").Length > 0
-        && !context.Compilation.SyntaxTrees.Any(tree => NameMentions.MentionsOfName(type.Name, tree, cancellationToken)
-            .Any(m => !type.DeclaringSyntaxReferences.Any(r => r.SyntaxTree == tree && r.Span.Contains(m.Span))));
+        && !context.Compilation.SyntaxTrees.Any(tree =>
+            NameMentions
+                .MentionsOfName(type.Name, tree, cancellationToken)
+                .Any(m => !type.DeclaringSyntaxReferences.Any(r => r.SyntaxTree == tree && r.Span.Contains(m.Span)))
+        );
 
     /// <summary>A text that names no file, or a connection that was created with such a text in sight.</summary>
     private static bool IsMemory(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var text = call.Arguments.Argument("connectionString") ?? TextOf(call.Arguments.Argument("connection"));
-        return text is not null && new AddressWalk(context, cancellationToken).FullText(text) is { } known && SqliteText.IsMemory(known);
+        return text is not null
+            && new AddressWalk(context, cancellationToken).FullText(text) is { } known
+            && SqliteText.IsMemory(known);
     }
 
-    private static IOperation? TextOf(IOperation? connection) => connection?.Core() switch
-    {
-        ILocalReferenceOperation local when LocalWrites.Single(local) is { } written && written.Core() is IObjectCreationOperation => TextOf(written),
-        IObjectCreationOperation { Type.Name: "SqliteConnection" } creation => creation.Arguments.Argument("connectionString"),
-        _ => null,
-    };
+    private static IOperation? TextOf(IOperation? connection) =>
+        connection?.Core() switch
+        {
+            ILocalReferenceOperation local
+                when LocalWrites.Single(local) is { } written && written.Core() is IObjectCreationOperation => TextOf(written),
+            IObjectCreationOperation { Type.Name: "SqliteConnection" } creation => creation.Arguments.Argument(
+                "connectionString"
+            ),
+            _ => null,
+        };
 }

@@ -10,12 +10,22 @@ internal static class Spof2007Address
         {
             // The name of a service is a known address too: a direct connection binds to what stands behind it.
             var address = AddressResolver.Resolve(argument, context, cancellationToken);
-            return address is { Source: AddressSource.ServiceDiscovery, Text: not null } ? address with { Source = AddressSource.Literal } : address;
+            return address is { Source: AddressSource.ServiceDiscovery, Text: not null }
+                ? address with
+                {
+                    Source = AddressSource.Literal,
+                }
+                : address;
         }
 
         var settings = ObjectSettings.SettingsOfObject(argument);
-        return settings["Server"] is null && settings["Servers"] is null && settings["ReplicaSetName"] is null && settings["DirectConnection"] is null
-            ? OfOrigin(settings.Origin, context, cancellationToken) : null;
+        return
+            settings["Server"] is null
+            && settings["Servers"] is null
+            && settings["ReplicaSetName"] is null
+            && settings["DirectConnection"] is null
+            ? OfOrigin(settings.Origin, context, cancellationToken)
+            : null;
     }
 
     /// <summary>Where settings connect, whatever else they set.</summary>
@@ -27,11 +37,20 @@ internal static class Spof2007Address
             : OfOrigin(known.Origin, context, cancellationToken);
     }
 
-    private static AddressFact? OfOrigin(IOperation? origin, FactContext context, CancellationToken cancellationToken) => origin switch
-    {
-        IInvocationOperation { TargetMethod: { Name: "Create" or "FromConnectionString" or "FromUrl", ContainingType.Name: "MongoUrl" or "MongoClientSettings" }, Arguments: [var from, ..] } =>
-            AddressOfArgument(from.Value, context, cancellationToken),
-        IObjectCreationOperation { Type.Name: "MongoUrl" or "MongoUrlBuilder", Arguments: [var from, ..] } => AddressOfArgument(from.Value, context, cancellationToken),
-        _ => null,
-    };
+    private static AddressFact? OfOrigin(IOperation? origin, FactContext context, CancellationToken cancellationToken) =>
+        origin switch
+        {
+            IInvocationOperation
+            {
+                TargetMethod:
+                {
+                    Name: "Create" or "FromConnectionString" or "FromUrl",
+                    ContainingType.Name: "MongoUrl" or "MongoClientSettings"
+                },
+                Arguments: [var from, ..]
+            } => AddressOfArgument(from.Value, context, cancellationToken),
+            IObjectCreationOperation { Type.Name: "MongoUrl" or "MongoUrlBuilder", Arguments: [var from, ..] } =>
+                AddressOfArgument(from.Value, context, cancellationToken),
+            _ => null,
+        };
 }

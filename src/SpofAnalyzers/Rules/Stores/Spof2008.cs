@@ -10,18 +10,30 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof2008() : OperationRule(Rule)
 {
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF2008", DiagnosticSeverity.Info,
+        "SPOF2008",
+        DiagnosticSeverity.Info,
         "Redis outage stops start-up",
         "When Redis at '{0}' does not answer, {1}: connecting throws, because 'abortConnect' is true by default; with 'abortConnect=false' the client would connect once Redis is back",
-        "A multiplexer that must connect at once makes Redis a condition for the start of the service.");
+        "A multiplexer that must connect at once makes Redis a condition for the start of the service."
+    );
 
     private static readonly string[] Caches = ["AddStackExchangeRedisCache", "AddStackExchangeRedisOutputCache"];
 
     /// <summary>Names that show another use of Redis than as a cache.</summary>
     private static readonly string[] OtherUses =
     [
-        "GetDatabase", "GetSubscriber", "GetServer", "IDatabase", "ISubscriber", "AddStackExchangeRedis", "PersistKeysToStackExchangeRedis", "RedLockFactory",
-        "RedisDistributedLock", "RedisDistributedSynchronizationProvider", "AddRedisStorage", "UseRedisStorage",
+        "GetDatabase",
+        "GetSubscriber",
+        "GetServer",
+        "IDatabase",
+        "ISubscriber",
+        "AddStackExchangeRedis",
+        "PersistKeysToStackExchangeRedis",
+        "RedLockFactory",
+        "RedisDistributedLock",
+        "RedisDistributedSynchronizationProvider",
+        "AddRedisStorage",
+        "UseRedisStorage",
     ];
 
     public override IReadOnlyList<string> Assemblies => ["StackExchange.Redis"];
@@ -30,22 +42,41 @@ internal sealed class Spof2008() : OperationRule(Rule)
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation call || !context.Is(call.TargetMethod.ContainingType, "StackExchange.Redis.ConnectionMultiplexer")
+        if (
+            operation is not IInvocationOperation call
+            || !context.Is(call.TargetMethod.ContainingType, "StackExchange.Redis.ConnectionMultiplexer")
             || ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
-            || fact.Options.Contains(ClientApis.ConnectsLater) || fact.Options.Contains(ClientApis.MayConnectLater)
+            || fact.Options.Contains(ClientApis.ConnectsLater)
+            || fact.Options.Contains(ClientApis.MayConnectLater)
             || ConnectionValues.IsIgnored(fact.Address.Key, context)
             || Spof2008Start.Consequence(call, context, cancellationToken) is not { } consequence
-            || Substitutes.Cover(operation, context, cancellationToken))
+            || Substitutes.Cover(operation, context, cancellationToken)
+        )
         {
             return null;
         }
 
         var names = NamesInCode.NamesInCompilation(context);
         var isCacheOnly = names.MentionsAny(Caches, cancellationToken) && !names.MentionsAny(OtherUses, cancellationToken);
-        var use = new ConnectionUse(ConnectionDriver.Other, consequence, fact.Address.Key, isCacheOnly ? [RedisConnection.CacheOnly] : [], [.. context.Options.AllowedHosts]);
-        var finding = ConnectionTexts.Judge(Rule, fact.Location, use, fact.Address, context)?.With("dependencyKind", "cache").With("clientName", fact.Name);
-        return finding is null || fact.Address.Key is not null ? finding
-            : finding with { AdditionalLocations = Editable(call, fact) is { } place ? ImmutableArray.Create(place) : ImmutableArray<Location>.Empty };
+        var use = new ConnectionUse(
+            ConnectionDriver.Other,
+            consequence,
+            fact.Address.Key,
+            isCacheOnly ? [RedisConnection.CacheOnly] : [],
+            [.. context.Options.AllowedHosts]
+        );
+        var finding = ConnectionTexts
+            .Judge(Rule, fact.Location, use, fact.Address, context)
+            ?.With("dependencyKind", "cache")
+            .With("clientName", fact.Name);
+        return finding is null || fact.Address.Key is not null
+            ? finding
+            : finding with
+            {
+                AdditionalLocations = Editable(call, fact) is { } place
+                    ? ImmutableArray.Create(place)
+                    : ImmutableArray<Location>.Empty,
+            };
     }
 
     /// <summary>The text or the options object that the setting can be added to.</summary>
@@ -57,11 +88,13 @@ internal sealed class Spof2008() : OperationRule(Rule)
         }
 
         var settings = ObjectSettings.SettingsOfObject(options.Value);
-        return settings["AbortOnConnectFail"] is not null ? null : settings.Origin switch
-        {
-            IObjectCreationOperation creation => creation.Syntax.GetLocation(),
-            IInvocationOperation => fact.Address.Location,
-            _ => null,
-        };
+        return settings["AbortOnConnectFail"] is not null
+            ? null
+            : settings.Origin switch
+            {
+                IObjectCreationOperation creation => creation.Syntax.GetLocation(),
+                IInvocationOperation => fact.Address.Location,
+                _ => null,
+            };
     }
 }

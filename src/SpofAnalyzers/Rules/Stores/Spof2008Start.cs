@@ -15,14 +15,24 @@ internal static class Spof2008Start
     public static string? Consequence(IInvocationOperation connect, FactContext context, CancellationToken cancellationToken) =>
         StartThatRuns(connect, context, cancellationToken, MaxCallers);
 
-    private static string? StartThatRuns(IOperation operation, FactContext context, CancellationToken cancellationToken, int callers)
+    private static string? StartThatRuns(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken,
+        int callers
+    )
     {
         if (operation.Ancestors().OfType<IAnonymousFunctionOperation>().FirstOrDefault() is { } lambda)
         {
             return OfLambda(lambda) ?? (IsStarted(operation, context, cancellationToken) ? NoStart : null);
         }
 
-        if (operation.EnclosingSymbol() is IFieldSymbol { IsStatic: true } or IPropertySymbol { IsStatic: true } or IMethodSymbol { MethodKind: MethodKind.StaticConstructor })
+        if (
+            operation.EnclosingSymbol()
+            is IFieldSymbol { IsStatic: true }
+                or IPropertySymbol { IsStatic: true }
+                or IMethodSymbol { MethodKind: MethodKind.StaticConstructor }
+        )
         {
             return Kept; // A type whose initialiser threw throws again at every use.
         }
@@ -32,9 +42,13 @@ internal static class Spof2008Start
             return NoStart;
         }
 
-        return callers > 0 && SourceBodies.BodiesInCompilation(context).EnclosingMethod(operation, cancellationToken) is { MethodKind: MethodKind.Ordinary or MethodKind.LocalFunction } method
+        return
+            callers > 0
+            && SourceBodies.BodiesInCompilation(context).EnclosingMethod(operation, cancellationToken)
+                is { MethodKind: MethodKind.Ordinary or MethodKind.LocalFunction } method
             && MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is { } call
-            ? StartThatRuns(call, context, cancellationToken, callers - 1) : null;
+            ? StartThatRuns(call, context, cancellationToken, callers - 1)
+            : null;
     }
 
     private static bool IsStarted(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
@@ -45,10 +59,17 @@ internal static class Spof2008Start
         var argument = lambda.User() is IDelegateCreationOperation made ? made.User() : lambda.User();
         return argument?.Parent switch
         {
-            IInvocationOperation { TargetMethod.Name: "AddSingleton" or "TryAddSingleton" or "AddKeyedSingleton" or "TryAddKeyedSingleton" } => FirstUse,
+            IInvocationOperation
+            {
+                TargetMethod.Name: "AddSingleton" or "TryAddSingleton" or "AddKeyedSingleton" or "TryAddKeyedSingleton"
+            } => FirstUse,
 
             // The other modes do not keep what the factory throws.
-            IObjectCreationOperation { Type.Name: "Lazy", Arguments: { Length: 1 } or [_, { Value.ConstantValue: { HasValue: true, Value: true } }] } => Kept,
+            IObjectCreationOperation
+            {
+                Type.Name: "Lazy",
+                Arguments: { Length: 1 } or [_, { Value.ConstantValue: { HasValue: true, Value: true } }]
+            } => Kept,
             _ => null,
         };
     }

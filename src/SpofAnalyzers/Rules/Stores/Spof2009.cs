@@ -9,28 +9,46 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof2009() : OperationRule(Rule)
 {
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF2009", DiagnosticSeverity.Info,
+        "SPOF2009",
+        DiagnosticSeverity.Info,
         "Redis client knows one endpoint",
         "{0} knows the one Redis endpoint '{1}'{2}: while that host is away, a process that starts finds no other, even where replicas exist; list them, or ask Sentinel with 'serviceName'",
-        "A Redis client with a single endpoint depends on that host to learn about any other.");
+        "A Redis client with a single endpoint depends on that host to learn about any other."
+    );
 
     public override IReadOnlyList<string> Assemblies => ["StackExchange.Redis"];
 
-    public override IReadOnlyList<string> Calls => ["Connect", "ConnectAsync", "AddStackExchangeRedisCache", "AddStackExchangeRedisOutputCache", "AddStackExchangeRedis"];
+    public override IReadOnlyList<string> Calls =>
+        ["Connect", "ConnectAsync", "AddStackExchangeRedisCache", "AddStackExchangeRedisOutputCache", "AddStackExchangeRedis"];
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact || fact.Server != Server.Redis
-            || fact.Options.Any(o => o == ClientApis.HostList || RedisConnection.IsSentinel(o)) || ConnectionValues.IsIgnored(fact.Address.Key, context))
+        if (
+            ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
+            || fact.Server != Server.Redis
+            || fact.Options.Any(o => o == ClientApis.HostList || RedisConnection.IsSentinel(o))
+            || ConnectionValues.IsIgnored(fact.Address.Key, context)
+        )
         {
             return null;
         }
 
         // Hosts are added where the text stands, which may be far from the call.
         var written = fact.Address.Location;
-        var isApart = fact.Address.Key is null && written.SourceTree == operation.Syntax.SyntaxTree && !operation.Syntax.Span.Contains(written.SourceSpan);
+        var isApart =
+            fact.Address.Key is null
+            && written.SourceTree == operation.Syntax.SyntaxTree
+            && !operation.Syntax.Span.Contains(written.SourceSpan);
         var use = ConnectionTexts.UseOf(ConnectionDriver.Other, fact.Name, fact.Address, [], context);
-        return ConnectionTexts.Judge(Rule, isApart ? written : fact.Location, use, isApart ? fact.Address with { Location = fact.Location } : fact.Address, context)
-            ?.With("dependencyKind", "cache").With("clientName", fact.Name);
+        return ConnectionTexts
+            .Judge(
+                Rule,
+                isApart ? written : fact.Location,
+                use,
+                isApart ? fact.Address with { Location = fact.Location } : fact.Address,
+                context
+            )
+            ?.With("dependencyKind", "cache")
+            .With("clientName", fact.Name);
     }
 }

@@ -5,13 +5,16 @@ internal sealed class Spof2010() : OperationRule(Rule)
 {
     private const string Setting = "LimitToEndpoint";
 
-    private const string Fix = "Remove the setting, and list preferred regions if the order matters; keep it for the emulator only.";
+    private const string Fix =
+        "Remove the setting, and list preferred regions if the order matters; keep it for the emulator only.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF2010", DiagnosticSeverity.Warning,
+        "SPOF2010",
+        DiagnosticSeverity.Warning,
         "Cosmos DB client is pinned to one region or endpoint",
         "'{0}' keeps the client at one endpoint: when its region is lost, it does not follow the failover of the account to another one",
-        "A Cosmos DB client that is limited to its endpoint does not ask the account for its other regions, so it cannot fail over.");
+        "A Cosmos DB client that is limited to its endpoint does not ask the account for its other regions, so it cannot fail over."
+    );
 
     public override IReadOnlyList<string> Assignments => [Setting];
 
@@ -24,16 +27,19 @@ internal sealed class Spof2010() : OperationRule(Rule)
             ? Finding(operation is IInvocationOperation ? operation.NameLocation() : operation.Syntax.GetLocation(), Fix, Setting)
             : null;
 
-    private static bool IsLimit(IOperation operation, FactContext context) => operation switch
-    {
-        ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value } =>
-            context.Is(target.Property.ContainingType, "Microsoft.Azure.Cosmos.CosmosClientOptions") && IsTrue(value),
-        IInvocationOperation { TargetMethod: { ContainingType: var type }, Arguments: [{ Value: var value }] } =>
-            (context.Is(type, "Microsoft.Azure.Cosmos.Fluent.CosmosClientBuilder")
-                || context.Is(type, "Microsoft.EntityFrameworkCore.Infrastructure.CosmosDbContextOptionsBuilder"))
-            && IsTrue(value),
-        _ => false,
-    };
+    private static bool IsLimit(IOperation operation, FactContext context) =>
+        operation switch
+        {
+            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value } => context.Is(
+                target.Property.ContainingType,
+                "Microsoft.Azure.Cosmos.CosmosClientOptions"
+            ) && IsTrue(value),
+            IInvocationOperation { TargetMethod: { ContainingType: var type }, Arguments: [{ Value: var value }] } => (
+                context.Is(type, "Microsoft.Azure.Cosmos.Fluent.CosmosClientBuilder")
+                || context.Is(type, "Microsoft.EntityFrameworkCore.Infrastructure.CosmosDbContextOptionsBuilder")
+            ) && IsTrue(value),
+            _ => false,
+        };
 
     private static bool IsTrue(IOperation value) => value.Core().ConstantValue is { HasValue: true, Value: true };
 
@@ -42,7 +48,12 @@ internal sealed class Spof2010() : OperationRule(Rule)
     /// emulator has one endpoint, and its options are mostly written apart from its address.
     /// </summary>
     private static bool IsForEmulator(IOperation operation, CancellationToken cancellationToken) =>
-        operation.Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.ToFullString().IndexOf("emulator", StringComparison.OrdinalIgnoreCase) >= 0
-        || NameMentions.MentionsOfName("ServerCertificateCustomValidationCallback", operation.Syntax.SyntaxTree, cancellationToken).Any()
+        operation
+            .Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>()
+            ?.ToFullString()
+            .IndexOf("emulator", StringComparison.OrdinalIgnoreCase) >= 0
+        || NameMentions
+            .MentionsOfName("ServerCertificateCustomValidationCallback", operation.Syntax.SyntaxTree, cancellationToken)
+            .Any()
         || ThisMachine.IsNamedAround(operation);
 }

@@ -7,10 +7,12 @@ internal sealed class Spof2012() : OperationRule(Rule)
     private const string Fix = "Ask for three copies.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF2012", DiagnosticSeverity.Warning,
+        "SPOF2012",
+        DiagnosticSeverity.Warning,
         "Data is created with a single copy",
         "'{0}' of 1 keeps the {1} on one node of the cluster: when that node is lost, so is the data, however many nodes there are",
-        "Code that creates a topic, stream or keyspace with one copy makes a cluster of many nodes depend on a single one.");
+        "Code that creates a topic, stream or keyspace with one copy makes a cluster of many nodes depend on a single one."
+    );
 
     public override IReadOnlyList<string> Assignments => ["ReplicationFactor", "NumReplicas"];
 
@@ -20,36 +22,57 @@ internal sealed class Spof2012() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Assemblies => ["Confluent.Kafka", "NATS.Client.JetStream", "Cassandra"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) => operation switch
-    {
-        ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value } when IsOne(value) && Kept(target, context) is { } kept =>
-            Report(value, target.Property.Name, kept)?.With("server", (kept == "topic" ? Server.Kafka : Server.Nats).Name).With("destination", NameOf(MadeBy(target), context, cancellationToken)),
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+        operation switch
+        {
+            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value }
+                when IsOne(value) && Kept(target, context) is { } kept => Report(value, target.Property.Name, kept)
+                ?.With("server", (kept == "topic" ? Server.Kafka : Server.Nats).Name)
+                .With("destination", NameOf(MadeBy(target), context, cancellationToken)),
 
-        // JetStream has no default of the server: a stream that names no number has one copy. That is no decision yet, so it informs.
-        IObjectCreationOperation creation when context.Is(creation.Type, Stream) && !CallSearch.Mentions(context, cancellationToken, "NumReplicas")
-            && Report(creation, "NumReplicas", "stream") is { } finding =>
-            finding.With("server", Server.Nats.Name).With("destination", NameOf(creation, context, cancellationToken)) with { Severity = DiagnosticSeverity.Info },
-        IInvocationOperation { TargetMethod: { Name: var name, ContainingType: { Name: "ReplicationStrategies" } type }, Arguments: [{ Value: var value }] }
-            when type.IsInNamespace("Cassandra") && IsOne(value) => Report(value, name, "keyspace"),
-        _ => null,
-    };
+            // JetStream has no default of the server: a stream that names no number has one copy. That is no decision yet, so it informs.
+            IObjectCreationOperation creation
+                when context.Is(creation.Type, Stream)
+                    && !CallSearch.Mentions(context, cancellationToken, "NumReplicas")
+                    && Report(creation, "NumReplicas", "stream") is { } finding => finding
+                .With("server", Server.Nats.Name)
+                .With("destination", NameOf(creation, context, cancellationToken)) with
+            {
+                Severity = DiagnosticSeverity.Info,
+            },
+            IInvocationOperation
+            {
+                TargetMethod: { Name: var name, ContainingType: { Name: "ReplicationStrategies" } type },
+                Arguments: [{ Value: var value }]
+            } when type.IsInNamespace("Cassandra") && IsOne(value) => Report(value, name, "keyspace"),
+            _ => null,
+        };
 
     private RuleFinding? Report(IOperation value, string setting, string kept) =>
-        DevelopmentOnly.Covers(value) || ThisMachine.IsNamedAround(value) ? null : Finding(value.Syntax.GetLocation(), Fix, setting, kept);
+        DevelopmentOnly.Covers(value) || ThisMachine.IsNamedAround(value)
+            ? null
+            : Finding(value.Syntax.GetLocation(), Fix, setting, kept);
 
-    private static IOperation? MadeBy(IPropertyReferenceOperation target) => target.Instance is IInstanceReferenceOperation ? target.Parent?.Parent?.Parent : target.Instance;
+    private static IOperation? MadeBy(IPropertyReferenceOperation target) =>
+        target.Instance is IInstanceReferenceOperation ? target.Parent?.Parent?.Parent : target.Instance;
 
     private static string? NameOf(IOperation? creation, FactContext context, CancellationToken cancellationToken) =>
-        creation is { } made && ObjectSettings.SettingsOfObject(made) is var settings
+        creation is { } made
+        && ObjectSettings.SettingsOfObject(made) is var settings
         && (settings["Name"] ?? (settings.Origin as IObjectCreationOperation)?.Arguments.Argument("name")) is { } name
-            ? new AddressWalk(context, cancellationToken).FullText(name) : null;
+            ? new AddressWalk(context, cancellationToken).FullText(name)
+            : null;
 
     private static bool IsOne(IOperation value) => value.Core().ConstantValue is { HasValue: true, Value: (short)1 or 1 or 1L };
 
     private static string? Kept(IPropertyReferenceOperation target, FactContext context) =>
-        context.Is(target.Property.ContainingType, "Confluent.Kafka.Admin.TopicSpecification") ? AssignsReplicas(target) ? null : "topic"
-        : context.Is(target.Property.ContainingType, Stream) ? "stream"
-        : null;
+        context.Is(target.Property.ContainingType, "Confluent.Kafka.Admin.TopicSpecification")
+            ? AssignsReplicas(target)
+                ? null
+                : "topic"
+            : context.Is(target.Property.ContainingType, Stream)
+                ? "stream"
+                : null;
 
     /// <summary>Brokers that are named one by one count instead of the factor.</summary>
     private static bool AssignsReplicas(IOperation target) =>

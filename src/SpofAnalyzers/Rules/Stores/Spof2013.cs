@@ -8,15 +8,19 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2013() : OneEndpointRule(Rule)
 {
-    private const string Fix = "Tell the client the other brokers too, or one name that stands for all of them; they must exist first.";
+    private const string Fix =
+        "Tell the client the other brokers too, or one name that stands for all of them; they must exist first.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF2013", DiagnosticSeverity.Info,
+        "SPOF2013",
+        DiagnosticSeverity.Info,
         "Message broker client knows one broker",
         "{0} knows the one broker '{1}': while that host is away nothing is sent or received, even where the cluster goes on; {2}",
-        "A client that is told one broker depends on it to connect, also where the cluster has others.");
+        "A client that is told one broker depends on it to connect, also where the cluster has others."
+    );
 
-    public override IReadOnlyList<string> Assemblies => ["RabbitMQ.Client", "MassTransit.RabbitMqTransport", "Confluent.Kafka", "MQTTnet"];
+    public override IReadOnlyList<string> Assemblies =>
+        ["RabbitMQ.Client", "MassTransit.RabbitMqTransport", "Confluent.Kafka", "MQTTnet"];
 
     public override IReadOnlyList<string> Creations => ["ConnectionFactory"];
 
@@ -26,33 +30,65 @@ internal sealed class Spof2013() : OneEndpointRule(Rule)
 
     protected override string DependencyKind => "broker";
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) => operation switch
-    {
-        IObjectCreationOperation creation => OfRabbit(creation, "The RabbitMQ client", "give 'CreateConnectionAsync' a list of hosts", context, cancellationToken),
-        IInvocationOperation { TargetMethod.Name: "Host" } call => NamesNodes(call, context, cancellationToken)
-            ? null : OfRabbit(call, "The bus", "name the nodes with 'UseCluster'", context, cancellationToken),
-        IInvocationOperation call when IsMqtt(call.TargetMethod.ContainingType) => OfMqtt(call, context, cancellationToken),
-        ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment
-            when context.Is(target.Property.ContainingType, "Confluent.Kafka.ClientConfig") =>
-            Knows(assignment, Read(assignment.Value, ConnectionProvider.Kafka, context, cancellationToken), Fix, "The Kafka client", "list more bootstrap servers"),
-        _ => null,
-    };
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+        operation switch
+        {
+            IObjectCreationOperation creation => OfRabbit(
+                creation,
+                "The RabbitMQ client",
+                "give 'CreateConnectionAsync' a list of hosts",
+                context,
+                cancellationToken
+            ),
+            IInvocationOperation { TargetMethod.Name: "Host" } call => NamesNodes(call, context, cancellationToken)
+                ? null
+                : OfRabbit(call, "The bus", "name the nodes with 'UseCluster'", context, cancellationToken),
+            IInvocationOperation call when IsMqtt(call.TargetMethod.ContainingType) => OfMqtt(call, context, cancellationToken),
+            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment
+                when context.Is(target.Property.ContainingType, "Confluent.Kafka.ClientConfig") => Knows(
+                assignment,
+                Read(assignment.Value, ConnectionProvider.Kafka, context, cancellationToken),
+                Fix,
+                "The Kafka client",
+                "list more bootstrap servers"
+            ),
+            _ => null,
+        };
 
-    private RuleFinding? OfRabbit(IOperation operation, string client, string remedy, FactContext context, CancellationToken cancellationToken)
+    private RuleFinding? OfRabbit(
+        IOperation operation,
+        string client,
+        string remedy,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (ConnectionFacts.From(operation, context, cancellationToken) is not { } fact || fact.Server != Server.RabbitMq
-            || fact.Options.Contains(ClientApis.HostList) || ConnectionValues.IsIgnored(fact.Address.Key, context)
-            || (operation is IObjectCreationOperation && BrokerLists.ListsInCompilation(context, cancellationToken).AreUsed))
+        if (
+            ConnectionFacts.From(operation, context, cancellationToken) is not { } fact
+            || fact.Server != Server.RabbitMq
+            || fact.Options.Contains(ClientApis.HostList)
+            || ConnectionValues.IsIgnored(fact.Address.Key, context)
+            || (operation is IObjectCreationOperation && BrokerLists.ListsInCompilation(context, cancellationToken).AreUsed)
+        )
         {
             return null;
         }
 
         foreach (var (text, source) in ConnectionValues.KnownConnectionStrings(fact.Address, context))
         {
-            if (EndpointParser.Parse(text, ConnectionProvider.RabbitMq).Endpoints is [var broker] && ConnectionValues.IsMember(broker.Host, context))
+            if (
+                EndpointParser.Parse(text, ConnectionProvider.RabbitMq).Endpoints is [var broker]
+                && ConnectionValues.IsMember(broker.Host, context)
+            )
             {
                 var places = source is null ? ImmutableArray<Location>.Empty : ImmutableArray.Create(source.Location);
-                return Knows(operation, new OneOfList(broker, fact.Address.Location, places, fact.Address.Key), Fix, client, remedy);
+                return Knows(
+                    operation,
+                    new OneOfList(broker, fact.Address.Location, places, fact.Address.Key),
+                    Fix,
+                    client,
+                    remedy
+                );
             }
         }
 
@@ -61,12 +97,28 @@ internal sealed class Spof2013() : OneEndpointRule(Rule)
 
     /// <summary>True when the set-up of the host names the nodes of a cluster, or cannot be seen.</summary>
     private static bool NamesNodes(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        call.Arguments.Any(a => a.ArgumentKind != ArgumentKind.DefaultValue && a.Parameter?.Type.TypeKind == TypeKind.Delegate
-            && SourceBodies.BodiesInCompilation(context).OfDelegate(a.Value, cancellationToken)?.Descendants().OfType<IInvocationOperation>().Any(c => c.TargetMethod.Name == "UseCluster") != false);
+        call.Arguments.Any(a =>
+            a.ArgumentKind != ArgumentKind.DefaultValue
+            && a.Parameter?.Type.TypeKind == TypeKind.Delegate
+            && SourceBodies
+                .BodiesInCompilation(context)
+                .OfDelegate(a.Value, cancellationToken)
+                ?.Descendants()
+                .OfType<IInvocationOperation>()
+                .Any(c => c.TargetMethod.Name == "UseCluster") != false
+        );
 
     private static bool IsMqtt(INamedTypeSymbol type) => type.Name == "MqttClientOptionsBuilder" && type.IsInNamespace("MQTTnet");
 
     private RuleFinding? OfMqtt(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        call.Arguments is [{ Value: var server, Parameter.Type: { } type }, ..] && (type.SpecialType == SpecialType.System_String || type.Name == "Uri")
-            ? Knows(call, Read(server, ConnectionProvider.Unknown, context, cancellationToken), Fix, "The MQTT client", "it takes no list, so the reconnect loop must go on to another") : null;
+        call.Arguments is [{ Value: var server, Parameter.Type: { } type }, ..]
+        && (type.SpecialType == SpecialType.System_String || type.Name == "Uri")
+            ? Knows(
+                call,
+                Read(server, ConnectionProvider.Unknown, context, cancellationToken),
+                Fix,
+                "The MQTT client",
+                "it takes no list, so the reconnect loop must go on to another"
+            )
+            : null;
 }

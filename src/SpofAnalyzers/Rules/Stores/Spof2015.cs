@@ -6,16 +6,31 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2015() : OperationRule(Rule)
 {
-    private const string Fix = "Declare a durable quorum queue, with the argument 'x-queue-type' = 'quorum'; the type of a queue that exists cannot be changed in place.";
+    private const string Fix =
+        "Declare a durable quorum queue, with the argument 'x-queue-type' = 'quorum'; the type of a queue that exists cannot be changed in place.";
 
     /// <summary>Words of names of queues that hold nothing that must survive.</summary>
-    private static readonly string[] Aside = ["reply", "replies", "response", "dead", "dlq", "dlx", "error", "parking", "temp", "test"];
+    private static readonly string[] Aside =
+    [
+        "reply",
+        "replies",
+        "response",
+        "dead",
+        "dlq",
+        "dlx",
+        "error",
+        "parking",
+        "temp",
+        "test",
+    ];
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF2015", DiagnosticSeverity.Info,
+        "SPOF2015",
+        DiagnosticSeverity.Info,
         "Work queue is not durable or not replicated",
         "Queue '{0}' is {1}: its messages are {2}",
-        "A work queue that one node of the broker keeps, so that its messages stop or are lost with that node.");
+        "A work queue that one node of the broker keeps, so that its messages stop or are lost with that node."
+    );
 
     public override IReadOnlyList<string> Calls => ["QueueDeclare", "QueueDeclareAsync"];
 
@@ -23,41 +38,61 @@ internal sealed class Spof2015() : OperationRule(Rule)
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation call
+        if (
+            operation is not IInvocationOperation call
             || !call.TargetMethod.ContainingType.IsInNamespace("RabbitMQ")
             || call.Arguments.Argument("queue")?.ConstantValue is not { HasValue: true, Value: string { Length: > 0 } queue }
-            || Flag(call, "exclusive") != false || Flag(call, "autoDelete") != false || Flag(call, "passive") == true
-            || Aside.Any(w => queue.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0))
+            || Flag(call, "exclusive") != false
+            || Flag(call, "autoDelete") != false
+            || Flag(call, "passive") == true
+            || Aside.Any(w => queue.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0)
+        )
         {
             return null;
         }
 
-        var insists = call.Arguments.Argument("arguments")?.Core() is { } given
-            && (given is ILocalReferenceOperation local ? LocalWrites.Single(local) : given).Descendants().Any(o => o.ConstantValue.Value is "classic");
+        var insists =
+            call.Arguments.Argument("arguments")?.Core() is { } given
+            && (given is ILocalReferenceOperation local ? LocalWrites.Single(local) : given)
+                .Descendants()
+                .Any(o => o.ConstantValue.Value is "classic");
         var (state, loss) = Flag(call, "durable") switch
         {
             false => ("not durable", "gone when the broker's node restarts"),
-            true when insists || IsClassic(call, cancellationToken) => ("a classic queue on one node", "not there while that node is away, and lost with its disk"),
+            true when insists || IsClassic(call, cancellationToken) => (
+                "a classic queue on one node",
+                "not there while that node is away, and lost with its disk"
+            ),
             _ => default,
         };
 
         // The default type of a broker holds for durable queues only.
         return state is null || DevelopmentOnly.Covers(call)
             ? null
-            : Finding(call.NameLocation(), Fix, queue, state, loss!).With("dependencyKind", "queue").With("destination", queue).With("server", Server.RabbitMq.Name)
+            : Finding(call.NameLocation(), Fix, queue, state, loss!)
+                .With("dependencyKind", "queue")
+                .With("destination", queue)
+                .With("server", Server.RabbitMq.Name)
                 .With("queueType", insists || Flag(call, "durable") == false ? "classic" : null);
     }
 
     /// <summary>The constant that the call gives or leaves to the default; null for one that is not known.</summary>
     private static bool? Flag(IInvocationOperation call, string parameter) =>
-        call.Arguments.FirstOrDefault(a => a.Parameter?.Name == parameter)?.Value.ConstantValue is { HasValue: true, Value: bool flag } ? flag : null;
+        call.Arguments.FirstOrDefault(a => a.Parameter?.Name == parameter)?.Value.ConstantValue
+            is { HasValue: true, Value: bool flag }
+            ? flag
+            : null;
 
     /// <summary>True where the arguments are in sight and choose no type; any mention of one in the file may belong to them.</summary>
     private static bool IsClassic(IInvocationOperation call, CancellationToken cancellationToken)
     {
         var arguments = call.Arguments.Argument("arguments")?.Core();
         var made = arguments is ILocalReferenceOperation local ? LocalWrites.Single(local)?.Core() : arguments;
-        return (arguments is null || arguments.ConstantValue is { HasValue: true, Value: null } || made is IObjectCreationOperation)
+        return (
+                arguments is null
+                || arguments.ConstantValue is { HasValue: true, Value: null }
+                || made is IObjectCreationOperation
+            )
             && !NameMentions.MentionsOfName("XQueueType", call.Syntax.SyntaxTree, cancellationToken).Any()
             && !call.Root().Descendants().Any(o => o.ConstantValue is { HasValue: true, Value: "x-queue-type" });
     }

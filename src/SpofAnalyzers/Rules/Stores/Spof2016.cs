@@ -6,13 +6,26 @@ internal sealed class Spof2016() : OperationRule(Rule)
     private const string Fix = "Remove the setting: the default waits for all replicas that are in sync.";
 
     /// <summary>Words of names of code whose messages may get lost.</summary>
-    private static readonly string[] Expendable = ["Metric", "Telemetry", "Log", "Trace", "Tracing", "Click", "Heartbeat", "Sensor", "Analytics"];
+    private static readonly string[] Expendable =
+    [
+        "Metric",
+        "Telemetry",
+        "Log",
+        "Trace",
+        "Tracing",
+        "Click",
+        "Heartbeat",
+        "Sensor",
+        "Analytics",
+    ];
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF2016", DiagnosticSeverity.Info,
+        "SPOF2016",
+        DiagnosticSeverity.Info,
         "Producer does not wait for replicas",
         "'Acks.{0}' counts a message as sent when {1}: it is lost when that broker is, although the topic has replicas",
-        "A Kafka producer that does not wait for the replicas loses messages with a single broker.");
+        "A Kafka producer that does not wait for the replicas loses messages with a single broker."
+    );
 
     public override IReadOnlyList<string> Assignments => ["Acks"];
 
@@ -24,19 +37,29 @@ internal sealed class Spof2016() : OperationRule(Rule)
         && value.Core() is IFieldReferenceOperation { Field: { Name: "None" or "Leader", ContainingType.Name: "Acks" } field }
         && !DevelopmentOnly.Covers(operation)
         && !IsExpendable(operation)
-            ? Finding(value.Syntax.GetLocation(), Fix, field.Name, field.Name == "None" ? "it is handed to the network" : "one broker has it")
+            ? Finding(
+                value.Syntax.GetLocation(),
+                Fix,
+                field.Name,
+                field.Name == "None" ? "it is handed to the network" : "one broker has it"
+            )
             : null;
 
     /// <summary>True where the type, the member or the variable around it is named for what may get lost.</summary>
-    private static bool IsExpendable(IOperation operation) => operation.Syntax.Ancestors().Any(n => n switch
-    {
-        TypeDeclarationSyntax type => Is(type.Identifier.ValueText),
-        MethodDeclarationSyntax method => Is(method.Identifier.ValueText),
-        LocalFunctionStatementSyntax function => Is(function.Identifier.ValueText),
-        PropertyDeclarationSyntax property => Is(property.Identifier.ValueText),
-        VariableDeclaratorSyntax variable => Is(variable.Identifier.ValueText),
-        _ => false,
-    });
+    private static bool IsExpendable(IOperation operation) =>
+        operation
+            .Syntax.Ancestors()
+            .Any(n =>
+                n switch
+                {
+                    TypeDeclarationSyntax type => Is(type.Identifier.ValueText),
+                    MethodDeclarationSyntax method => Is(method.Identifier.ValueText),
+                    LocalFunctionStatementSyntax function => Is(function.Identifier.ValueText),
+                    PropertyDeclarationSyntax property => Is(property.Identifier.ValueText),
+                    VariableDeclaratorSyntax variable => Is(variable.Identifier.ValueText),
+                    _ => false,
+                }
+            );
 
     private static bool Is(string name) => Expendable.Any(w => name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
 }

@@ -11,18 +11,38 @@ internal sealed class Spof2017() : OperationRule(Rule)
     /// <summary>A transport or a rider of MassTransit beside which the memory only serves the process itself.</summary>
     private static readonly string[] RealTransports =
     [
-        "UsingRabbitMq", "UsingAzureServiceBus", "UsingAmazonSqs", "UsingActiveMq", "UsingPostgres", "UsingSqlServer", "UsingGrpc", "UsingKafka", "UsingEventHub",
-        "AddRider", "CreateUsingRabbitMq", "CreateUsingAzureServiceBus", "CreateUsingAmazonSqs",
+        "UsingRabbitMq",
+        "UsingAzureServiceBus",
+        "UsingAmazonSqs",
+        "UsingActiveMq",
+        "UsingPostgres",
+        "UsingSqlServer",
+        "UsingGrpc",
+        "UsingKafka",
+        "UsingEventHub",
+        "AddRider",
+        "CreateUsingRabbitMq",
+        "CreateUsingAzureServiceBus",
+        "CreateUsingAmazonSqs",
     ];
 
     private static readonly DiagnosticDescriptor Rule = Describe(
-        "SPOF2017", DiagnosticSeverity.Warning,
+        "SPOF2017",
+        DiagnosticSeverity.Warning,
         "In-memory or learning transport in production code",
         "Messages go through '{0}', which keeps them {1}: they are lost with the process, and no other instance can take them over",
-        "A message transport made for development carries the messages of production.");
+        "A message transport made for development carries the messages of production."
+    );
 
     public override IReadOnlyList<string> Calls =>
-        ["UsingInMemory", "CreateUsingInMemory", "UseInMemoryStorage", "UseInMemoryMessageQueue", "UseTransport", "UsePersistence"];
+        [
+            "UsingInMemory",
+            "CreateUsingInMemory",
+            "UseInMemoryStorage",
+            "UseInMemoryMessageQueue",
+            "UseTransport",
+            "UsePersistence",
+        ];
 
     public override IReadOnlyList<string> Assemblies => ["MassTransit", "NServiceBus.Core", "DotNetCore.CAP"];
 
@@ -31,8 +51,16 @@ internal sealed class Spof2017() : OperationRule(Rule)
         && Transport(call) is { } transport
         && !DevelopmentOnly.Covers(call)
         && !RegistrationBranch.IsConditional(call.Syntax)
-        && !(transport == call.TargetMethod.Name && RealTransports.Any(n => CallSearch.CallsByName(n, context, cancellationToken).Any()))
-            ? Finding(call.NameLocation(), Fix, transport, transport.StartsWith("Learning", StringComparison.Ordinal) ? "in files of one machine" : "in memory")
+        && !(
+            transport == call.TargetMethod.Name
+            && RealTransports.Any(n => CallSearch.CallsByName(n, context, cancellationToken).Any())
+        )
+            ? Finding(
+                call.NameLocation(),
+                Fix,
+                transport,
+                transport.StartsWith("Learning", StringComparison.Ordinal) ? "in files of one machine" : "in memory"
+            )
             : null;
 
     /// <summary>What keeps the messages; null for any other call of that name.</summary>
@@ -42,10 +70,16 @@ internal sealed class Spof2017() : OperationRule(Rule)
         return method.Name switch
         {
             "UsingInMemory" or "CreateUsingInMemory" => method.ContainingType.IsInNamespace("MassTransit") ? method.Name : null,
-            "UseInMemoryStorage" or "UseInMemoryMessageQueue" => method.Parameters is [{ Type.Name: "CapOptions" }, ..] ? method.Name : null,
+            "UseInMemoryStorage" or "UseInMemoryMessageQueue" => method.Parameters is [{ Type.Name: "CapOptions" }, ..]
+                ? method.Name
+                : null,
             _ when !method.ContainingType.IsInNamespace("NServiceBus") => null,
-            _ => method.TypeArguments.Concat(call.Arguments.Select(a => a.Value.Core().Type).OfType<ITypeSymbol>())
-                .FirstOrDefault(t => t is { Name: "LearningTransport" or "LearningPersistence" } && t.IsInNamespace("NServiceBus"))?.Name,
+            _ => method
+                .TypeArguments.Concat(call.Arguments.Select(a => a.Value.Core().Type).OfType<ITypeSymbol>())
+                .FirstOrDefault(t =>
+                    t is { Name: "LearningTransport" or "LearningPersistence" } && t.IsInNamespace("NServiceBus")
+                )
+                ?.Name,
         };
     }
 }

@@ -5,66 +5,106 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF2018: code asks a cache, and the source when the cache has no copy. When the cache is away, it fails before it gets to the source.</summary>
 internal sealed class Spof2018() : OperationRule(Rule)
 {
-    private const string Fix = "Take a failure of the cache for a miss, when reading and when writing; or use HybridCache, which does.";
+    private const string Fix =
+        "Take a failure of the cache for a miss, when reading and when writing; or use HybridCache, which does.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2018",
         DiagnosticSeverity.Info,
         "A cache that only holds copies must answer",
         "Nothing catches a failure of '{0}': while the cache is away its caller fails, although '{1}' has the answer",
-        "A cache in front of a store is one more thing that can stop the service, unless its failure counts as a miss.");
+        "A cache in front of a store is one more thing that can stop the service, unless its failure counts as a miss."
+    );
 
     private static readonly string[] Caches = ["IDistributedCache", "IDatabase", "IDatabaseAsync"];
     private static readonly string[] Writing = ["Set", "StringSet"];
 
-    public override IReadOnlyList<string> Assemblies => ["StackExchange.Redis", "Microsoft.Extensions.Caching.StackExchangeRedis", "Microsoft.Extensions.Caching.SqlServer"];
+    public override IReadOnlyList<string> Assemblies =>
+        ["StackExchange.Redis", "Microsoft.Extensions.Caching.StackExchangeRedis", "Microsoft.Extensions.Caching.SqlServer"];
 
-    public override IReadOnlyList<string> Calls => ["Get", "GetAsync", "GetString", "GetStringAsync", "StringGet", "StringGetAsync"];
+    public override IReadOnlyList<string> Calls =>
+        ["Get", "GetAsync", "GetString", "GetStringAsync", "StringGet", "StringGetAsync"];
 
     public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
         Caches.Append("GetDatabase").Any(TreeSummary.SummaryOfFile(node.SyntaxTree, cancellationToken).MayMention)
-        && !node.Ancestors().Any(a => a is BlockSyntax { Parent: TryStatementSyntax { Catches: var handlers } } && handlers.Any(GoesOn));
+        && !node.Ancestors()
+            .Any(a => a is BlockSyntax { Parent: TryStatementSyntax { Catches: var handlers } } && handlers.Any(GoesOn));
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        if (operation is not IInvocationOperation { TargetMethod.DeclaringSyntaxReferences.IsEmpty: true } read || !IsOfCache(read))
+        if (
+            operation is not IInvocationOperation { TargetMethod.DeclaringSyntaxReferences.IsEmpty: true } read
+            || !IsOfCache(read)
+        )
         {
             return null;
         }
 
-        var function = read.Ancestors().FirstOrDefault(a => a is IAnonymousFunctionOperation or ILocalFunctionOperation) ?? read.Root();
-        var later = function.InThisFunction().OfType<IInvocationOperation>().Where(c => c.Syntax.SpanStart >= read.Syntax.Span.End).ToList();
-        return later.Find(c => IsOfCache(c) && CallVerbs.StartsWithWord(c.TargetMethod.Name, Writing)) is { } write
-            && later.Find(c => c.Syntax.SpanStart < write.Syntax.Span.End && IsSource(c) && IsOnMiss(c, read, function)) is { } source
-            && !IsHandled(read, context, cancellationToken) && !DevelopmentOnly.Covers(read)
-            ? Finding(read.NameLocation(), Fix, read.TargetMethod.Name, TreeNames.NameOf((InvocationExpressionSyntax)source.Syntax) ?? source.TargetMethod.Name)
-                .AlsoAt(source.NameLocation()).With("dependencyKind", "cache")
+        var function = read.Ancestors().FirstOrDefault(a => a is IAnonymousFunctionOperation or ILocalFunctionOperation)
+            ?? read.Root();
+        var later = function
+            .InThisFunction()
+            .OfType<IInvocationOperation>()
+            .Where(c => c.Syntax.SpanStart >= read.Syntax.Span.End)
+            .ToList();
+        return
+            later.Find(c => IsOfCache(c) && CallVerbs.StartsWithWord(c.TargetMethod.Name, Writing)) is { } write
+            && later.Find(c => c.Syntax.SpanStart < write.Syntax.Span.End && IsSource(c) && IsOnMiss(c, read, function))
+                is { } source
+            && !IsHandled(read, context, cancellationToken)
+            && !DevelopmentOnly.Covers(read)
+            ? Finding(
+                    read.NameLocation(),
+                    Fix,
+                    read.TargetMethod.Name,
+                    TreeNames.NameOf((InvocationExpressionSyntax)source.Syntax) ?? source.TargetMethod.Name
+                )
+                .AlsoAt(source.NameLocation())
+                .With("dependencyKind", "cache")
             : null;
     }
 
     /// <summary>By syntax, so that code which does it right is not bound for this rule.</summary>
     private static bool GoesOn(CatchClauseSyntax handler) =>
-        (handler.Declaration is null || TreeNames.NameOf(handler.Declaration.Type) is "Exception" or "RedisException" or "RedisConnectionException")
-        && !handler.DescendantNodes().Any(n => n is ThrowStatementSyntax or ReturnStatementSyntax);
+        (
+            handler.Declaration is null
+            || TreeNames.NameOf(handler.Declaration.Type) is "Exception" or "RedisException" or "RedisConnectionException"
+        ) && !handler.DescendantNodes().Any(n => n is ThrowStatementSyntax or ReturnStatementSyntax);
 
     private static bool IsOfCache(IInvocationOperation call) => Caches.Contains(call.Receiver()?.Type?.Name);
 
     private static bool IsSource(IInvocationOperation call) =>
-        call.Syntax is InvocationExpressionSyntax && !IsOfCache(call)
-        && (call.TargetMethod.MethodKind == MethodKind.DelegateInvoke || (CallVerbs.Reads(call.TargetMethod.Name) && CallProtection.IsTask(call.Type)));
+        call.Syntax is InvocationExpressionSyntax
+        && !IsOfCache(call)
+        && (
+            call.TargetMethod.MethodKind == MethodKind.DelegateInvoke
+            || (CallVerbs.Reads(call.TargetMethod.Name) && CallProtection.IsTask(call.Type))
+        );
 
     /// <summary>True when a choice after the read leads to the source or returns before it. What is always asked only adds to what the cache alone holds.</summary>
     private static bool IsOnMiss(IOperation source, IOperation read, IOperation function) =>
-        function.InThisFunction().Any(choice => choice.Syntax.Span.End >= read.Syntax.Span.End && choice.Syntax.SpanStart < source.Syntax.SpanStart && choice switch
-        {
-            IConditionalOperation branch => branch.Syntax.Contains(source.Syntax) || SourceBodies.Returned(branch).Any(r => r.DescendantsAndSelf().Any(o => o is ILocalReferenceOperation)),
-            ICoalesceOperation or ICoalesceAssignmentOperation => choice.Syntax.Contains(source.Syntax),
-            _ => false,
-        });
+        function
+            .InThisFunction()
+            .Any(choice =>
+                choice.Syntax.Span.End >= read.Syntax.Span.End
+                && choice.Syntax.SpanStart < source.Syntax.SpanStart
+                && choice switch
+                {
+                    IConditionalOperation branch => branch.Syntax.Contains(source.Syntax)
+                        || SourceBodies.Returned(branch).Any(r => r.DescendantsAndSelf().Any(o => o is ILocalReferenceOperation)),
+                    ICoalesceOperation or ICoalesceAssignmentOperation => choice.Syntax.Contains(source.Syntax),
+                    _ => false,
+                }
+            );
 
     private static bool IsHandled(IInvocationOperation read, FactContext context, CancellationToken cancellationToken) =>
         Substitutes.Cover(read, context, cancellationToken)
-        || CallProtection.ProtectionOfCall(read, context, cancellationToken) is { Outcome: CallOutcome.Substitutes or CallOutcome.Unknown } or { Pipeline.HasFallback: null }
-        || (SourceBodies.BodiesInCompilation(context).EnclosingMethod(read, cancellationToken) is { } method
-            && MethodCalls.CallsInCompilation(context).All(method, cancellationToken) is { Count: > 0 } callers && callers.All(c => Substitutes.Cover(c, context, cancellationToken)));
+        || CallProtection.ProtectionOfCall(read, context, cancellationToken)
+            is { Outcome: CallOutcome.Substitutes or CallOutcome.Unknown }
+                or { Pipeline.HasFallback: null }
+        || (
+            SourceBodies.BodiesInCompilation(context).EnclosingMethod(read, cancellationToken) is { } method
+            && MethodCalls.CallsInCompilation(context).All(method, cancellationToken) is { Count: > 0 } callers
+            && callers.All(c => Substitutes.Cover(c, context, cancellationToken))
+        );
 }

@@ -39,7 +39,13 @@ internal sealed record ConnectionVerdict(string Fix, bool IsWarning, params stri
 /// <param name="Key">The setting that holds the text; null for a literal.</param>
 /// <param name="Options">Failover settings that stand in the code.</param>
 /// <param name="ExemptHosts">Hosts and suffixes that the user calls no single machine.</param>
-internal sealed record ConnectionUse(ConnectionDriver Driver, string Name, string? Key, IReadOnlyCollection<string> Options, IReadOnlyList<string> ExemptHosts)
+internal sealed record ConnectionUse(
+    ConnectionDriver Driver,
+    string Name,
+    string? Key,
+    IReadOnlyCollection<string> Options,
+    IReadOnlyList<string> ExemptHosts
+)
 {
     /// <summary>The option of a connection whose text may not say which role it wants.</summary>
     public const string RoleInCode = "roleInCode";
@@ -61,7 +67,11 @@ internal sealed record ConnectionUse(ConnectionDriver Driver, string Name, strin
         {
             "SPOF2001" => SingleHost.OfRelational(text, where, this),
             "SPOF2002" => FailoverConflict.In(text, this) is { } conflict
-                ? new(conflict.Fix, conflict.IsCertain, Name + where, conflict.Reason) { Edit = conflict.Edit is { } edit ? (edit, conflict.EditValue!) : null } : null,
+                ? new(conflict.Fix, conflict.IsCertain, Name + where, conflict.Reason)
+                {
+                    Edit = conflict.Edit is { } edit ? (edit, conflict.EditValue!) : null,
+                }
+                : null,
             "SPOF2005" => DatabaseFile.In(text, isConfigured: place is not null, this),
             "SPOF2007" => SingleHost.OfMongo(text, where, this),
             "SPOF2008" => RedisConnection.MustAnswer(text, this),

@@ -3,19 +3,39 @@ namespace Spof.Text;
 /// <summary>Connection strings that open a file of one machine: SPOF2005.</summary>
 internal static class DatabaseFile
 {
-    private const string Fix = "Keep the state of a server in a database that several machines can reach, or declare the service as one node on purpose.";
+    private const string Fix =
+        "Keep the state of a server in a database that several machines can reach, or declare the service as one node on purpose.";
 
     /// <summary>Words of what can be lost or is local by nature.</summary>
     private static readonly HashSet<string> Expendable = new(StringComparer.Ordinal)
     {
-        "cache", "caches", "cached", "caching", "queue", "queues", "outbox", "log", "logs", "logging", "temp", "tmp", "buffer", "spool", "offline", "index", "metrics",
-        "telemetry", "local",
+        "cache",
+        "caches",
+        "cached",
+        "caching",
+        "queue",
+        "queues",
+        "outbox",
+        "log",
+        "logs",
+        "logging",
+        "temp",
+        "tmp",
+        "buffer",
+        "spool",
+        "offline",
+        "index",
+        "metrics",
+        "telemetry",
+        "local",
     };
 
     public static ConnectionVerdict? In(string text, bool isConfigured, ConnectionUse use)
     {
         var isEmbedded = use.Driver == ConnectionDriver.Embedded;
-        return (isEmbedded ? FileOf(text) : Attached(text)) is { } place && !IsExpendable(place) ? new(Fix, !isEmbedded && isConfigured, use.Name, Describe(place, isEmbedded)) : null;
+        return (isEmbedded ? FileOf(text) : Attached(text)) is { } place && !IsExpendable(place)
+            ? new(Fix, !isEmbedded && isConfigured, use.Name, Describe(place, isEmbedded))
+            : null;
     }
 
     public static bool IsExpendable(string name) => KeyWords.SplitIntoWords(name).Any(Expendable.Contains);
@@ -24,13 +44,17 @@ internal static class DatabaseFile
     private static string? FileOf(string text) =>
         SqliteText.IsMemory(text) || text.Trim() == ":temp:" ? null
         : text.IndexOf('=') < 0 ? (text.Trim().Length > 0 ? text.Trim() : null)
-        : SqliteText.File(text) is { Length: > 0 } file && file != ":temp:" ? file : null;
+        : SqliteText.File(text) is { Length: > 0 } file && file != ":temp:" ? file
+        : null;
 
     private static string? Attached(string text)
     {
         var keywords = ConnectionKeywords.Read(text);
         return keywords is null ? null
-            : keywords.First("server", "datasource", "address", "addr", "networkaddress")?.StartsWith("(localdb)", StringComparison.OrdinalIgnoreCase) == true ? "(localdb)"
+            : keywords
+                .First("server", "datasource", "address", "addr", "networkaddress")
+                ?.StartsWith("(localdb)", StringComparison.OrdinalIgnoreCase) == true
+                ? "(localdb)"
             : keywords.First("attachdbfilename", "initialfilename", "extendedproperties");
     }
 
@@ -43,6 +67,8 @@ internal static class DatabaseFile
 
         var file = place.Substring(place.LastIndexOfAny(['/', '\\', '|']) + 1);
         var kind = isEmbedded ? "the database file" : "the attached database file";
-        return file.Length is 0 or > 80 || Redaction.LooksSecret(file) ? kind + " of one machine" : kind + " '" + file + "' of one machine";
+        return file.Length is 0 or > 80 || Redaction.LooksSecret(file)
+            ? kind + " of one machine"
+            : kind + " '" + file + "' of one machine";
     }
 }

@@ -8,7 +8,8 @@ internal static class RedisConnection
     /// <summary>The option of a connection that serves as a cache and nothing else.</summary>
     public const string CacheOnly = "cacheOnly";
 
-    private const string ListFix = "List the replicas or the other members too ('a:6379,b:6379'), or ask Sentinel ('serviceName=…'). They must exist first.";
+    private const string ListFix =
+        "List the replicas or the other members too ('a:6379,b:6379'), or ask Sentinel ('serviceName=…'). They must exist first.";
 
     private static readonly string StartFix =
         "Add 'abortConnect=false' to the configuration, or set 'AbortOnConnectFail = false': the client then connects as soon as Redis answers. "
@@ -16,18 +17,33 @@ internal static class RedisConnection
 
     /// <summary>Null for local hosts, for Azure, where the client connects later, and if so configured. The name of the use says what stops.</summary>
     public static ConnectionVerdict? MustAnswer(string text, ConnectionUse use) =>
-        EndpointParser.Parse(text, ConnectionProvider.Redis) is { Endpoints: [{ Host: var host }, ..] } parsed && !parsed.Options.Contains(ConnectsLater)
-        && !parsed.Endpoints.Any(e => IsAzure(e.Host) || HostSuffixes.Contain(use.ExemptHosts, e.Host) || SingleHost.IsLocal(e.Host))
-            ? new(StartFix, use.Options.Contains(CacheOnly), host, use.Name) { Host = host } : null;
+        EndpointParser.Parse(text, ConnectionProvider.Redis) is { Endpoints: [{ Host: var host }, ..] } parsed
+        && !parsed.Options.Contains(ConnectsLater)
+        && !parsed.Endpoints.Any(e =>
+            IsAzure(e.Host) || HostSuffixes.Contain(use.ExemptHosts, e.Host) || SingleHost.IsLocal(e.Host)
+        )
+            ? new(StartFix, use.Options.Contains(CacheOnly), host, use.Name) { Host = host }
+            : null;
 
     public static ConnectionVerdict? KnowsOne(string text, string where, ConnectionUse use) =>
-        EndpointParser.Parse(text, ConnectionProvider.Redis) is { Endpoints: [{ Host: var host }] } parsed && !parsed.Options.Any(IsSentinel) && SingleHost.IsMember(host, use.ExemptHosts)
-            ? new(ListFix, IsWarning: false, use.Name, host, where) { Host = host } : null;
+        EndpointParser.Parse(text, ConnectionProvider.Redis) is { Endpoints: [{ Host: var host }] } parsed
+        && !parsed.Options.Any(IsSentinel)
+        && SingleHost.IsMember(host, use.ExemptHosts)
+            ? new(ListFix, IsWarning: false, use.Name, host, where) { Host = host }
+            : null;
 
     public static bool IsSentinel(string option) => option.StartsWith("serviceName", StringComparison.Ordinal);
 
     private static bool IsAzure(string host) =>
         (host.IndexOf(".redis.", StringComparison.Ordinal) > 0 || host.IndexOf(".redisenterprise.", StringComparison.Ordinal) > 0)
-        && new[] { ".windows.net", ".azure.net", ".azure.com", ".chinacloudapi.cn", ".usgovcloudapi.net", ".sovcloud-api.de", ".sovcloud-api.fr" }
-            .Any(s => host.EndsWith(s, StringComparison.Ordinal));
+        && new[]
+        {
+            ".windows.net",
+            ".azure.net",
+            ".azure.com",
+            ".chinacloudapi.cn",
+            ".usgovcloudapi.net",
+            ".sovcloud-api.de",
+            ".sovcloud-api.fr",
+        }.Any(s => host.EndsWith(s, StringComparison.Ordinal));
 }

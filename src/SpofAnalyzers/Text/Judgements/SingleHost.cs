@@ -3,22 +3,35 @@ namespace Spof.Text;
 /// <summary>Connection strings that give their driver one machine and no alternative: SPOF2001 and SPOF2007.</summary>
 internal static class SingleHost
 {
-    public const string MongoFix = "Remove the direct connection and name the members of the replica set ('mongodb://a,b,c/?replicaSet=…') or its DNS seed list ('mongodb+srv://…').";
+    public const string MongoFix =
+        "Remove the direct connection and name the members of the replica set ('mongodb://a,b,c/?replicaSet=…') or its DNS seed list ('mongodb+srv://…').";
 
     private const string Fix =
         "Give the driver an alternative (host list, failover partner, listener with multi-subnet failover), or point it at a name that fails over. A standby must exist first.";
 
     public static ConnectionVerdict? OfRelational(string text, string where, ConnectionUse use)
     {
-        var server = use.Driver switch { ConnectionDriver.SqlClient => Server.SqlServer, ConnectionDriver.Npgsql => Server.PostgreSql, _ => Server.MySql };
+        var server = use.Driver switch
+        {
+            ConnectionDriver.SqlClient => Server.SqlServer,
+            ConnectionDriver.Npgsql => Server.PostgreSql,
+            _ => Server.MySql,
+        };
         var parsed = EndpointParser.Parse(text, server.Text);
-        var role = parsed.Options.FirstOrDefault(o => o.StartsWith("targetSessionAttributes=", StringComparison.Ordinal))?.Split('=')[1];
-        var isReader = role is "standby" or "read-only" or "prefer-standby" || parsed.Options.Contains("applicationIntent=readOnly");
+        var role = parsed
+            .Options.FirstOrDefault(o => o.StartsWith("targetSessionAttributes=", StringComparison.Ordinal))
+            ?.Split('=')[1];
+        var isReader =
+            role is "standby" or "read-only" or "prefer-standby" || parsed.Options.Contains("applicationIntent=readOnly");
 
         // One host with another wanted role contradicts itself: more hosts were meant.
-        return parsed is { Form: not AddressForm.None, Endpoints: [{ Host: var host }] } && !parsed.Options.Any(SettlesFailover) && (isReader || role is null or "any")
+        return
+            parsed is { Form: not AddressForm.None, Endpoints: [{ Host: var host }] }
+            && !parsed.Options.Any(SettlesFailover)
+            && (isReader || role is null or "any")
             && IsMachine(host, use.ExemptHosts)
-                ? new(Fix, !isReader, use.Name, host, where, Remedy(server, use)) { Host = host } : null;
+            ? new(Fix, !isReader, use.Name, host, where, Remedy(server, use)) { Host = host }
+            : null;
     }
 
     public static ConnectionVerdict? OfMongo(string text, string where, ConnectionUse use)
@@ -31,8 +44,11 @@ internal static class SingleHost
 
         var host = parsed.Endpoints[0].Host;
         var isDirect = parsed.Options.Contains(ConnectionOptions.Direct);
-        var isOnlySeed = parsed.Endpoints.Count == 1 && !parsed.Options.Any(o => o is "srv" || o.StartsWith("replicaSet", StringComparison.Ordinal))
-            && text.IndexOf("loadBalanced=true", StringComparison.OrdinalIgnoreCase) < 0 && IsMachine(host, use.ExemptHosts);
+        var isOnlySeed =
+            parsed.Endpoints.Count == 1
+            && !parsed.Options.Any(o => o is "srv" || o.StartsWith("replicaSet", StringComparison.Ordinal))
+            && text.IndexOf("loadBalanced=true", StringComparison.OrdinalIgnoreCase) < 0
+            && IsMachine(host, use.ExemptHosts);
         var reason = isDirect
             ? $"is bound to '{host}'{where} by 'directConnection=true': it does not look for another member when that host is lost or steps down, so nothing takes over"
             : $"knows '{host}'{where} alone as its start-up seed: while that host is away, a process that starts finds no other member; name several, or 'mongodb+srv'";
@@ -43,25 +59,34 @@ internal static class SingleHost
     /// True for a host that is one machine as far as its text tells: an address, an own or public name, an internal name with the number of an
     /// instance. Service names and managed services are left to the tool, which sees what stands behind them.
     /// </summary>
-    public static bool IsMachine(string host, IReadOnlyList<string> exempt) => HostClassifier.Classify(host, HostContext.Empty).Class switch
-    {
-        HostClass.PrivateIp or HostClass.PublicIp or HostClass.PublicName => true,
-        HostClass.Internal or HostClass.PrivateName => HostClassifier.IsNumbered(host),
-        _ => false,
-    } && !HostSuffixes.Contain(exempt, host);
+    public static bool IsMachine(string host, IReadOnlyList<string> exempt) =>
+        HostClassifier.Classify(host, HostContext.Empty).Class switch
+        {
+            HostClass.PrivateIp or HostClass.PublicIp or HostClass.PublicName => true,
+            HostClass.Internal or HostClass.PrivateName => HostClassifier.IsNumbered(host),
+            _ => false,
+        } && !HostSuffixes.Contain(exempt, host);
 
     /// <summary>True for one member of a cluster: a machine, or a container or pod with the number of an instance.</summary>
     public static bool IsMember(string host, IReadOnlyList<string> exempt) =>
         IsMachine(host, exempt) || (InstanceName.Is(host, HostContext.Empty) && !HostSuffixes.Contain(exempt, host));
 
     /// <summary>True for a host that no deployment means.</summary>
-    public static bool IsLocal(string host) => HostClassifier.Classify(host, HostContext.Empty).Class is HostClass.Loopback or HostClass.Placeholder or HostClass.Documentation;
+    public static bool IsLocal(string host) =>
+        HostClassifier.Classify(host, HostContext.Empty).Class
+            is HostClass.Loopback
+                or HostClass.Placeholder
+                or HostClass.Documentation;
 
-    public static bool SettlesFailover(string option) => option is "failoverPartner" or "multiSubnetFailover" or "multiHost" or "failover" or "srv" or "haEvents";
+    public static bool SettlesFailover(string option) =>
+        option is "failoverPartner" or "multiSubnetFailover" or "multiHost" or "failover" or "srv" or "haEvents";
 
     private static string Remedy(Server server, ConnectionUse use) =>
-        server == Server.SqlServer ? "connect to an availability group listener with 'MultiSubnetFailover=true' or name a 'Failover Partner'"
-        : server.Driver is { HostList: HostListWorth.OnlyAfterRefusal } ? "connect to a name that fails over (a proxy, a virtual address); a host list does not help when the first host is off"
-        : use.Options.Contains(ConnectionUse.RoleInCode) ? "list the standby too ('Host=a,b'), and " + FailoverConflict.RoleFromCode
+        server == Server.SqlServer
+            ? "connect to an availability group listener with 'MultiSubnetFailover=true' or name a 'Failover Partner'"
+        : server.Driver is { HostList: HostListWorth.OnlyAfterRefusal }
+            ? "connect to a name that fails over (a proxy, a virtual address); a host list does not help when the first host is off"
+        : use.Options.Contains(ConnectionUse.RoleInCode)
+            ? "list the standby too ('Host=a,b'), and " + FailoverConflict.RoleFromCode
         : "list the standby too ('Host=a,b;Target Session Attributes=primary')";
 }

@@ -7,5 +7,6 @@ public static class TemplateCache
 {
     private static readonly ConcurrentDictionary<string, Regex> ByName = new();
 
-    public static Regex Placeholder(string name) => ByName.GetOrAdd(name, n => new Regex("{{" + Regex.Escape(n) + "}}", RegexOptions.Compiled));
+    public static Regex Placeholder(string name) =>
+        ByName.GetOrAdd(name, n => new Regex("{{" + Regex.Escape(n) + "}}", RegexOptions.Compiled));
 }

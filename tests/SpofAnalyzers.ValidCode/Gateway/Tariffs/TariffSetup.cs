@@ -15,7 +15,9 @@ internal static class TariffSetup
             }
             else
             {
-                options.UseSqlServer(configuration.GetConnectionString("Tariffs"), sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: [0]));
+                options.UseSqlServer(configuration.GetConnectionString("Tariffs"), sqlServer =>
+                    sqlServer.EnableRetryOnFailure(errorNumbersToAdd: [0])
+                );
             }
         });
         services.AddMemoryCache();

@@ -14,7 +14,10 @@ public sealed class TariffsController(TariffReader tariffs, TariffContext contex
     [HttpPut("{code}")]
     public async Task<IActionResult> PutAsync(string code, [FromBody] decimal rate, CancellationToken token)
     {
-        var pending = new List<Tariff> { new() { Code = code, Rate = rate } };
+        var pending = new List<Tariff>
+        {
+            new() { Code = code, Rate = rate },
+        };
         context.Tariffs.AddRange(pending);
         await context.SaveChangesAsync(token);
         return NoContent();

@@ -12,7 +12,11 @@ public sealed class CatalogueController(ProductNames names, [FromServices] Hybri
     {
         var name = cache is null
             ? names.Of(sku)
-            : await cache.GetOrCreateAsync("name:" + sku, _ => ValueTask.FromResult(names.Of(sku)), cancellationToken: cancellationToken);
+            : await cache.GetOrCreateAsync(
+                "name:" + sku,
+                _ => ValueTask.FromResult(names.Of(sku)),
+                cancellationToken: cancellationToken
+            );
         return Ok(new { sku, name });
     }
 }

@@ -13,7 +13,10 @@ public sealed class DocumentStore(BlobServiceClient blobs)
             await file.CopyToAsync(stream, cancellationToken);
         }
 
-        await blobs.GetBlobContainerClient("documents").GetBlobClient(id + ".pdf").UploadAsync(passing, overwrite: true, cancellationToken);
+        await blobs
+            .GetBlobContainerClient("documents")
+            .GetBlobClient(id + ".pdf")
+            .UploadAsync(passing, overwrite: true, cancellationToken);
         File.Delete(passing);
     }
 

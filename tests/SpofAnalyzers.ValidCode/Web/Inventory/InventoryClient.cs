@@ -6,14 +6,10 @@ namespace Harbor.Web.Inventory;
 public sealed class InventoryClient : ClientBase<InventoryClient>
 {
     public InventoryClient(CallInvoker callInvoker)
-        : base(callInvoker)
-    {
-    }
+        : base(callInvoker) { }
 
     private InventoryClient(ClientBaseConfiguration configuration)
-        : base(configuration)
-    {
-    }
+        : base(configuration) { }
 
     protected override InventoryClient NewInstance(ClientBaseConfiguration configuration) => new(configuration);
 }

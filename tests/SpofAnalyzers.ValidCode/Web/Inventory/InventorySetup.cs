@@ -19,11 +19,17 @@ internal static class InventorySetup
     };
 
     public static void AddInventory(this WebApplicationBuilder builder) =>
-        builder.Services
-            .AddGrpcClient<InventoryClient>(options => options.Address = new Uri("dns:///inventory-headless.harbor.svc:8081"))
+        builder
+            .Services.AddGrpcClient<InventoryClient>(options =>
+                options.Address = new Uri("dns:///inventory-headless.harbor.svc:8081")
+            )
             .ConfigureChannel(channel =>
             {
                 channel.Credentials = ChannelCredentials.Insecure;
-                channel.ServiceConfig = new ServiceConfig { LoadBalancingConfigs = { new RoundRobinConfig() }, MethodConfigs = { Retrying } };
+                channel.ServiceConfig = new ServiceConfig
+                {
+                    LoadBalancingConfigs = { new RoundRobinConfig() },
+                    MethodConfigs = { Retrying },
+                };
             });
 }

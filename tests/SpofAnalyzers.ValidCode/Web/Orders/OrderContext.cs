@@ -8,5 +8,6 @@ public sealed class OrderContext(DbContextOptions<OrderContext> options) : DbCon
 
     public DbSet<OutboxMessage> Outbox => Set<OutboxMessage>();
 
-    protected override void OnModelCreating(ModelBuilder modelBuilder) => modelBuilder.Entity<OutboxMessage>().HasIndex(m => m.SentAt);
+    protected override void OnModelCreating(ModelBuilder modelBuilder) =>
+        modelBuilder.Entity<OutboxMessage>().HasIndex(m => m.SentAt);
 }

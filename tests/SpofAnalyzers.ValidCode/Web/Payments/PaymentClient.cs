@@ -23,7 +23,14 @@ public sealed class PaymentClient(HttpClient http, OrderContext context, ILogger
         catch (Exception failure) when (failure is HttpRequestException or ExecutionRejectedException)
         {
             logger.LogWarning(failure, "Order {Order} is charged later", order);
-            context.Outbox.Add(new OutboxMessage { Id = Guid.NewGuid(), Topic = "charges", Body = order.ToString() });
+            context.Outbox.Add(
+                new OutboxMessage
+                {
+                    Id = Guid.NewGuid(),
+                    Topic = "charges",
+                    Body = order.ToString(),
+                }
+            );
             await context.SaveChangesAsync(cancellationToken);
             return ChargeState.ChargedLater;
         }

@@ -11,13 +11,15 @@ internal static class PaymentSetup
     {
         builder.Services.AddOptions<PaymentOptions>().BindConfiguration("Payments").ValidateDataAnnotations().ValidateOnStart();
 #pragma warning disable EXTEXP0001 // Takes the defaults away, so that a charge is not sent twice.
-        builder.Services
-            .AddHttpClient<PaymentClient>((services, client) =>
-            {
-                var options = services.GetRequiredService<IOptions<PaymentOptions>>().Value;
-                client.BaseAddress = new Uri(options.BaseUrl);
-                client.Timeout = options.Limit;
-            })
+        builder
+            .Services.AddHttpClient<PaymentClient>(
+                (services, client) =>
+                {
+                    var options = services.GetRequiredService<IOptions<PaymentOptions>>().Value;
+                    client.BaseAddress = new Uri(options.BaseUrl);
+                    client.Timeout = options.Limit;
+                }
+            )
             .RemoveAllResilienceHandlers()
             .AddStandardResilienceHandler(options => options.Retry.DisableForUnsafeHttpMethods());
 #pragma warning restore EXTEXP0001
@@ -25,5 +27,7 @@ internal static class PaymentSetup
 
     public static void MapPayments(this WebApplication app) =>
         app.MapPost("/payments", async (Payment payment, PaymentClient client, CancellationToken token) =>
-            Results.Ok(await client.ChargeAsync(payment.Order, payment.Amount, token))).RequireAuthorization();
+                Results.Ok(await client.ChargeAsync(payment.Order, payment.Amount, token))
+            )
+            .RequireAuthorization();
 }

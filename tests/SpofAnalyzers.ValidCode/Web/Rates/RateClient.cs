@@ -13,7 +13,11 @@ public sealed class RateClient(HttpClient http, IDistributedCache lastKnown)
     public async Task<decimal> OfAsync(string currency, CancellationToken cancellationToken)
     {
         var table = XDocument.Parse(await TableAsync(cancellationToken));
-        var rate = table.Descendants(Ecb + "Cube").FirstOrDefault(e => (string?)e.Attribute("currency") == currency)?.Attribute("rate")?.Value;
+        var rate = table
+            .Descendants(Ecb + "Cube")
+            .FirstOrDefault(e => (string?)e.Attribute("currency") == currency)
+            ?.Attribute("rate")
+            ?.Value;
         return rate is null ? 1m : decimal.Parse(rate, CultureInfo.InvariantCulture);
     }
 

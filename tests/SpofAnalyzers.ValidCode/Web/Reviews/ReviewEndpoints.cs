@@ -13,6 +13,7 @@ internal static class ReviewEndpoints
     public static void MapReviews(this WebApplication app)
     {
         app.MapGet("/reviews/{sku}", (string sku, ReviewStore store, CancellationToken token) => store.OfAsync(sku, token));
-        app.MapPost("/reviews", (Review review, ReviewStore store, CancellationToken token) => store.AddAsync(review, token)).RequireAuthorization();
+        app.MapPost("/reviews", (Review review, ReviewStore store, CancellationToken token) => store.AddAsync(review, token))
+            .RequireAuthorization();
     }
 }

@@ -22,8 +22,13 @@ internal static class SharedState
         options.AbortOnConnectFail = false;
         var redis = ConnectionMultiplexer.Connect(options);
         builder.Services.AddSingleton<IConnectionMultiplexer>(redis);
-        builder.Services.AddDataProtection().SetApplicationName("harbor").PersistKeysToStackExchangeRedis(redis, "data-protection");
-        builder.Services.AddAuthentication(CookieAuthenticationDefaults.AuthenticationScheme).AddCookie(cookie => cookie.LoginPath = "/sign-in");
+        builder
+            .Services.AddDataProtection()
+            .SetApplicationName("harbor")
+            .PersistKeysToStackExchangeRedis(redis, "data-protection");
+        builder
+            .Services.AddAuthentication(CookieAuthenticationDefaults.AuthenticationScheme)
+            .AddCookie(cookie => cookie.LoginPath = "/sign-in");
         builder.Services.AddAuthorization();
     }
 }

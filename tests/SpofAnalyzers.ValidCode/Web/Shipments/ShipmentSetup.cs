@@ -6,7 +6,11 @@ internal static class ShipmentSetup
 {
     public static IServiceCollection AddShipments(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddSignalR().AddStackExchangeRedis(configuration.GetConnectionString("Cache")!, options => options.Configuration.ChannelPrefix = RedisChannel.Literal("harbor"));
+        services
+            .AddSignalR()
+            .AddStackExchangeRedis(configuration.GetConnectionString("Cache")!, options =>
+                options.Configuration.ChannelPrefix = RedisChannel.Literal("harbor")
+            );
         return services.AddSingleton<ShipmentNotifier>();
     }
 }

@@ -7,7 +7,9 @@ internal static class BillingSetup
     public static void AddBilling(this HostApplicationBuilder builder)
     {
         var connection = builder.Configuration.GetConnectionString("Billing");
-        builder.Services.AddDbContext<BillingContext>(options => options.UseSqlServer(connection, sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: [0])));
+        builder.Services.AddDbContext<BillingContext>(options =>
+            options.UseSqlServer(connection, sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: [0]))
+        );
         builder.Services.AddScoped<LeaseStore>();
         builder.Services.AddHostedService<InvoiceWorker>();
     }

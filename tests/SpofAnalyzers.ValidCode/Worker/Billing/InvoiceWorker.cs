@@ -3,7 +3,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Harbor.Worker.Billing;
 
 /// <summary>Runs in every replica and works in the one that holds the lease.</summary>
-public sealed class InvoiceWorker(IServiceScopeFactory scopes, TimeProvider clock, ILogger<InvoiceWorker> logger) : BackgroundService
+public sealed class InvoiceWorker(IServiceScopeFactory scopes, TimeProvider clock, ILogger<InvoiceWorker> logger)
+    : BackgroundService
 {
     private readonly string _owner = Environment.MachineName + "/" + Guid.NewGuid();
 

@@ -9,7 +9,9 @@ public sealed class LeaseStore(BillingContext context, TimeProvider clock)
     {
         var now = clock.GetUtcNow();
         var until = now + length;
-        return await context.Leases.Where(l => l.Id == id && (l.Owner == owner || l.Until < now))
-            .ExecuteUpdateAsync(l => l.SetProperty(x => x.Owner, owner).SetProperty(x => x.Until, until), cancellationToken) == 1;
+        return await context
+                .Leases.Where(l => l.Id == id && (l.Owner == owner || l.Until < now))
+                .ExecuteUpdateAsync(l => l.SetProperty(x => x.Owner, owner).SetProperty(x => x.Until, until), cancellationToken)
+            == 1;
     }
 }

@@ -16,7 +16,9 @@ public sealed class CarrierClient(HttpClient http, IDistributedCache lastKnown)
         }
         catch (HttpRequestException)
         {
-            return await lastKnown.GetStringAsync("carrier:" + code) is { } text ? JsonSerializer.Deserialize<Carrier>(text) : null;
+            return await lastKnown.GetStringAsync("carrier:" + code) is { } text
+                ? JsonSerializer.Deserialize<Carrier>(text)
+                : null;
         }
     }
 }

@@ -20,7 +20,10 @@ public sealed class BrokerConnection(IConfiguration configuration) : IAsyncDispo
             _gate.Release();
         }
 
-        return await _connection.CreateChannelAsync(new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true), cancellationToken);
+        return await _connection.CreateChannelAsync(
+            new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true),
+            cancellationToken
+        );
     }
 
     public async ValueTask DisposeAsync()
@@ -31,13 +34,15 @@ public sealed class BrokerConnection(IConfiguration configuration) : IAsyncDispo
         }
     }
 
-    private ConnectionFactory Factory() => new()
-    {
-        UserName = configuration["Rabbit:User"] ?? "",
-        Password = configuration["Rabbit:Password"] ?? "",
-        AutomaticRecoveryEnabled = true,
-        TopologyRecoveryEnabled = true,
-    };
+    private ConnectionFactory Factory() =>
+        new()
+        {
+            UserName = configuration["Rabbit:User"] ?? "",
+            Password = configuration["Rabbit:Password"] ?? "",
+            AutomaticRecoveryEnabled = true,
+            TopologyRecoveryEnabled = true,
+        };
 
-    private List<AmqpTcpEndpoint> Brokers() => [.. (configuration["Rabbit:Hosts"] ?? "").Split(',').Select(h => new AmqpTcpEndpoint(h))];
+    private List<AmqpTcpEndpoint> Brokers() =>
+        [.. (configuration["Rabbit:Hosts"] ?? "").Split(',').Select(h => new AmqpTcpEndpoint(h))];
 }

@@ -11,27 +11,31 @@ internal static class MessageSetup
         builder.Services.AddMassTransit(bus =>
         {
             bus.AddConsumer<OrderPlacedConsumer>();
-            bus.UsingRabbitMq((context, rabbit) =>
-            {
-                rabbit.Host(new Uri("rabbitmq://rabbit"), host =>
+            bus.UsingRabbitMq(
+                (context, rabbit) =>
                 {
-                    host.Username(builder.Configuration["Rabbit:User"]!);
-                    host.Password(builder.Configuration["Rabbit:Password"]!);
-                    host.UseCluster(cluster =>
+                    rabbit.Host(new Uri("rabbitmq://rabbit"), host =>
                     {
-                        foreach (var node in (builder.Configuration["Rabbit:Hosts"] ?? "").Split(','))
+                        host.Username(builder.Configuration["Rabbit:User"]!);
+                        host.Password(builder.Configuration["Rabbit:Password"]!);
+                        host.UseCluster(cluster =>
                         {
-                            cluster.Node(node);
-                        }
+                            foreach (var node in (builder.Configuration["Rabbit:Hosts"] ?? "").Split(','))
+                            {
+                                cluster.Node(node);
+                            }
+                        });
                     });
-                });
-                rabbit.UseMessageRetry(retry => retry.Exponential(5, TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(1), TimeSpan.FromSeconds(2)));
-                rabbit.ReceiveEndpoint("billing", endpoint =>
-                {
-                    endpoint.SetQuorumQueue();
-                    endpoint.ConfigureConsumer<OrderPlacedConsumer>(context);
-                });
-            });
+                    rabbit.UseMessageRetry(retry =>
+                        retry.Exponential(5, TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(1), TimeSpan.FromSeconds(2))
+                    );
+                    rabbit.ReceiveEndpoint("billing", endpoint =>
+                    {
+                        endpoint.SetQuorumQueue();
+                        endpoint.ConfigureConsumer<OrderPlacedConsumer>(context);
+                    });
+                }
+            );
         });
     }
 }

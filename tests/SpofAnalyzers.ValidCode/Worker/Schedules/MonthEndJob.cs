@@ -8,5 +8,8 @@ namespace Harbor.Worker.Schedules;
 public sealed class MonthEndJob(BillingContext billing, ILogger<MonthEndJob> logger) : IJob
 {
     public async Task Execute(IJobExecutionContext context) =>
-        logger.LogInformation("{Count} invoices were sent", await billing.Invoices.CountAsync(i => i.SentAt != null, context.CancellationToken));
+        logger.LogInformation(
+            "{Count} invoices were sent",
+            await billing.Invoices.CountAsync(i => i.SentAt != null, context.CancellationToken)
+        );
 }

@@ -7,7 +7,9 @@ public sealed record View(string Page, DateTimeOffset At);
 /// <summary>Views may get lost: the oldest give way when the buffer is full.</summary>
 public sealed class ViewBuffer
 {
-    private readonly Channel<View> _views = Channel.CreateBounded<View>(new BoundedChannelOptions(5_000) { FullMode = BoundedChannelFullMode.DropOldest });
+    private readonly Channel<View> _views = Channel.CreateBounded<View>(
+        new BoundedChannelOptions(5_000) { FullMode = BoundedChannelFullMode.DropOldest }
+    );
 
     public ChannelReader<View> Reader => _views.Reader;
 
