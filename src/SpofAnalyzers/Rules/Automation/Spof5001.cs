@@ -40,7 +40,7 @@ internal sealed class Spof5001() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF5001",
         DiagnosticSeverity.Info,
-        "Web service exposes no health endpoint",
+        "Web service has no health check endpoint",
         "The service answers requests ('{0}') but no probe: nothing can tell that an instance is broken, so it gets traffic until someone notices",
         "A web service without a health endpoint cannot be restarted or taken out of rotation by what looks after it."
     );

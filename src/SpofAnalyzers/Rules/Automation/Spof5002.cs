@@ -17,7 +17,7 @@ internal sealed class Spof5002() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF5002",
         DiagnosticSeverity.Warning,
-        "Health endpoints exist only in Development",
+        "Health check endpoints are mapped only in Development",
         "{0} in Development only: in production no probe gets an answer, so an instance that hangs is neither restarted nor taken out of the load balancer",
         "Every health endpoint of the code is mapped under a check for the development environment, so that none exists where instances fail for real."
     );

@@ -13,7 +13,7 @@ internal sealed class Spof5004() : OperationRule(Rule)
     internal static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF5004",
         DiagnosticSeverity.Info,
-        "Background-service failure is ignored",
+        "Background service failure is ignored",
         "{0}, so a background service that fails is gone for good while the process looks healthy: nothing restarts it and its work is not done",
         "A background service whose failure is ignored ends without a trace, and the process that lost it is never restarted."
     );

@@ -15,7 +15,7 @@ internal sealed class Spof5005() : OperationRule(Rule)
     internal static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF5005",
         DiagnosticSeverity.Info,
-        "Shutdown gives in-flight work no time",
+        "Shutdown does not wait for in-flight work",
         "{0}, so work that is in flight is cut off instead of finished",
         "A process that stops at once loses the requests and jobs that it has begun, at every deployment, scale-in and drained node."
     );

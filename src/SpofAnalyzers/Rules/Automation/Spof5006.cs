@@ -37,7 +37,7 @@ internal sealed class Spof5006() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF5006",
         DiagnosticSeverity.Info,
-        "Every replica migrates the database at start",
+        "Every replica migrates the database at startup",
         "'{0}' runs when the service starts: every replica changes the schema, and none starts while the database is away or the migration fails",
         "A schema that each replica migrates at its start makes the start of all of them depend on the database and on the migration.",
         isEnabledByDefault: false

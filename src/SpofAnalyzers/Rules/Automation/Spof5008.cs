@@ -11,7 +11,7 @@ internal sealed class Spof5008() : FactRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF5008",
         DiagnosticSeverity.Info,
-        "What a route needs",
+        "Dependencies of a route",
         "{0} {1}; what it needs through other projects, 'spof routes' tells",
         "A route is no more available than all that it needs.",
         isEnabledByDefault: false

@@ -10,7 +10,7 @@ internal sealed class Spof5009() : TypeRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF5009",
         DiagnosticSeverity.Info,
-        "A failed remote call of a background service stops the host",
+        "Failed remote call in a background service stops the host",
         "Nothing in the loop of '{0}' catches a failure of '{1}': while that server is away, the whole process stops, in every instance",
         "Since .NET 6 an exception that leaves a background service stops the host."
     );

@@ -15,7 +15,7 @@ internal sealed class Spof1003() : SettingsRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF1003",
         DiagnosticSeverity.Info,
-        "Deployment configuration pins one machine",
+        "Deployment configuration points to a single machine",
         "'{0}' points at the one machine '{1}': if it is lost, the service has no other address to go to; use a name that stands for the whole service, or list several hosts",
         "An address of one machine in the configuration of a deployment keeps a service on it, even where a second one runs."
     );

@@ -13,7 +13,7 @@ internal sealed class Spof1005() : OperationRule(Rule)
     public static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF1005",
         DiagnosticSeverity.Info,
-        "Endpoint list contains one entry",
+        "Server list contains a single endpoint",
         "'{0}' takes a list of servers and is given the one '{1}': if it is lost, the client knows no other; list the other members, or a name that stands for all of them",
         "A client that fails over between the servers it knows cannot do so when it knows one."
     );

@@ -20,7 +20,7 @@ internal sealed class Spof1006() : OperationRule(Rule)
     public static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF1006",
         DiagnosticSeverity.Info,
-        "Reverse-proxy cluster has one destination or no health checks",
+        "Reverse proxy cluster has one destination or no health checks",
         "Reverse-proxy cluster '{0}' {1}",
         "A reverse proxy passes a loss on when it has nowhere else to send to, or does not notice which destination is gone."
     );

@@ -23,7 +23,7 @@ internal sealed class Spof1007() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF1007",
         DiagnosticSeverity.Info,
-        "gRPC channel cannot balance or fail over",
+        "gRPC channel has no load balancing or failover",
         "The gRPC channel to '{0}' sends every call over one connection to one instance: when that instance is lost or too busy, the channel does not go on with another; use a 'dns:///' address with a ServiceConfig, or service discovery",
         "An http(s) address bypasses the resolvers and balancers of the gRPC client; one HTTP/2 connection then carries every call."
     );

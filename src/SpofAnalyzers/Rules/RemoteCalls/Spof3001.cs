@@ -14,7 +14,7 @@ internal sealed class Spof3001() : BareClientRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3001",
         DiagnosticSeverity.Warning,
-        "Third-party API client has neither resilience nor fallback",
+        "Third-party API client has no resilience handler or fallback",
         "Client '{0}' depends on {1} with neither retry, pipeline nor fallback{3}: while that is away, {2} fails and so does its caller; add a resilience handler and a fallback",
         "A third party cannot be given a second instance by the owner of the code; what the code does while it is away decides whether the service stops."
     );

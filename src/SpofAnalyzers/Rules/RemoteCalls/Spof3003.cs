@@ -14,7 +14,7 @@ internal sealed class Spof3003() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3003",
         DiagnosticSeverity.Warning,
-        "Resilience is declared but does nothing",
+        "Resilience configuration has no effect",
         "{0} looks like resilience but does nothing: {1}, so every failure of the other side goes straight to the caller",
         "An empty pipeline, a NoOp policy, a policy that nothing executes, or one that is handed a task and does not await it makes one attempt and hands its failure on."
     );

@@ -15,7 +15,7 @@ internal sealed class Spof3005() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3005",
         DiagnosticSeverity.Warning,
-        "Retries are pinned to the failed instance",
+        "Retries always go to the failed instance",
         "'{0}' is added after 'AddServiceDiscovery'{1}, so discovery picks one instance for all attempts: when several endpoints are configured and that one is lost, every attempt goes to it",
         "Only what stands inside of the retries runs again for each attempt; discovery must be added after the resilience handler."
     );

@@ -14,7 +14,7 @@ internal sealed class Spof3007() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3007",
         DiagnosticSeverity.Info,
-        "Remote call can wait without limit",
+        "Remote call has no timeout",
         "{0} has no time limit{1}: when the other side hangs, the caller hangs with it, and so do all that wait for it",
         "A dependency that hangs is worse than one that refuses: without a time limit it stops its callers too."
     );

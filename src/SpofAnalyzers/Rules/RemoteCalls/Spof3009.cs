@@ -17,7 +17,7 @@ internal sealed class Spof3009() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3009",
         DiagnosticSeverity.Info,
-        "Hedging has nowhere else to go",
+        "Hedging has no alternative endpoint",
         "Hedging of client '{0}' has neither routes nor service discovery: its second attempt goes to the same host{1} and fails with it",
         "Hedging is redundancy only where the second attempt can go somewhere else."
     );

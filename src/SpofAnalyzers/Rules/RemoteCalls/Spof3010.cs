@@ -23,7 +23,7 @@ internal sealed class Spof3010() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3010",
         DiagnosticSeverity.Warning,
-        "Unlimited retry",
+        "Retries are unlimited",
         "{0} tries again without limit and without a circuit breaker: while the other side is away, every request stays here and adds to its load",
         "A retry must end. Without a limit, callers pile up behind a dependency that is away, and the service stops with it."
     );

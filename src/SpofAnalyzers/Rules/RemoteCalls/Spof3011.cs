@@ -11,7 +11,7 @@ internal sealed class Spof3011() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3011",
         DiagnosticSeverity.Info,
-        "SDK retries are switched off",
+        "SDK retries are disabled",
         "{0} leaves {1} without retries, and no pipeline around its calls is seen: the first short disturbance on the way to it is a failure",
         "Clients of vendors come with retries that fit their service; without them and without a pipeline every disturbance surfaces."
     );

@@ -15,7 +15,7 @@ internal sealed class Spof3013() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3013",
         DiagnosticSeverity.Info,
-        "Start-up fails when a remote dependency is down",
+        "Startup fails when a remote dependency is down",
         "'{0}' runs while the host starts and nothing catches its failure: as long as {1} is away, no instance of this service can start",
         "What start-up needs, every restart needs. A dependency of start-up stops the repair of the service, not only its requests.",
         isEnabledByDefault: false

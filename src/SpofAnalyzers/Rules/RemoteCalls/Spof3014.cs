@@ -13,7 +13,7 @@ internal sealed class Spof3014() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3014",
         DiagnosticSeverity.Info,
-        "Third-party client is used without an abstraction to swap it",
+        "Third-party client is used without an abstraction",
         "{0} is used directly in {1} classes ({2}): a second provider would have to be written into each of them",
         "Where one class stands between the vendor and the rest, a second provider is a class; else it is a project.",
         isEnabledByDefault: false

@@ -12,7 +12,7 @@ internal sealed class Spof3015() : BareClientRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3015",
         DiagnosticSeverity.Info,
-        "Client of an own service has no retry, timeout or fallback",
+        "Internal service client has no retry, timeout or fallback",
         "Client '{0}' calls {1} with neither retry, timeout of its own nor fallback{3}: when one instance of it restarts, {2} fails, and when one hangs, the caller waits 100 s",
         "Instances restart with every release. A caller that neither gives up nor asks again fails with each of them, however many there are."
     );

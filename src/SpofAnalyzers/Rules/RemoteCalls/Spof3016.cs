@@ -12,7 +12,7 @@ internal sealed class Spof3016() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3016",
         DiagnosticSeverity.Warning,
-        "Failure of the first remote call is kept",
+        "Lazy value caches a failed remote call",
         "'{0}' keeps the outcome of its first '{1}', a failure too: if the server is away at that moment, every later use fails until the process is restarted",
         "Lazy<T> throws the same exception at every use, and a task that has failed stays failed."
     );

@@ -14,7 +14,7 @@ internal sealed class Spof4003() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4003",
         DiagnosticSeverity.Warning,
-        "Session state lives in process memory",
+        "Session state is stored in process memory",
         "'{0}' keeps {1} in the memory of this process, {2}: a restart loses it, and another replica does not see it",
         "Sessions are stored in the registered IDistributedCache. The memory one, which MVC and Razor Pages register without being asked, is not distributed."
     );

@@ -12,7 +12,7 @@ internal sealed class Spof4004() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4004",
         DiagnosticSeverity.Warning,
-        "Data-protection keys are not shared",
+        "Data Protection keys are not shared",
         "'{0}' {1}",
         "Authentication cookies, sessions and antiforgery tokens are protected with the keys of data protection. Keys that one machine keeps for itself are lost with it, and no other replica can read what they protect."
     );

@@ -14,7 +14,7 @@ internal sealed class Spof4006() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4006",
         DiagnosticSeverity.Warning,
-        "Jobs or schedules are kept in memory",
+        "Jobs or schedules are stored in memory",
         "{0} keeps its jobs in the memory of this process ('{1}'): {2}",
         "Jobs that were accepted and triggers that were set at run time are gone after a restart, and replicas do not share them. A persistent store keeps them, and lets another replica take over."
     );

@@ -13,7 +13,7 @@ internal sealed class Spof4008() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4008",
         DiagnosticSeverity.Warning,
-        "Saga or outbox state is kept in memory",
+        "Saga or outbox state is stored in memory",
         "'{0}' keeps {1} in the memory of this process: after a restart no one knows what was begun, and another replica cannot go on with it",
         "Saga and outbox state in memory is lost with the process, which is the case that sagas and outboxes are for."
     );

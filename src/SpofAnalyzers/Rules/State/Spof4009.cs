@@ -14,7 +14,7 @@ internal sealed class Spof4009() : TypeRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4009",
         DiagnosticSeverity.Info,
-        "Periodic job has no owner election",
+        "Periodic job has no leader election",
         "'{0}' does its round in every replica and {2} ('{1}'), and no lock or lease decides who does it",
         "Every replica runs every hosted service. A periodic job without an owner runs as often as there are replicas, or keeps the service at one.",
         isEnabledByDefault: false

@@ -12,7 +12,7 @@ internal sealed class Spof4010() : OperationRule(Rule)
     public static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4010",
         DiagnosticSeverity.Info,
-        "Coordination works on one machine only",
+        "Lock works on one machine only",
         "{0} works on one machine only: two replicas both get it, and what it guards runs twice",
         "Named mutexes, lock files and static flags are known to one machine or process. Replicas need a lock in a store that they share."
     );

@@ -12,7 +12,7 @@ internal sealed class Spof4011() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4011",
         DiagnosticSeverity.Info,
-        "Server writes durable data to its own disk",
+        "Server writes durable data to its local disk",
         "'{0}' writes below '{1}' on the disk of this machine: it is lost with the machine or container, and another replica does not have it",
         "Files below the folder of the program live on the disk of one machine or container. Keep them in blob storage, in a database or on a shared volume.",
         isEnabledByDefault: false

@@ -11,7 +11,7 @@ internal sealed class Spof2002() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2002",
         DiagnosticSeverity.Warning,
-        "Failover settings contradict or cancel each other",
+        "Failover settings conflict",
         "The failover settings of {0} do not work together: {1}",
         "Failover settings that exclude each other stop the connection itself, at run time and not before."
     );

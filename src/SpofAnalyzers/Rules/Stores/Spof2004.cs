@@ -14,7 +14,7 @@ internal sealed class Spof2004() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2004",
         DiagnosticSeverity.Info,
-        "Retrying strategy combined with a manual transaction",
+        "Transaction runs outside the retrying execution strategy",
         "{0} retries transient faults, and this transaction is begun outside of an execution strategy: the first query or save in it throws, because a part of a transaction cannot be repeated",
         "With EnableRetryOnFailure a transaction must run inside the execution strategy."
     );

@@ -11,7 +11,7 @@ internal sealed class Spof2005() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2005",
         DiagnosticSeverity.Info,
-        "Server state lives in an embedded or attached database file",
+        "Server stores data in an embedded or attached database file",
         "{0} keeps its data in {1}: nothing takes over when that machine or its disk is lost, and an instance on another machine has none of them",
         "An embedded database is a file of one machine."
     );

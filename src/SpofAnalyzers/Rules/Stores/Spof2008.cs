@@ -12,7 +12,7 @@ internal sealed class Spof2008() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2008",
         DiagnosticSeverity.Info,
-        "Redis outage stops start-up",
+        "Redis outage prevents startup",
         "When Redis at '{0}' does not answer, {1}: connecting throws, because 'abortConnect' is true by default; with 'abortConnect=false' the client would connect once Redis is back",
         "A multiplexer that must connect at once makes Redis a condition for the start of the service."
     );

@@ -11,7 +11,7 @@ internal sealed class Spof2009() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2009",
         DiagnosticSeverity.Info,
-        "Redis client knows one endpoint",
+        "Redis client has a single endpoint",
         "{0} knows the one Redis endpoint '{1}'{2}: while that host is away, a process that starts finds no other, even where replicas exist; list them, or ask Sentinel with 'serviceName'",
         "A Redis client with a single endpoint depends on that host to learn about any other."
     );

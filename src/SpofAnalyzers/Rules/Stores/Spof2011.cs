@@ -15,7 +15,7 @@ internal sealed class Spof2011() : OneEndpointRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2011",
         DiagnosticSeverity.Info,
-        "Search, graph or wide-column client knows one node",
+        "Search, graph or wide-column client has a single node",
         "{0} knows the one node '{1}': while that host is away it reaches no other, even where the cluster goes on; {2}",
         "A client that is told one node of a cluster depends on that node to reach any of them."
     );

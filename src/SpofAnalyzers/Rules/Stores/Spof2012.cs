@@ -9,7 +9,7 @@ internal sealed class Spof2012() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2012",
         DiagnosticSeverity.Warning,
-        "Data is created with a single copy",
+        "Topic, stream or keyspace has a single replica",
         "'{0}' of 1 keeps the {1} on one node of the cluster: when that node is lost, so is the data, however many nodes there are",
         "Code that creates a topic, stream or keyspace with one copy makes a cluster of many nodes depend on a single one."
     );

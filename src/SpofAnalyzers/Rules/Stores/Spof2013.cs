@@ -14,7 +14,7 @@ internal sealed class Spof2013() : OneEndpointRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2013",
         DiagnosticSeverity.Info,
-        "Message broker client knows one broker",
+        "Message broker client has a single broker",
         "{0} knows the one broker '{1}': while that host is away nothing is sent or received, even where the cluster goes on; {2}",
         "A client that is told one broker depends on it to connect, also where the cluster has others."
     );

@@ -29,7 +29,7 @@ internal sealed class Spof2014() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2014",
         DiagnosticSeverity.Warning,
-        "Broker connection recovery is switched off",
+        "Broker connection recovery is disabled",
         "'{0}' is switched off: after a restart or failover of the broker this process {1}, although the broker is back",
         "A message client that does not recover its connection turns each short loss of the broker into a lasting one."
     );

@@ -11,7 +11,7 @@ internal sealed class Spof2018() : OperationRule(Rule)
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2018",
         DiagnosticSeverity.Info,
-        "A cache that only holds copies must answer",
+        "Cache failure is not treated as a cache miss",
         "Nothing catches a failure of '{0}': while the cache is away its caller fails, although '{1}' has the answer",
         "A cache in front of a store is one more thing that can stop the service, unless its failure counts as a miss."
     );
