@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Spof.Model.Json;
@@ -6,11 +7,52 @@ using Spof.Model.Json;
 namespace Spof.Reporting;
 
 /// <summary>How answers for programs are written.</summary>
-internal static class JsonReports
+public static class JsonReports
 {
+    private static readonly JsonSerializerOptions NodeOptions = Options(SpofJsonTypes.Default);
+
+    /// <summary>Writes the members as one JSON document that begins with <c>schemaVersion</c>. Members that are null are left out.</summary>
+    public static void Write(TextWriter output, JsonObject members) => output.WriteLine(Serialize(members));
+
+    /// <summary>Converts each item to a JSON value.</summary>
+    public static JsonArray ToJsonArray<T>(this IEnumerable<T> items, Func<T, JsonNode?> convert) =>
+        new([.. items.Select(convert)]);
+
+    internal static string Serialize(JsonObject members)
+    {
+        members.Insert(0, "schemaVersion", "1.0");
+        RemoveNulls(members);
+        return members.ToJsonString(NodeOptions);
+    }
+
+    /// <summary>Converts a part of the model to the JSON that <c>spof.json</c> has for it.</summary>
+    internal static JsonNode? ConvertModel<T>(T value) => JsonSerializer.SerializeToNode(value, SpofJson.Compact.TypeInfo<T>());
+
+    private static void RemoveNulls(JsonNode? node)
+    {
+        if (node is JsonArray items)
+        {
+            foreach (var item in items)
+            {
+                RemoveNulls(item);
+            }
+        }
+        else if (node is JsonObject members)
+        {
+            foreach (var (name, value) in members.ToArray())
+            {
+                RemoveNulls(value);
+                if (value is null)
+                {
+                    members.Remove(name);
+                }
+            }
+        }
+    }
+
     /// <param name="types">How each type is written, found while compiling.</param>
     /// <param name="converters">What writes enumerations by name.</param>
-    public static JsonSerializerOptions Options(IJsonTypeInfoResolver types, params JsonConverter[] converters)
+    internal static JsonSerializerOptions Options(IJsonTypeInfoResolver types, params JsonConverter[] converters)
     {
         var options = new JsonSerializerOptions
         {

@@ -11,16 +11,19 @@ internal static class SpofProcess
     /// <param name="environment">Variables besides those of the test.</param>
     /// <param name="wrapper">A command that runs the command that follows it; null for none.</param>
     /// <param name="directory">Where the tool lies; null for the place that it was built to.</param>
+    /// <param name="workingDirectory">The current folder of the process; null for that of the test.</param>
     public static Process Start(
         IEnumerable<string> arguments,
         IReadOnlyDictionary<string, string>? environment = null,
         string[]? wrapper = null,
-        string? directory = null
+        string? directory = null,
+        string? workingDirectory = null
     )
     {
         string[] command = [.. wrapper ?? [], Path.Combine(directory ?? AppContext.BaseDirectory, Executable), .. arguments];
         var start = new ProcessStartInfo(command[0], command[1..])
         {
+            WorkingDirectory = workingDirectory,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
@@ -36,10 +39,11 @@ internal static class SpofProcess
         IEnumerable<string> arguments,
         IReadOnlyDictionary<string, string>? environment = null,
         string[]? wrapper = null,
-        string? directory = null
+        string? directory = null,
+        string? workingDirectory = null
     )
     {
-        using var process = Start(arguments, environment, wrapper, directory);
+        using var process = Start(arguments, environment, wrapper, directory, workingDirectory);
         return await EndAsync(process);
     }
 

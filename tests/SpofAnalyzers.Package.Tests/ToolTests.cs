@@ -9,6 +9,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
     private const int MostBytes = 30_000_000;
 
     private const string Assemblies = """
+        Markdig.dll
         Microsoft.Build.Framework.dll
         Microsoft.Build.Locator.dll
         Microsoft.Build.Utilities.Core.dll

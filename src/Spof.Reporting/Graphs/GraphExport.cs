@@ -15,6 +15,9 @@ public enum GraphFormat
 
     /// <summary>Entities of its catalogue.</summary>
     Backstage,
+
+    /// <summary>Nodes and edges for programs.</summary>
+    Json,
 }
 
 /// <summary>Who needs whom, in the languages of other tools.</summary>
@@ -58,6 +61,7 @@ public static class GraphExport
                 {
                     GraphFormat.Mermaid => Mermaid(graph),
                     GraphFormat.Dot => Dot(graph),
+                    GraphFormat.Json => [GraphJson.Serialize(graph)],
                     GraphFormat.GraphMl => GraphMl(graph),
                     GraphFormat.Structurizr => Structurizr(graph),
                     _ => Backstage(graph),
@@ -236,7 +240,9 @@ public static class GraphExport
                       owner: unknown
                       system: "{{system}}"
                       dependsOn: [{{string.Join(", ", needs[node].Select(name => $"\"{name}\""))}}]
-                    """.ReplaceLineEndings("\n")
+                    """.ReplaceLineEndings(
+                    "\n"
+                )
             ),
         ];
 

@@ -11,6 +11,29 @@ public sealed record RulePage(string Id, string Title, string Markdown, Immutabl
     public string Summary =>
         Sections.TryGetValue("What stops", out var text) ? text.Split("\n\n", 2)[0].ReplaceLineEndings(" ").Trim() : Title;
 
+    /// <summary>The group of rules that the first digit of the ID stands for.</summary>
+    public string Category =>
+        Id["SPOF".Length] switch
+        {
+            '1' => "Endpoints",
+            '2' => "Data stores and brokers",
+            '3' => "Remote calls",
+            '4' => "In-process state",
+            '5' => "Health and automation",
+            '6' => "Cloud resources",
+            '7' => "The whole system",
+            _ => "Other",
+        };
+
+    /// <summary>The first default severity that the page names, such as "warning"; null if the severity depends on the impact.</summary>
+    public string? DefaultSeverity =>
+        FindProperty("Default severity")?.Split(' ', ';', ',', ':')[0].ToLowerInvariant() is { } word and not "depends"
+            ? word
+            : null;
+
+    /// <summary>True if the IDE offers a code fix.</summary>
+    public bool HasCodeFix => FindProperty("Code fix")?.StartsWith("yes", StringComparison.OrdinalIgnoreCase) == true;
+
     public static RulePage Parse(string id, string markdown)
     {
         var lines = markdown.ReplaceLineEndings("\n").Split('\n');
@@ -38,4 +61,12 @@ public sealed record RulePage(string Id, string Title, string Markdown, Immutabl
 
         return new RulePage(id, colon < 0 ? heading[2..] : heading[(colon + 1)..].Trim(), markdown, sections.ToImmutable());
     }
+
+    /// <summary>Returns a value of the table at the top of the page; null if there is no such row.</summary>
+    private string? FindProperty(string name) =>
+        Markdown
+            .Split('\n')
+            .Select(line => line.Split('|', StringSplitOptions.TrimEntries))
+            .FirstOrDefault(cells => cells.Length > 3 && cells[1] == name)
+            ?[2];
 }

@@ -11,18 +11,18 @@ internal static class AdviseCommand
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
         var source = new AssessmentSource();
-        var top = new Option<int>("--top") { Description = "How many changes are listed.", DefaultValueFactory = _ => 10 };
+        var top = new Option<int>("--top") { Description = "The number of changes to list.", DefaultValueFactory = _ => 10 };
         var budget = new Option<double?>("--budget")
         {
-            Description = "What may be spent, in the unit of the prices: also says which changes to make together.",
+            Description = "Also recommend the best set of changes for this budget, in the unit of the prices.",
         };
         var prices = new Option<string?>("--prices")
         {
-            Description = "YAML file with what changes cost; default: relative units.",
+            Description = "A YAML file with the costs of changes. Default: relative units.",
         };
         top.AtLeast(1);
         budget.AtLeast(0);
-        var command = new Command("advise", "What to change first, and what each change cures") { top, budget, prices };
+        var command = new Command("advise", "Recommend what to fix first") { top, budget, prices };
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
@@ -30,6 +30,7 @@ internal static class AdviseCommand
                 ? PriceFile.Read(file, await File.ReadAllTextAsync(file, cancellationToken))
                 : PriceList.Default;
             var assessment = await source.LoadRunningAsync(parsed, stderr, cancellationToken);
+            var json = new AdviceJson(list.Unit);
             foreach (var target in assessment.System.JudgedTargets)
             {
                 var (advice, plan) = SystemAnalyzer.Advise(
@@ -39,7 +40,19 @@ internal static class AdviseCommand
                     parsed.GetValue(budget),
                     cancellationToken
                 );
-                new AdviceReport(stdout, target, list.Unit, source.Next(parsed)).Write(advice, parsed.GetValue(top), plan);
+                if (source.Output.IsJson(parsed))
+                {
+                    json.Add(target, advice.Take(parsed.GetValue(top)), plan);
+                }
+                else
+                {
+                    new AdviceReport(stdout, target, list.Unit, source.Next(parsed)).Write(advice, parsed.GetValue(top), plan);
+                }
+            }
+
+            if (source.Output.IsJson(parsed))
+            {
+                json.Write(stdout);
             }
 
             return (int)ExitCode.Passed;

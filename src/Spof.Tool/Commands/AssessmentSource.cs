@@ -7,30 +7,28 @@ using Spof.Tool.Scanning;
 namespace Spof.Tool.Commands;
 
 /// <summary>Where a question about a system takes its answer from: the result of an earlier scan, or a new one.</summary>
-internal sealed class AssessmentSource
+/// <param name="output">The formats of the command; null for text and JSON.</param>
+/// <param name="names">An optional or repeatable argument that precedes the path; null for none.</param>
+internal sealed class AssessmentSource(FormatOptions? output = null, Argument? names = null)
 {
-    private readonly Option<string> _path = new("--path")
-    {
-        Description = "Folder, solution or project to scan.",
-        DefaultValueFactory = _ => ".",
-    };
-
     private readonly Option<string?> _from = new("--from") { Description = "Answer from a spof.json instead of a new scan." };
 
-    public ScanOptions Scan { get; } = new();
+    public ScanOptions Scan { get; } = new(output, names);
+
+    /// <inheritdoc cref="ScanOptions.Output"/>
+    public FormatOptions Output => Scan.Output;
 
     public void AddTo(Command command)
     {
         Scan.AddTo(command);
-        command.Options.Add(_path);
         command.Options.Add(_from);
     }
 
     /// <summary>Commands that ask the same system something else.</summary>
-    public NextCommands Next(ParseResult parsed) => Scan.Next(parsed, parsed.GetValue(_path)!, parsed.GetValue(_from));
+    public NextCommands Next(ParseResult parsed) => Scan.Next(parsed, parsed.GetValue(_from));
 
     /// <summary>What would be scanned, also where the answer comes from a file.</summary>
-    public ScanRequest Request(ParseResult parsed) => Scan.Request(parsed, parsed.GetValue(_path)!);
+    public ScanRequest Request(ParseResult parsed) => Scan.Request(parsed);
 
     /// <exception cref="UserError">The file is no result of a scan.</exception>
     public static Assessment ReadResult(string path)

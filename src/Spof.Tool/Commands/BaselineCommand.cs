@@ -22,7 +22,14 @@ internal static class BaselineCommand
             var request = created.Request(parsed);
             var baseline = Baseline.FromAssessment(await created.LoadAsync(parsed, stderr, cancellationToken));
             Write(request.BaselineFile, baseline);
-            stdout.WriteLine($"{RepositoryFile.Shown(request.BaselineFile)}: {baseline.Findings.Length} known. Commit it.");
+            var file = RepositoryFile.Shown(request.BaselineFile);
+            if (created.Output.IsJson(parsed))
+            {
+                JsonReports.Write(stdout, new() { ["file"] = file, ["findings"] = baseline.Findings.Length });
+                return (int)ExitCode.Passed;
+            }
+
+            stdout.WriteLine($"{file}: {baseline.Findings.Length} known. Commit it.");
             stdout.Write(
                 request.Settings.Baseline is null
                     ? $"Scans use it with --new-only, or with 'gate: {{ baseline: {EarlierState.UsualFile} }}' in spof.yml.{stdout.NewLine}"
@@ -40,9 +47,24 @@ internal static class BaselineCommand
             var changes = Comparison.Compare(await pruned.LoadWholeAsync(parsed, stderr, cancellationToken), baseline).Changes!;
             KnownFinding[] gone = [.. changes.Findings.Where(c => c.Kind == ChangeKind.Gone).Select(c => c.Before!)];
             Write(file, baseline with { Findings = [.. baseline.Findings.Except(gone)] });
-            stdout.WriteLine(
-                $"{RepositoryFile.Shown(file)}: {gone.Length} removed, {baseline.Findings.Length - gone.Length} left."
-            );
+            var (shown, left) = (RepositoryFile.Shown(file), baseline.Findings.Length - gone.Length);
+            if (pruned.Output.IsJson(parsed))
+            {
+                JsonReports.Write(
+                    stdout,
+                    new()
+                    {
+                        ["file"] = shown,
+                        ["findings"] = left,
+                        ["removed"] = gone.Length,
+                    }
+                );
+            }
+            else
+            {
+                stdout.WriteLine($"{shown}: {gone.Length} removed, {left} left.");
+            }
+
             return (int)ExitCode.Passed;
         });
         return new("baseline", "Keep today's findings in a file, so that only new ones fail") { create, prune };

@@ -33,14 +33,9 @@ internal sealed class BaselineOptions(ScanOptions scan)
 
     /// <summary>Null where none is wanted.</summary>
     /// <exception cref="UserError">It cannot be had.</exception>
-    public async Task<Baseline?> LoadAsync(
-        ParseResult parsed,
-        string path,
-        ScanRequest request,
-        CancellationToken cancellationToken
-    )
+    public async Task<Baseline?> LoadAsync(ParseResult parsed, ScanRequest request, CancellationToken cancellationToken)
     {
-        var earlier = scan.Earlier(parsed, path, cancellationToken);
+        var earlier = scan.Earlier(parsed, cancellationToken);
         return (parsed.GetValue(_baseline), parsed.GetValue(_since)) switch
         {
             _ when parsed.GetValue(_ignore) => null,

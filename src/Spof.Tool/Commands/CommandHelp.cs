@@ -42,6 +42,7 @@ internal static class CommandHelp
             ("spof explain SPOF7001", "what a rule says, and why"),
         ],
         ["doctor"] = [("spof doctor", "what a scan lacks, and what mends it")],
+        ["rules"] = [("spof rules --format json", "List all rules as JSON")],
         ["graph"] =
         [
             ("spof graph --format dot", "the whole system, for Graphviz"),

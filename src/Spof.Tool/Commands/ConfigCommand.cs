@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text.Json.Nodes;
 using Spof.Manifests.Yaml;
 using Spof.Tool.Output;
 using Spof.Tool.Settings;
@@ -19,12 +20,11 @@ internal static class ConfigCommand
 
     public static Command Create(TextWriter stdout)
     {
-        var (options, pathArgument, failOn) = (new ScanOptions(), ScanOptions.PathArgument(), ScanCommand.FailOnOption());
+        var (options, failOn) = (new ScanOptions(), ScanCommand.FailOnOption());
         var baselines = new BaselineOptions(options);
         var origin = new Option<bool>("--origin") { Description = "With the line, variable or option that each comes from." };
         var show = new Command("show", "Check spof.yml, and list the settings that a scan with these options has")
         {
-            pathArgument,
             origin,
             failOn,
         };
@@ -32,14 +32,15 @@ internal static class ConfigCommand
         options.AddTo(show);
         show.SetAction(parsed =>
         {
-            var request = options.Request(parsed, parsed.GetValue(pathArgument)!);
+            var request = options.Request(parsed);
             var file = parsed.GetValue(options.NoConfig)
                 ? null
                 : SettingsFile.Locate(parsed.GetValue(options.Config), request.Folder, request.Root);
             var given =
                 from option in show.Options
                 let result = parsed.GetResult(option)
-                where option != origin && result is { Implicit: false }
+                where option != origin && option.Name != PathOptions.OptionName && !options.Output.All.Contains(option)
+                where result is { Implicit: false }
                 let value = result.Tokens.Count == 0
                     ? "true"
                     : string.Join(", ", result.Tokens.Select(token => ScanOptions.WithoutSecrets(token.Value)))
@@ -56,12 +57,23 @@ internal static class ConfigCommand
                 file is null ? null : YamlValues.ReadOne(RepositoryFile.Shown(file), SettingsFile.Read(file, request.Root)),
                 ""
             );
-            foreach (
-                var (key, value, from) in given
-                    .Concat(stated)
-                    .Concat(Defaults.Select(d => (d.Key, d.Value, Origin: "default")))
-                    .DistinctBy(row => row.Key)
-            )
+            var rows = given
+                .Concat(stated)
+                .Concat(Defaults.Select(d => (d.Key, d.Value, Origin: "default")))
+                .DistinctBy(row => row.Key);
+            if (options.Output.IsJson(parsed))
+            {
+                var settings = rows.ToJsonArray(row => new JsonObject
+                {
+                    ["key"] = row.Key,
+                    ["value"] = row.Value,
+                    ["origin"] = row.Origin,
+                });
+                JsonReports.Write(stdout, new() { ["settings"] = settings });
+                return;
+            }
+
+            foreach (var (key, value, from) in rows)
             {
                 var line = SafeText.MakeSafe($"{key}: {value}");
                 stdout.WriteLine(parsed.GetValue(origin) ? $"{line, -60}  {from}" : line);

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Spof.Analysis;
-using Spof.Tool.Output;
 using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Commands;
@@ -10,33 +9,28 @@ internal static class DiffCommand
 {
     public static Command Create(TextWriter stdout)
     {
-        var options = new ScanOptions();
         var before = new Argument<string>("base") { Description = "A git ref, the spof.json of a scan, or a baseline." };
         var after = new Argument<string?>("head")
         {
             Description = "A git ref or a spof.json; the files as they are when left out.",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var path = new Option<string>("--path")
+        var options = new ScanOptions(new FormatOptions(FormatOptions.Text, FormatOptions.Json, "md"), after);
+        var mergeBase = new Option<bool>("--merge-base")
         {
-            Description = "Folder, solution or project to scan.",
-            DefaultValueFactory = _ => ".",
+            Description = "Compare with the last commit that <base> shares with the current branch.",
         };
-        var format = new Option<string>("--format")
-        {
-            Description = "What stdout carries; md is empty where there is nothing to say.",
-            DefaultValueFactory = _ => "text",
-        }.AcceptOnlyFromAmong("text", "md", "json");
         var when = OutputOptions.CommentOption();
-        var command = new Command("diff", "What a change makes worse, and what better") { before, after, path, format, when };
+        var command = new Command("diff", "What a change makes worse, and what better") { before, after, mergeBase, when };
         options.AddTo(command);
-        var terminal = stdout;
         command.SetAnswer(options.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            var request = options.Request(parsed, parsed.GetValue(path)!);
-            var earlier = options.Earlier(parsed, parsed.GetValue(path)!, cancellationToken);
-            var baseline = await earlier.FromFileOrCommitAsync(parsed.GetValue(before)!);
-            var now = parsed.GetValue(after) is not { } head
+            var request = options.Request(parsed);
+            var earlier = options.Earlier(parsed, cancellationToken);
+            var baseline = parsed.GetValue(mergeBase)
+                ? await earlier.FromCommitAsync(parsed.GetValue(before)!, fromMergeBase: true)
+                : await earlier.FromFileOrCommitAsync(parsed.GetValue(before)!);
+            var now = options.Input.GetNames(parsed) is not [var head]
                 ? await Scan.RunAsync(request, null, cancellationToken)
                 : (await earlier.FromFileOrCommitAsync(head)).Source
                     ?? throw new UserError($"'{head}' holds no system; name a commit that does, or the result of a scan");
@@ -44,9 +38,9 @@ internal static class DiffCommand
                 now.System.Inputs.IsEmpty && baseline.Findings.IsEmpty
                     ? throw new NothingToAnalyse("nothing to analyse on either side")
                     : Comparison.Compare(now, baseline);
-            switch (parsed.GetValue(format))
+            switch (options.Output.GetFormat(parsed))
             {
-                case "json":
+                case FormatOptions.Json:
                     stdout.WriteLine(ChangeReport.Json(compared));
                     break;
                 case "md":
@@ -56,7 +50,7 @@ internal static class DiffCommand
                     );
                     break;
                 default:
-                    ChangeReport.WriteText(stdout, compared, Terminal.Behind(terminal, "auto"), options.Detail(parsed));
+                    ChangeReport.WriteText(stdout, compared, options.Output.GetScreen(parsed), options.Detail(parsed));
                     break;
             }
 

@@ -8,19 +8,13 @@ internal static class DoctorCommand
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
         var source = new AssessmentSource();
-        var format = new Option<string>("--format")
-        {
-            Description = "What stdout carries: text (default) or json.",
-            DefaultValueFactory = _ => "text",
-        };
-        format.AcceptOnlyFromAmong("text", "json");
-        var command = new Command("doctor", "What was found, read, skipped and not linked, and what mends it") { format };
+        var command = new Command("doctor", "What was found, read, skipped and not linked, and what mends it");
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
             var assessment = await source.LoadAsync(parsed, stderr, cancellationToken);
             var checks = SystemChecks.CheckSystem(assessment.System, source.Next(parsed));
-            if (parsed.GetValue(format) == "json")
+            if (source.Output.IsJson(parsed))
             {
                 stdout.WriteLine(DoctorJson.Text(checks));
             }

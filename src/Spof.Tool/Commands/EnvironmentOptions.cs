@@ -16,6 +16,8 @@ internal static class EnvironmentOptions
             let value = Environment.GetEnvironmentVariable(VariableOf(option))
             where
                 !string.IsNullOrEmpty(value)
+                // PathOptions reads its own variable, because a path argument overrides it too.
+                && option.Name != PathOptions.OptionName
                 && parsed.CommandResult.Command is not RootCommand
                 && parsed.GetResult(option) is null or { Implicit: true }
             select $"{option.Name}={(option is Option<bool> && value is "1" or "0" ? value == "1" : value)}";

@@ -10,26 +10,41 @@ internal static class ExplainCommand
         var source = new AssessmentSource();
         var what = new Argument<string>("id")
         {
-            Description = "Rule id (SPOF7001), 8 or more characters of a finding's fingerprint, or a name such as orders-db.",
+            Description = "A name such as orders-db, a rule ID such as SPOF7001, or 8 or more characters of a fingerprint.",
         };
-        var command = new Command("explain", "A rule, a finding, or all that was found about a part") { what };
+        var command = new Command("explain", "Explain a component, a finding or a rule") { what };
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
             var id = parsed.GetValue(what)!;
             if (RuleBook.Find(id) is { } page)
             {
-                stdout.WriteLine(page.Markdown.TrimEnd());
+                if (source.Output.IsJson(parsed))
+                {
+                    RuleJson.WritePage(stdout, page);
+                }
+                else
+                {
+                    new RulePageText(stdout, source.Output.GetScreen(parsed)).Write(page.Markdown);
+                }
+
                 return (int)ExitCode.Passed;
             }
 
-            if (id.StartsWith("SPOF", StringComparison.OrdinalIgnoreCase))
+            if (id.StartsWith("SPOF", StringComparison.OrdinalIgnoreCase) && id[4..].All(char.IsAsciiDigit))
             {
-                throw new UserError($"there is no rule '{id}'; there are {string.Join(", ", RuleBook.All.Select(p => p.Id))}");
+                throw new UserError($"The rule '{id}' does not exist. Run 'spof rules' to list the rules.");
             }
 
             var assessment = await source.LoadAsync(parsed, stderr, cancellationToken);
-            foreach (var finding in FindingSearch.Find(assessment, id, source.Next(parsed)))
+            var findings = FindingSearch.Find(assessment, id, source.Next(parsed));
+            if (source.Output.IsJson(parsed))
+            {
+                FindingJson.Write(stdout, findings);
+                return (int)ExitCode.Passed;
+            }
+
+            foreach (var finding in findings)
             {
                 new FindingReport(stdout, assessment, finding).Write();
                 stdout.WriteLine();

@@ -8,30 +8,37 @@ internal static class FailCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
-        var source = new AssessmentSource();
-        var nodes = new Argument<string[]>("node")
+        var nodes = new Argument<string[]>("component")
         {
-            Description = "Ids, aliases, names or unique tails of what disappears together; web=1 for one instance of web.",
+            Description =
+                "The names or IDs of the components or failure domains that fail together. Write web=1 for one instance of web.",
             Arity = ArgumentArity.OneOrMore,
         };
+        var source = new AssessmentSource(names: nodes);
         var expect = new Option<string?>("--expect")
         {
-            Description = "survive: exit code 1 when an entry point stops, 4 when nobody can say.",
+            Description = "Exit with code 1 if a route or job is down, and with code 4 if that is unknown.",
         };
         expect.AcceptOnlyFromAmong("survive");
         var fixes = new Option<string[]>("--with-fix")
         {
-            Description = "A change that spof advise names, made first; repeatable.",
+            HelpName = "id",
+            Description = "Apply a change from 'spof advise' first. Repeatable.",
             DefaultValueFactory = _ => [],
         };
-        var command = new Command("fail", "If this disappears, what stops?") { nodes };
-        source.AddTo(command);
+        var command = new Command("fail", "Show what is down if a component fails") { nodes };
         command.Options.Add(fixes);
         command.Options.Add(expect);
+        source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
+            var wanted = source.Scan.Input.GetNames(parsed);
+            if (wanted.Length == 0)
+            {
+                throw new UserError("No component is named. Write its name before the path, as in 'spof fail orders-db .'.");
+            }
+
             var assessment = await source.LoadRunningAsync(parsed, stderr, cancellationToken);
-            var wanted = parsed.GetValue(nodes)!;
             var named = parsed.GetValue(source.Scan.Target);
             var system = LoadScale.Apply(assessment.System, parsed.GetValue(source.Scan.Load));
             var targets = system.Targets.Where(t => named is null || t.Id == named || t.Name == named).ToArray();
@@ -70,7 +77,7 @@ internal static class FailCommand
             // What another target answers says nothing about the judged one that cannot lose so much.
             if (problems.Count > 0 && (answers.Count == 0 || problems.Exists(p => p.Target.Role == TargetRole.Judged)))
             {
-                throw new UserError(string.Join("; ", problems.Select(p => p.Text).Distinct()));
+                throw new UserError(string.Join(" ", problems.Select(p => p.Text).Distinct()));
             }
 
             if (answers.Count == 0)
@@ -84,14 +91,21 @@ internal static class FailCommand
                 answers.RemoveAll(a => a.Target.Role != TargetRole.Judged);
             }
 
-            foreach (var (target, result) in answers)
+            if (source.Output.IsJson(parsed))
             {
-                new FailReport(stdout, target, result, new(assessment.System)).Write();
+                FailJson.Write(stdout, answers);
+            }
+            else
+            {
+                foreach (var (target, result) in answers)
+                {
+                    new FailReport(stdout, target, result, new(assessment.System)).Write();
+                }
             }
 
             foreach (var (target, problem) in problems)
             {
-                stderr.WriteLine($"spof: not asked of {SafeText.MakeSafe(target.Id)}: {SafeText.MakeSafe(problem)}");
+                stderr.WriteLine($"spof: Skipped {SafeText.MakeSafe(target.Id)}: {SafeText.MakeSafe(problem)}");
             }
 
             var worst = answers

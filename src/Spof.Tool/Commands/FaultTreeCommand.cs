@@ -33,12 +33,7 @@ internal static class FaultTreeCommand
             Description = "Leave out the probability and the importances.",
         };
         var noCutSets = new Option<bool>("--no-cut-sets") { Description = "Leave out the minimal cut sets." };
-        var format = new Option<string>("--format")
-        {
-            Description = "What stdout carries: text (default) or json.",
-            DefaultValueFactory = _ => "text",
-        };
-        format.AcceptOnlyFromAmong("text", "json");
+        var format = new FormatOptions();
         var timeLimit = TimeLimitOption.Create();
         order.AtLeast(1);
         limit.AtLeast(0);
@@ -50,9 +45,9 @@ internal static class FaultTreeCommand
             limit,
             noProbability,
             noCutSets,
-            format,
             timeLimit,
         };
+        Array.ForEach(format.All, command.Options.Add);
         command.SetAnswer(timeLimit, stdout, (parsed, stdout, cancellationToken) =>
         {
             var tree = Read(parsed.GetValue(files)!, parsed.GetValue(top));
@@ -63,7 +58,7 @@ internal static class FaultTreeCommand
                 CutSets = !parsed.GetValue(noCutSets),
             };
             var solution = FaultTreeSolution.Solve(tree, options, cancellationToken);
-            if (parsed.GetValue(format) == "json")
+            if (format.IsJson(parsed))
             {
                 using var json = new MemoryStream();
                 FaultTreeJson.Write(json, solution, options.MaxOrder, parsed.GetValue(limit));

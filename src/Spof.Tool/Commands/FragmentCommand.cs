@@ -9,9 +9,9 @@ namespace Spof.Tool.Commands;
 /// <summary><c>spof fragment</c>: one repository as a part of a larger system.</summary>
 internal static class FragmentCommand
 {
-    public static Command Create(TextWriter stderr)
+    public static Command Create(TextWriter stdout, TextWriter stderr)
     {
-        var (options, pathArgument) = (new ScanOptions(), ScanOptions.PathArgument());
+        var options = new ScanOptions();
         var output = new Option<string?>("--output", "-o")
         {
             HelpName = "file",
@@ -22,18 +22,12 @@ internal static class FragmentCommand
             HelpName = "name",
             Description = "What the repository is called among the others; default: the name of the scanned folder.",
         };
-        var command = new Command("fragment", "What one repository provides and needs, for a merge")
-        {
-            pathArgument,
-            output,
-            name,
-        };
+        var command = new Command("fragment", "What one repository provides and needs, for a merge") { output, name };
         options.AddTo(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var path = parsed.GetValue(pathArgument)!;
-                var request = options.Request(parsed, path);
+                var request = options.Request(parsed);
                 var repository = parsed.GetValue(name) ?? Path.GetFileName(request.Folder);
                 if (!FragmentHead.IsRepositoryName(repository))
                 {
@@ -43,7 +37,7 @@ internal static class FragmentCommand
                 }
 
                 var deciding = options
-                    .Next(parsed, path, null)
+                    .Next(parsed, null)
                     .Options.Where(o => o.Name != options.Root.Name)
                     .SelectMany(o => new[] { o.Name, o.Value ?? "" });
                 StoredFragment fragment;
@@ -61,7 +55,20 @@ internal static class FragmentCommand
                     file == OutputTarget.Stdout ? throw new UserError("a fragment is no text; name a file") : file,
                     stream => FragmentFile.Write(stream, [fragment])
                 );
-                if (!options.IsSilent(parsed))
+                if (options.Output.IsJson(parsed))
+                {
+                    JsonReports.Write(
+                        stdout,
+                        new()
+                        {
+                            ["repository"] = repository,
+                            ["file"] = file,
+                            ["provides"] = fragment.Head.Provides.Length,
+                            ["needs"] = fragment.Head.Needs.Length,
+                        }
+                    );
+                }
+                else if (!options.IsSilent(parsed))
                 {
                     await stderr.WriteLineAsync(
                         $"spof: {repository} provides {Count(fragment.Head.Provides)} and needs {Count(fragment.Head.Needs)}: {SafeText.MakeSafe(file)}"

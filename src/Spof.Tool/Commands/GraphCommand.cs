@@ -7,13 +7,9 @@ internal static class GraphCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
-        var source = new AssessmentSource();
-        var names = Array.ConvertAll(Enum.GetNames<GraphFormat>(), name => name.ToLowerInvariant());
-        var format = new Option<GraphFormat>("--format")
-        {
-            HelpName = "format",
-            Description = $"One of {string.Join(", ", names)}; default: mermaid.",
-        }.AcceptOnlyFromAmong(names);
+        var source = new AssessmentSource(
+            new FormatOptions(Array.ConvertAll(Enum.GetNames<GraphFormat>(), name => name.ToLowerInvariant()))
+        );
         var focus = new Option<string[]>("--focus")
         {
             HelpName = "node",
@@ -25,12 +21,7 @@ internal static class GraphCommand
             DefaultValueFactory = _ => 1,
         };
         depth.AtLeast(0);
-        var command = new Command("graph", "Who needs whom, as Mermaid, DOT, GraphML, Structurizr or Backstage")
-        {
-            format,
-            focus,
-            depth,
-        };
+        var command = new Command("graph", "Who needs whom, as Mermaid, DOT, GraphML, Structurizr or Backstage") { focus, depth };
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
@@ -54,7 +45,7 @@ internal static class GraphCommand
                 GraphExport.Text(
                     assessment,
                     target,
-                    parsed.GetValue(format),
+                    Enum.Parse<GraphFormat>(source.Output.GetFormat(parsed) ?? nameof(GraphFormat.Mermaid), ignoreCase: true),
                     [.. NodeSearch.FindAll(target, wanted).Select(node => node.Id)],
                     parsed.GetValue(depth)
                 )

@@ -1,7 +1,5 @@
 using System.CommandLine;
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using Spof.Tool.Baselines;
 using Spof.Tool.Output;
 using Spof.Tool.Scanning;
 using Spof.Tool.Settings;
@@ -11,34 +9,18 @@ namespace Spof.Tool.Commands;
 /// <summary><c>spof init</c>: from a repository to a gate that is green today, and red for what gets worse.</summary>
 internal static class InitCommand
 {
-    private const string PackageId = "spofanalyzers.tool";
-
-    /// <summary>For each kind of pipeline: the files that tell it, where the template goes, and what is left to do.</summary>
-    private static readonly (string Name, string[] Signs, string File, string Next)[] Pipelines =
-    [
-        ("gitlab", [".gitlab-ci.yml"], ".gitlab/spof.yml", "add 'include: { local: .gitlab/spof.yml }' to .gitlab-ci.yml"),
-        (
-            "azure",
-            ["azure-pipelines.yml", "azure-pipelines.yaml", ".azure-pipelines"],
-            ".azure-pipelines/spof.yml",
-            "add the step '- template: /.azure-pipelines/spof.yml' to a pipeline"
-        ),
-        ("github", [".github"], ".github/workflows/spof.yml", "pull requests get a comment"),
-    ];
-
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
-        var (options, pathArgument) = (new ScanOptions(), ScanOptions.PathArgument());
+        var options = new ScanOptions();
         var ci = new Option<string?>("--ci")
         {
             HelpName = "kind",
-            Description = "github, azure, gitlab or none; default: the one that the repository has.",
+            Description = "The CI system: github, azure, gitlab, none. Default: the one that the repository uses.",
         }.AcceptOnlyFromAmong("github", "azure", "gitlab", "none");
-        var agents = new Option<bool>("--agents") { Description = "Also tell coding assistants, in AGENTS.md." };
-        var force = new Option<bool>("--force") { Description = "Write spof.yml and the pipeline anew, whatever they say." };
-        var command = new Command("init", "Write spof.yml, a baseline, the tool manifest and a pipeline")
+        var agents = new Option<bool>("--agents") { Description = "Also add instructions for coding assistants to AGENTS.md." };
+        var force = new Option<bool>("--force") { Description = "Overwrite spof.yml, the baseline and the pipeline." };
+        var command = new Command("init", "Create spof.yml, a baseline, the tool manifest and a CI pipeline")
         {
-            pathArgument,
             ci,
             agents,
             force,
@@ -46,7 +28,7 @@ internal static class InitCommand
         options.AddTo(command);
         command.SetAnswer(options.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            var request = options.Request(parsed, parsed.GetValue(pathArgument)!);
+            var request = options.Request(parsed);
             var settings = SettingsFile.Locate(parsed.GetValue(options.Config), request.Folder, request.Root)
                 ?? Path.Join(request.Folder, "spof.yml");
             var isSetUp = File.Exists(settings) && !parsed.GetValue(force);
@@ -58,120 +40,60 @@ internal static class InitCommand
             );
             progress.Clear();
             var gate = Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: false);
-            var hasBaseline =
-                gate.Code == ExitCode.Nothing
-                    ? throw new NothingToAnalyse(gate.Reason)
-                    : assessment.OpenFindings.Any(f => f.Level >= FindingLevel.Warning);
-            if (!isSetUp)
+            if (gate.Code == ExitCode.Nothing)
             {
-                Put(settings, SettingsTemplate.Text(assessment), "say here what must not stop");
+                throw new NothingToAnalyse(gate.Reason + " No file was written.");
             }
 
-            if (hasBaseline && !(isSetUp && request.Settings.Baseline is not null))
+            var setup = new RepositorySetup(request, parsed.GetValue(force));
+            SetupStep[] steps =
+            [
+                setup.WriteSettings(settings, assessment),
+                setup.WriteBaseline(settings, assessment, isNamed: isSetUp && request.Settings.Baseline is not null),
+                setup.AddToolManifest(),
+                setup.WritePipeline(parsed.GetValue(ci)),
+                setup.AddAgentInstructions(parsed.GetValue(agents)),
+            ];
+            var warning =
+                gate.Code == ExitCode.Incomplete
+                    ? $"The gate does not pass yet ({gate.Reason}). Run: {options.Next(parsed, null).Doctor()}"
+                    : null;
+            if (options.Output.IsJson(parsed))
             {
-                RepositoryFile.Write(
-                    request.Root,
-                    settings,
-                    SettingsTemplate.WithBaseline(RepositoryFile.Read(request.Root, settings))
-                );
-                var file = RepositoryFile.Inside(
-                    request.Root,
-                    Path.Join(Path.GetDirectoryName(settings), EarlierState.UsualFile)
-                );
-                BaselineCommand.Write(file, Baseline.FromAssessment(assessment));
-                Say("wrote", file, "today's findings, which fail no scan: spof.yml names it");
+                WriteJson(stdout, steps, warning);
             }
-
-            var manifest = SettingsFile.Find(
-                ["dotnet-tools.json", Path.Join(".config", "dotnet-tools.json")],
-                request.Root,
-                request.Root
-            ) ?? Path.Join(request.Root, ".config", "dotnet-tools.json");
-            Extend(manifest, PackageId, WithTool, "'dotnet tool restore' installs this version");
-            foreach (
-                var pipeline in Pipelines
-                    .Where(p =>
-                        parsed.GetValue(ci) is { } named
-                            ? p.Name == named
-                            : p.Signs.Any(sign => Path.Exists(Path.Join(request.Root, sign)))
-                    )
-                    .Take(1)
-            )
+            else
             {
-                var scanned = Path.GetRelativePath(request.Root, request.ProjectFile ?? request.Folder).Replace('\\', '/');
-                Put(
-                    Path.Join(request.Root, pipeline.File),
-                    Templates
-                        .Read($"{pipeline.Name}/spof.yml")
-                        .Replace(": \".\"", $": \"{JsonEncodedText.Encode(scanned)}\"", StringComparison.Ordinal),
-                    pipeline.Next
-                );
-            }
-
-            if (parsed.GetValue(agents))
-            {
-                Extend(
-                    Path.Join(request.Root, "AGENTS.md"),
-                    "dotnet spof",
-                    text => text + (text.Length > 0 ? "\n" : "") + Templates.Read("agents.md"),
-                    "when to ask spof"
-                );
-            }
-
-            if (gate.Code == ExitCode.Incomplete)
-            {
-                stdout.WriteLine($"The gate is not green yet: {gate.Reason}. See 'spof doctor'.");
+                WriteText(stdout, steps, warning);
             }
 
             return (int)ExitCode.Passed;
-
-            void Say(string done, string file, string what) =>
-                stdout.WriteLine($"{done}  {RepositoryFile.Shown(file), -30}  {what}");
-
-            void Put(string file, string text, string what)
-            {
-                var isKept = File.Exists(file) && !parsed.GetValue(force);
-                if (!isKept)
-                {
-                    RepositoryFile.Write(request.Root, file, text);
-                }
-
-                Say(isKept ? "kept " : "wrote", file, what);
-            }
-
-            // A file that others write too keeps what they wrote.
-            void Extend(string file, string sign, Func<string, string> add, string what)
-            {
-                var text = RepositoryFile.Read(request.Root, file);
-                var isKept = text.Contains(sign, StringComparison.OrdinalIgnoreCase);
-                if (!isKept)
-                {
-                    RepositoryFile.Write(request.Root, file, add(text));
-                }
-
-                Say(isKept ? "kept " : "wrote", file, what);
-            }
         });
         return command;
     }
 
-    private static string WithTool(string manifest)
+    private static void WriteText(TextWriter stdout, SetupStep[] steps, string? warning)
     {
-        try
+        var width = steps.Max(step => step.Name.Length);
+        foreach (var step in steps)
         {
-            var root = JsonNode.Parse(
-                manifest.Length > 0 ? manifest.TrimStart('\uFEFF') : """{ "version": 1, "isRoot": true }"""
-            )!;
-            (root["tools"] ??= new JsonObject())[PackageId] = new JsonObject
-            {
-                ["version"] = CommandLine.Version,
-                ["commands"] = new JsonArray((JsonNode)"spof"),
-            };
-            return root.ToJsonString(new() { WriteIndented = true, NewLine = "\n" }) + "\n";
+            stdout.WriteLine($"{step.ActionName, -7}  {step.Name.PadRight(width)}  {step.Reason}");
         }
-        catch (Exception problem) when (problem is JsonException or InvalidOperationException)
+
+        if (warning is not null)
         {
-            throw new UserError($"dotnet-tools.json is no tool manifest: {problem.Message}");
+            stdout.WriteLine(warning);
         }
+    }
+
+    private static void WriteJson(TextWriter stdout, SetupStep[] steps, string? warning)
+    {
+        var rows = steps.ToJsonArray(step => new JsonObject
+        {
+            ["name"] = step.Name,
+            ["action"] = step.ActionName,
+            ["reason"] = step.Reason,
+        });
+        JsonReports.Write(stdout, new() { ["steps"] = rows, ["warning"] = warning });
     }
 }

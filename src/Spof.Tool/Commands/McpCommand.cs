@@ -11,11 +11,12 @@ internal static class McpCommand
 {
     public static Command Create()
     {
-        var pathArgument = ScanOptions.PathArgument();
-        var command = new Command("mcp", "Answer a coding assistant over the Model Context Protocol") { pathArgument };
+        var input = new PathOptions();
+        var command = new Command("mcp", "Answer a coding assistant over the Model Context Protocol");
+        input.AddTo(command);
         command.SetAction(
             (parsed, cancellationToken) =>
-                Path.GetFullPath(parsed.GetValue(pathArgument)!) is var path && Path.Exists(path)
+                Path.GetFullPath(input.GetPath(parsed)) is var path && Path.Exists(path)
                     ? ServeAsync(path, cancellationToken)
                     : throw new UserError($"'{path}' does not exist")
         );

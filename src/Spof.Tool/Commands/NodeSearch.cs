@@ -38,11 +38,14 @@ internal static class NodeSearch
             .Select(w => Split(w)?.Name ?? w)
             .Where(name => targets.All(t => WhatIf.Find(t, name).IsEmpty))
             .ToArray();
-        return unknown.Length == 0
-            ? new UserError($"no target has all of {Quoted(wanted)}")
-            : new UserError(
-                $"nothing is called {Quoted(unknown)}{NodeNames.DidYouMean([.. targets.SelectMany(NamedNode.AllInTarget)], unknown)}"
-            );
+        if (unknown.Length == 0)
+        {
+            return new UserError($"No single target contains all of {Quoted(wanted)}.");
+        }
+
+        var suggestion = NodeNames.DidYouMean([.. targets.SelectMany(NamedNode.AllInTarget)], unknown);
+        var end = suggestion.EndsWith('?') ? "" : ".";
+        return new UserError($"No component is named {Quoted(unknown)}{suggestion}{end}{PathOptions.SuggestFolder(unknown)}");
     }
 
     /// <summary>What is wrong when no target that has the nodes knows all wanted fixes.</summary>

@@ -13,18 +13,6 @@ internal sealed class OutputOptions
             "Also write a file, by its extension .html, .json, .sarif, .md, .csv, .opsa.xml or .txt; repeatable; - is stdout.",
     };
 
-    private readonly Option<OutputFormat?> _format = new("--format")
-    {
-        HelpName = "format",
-        Description = $"What stdout carries: {OutputTarget.FormatNames}; default: text.",
-    };
-
-    private readonly Option<string> _colour = new Option<string>("--color")
-    {
-        Description = "Auto heeds NO_COLOR and FORCE_COLOR.",
-        DefaultValueFactory = _ => "auto",
-    }.AcceptOnlyFromAmong("auto", "always", "never");
-
     private readonly Option<string?> _titles = new Option<string?>("--sarif-titles")
     {
         Description = "Whether an alert is called after its rule (default), or says what stops.",
@@ -32,9 +20,13 @@ internal sealed class OutputOptions
 
     private readonly Option<CommentWhen> _when = CommentOption();
 
-    public OutputOptions() => _format.AcceptOnlyFromAmong(OutputTarget.FormatNames.Split(", "));
+    /// <summary>The format of standard output, and color.</summary>
+    public FormatOptions Format { get; } = new(OutputTarget.FormatNames.Split(", "));
 
-    public Option[] All => [_output, _format, _colour, _titles, _when];
+    /// <summary>All options except those of <see cref="Format"/>, which a scan adds through <see cref="ScanOptions"/>.</summary>
+    public Option[] Files => [_output, _titles, _when];
+
+    public Option[] All => [.. Format.All, .. Files];
 
     public static Option<CommentWhen> CommentOption() =>
         new Option<CommentWhen>("--comment-when")
@@ -45,13 +37,16 @@ internal sealed class OutputOptions
 
     /// <inheritdoc cref="OutputTarget.ParseAll"/>
     public IReadOnlyList<OutputTarget> Targets(ParseResult parsed) =>
-        OutputTarget.ParseAll(parsed.GetValue(_output) ?? [], parsed.GetValue(_format));
+        OutputTarget.ParseAll(
+            parsed.GetValue(_output) ?? [],
+            Format.GetFormat(parsed) is { } name ? Enum.Parse<OutputFormat>(name, ignoreCase: true) : null
+        );
 
     public Screen ScreenOf(ParseResult parsed, OutputTarget target, TextWriter stdout, TextWriter stderr) =>
         target.Path switch
         {
-            OutputTarget.Stdout => Terminal.Behind(stdout, parsed.GetValue(_colour)!),
-            OutputTarget.Stderr => Terminal.Behind(stderr, parsed.GetValue(_colour)!),
+            OutputTarget.Stdout => Format.GetScreen(parsed, stdout),
+            OutputTarget.Stderr => Format.GetScreen(parsed, stderr),
             _ => Screen.None,
         };
 

@@ -1,4 +1,6 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
+using System.Text.Json.Nodes;
 using Spof.Analysis;
 using Spof.Analysis.Acceptances;
 using Spof.Tool.Output;
@@ -106,9 +108,26 @@ internal static class RiskCommand
                 );
             }
 
-            stdout.WriteLine(
-                $"{(parsed.GetValue(dryRun) ? "Would add" : "Added")} to {RepositoryFile.Shown(file)}:\n{added.TrimEnd()}"
-            );
+            var (shown, isWritten) = (RepositoryFile.Shown(file), !parsed.GetValue(dryRun));
+            if (source.Output.IsJson(parsed))
+            {
+                JsonReports.Write(
+                    stdout,
+                    new()
+                    {
+                        ["fingerprint"] = finding.Fingerprint,
+                        ["until"] = $"{day:O}",
+                        ["file"] = shown,
+                        ["text"] = added,
+                        ["isWritten"] = isWritten,
+                    }
+                );
+            }
+            else
+            {
+                stdout.WriteLine($"{(isWritten ? "Added" : "Would add")} to {shown}:\n{added.TrimEnd()}");
+            }
+
             return (int)ExitCode.Passed;
 
             async Task<Assessment> AgainAsync() =>
@@ -129,38 +148,38 @@ internal static class RiskCommand
 
     private static Command List(TextWriter stdout, TextWriter stderr)
     {
-        var source = new AssessmentSource();
+        var source = new AssessmentSource(new FormatOptions(FormatOptions.Text, FormatOptions.Json, "md", "csv"));
         var expiring = new Option<int?>("--expiring")
         {
             HelpName = "days",
-            Description = "Only those that have ended, or end within so many days.",
+            Description = "List only acceptances that have expired or expire within this period, such as 30 or 30d.",
+            CustomParser = ParseDays,
         };
         var owner = new Option<string?>("--owner") { Description = "Only those of this owner." };
-        var format = new Option<string>("--format")
-        {
-            Description = "What stdout carries.",
-            DefaultValueFactory = _ => "text",
-        }.AcceptOnlyFromAmong("text", "md", "csv");
-        var command = new Command("list", "All accepted risks, those that end first at the top") { expiring, owner, format };
+        var command = new Command("list", "All accepted risks, those that end first at the top") { expiring, owner };
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
             var today = source.Scan.Today(parsed);
-            var list = new RiskList(
-                (await source.LoadAsync(parsed, stderr, cancellationToken))
-                    .Findings.Where(f => parsed.GetValue(owner) is not { } name || f.Acceptance?.Owner == name)
-                    .Where(f =>
-                        parsed.GetValue(expiring) is not { } days || f.Acceptance?.Until.DayNumber - today.DayNumber <= days
-                    )
-            );
-            (
-                parsed.GetValue(format) switch
-                {
-                    "md" => list.WriteMarkdown,
-                    "csv" => list.WriteCsv,
-                    _ => (Action<TextWriter>)list.WriteText,
-                }
-            )(stdout);
+            var findings = (await source.LoadAsync(parsed, stderr, cancellationToken))
+                .Findings.Where(f => parsed.GetValue(owner) is not { } name || f.Acceptance?.Owner == name)
+                .Where(f => parsed.GetValue(expiring) is not { } days || f.Acceptance?.Until.DayNumber - today.DayNumber <= days);
+            switch (source.Output.GetFormat(parsed))
+            {
+                case FormatOptions.Json:
+                    FindingJson.WriteRisks(stdout, findings);
+                    break;
+                case "md":
+                    new RiskList(findings).WriteMarkdown(stdout);
+                    break;
+                case "csv":
+                    new RiskList(findings).WriteCsv(stdout);
+                    break;
+                default:
+                    new RiskList(findings).WriteText(stdout);
+                    break;
+            }
+
             return (int)ExitCode.Passed;
         });
         return command;
@@ -187,7 +206,24 @@ internal static class RiskCommand
             ).Acceptance!;
             var file = Path.GetFullPath(taken.At.Path, request.Folder);
             RepositoryFile.Write(request.Root, file, RiskEdits.Renew(RepositoryFile.Read(request.Root, file), taken, day));
-            stdout.WriteLine($"{RepositoryFile.Shown(file)}:{taken.At.Line}: until {day:O}");
+            var shown = RepositoryFile.Shown(file);
+            if (source.Output.IsJson(parsed))
+            {
+                JsonReports.Write(
+                    stdout,
+                    new()
+                    {
+                        ["file"] = shown,
+                        ["line"] = taken.At.Line,
+                        ["until"] = $"{day:O}",
+                    }
+                );
+            }
+            else
+            {
+                stdout.WriteLine($"{shown}:{taken.At.Line}: expires on {day:O}");
+            }
+
             return (int)ExitCode.Passed;
         });
         return command;
@@ -207,6 +243,7 @@ internal static class RiskCommand
                     .System.Remarks.Where(r => r.IsStale)
                     .OrderByDescending(r => r.At),
             ];
+            var edits = new List<(string File, int Line, bool IsRemoved)>();
             foreach (var at in stale.Select(remark => remark.At))
             {
                 var file = Path.GetFullPath(at.Path, request.Folder);
@@ -220,8 +257,25 @@ internal static class RiskCommand
                     RepositoryFile.Write(request.Root, file, rest);
                 }
 
+                edits.Add((RepositoryFile.Shown(file), at.Line, rest is not null));
+            }
+
+            if (source.Output.IsJson(parsed))
+            {
+                var rows = edits.ToJsonArray(edit => new JsonObject
+                {
+                    ["file"] = edit.File,
+                    ["line"] = edit.Line,
+                    ["isRemoved"] = edit.IsRemoved,
+                });
+                JsonReports.Write(stdout, new() { ["stale"] = rows });
+                return (int)ExitCode.Passed;
+            }
+
+            foreach (var (file, line, isRemoved) in edits)
+            {
                 stdout.WriteLine(
-                    $"{RepositoryFile.Shown(file)}:{at.Line}: {(rest is null ? "stale, and not on a line of its own: remove it by hand" : "removed")}"
+                    $"{file}:{line}: {(isRemoved ? "removed" : "stale, but it shares its line with other text. Remove it by hand.")}"
                 );
             }
 
@@ -231,13 +285,29 @@ internal static class RiskCommand
         return command;
     }
 
+    private static int? ParseDays(ArgumentResult result)
+    {
+        var text = result.Tokens[0].Value;
+        var days = DateText.ParseDays(text) ?? DateText.ParseDays(text + "d");
+        if (days is null)
+        {
+            result.AddError("--expiring must be a number of days, such as 30 or 30d.");
+        }
+
+        return days;
+    }
+
     private static DateOnly LastDay(string text, ScanRequest request)
     {
+        var day = DateText.Parse("--until", text, request.Today);
+        if (day < request.Today)
+        {
+            throw new UserError($"--until: {day:O} is in the past.");
+        }
+
         try
         {
-            return RiskEntry.LastDay(text, new("", 1), request.Today) is var day && day >= request.Today
-                ? day
-                : throw new UserError("'until' is a day that has passed");
+            return RiskEntry.LastDay($"{day:O}", new("", 1), request.Today);
         }
         catch (SettingsException problem)
         {

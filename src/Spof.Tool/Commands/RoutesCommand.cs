@@ -8,19 +8,13 @@ internal static class RoutesCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
-        var source = new AssessmentSource();
         var program = new Argument<string?>("program")
         {
-            Description = "Name of the only program to show.",
+            Description = "Show only this program.",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var format = new Option<string>("--format")
-        {
-            Description = "What stdout carries: text (default), csv or json.",
-            DefaultValueFactory = _ => "text",
-        };
-        format.AcceptOnlyFromAmong("text", "csv", "json");
-        var command = new Command("routes", "Which route, consumer or job needs what") { program, format };
+        var source = new AssessmentSource(new FormatOptions(FormatOptions.Text, FormatOptions.Json, "csv"), program);
+        var command = new Command("routes", "List the dependencies of each route, consumer and job") { program };
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
@@ -28,24 +22,24 @@ internal static class RoutesCommand
                 (await source.LoadAsync(parsed, stderr, cancellationToken)).System.Projects,
                 environment: null
             );
-            var wanted = parsed.GetValue(program);
+            var wanted = source.Scan.Input.GetNames(parsed).FirstOrDefault();
             var rows = EntryRow.RowsOf(projects, wanted);
             if (rows.IsEmpty)
             {
                 var known = projects.Where(p => !p.Entries.IsEmpty).Select(p => p.AssemblyName).ToArray();
-                throw new UserError(
+                var problem =
                     known.Length == 0
-                        ? "no program was found that has routes, consumers or jobs"
-                        : $"no program '{wanted}' has routes, consumers or jobs; there are {string.Join(", ", known)}"
-                );
+                        ? "No program with routes, consumers or jobs was found."
+                        : $"No program named '{wanted}' has routes, consumers or jobs. Programs that do: {string.Join(", ", known)}.";
+                throw new UserError(problem + PathOptions.SuggestFolder(source.Scan.Input.GetNames(parsed)));
             }
 
-            switch (parsed.GetValue(format))
+            switch (source.Output.GetFormat(parsed))
             {
                 case "csv":
                     EntryCsv.Write(stdout, rows);
                     break;
-                case "json":
+                case FormatOptions.Json:
                     stdout.WriteLine(EntryJson.Text(rows));
                     break;
                 default:

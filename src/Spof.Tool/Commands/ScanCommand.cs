@@ -18,8 +18,9 @@ internal static class ScanCommand
 
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
-        var options = new ScanOptions();
-        var (outputs, baselines, pathArgument) = (new OutputOptions(), new BaselineOptions(options), ScanOptions.PathArgument());
+        var outputs = new OutputOptions();
+        var options = new ScanOptions(outputs.Format);
+        var baselines = new BaselineOptions(options);
         var failOn = FailOnOption();
         var strict = new Option<bool>("--strict")
         {
@@ -44,18 +45,17 @@ internal static class ScanCommand
                 result.AddError("--order takes a number from 2 to 10");
             }
         });
-        var command = new Command("scan", "Build the graph, find single points of failure, write reports") { pathArgument };
-        options.AddTo(command);
-        foreach (var option in (Option[])[.. outputs.All, failOn, strict, .. baselines.All, order])
+        var command = new Command("scan", "Build the graph, find single points of failure, write reports");
+        foreach (var option in (Option[])[.. outputs.Files, failOn, strict, .. baselines.All, order])
         {
             command.Options.Add(option);
         }
 
+        options.AddTo(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
                 var watch = Stopwatch.StartNew();
-                var path = parsed.GetValue(pathArgument)!;
                 var targets = outputs.Targets(parsed);
                 var detail = options.Detail(parsed);
                 var isSilent = options.IsSilent(parsed);
@@ -99,14 +99,14 @@ internal static class ScanCommand
 
                 async Task<(Reports, GateResult)> AnswerAsync(CancellationToken limited)
                 {
-                    var request = options.Request(parsed, path) with
+                    var request = options.Request(parsed) with
                     {
                         MaxOrder = parsed.GetValue(order) ?? AnalysisOptions.Default.MaxOrder,
                     };
                     var level = parsed.GetValue(failOn) is { } text
                         ? Enum.Parse<FindingLevel>(text, ignoreCase: true)
                         : request.Settings.FailOn ?? FindingLevel.Error;
-                    var baseline = await baselines.LoadAsync(parsed, path, request, limited);
+                    var baseline = await baselines.LoadAsync(parsed, request, limited);
                     var assessment = await Scan.RunAsync(request, progress, limited);
                     assessment = baseline is null ? assessment : Comparison.Compare(assessment, baseline);
                     scanned = watch.Elapsed;
@@ -117,7 +117,7 @@ internal static class ScanCommand
                         request.Settings.BudgetGate,
                         Path.GetFileName(request.ProjectFile)
                     );
-                    var next = options.Next(parsed, path, targets.FirstOrDefault(t => t.IsResultFile)?.Path);
+                    var next = options.Next(parsed, targets.FirstOrDefault(t => t.IsResultFile)?.Path);
                     var style = outputs.Style(parsed, detail, next) with
                     {
                         IsNewOnly = baselines.ShowsNewOnly(parsed, request.Settings),
@@ -149,7 +149,7 @@ internal static class ScanCommand
                     && !baselines.IsNamed(parsed)
                         ? new KeptScreen(
                             folder,
-                            options.Place(parsed, path),
+                            options.Place(parsed),
                             [
                                 .. parsed.Tokens.Select(t => t.Value),
                                 $"{options.Today(parsed):O}",

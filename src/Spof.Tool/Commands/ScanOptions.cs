@@ -16,12 +16,11 @@ internal sealed class ScanOptions
     private const string VerbosityName = "--verbosity";
     private const string Diagnostic = "diagnostic";
 
-    public static Argument<string> PathArgument() =>
-        new("path")
-        {
-            Description = "Folder, solution or project; the current folder when left out.",
-            DefaultValueFactory = _ => ".",
-        };
+    /// <summary>What is scanned.</summary>
+    public PathOptions Input { get; }
+
+    /// <summary>How the answer is written.</summary>
+    public FormatOptions Output { get; }
 
     public Option<string?> Root { get; } =
         new("--root")
@@ -151,8 +150,12 @@ internal sealed class ScanOptions
 
     public Option<int?> TimeLimit { get; } = TimeLimitOption.Create();
 
-    public ScanOptions()
+    /// <param name="output">The formats of the command; null for text and JSON.</param>
+    /// <param name="names">An optional or repeatable argument that precedes the path; null for none.</param>
+    public ScanOptions(FormatOptions? output = null, Argument? names = null)
     {
+        Input = new PathOptions(names);
+        Output = output ?? new FormatOptions();
         Verbosity.AcceptOnlyFromAmong("q", "quiet", "m", "minimal", "n", "normal", "d", "detailed", "diag", "diagnostic");
         Load.Validators.Add(result =>
         {
@@ -169,8 +172,11 @@ internal sealed class ScanOptions
         });
     }
 
+    /// <summary>Adds the path argument and the options. Call it after the command's other arguments are added.</summary>
     public void AddTo(Command command)
     {
+        Input.AddTo(command);
+        Array.ForEach(Output.All, command.Options.Add);
         foreach (
             var option in new Option[]
             {
@@ -230,10 +236,10 @@ internal sealed class ScanOptions
 
     /// <summary>The commands that lead on from this scan, with the options that decided its answer.</summary>
     /// <param name="parsed">The command line.</param>
-    /// <param name="path">Scanned path as the user wrote it.</param>
     /// <param name="resultFile">The spof.json that the scan writes; null for none.</param>
-    public NextCommands Next(ParseResult parsed, string path, string? resultFile)
+    public NextCommands Next(ParseResult parsed, string? resultFile)
     {
+        var path = Input.GetPath(parsed);
         var options = new[] { Root, Config, Environment, Target, BinaryLog, Now }
             .Where(o => parsed.GetValue(o) is not null)
             .Select(o => (o.Name, parsed.GetValue(o)))
@@ -253,16 +259,15 @@ internal sealed class ScanOptions
     }
 
     /// <summary>The same scan of what the system was before.</summary>
-    public EarlierState Earlier(ParseResult parsed, string path, CancellationToken cancellationToken) =>
-        new(Place(parsed, path).Root, copy => Request(parsed, path, copy), cancellationToken);
+    public EarlierState Earlier(ParseResult parsed, CancellationToken cancellationToken) =>
+        new(Place(parsed).Root, copy => Request(parsed, copy), cancellationToken);
 
     /// <param name="parsed">The command line.</param>
-    /// <param name="path">Scanned path as the user wrote it.</param>
     /// <param name="copy">A folder that is read in place of the root; null for none.</param>
     /// <exception cref="UserError">The path does not exist, or the configuration is wrong.</exception>
-    public ScanRequest Request(ParseResult parsed, string path, string? copy = null)
+    public ScanRequest Request(ParseResult parsed, string? copy = null)
     {
-        var (folder, projectFile, root) = Place(parsed, path);
+        var (folder, projectFile, root) = Place(parsed);
         string InCopy(string original) =>
             copy is not null && ScanRoot.IsBelow(root, original)
                 ? Path.GetFullPath(Path.GetRelativePath(root, original), copy)
@@ -346,8 +351,9 @@ internal sealed class ScanOptions
 
     /// <summary>The scanned folder, the solution or project when one was named, and the root of the repository.</summary>
     /// <exception cref="UserError">The path does not exist or is not below the root.</exception>
-    public (string Folder, string? ProjectFile, string Root) Place(ParseResult parsed, string path)
+    public (string Folder, string? ProjectFile, string Root) Place(ParseResult parsed)
     {
+        var path = Input.GetPath(parsed);
         var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
         var isFile = File.Exists(full);
         if (!isFile && !Directory.Exists(full))
@@ -356,11 +362,7 @@ internal sealed class ScanOptions
         }
 
         // A project of another language passes: what lies around it is read, and the reader of C# says what it does not read.
-        if (
-            isFile
-            && Path.GetExtension(full).ToLowerInvariant()
-                is not (".sln" or ".slnx" or ".slnf" or ".csproj" or ".fsproj" or ".vbproj")
-        )
+        if (isFile && !PathOptions.IsProjectFile(full))
         {
             throw new UserError($"'{path}' is neither a folder nor a solution or C# project");
         }
@@ -398,13 +400,6 @@ internal sealed class ScanOptions
     /// <summary>The day of the scan: as asked for, else that of a reproducible build, else today.</summary>
     public DateOnly Today(ParseResult parsed)
     {
-        if (parsed.GetValue(Now) is { } now)
-        {
-            return DateOnly.TryParseExact(now, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
-                ? day
-                : throw new UserError($"'--now {now}' is no date; write it as 2027-03-31");
-        }
-
         var utc =
             long.TryParse(
                 System.Environment.GetEnvironmentVariable("SOURCE_DATE_EPOCH"),
@@ -415,7 +410,8 @@ internal sealed class ScanOptions
             && seconds <= DateTimeOffset.MaxValue.ToUnixTimeSeconds()
                 ? DateTimeOffset.FromUnixTimeSeconds(seconds).UtcDateTime
                 : DateTime.UtcNow;
-        return DateOnly.FromDateTime(utc);
+        var today = DateOnly.FromDateTime(utc);
+        return parsed.GetValue(Now) is { } now ? DateText.Parse(Now.Name, now, today) : today;
     }
 
     private static string RepositoryRoot(string folder)

@@ -1,9 +1,10 @@
 using System.CommandLine;
 using System.Diagnostics;
+using System.Text;
 using System.Threading.Channels;
 using Spof.Analysis;
 using Spof.Files;
-using Spof.Tool.Output;
+using Spof.Model.Json;
 using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Commands;
@@ -16,25 +17,30 @@ internal static class WatchCommand
 
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
-        var (options, pathArgument) = (new ScanOptions(), ScanOptions.PathArgument());
-        var command = new Command("watch", "Scan after each save, and show only what has changed") { pathArgument };
+        var options = new ScanOptions();
+        var command = new Command("watch", "Scan after each save, and show only what has changed");
         options.AddTo(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var path = parsed.GetValue(pathArgument)!;
+                var isJson = options.Output.IsJson(parsed);
+                var screen = options.Output.GetScreen(parsed);
                 var saves = Channel.CreateBounded<bool>(
                     new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
                 );
-                using var watcher = Watch(options.Place(parsed, path).Root, () => saves.Writer.TryWrite(true));
+                using var watcher = Watch(options.Place(parsed).Root, () => saves.Writer.TryWrite(true));
                 var before = await ScanAsync();
-                new TextReport(
-                    stdout,
-                    before,
-                    options.Detail(parsed),
-                    options.Next(parsed, path, null),
-                    Terminal.Behind(stdout, "auto")
-                ).Write();
+                if (isJson)
+                {
+                    using var json = new MemoryStream();
+                    SpofJson.Write(json, before);
+                    await stdout.WriteAsync(Encoding.UTF8.GetString(json.ToArray()));
+                }
+                else
+                {
+                    new TextReport(stdout, before, options.Detail(parsed), options.Next(parsed, null), screen).Write();
+                }
+
                 await stderr.WriteLineAsync("spof: watching; Ctrl+C ends it");
                 while (await saves.Reader.WaitToReadAsync(cancellationToken))
                 {
@@ -52,10 +58,14 @@ internal static class WatchCommand
                         }
 
                         before = now;
-                        if (!compared.Changes.IsSilent)
+                        if (!compared.Changes.IsSilent && isJson)
+                        {
+                            await stdout.WriteLineAsync(ChangeReport.Json(compared));
+                        }
+                        else if (!compared.Changes.IsSilent)
                         {
                             await stdout.WriteLineAsync();
-                            ChangeReport.WriteText(stdout, compared, Terminal.Behind(stdout, "auto"), options.Detail(parsed));
+                            ChangeReport.WriteText(stdout, compared, screen, options.Detail(parsed));
                         }
 
                         await stderr.WriteLineAsync(
@@ -71,7 +81,7 @@ internal static class WatchCommand
                 Task<Assessment> ScanAsync() =>
                     TimeLimit.RunAsync(
                         parsed.GetValue(options.TimeLimit),
-                        limited => Scan.RunAsync(options.Request(parsed, path), null, limited),
+                        limited => Scan.RunAsync(options.Request(parsed), null, limited),
                         cancellationToken
                     );
             }

@@ -143,11 +143,11 @@ public sealed class CommandLineTests : IDisposable
     {
         var (code, text, _) = await Shop.RunAsync("explain", "spof7001");
         Assert.Equal(0, code);
-        Assert.StartsWith("# SPOF7001: ", text, StringComparison.Ordinal);
+        Assert.StartsWith("SPOF7001: ", text, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("SPOF9876", "there is no rule")]
+    [InlineData("SPOF9876", "Run 'spof rules'")]
     public async Task What_cannot_be_explained_is_said(string id, string message)
     {
         var (code, _, error) = await Shop.RunAsync("explain", id);

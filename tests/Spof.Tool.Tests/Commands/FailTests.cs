@@ -130,8 +130,8 @@ public sealed class FailTests : IDisposable
     }
 
     [Theory]
-    [InlineData("webb=1", "nothing is called 'webb'; did you mean 'k8s:shop/Deployment/web'?")]
-    [InlineData("webb=x", "nothing is called 'webb'; did you mean 'k8s:shop/Deployment/web'?")]
+    [InlineData("webb=1", "No component is named 'webb'; did you mean 'k8s:shop/Deployment/web'?")]
+    [InlineData("webb=x", "No component is named 'webb'; did you mean 'k8s:shop/Deployment/web'?")]
     [InlineData("web=0", "'web' has 1 instance; write web=1\n")]
     [InlineData("domain:zone/eu-west-1a=1", "'domain:zone/eu-west-1a' is a failure domain and is lost as a whole")]
     public async Task Instances_are_a_whole_number_of_a_component(string lost, string message)
@@ -225,7 +225,7 @@ public sealed class FailTests : IDisposable
         _shop.Write("spof.yml", """nodes: [{ match: "k8s:shop/Deployment/web", replicas: 3 }]""");
         _shop.Write("compose.yaml", "name: dev\nservices: { web: { image: \"acme/web:1\", ports: [\"80:80\"] } }");
         var (code, text, error) = await FailAsync("web=2");
-        Assert.Equal((0, "spof: not asked of compose:dev: 'web' has 1 instance; write web=1\n"), (code, error));
+        Assert.Equal((0, "spof: Skipped compose:dev: 'web' has 1 instance; write web=1\n"), (code, error));
         Assert.Contains("Gone: 2 of 3 instances of web", text, StringComparison.Ordinal);
         Assert.DoesNotContain("compose:dev", text, StringComparison.Ordinal);
 
@@ -240,8 +240,8 @@ public sealed class FailTests : IDisposable
         Assert.Equal(expected, (await FailAsync(expect is null ? ["orders-db"] : ["orders-db", "--expect", expect])).Code);
 
     [Theory]
-    [InlineData("ordes-db", "nothing is called 'ordes-db'; did you mean 'k8s:shop/StatefulSet/orders-db'?")]
-    [InlineData("eu-west-1", "nothing is called 'eu-west-1'; did you mean 'domain:zone/eu-west-1a'?")]
+    [InlineData("ordes-db", "No component is named 'ordes-db'; did you mean 'k8s:shop/StatefulSet/orders-db'?")]
+    [InlineData("eu-west-1", "No component is named 'eu-west-1'; did you mean 'domain:zone/eu-west-1a'?")]
     public async Task A_name_that_is_nearly_one_of_a_component_or_domain_brings_a_suggestion(string name, string message)
     {
         _shop.Write(
@@ -262,7 +262,7 @@ public sealed class FailTests : IDisposable
     {
         var (_, _, error) = await FailAsync("ordes-db", "webb");
         Assert.Equal(
-            "spof: nothing is called 'ordes-db', 'webb'; did you mean 'k8s:shop/StatefulSet/orders-db', and 'k8s:shop/Deployment/web'?\n",
+            "spof: No component is named 'ordes-db', 'webb'; did you mean 'k8s:shop/StatefulSet/orders-db', and 'k8s:shop/Deployment/web'?\n",
             error
         );
     }
@@ -271,7 +271,7 @@ public sealed class FailTests : IDisposable
     public async Task Of_several_names_only_the_unknown_one_is_called_so()
     {
         var (_, _, error) = await FailAsync("orders-db", "payments");
-        Assert.Equal("spof: nothing is called 'payments'\n", error);
+        Assert.Equal("spof: No component is named 'payments'.\n", error);
     }
 
     [Fact]
@@ -279,7 +279,7 @@ public sealed class FailTests : IDisposable
     {
         _shop.Write("compose.yaml", "name: dev\nservices: { cache: { image: \"redis:7\" } }");
         var (code, _, error) = await FailAsync("orders-db", "cache");
-        Assert.Equal((2, "spof: no target has all of 'orders-db', 'cache'\n"), (code, error));
+        Assert.Equal((2, "spof: No single target contains all of 'orders-db', 'cache'.\n"), (code, error));
     }
 
     [Fact]

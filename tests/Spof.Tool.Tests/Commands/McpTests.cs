@@ -45,7 +45,7 @@ public sealed class McpTests : IDisposable
         Assert.Contains("Run two instances of 'web'", await AskAsync("spof_explain", "id", "web"), StringComparison.Ordinal);
         Assert.StartsWith("LR\n", await AskAsync("spof_graph", "cursor", "flowchart ".Length), StringComparison.Ordinal);
         Assert.StartsWith(
-            "error: spof: nothing is called 'ordrs-db'; did you mean",
+            "error: spof: No component is named 'ordrs-db'; did you mean",
             await AskAsync("spof_what_if", "nodes", new[] { "ordrs-db" }),
             StringComparison.Ordinal
         );

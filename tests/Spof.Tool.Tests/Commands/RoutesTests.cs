@@ -108,7 +108,7 @@ public sealed class RoutesTests : IDisposable
         var (code, _, error) = await RoutesAsync("Shipping");
         Assert.Equal(2, code);
         Assert.Contains(
-            "no program 'Shipping' has routes, consumers or jobs; there are Billing",
+            "No program named 'Shipping' has routes, consumers or jobs. Programs that do: Billing",
             error,
             StringComparison.Ordinal
         );

@@ -203,6 +203,6 @@ public sealed class AcceptanceTests : IDisposable
     public async Task A_wrong_day_is_a_failure()
     {
         var (code, _, error) = await _shop.ScanInFullAsync("--now", "tomorrow");
-        Assert.Equal((2, true), (code, error.Contains("'--now tomorrow' is no date", StringComparison.Ordinal)));
+        Assert.Equal((2, true), (code, error.Contains("--now: 'tomorrow' is not a date", StringComparison.Ordinal)));
     }
 }

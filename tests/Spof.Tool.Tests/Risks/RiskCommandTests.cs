@@ -55,7 +55,7 @@ public sealed class RiskCommandTests : IDisposable
 
     [Theory]
     [InlineData("more than 365 days", "--until", "2030-01-01")]
-    [InlineData("has passed", "--until", "2027-01-14")]
+    [InlineData("is in the past", "--until", "2027-01-14")]
     [InlineData("it stops other entry points", "--entry-point", "admin")]
     public async Task What_a_scan_would_not_take_is_not_written(string said, params string[] options)
     {
@@ -90,7 +90,7 @@ public sealed class RiskCommandTests : IDisposable
             StringComparison.Ordinal
         );
         _shop.Write("deploy/app.yaml", manifest);
-        Assert.Contains("remove it by hand", (await RiskAsync("prune")).Out, StringComparison.Ordinal);
+        Assert.Contains("Remove it by hand", (await RiskAsync("prune")).Out, StringComparison.Ordinal);
         Assert.Equal(manifest, await File.ReadAllTextAsync(_shop.Path("deploy/app.yaml")));
         Assert.Contains(
             "leave out --environment",

@@ -1,0 +1,76 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Spof.Analysis;
+
+namespace Spof.Reporting;
+
+/// <summary>The answer of <c>spof fail</c> as JSON. <c>docs/commands.md</c> describes the members.</summary>
+public static class FailJson
+{
+    /// <summary>Writes one document with the answer for each target.</summary>
+    public static void Write(TextWriter output, IEnumerable<(DeploymentTarget Target, WhatIfResult Result)> answers) =>
+        JsonReports.Write(
+            output,
+            new() { ["targets"] = answers.ToJsonArray(answer => ConvertTarget(answer.Target, answer.Result)) }
+        );
+
+    private static JsonObject ConvertTarget(DeploymentTarget target, WhatIfResult result)
+    {
+        var names = NamedNode.AllInTarget(target).DistinctBy(node => node.Id).ToDictionary(node => node.Id, node => node.Name);
+        var outcomes = result.Outcomes.ToLookup(outcome => outcome.EntryPointId);
+        var unresolved = result.NotKnown.SelectMany(open => open.Calls).Distinct();
+        return new()
+        {
+            ["id"] = target.Id,
+            ["role"] = JsonReports.ConvertModel(target.Role),
+            ["failed"] = result.Lost.ToJsonArray(id => new JsonObject
+            {
+                ["id"] = id,
+                ["name"] = names.GetValueOrDefault(id, id),
+                ["instances"] = result.Partly.FirstOrDefault(loss => loss.ComponentId == id)?.Lost,
+            }),
+            ["entryPoints"] = target.EntryPoints.ToJsonArray(entryPoint =>
+                ConvertEntryPoint(entryPoint, outcomes[entryPoint.Id])
+            ),
+            ["blastRadius"] = result
+                .Steps.Where(step => step.Round > 0)
+                .ToJsonArray(step => new JsonObject
+                {
+                    ["id"] = step.ComponentId,
+                    ["name"] = names.GetValueOrDefault(step.ComponentId, step.ComponentId),
+                    ["state"] = GetStateName(step.State),
+                    ["becauseOf"] = step.BecauseOf,
+                }),
+            ["overloads"] = result.Overloads.ToJsonArray(overloaded => JsonReports.ConvertModel(overloaded.Overload)),
+            ["unresolvedCalls"] = unresolved.ToJsonArray(JsonReports.ConvertModel),
+        };
+    }
+
+    private static JsonObject ConvertEntryPoint(EntryPoint entryPoint, IEnumerable<EntryPointOutcome> outcomes)
+    {
+        var modes = new JsonObject();
+        foreach (var outcome in outcomes)
+        {
+            modes[JsonNamingPolicy.CamelCase.ConvertName(outcome.Mode.ToString())] = GetStateName(outcome.State);
+        }
+
+        var worst = outcomes.Where(outcome => outcome.Mode != Mode.Start).Select(outcome => outcome.State).DefaultIfEmpty().Max();
+        return new()
+        {
+            ["id"] = entryPoint.Id,
+            ["name"] = entryPoint.Name,
+            ["routes"] = entryPoint.Routes.ToJsonArray(route => route),
+            ["state"] = GetStateName(worst),
+            ["modes"] = modes,
+        };
+    }
+
+    private static string GetStateName(EntryPointState state) =>
+        state switch
+        {
+            EntryPointState.Stopped => "down",
+            EntryPointState.PossiblyStopped => "mayBeDown",
+            EntryPointState.NotKnown => "unknown",
+            _ => JsonNamingPolicy.CamelCase.ConvertName(state.ToString()),
+        };
+}

@@ -1,0 +1,176 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Spof.Tool.Baselines;
+using Spof.Tool.Commands;
+using Spof.Tool.Output;
+using Spof.Tool.Scanning;
+
+namespace Spof.Tool.Settings;
+
+internal enum SetupAction
+{
+    /// <summary>The file was created or changed.</summary>
+    Wrote,
+
+    /// <summary>The file exists and was left as it is.</summary>
+    Kept,
+
+    /// <summary>The file is not needed or was not requested.</summary>
+    Skipped,
+}
+
+/// <summary>What <c>spof init</c> did about one file.</summary>
+/// <param name="Action">What was done.</param>
+/// <param name="Name">The path as the user would type it, or the kind of file if no path was chosen.</param>
+/// <param name="Reason">The next step for a written file; else why it was not written.</param>
+internal sealed record SetupStep(SetupAction Action, string Name, string Reason)
+{
+    /// <summary>The action as text and JSON show it.</summary>
+    public string ActionName => Action.ToString().ToLowerInvariant();
+}
+
+/// <summary>Writes the files of <c>spof init</c>. Each method throws <see cref="UserError"/> if its file is outside the root or malformed.</summary>
+/// <param name="request">The scanned repository.</param>
+/// <param name="overwrites">True to replace an existing configuration file and pipeline.</param>
+internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
+{
+    private const string PackageId = "spofanalyzers.tool";
+    private const string AlreadyExists = "It already exists. Use --force to overwrite it.";
+
+    /// <summary>For each CI system: the files that identify it, where the template goes, and the next step.</summary>
+    private static readonly (string Name, string[] Signs, string File, string Next)[] Pipelines =
+    [
+        ("gitlab", [".gitlab-ci.yml"], ".gitlab/spof.yml", "Add 'include: { local: .gitlab/spof.yml }' to .gitlab-ci.yml."),
+        (
+            "azure",
+            ["azure-pipelines.yml", "azure-pipelines.yaml", ".azure-pipelines"],
+            ".azure-pipelines/spof.yml",
+            "Add the step '- template: /.azure-pipelines/spof.yml' to a pipeline."
+        ),
+        ("github", [".github"], ".github/workflows/spof.yml", "The workflow scans and comments on pull requests."),
+    ];
+
+    /// <summary>Writes a first <c>spof.yml</c> with the entry points of the assessment as comments.</summary>
+    public SetupStep WriteSettings(string file, Assessment assessment) =>
+        Create(file, SettingsTemplate.Text(assessment), "Mark your critical entry points here.");
+
+    /// <summary>Writes the current findings as a baseline, and names it in the configuration file.</summary>
+    /// <param name="settings">Full path of the configuration file.</param>
+    /// <param name="assessment">The current findings.</param>
+    /// <param name="isNamed">True if the configuration file already names a baseline, which is then not replaced.</param>
+    public SetupStep WriteBaseline(string settings, Assessment assessment, bool isNamed)
+    {
+        if (isNamed)
+        {
+            var action = File.Exists(request.BaselineFile) ? SetupAction.Kept : SetupAction.Skipped;
+            return new(
+                action,
+                RepositoryFile.Shown(request.BaselineFile),
+                "spof.yml already names it. 'spof baseline create' rewrites it."
+            );
+        }
+
+        var file = Path.Join(Path.GetDirectoryName(settings), EarlierState.UsualFile);
+        if (!assessment.OpenFindings.Any(f => f.Level >= FindingLevel.Warning))
+        {
+            return new(SetupAction.Skipped, RepositoryFile.Shown(file), "There are no errors or warnings to record.");
+        }
+
+        RepositoryFile.Write(request.Root, settings, SettingsTemplate.WithBaseline(RepositoryFile.Read(request.Root, settings)));
+        BaselineCommand.Write(RepositoryFile.Inside(request.Root, file), Baseline.FromAssessment(assessment));
+        return new(SetupAction.Wrote, RepositoryFile.Shown(file), "Added to spof.yml. Only new findings now fail a scan.");
+    }
+
+    /// <summary>Adds this version of the tool to the local tool manifest, which is created if needed.</summary>
+    public SetupStep AddToolManifest()
+    {
+        var usual = Path.Join(".config", "dotnet-tools.json");
+        var file = SettingsFile.Find(["dotnet-tools.json", usual], request.Root, request.Root) ?? Path.Join(request.Root, usual);
+        return Extend(file, PackageId, WithTool, "Run 'dotnet tool restore' to install this version.");
+    }
+
+    /// <summary>Writes the pipeline for a CI system.</summary>
+    /// <param name="ci">The value of <c>--ci</c>; null to detect the CI system.</param>
+    public SetupStep WritePipeline(string? ci)
+    {
+        var pipeline = Array.Find(Pipelines, p =>
+            ci is null ? p.Signs.Any(sign => Path.Exists(Path.Join(request.Root, sign))) : p.Name == ci
+        );
+        if (pipeline.Name is null)
+        {
+            var reason = ci is null ? "No CI system was found. Use --ci github, azure or gitlab." : "You chose --ci none.";
+            return new(SetupAction.Skipped, "CI pipeline", reason);
+        }
+
+        var scanned = Path.GetRelativePath(request.Root, request.ProjectFile ?? request.Folder).Replace('\\', '/');
+        var text = Templates
+            .Read($"{pipeline.Name}/spof.yml")
+            .Replace(": \".\"", $": \"{JsonEncodedText.Encode(scanned)}\"", StringComparison.Ordinal);
+        return Create(Path.Join(request.Root, pipeline.File), text, pipeline.Next);
+    }
+
+    /// <summary>Appends instructions for coding assistants to <c>AGENTS.md</c> if they are requested.</summary>
+    public SetupStep AddAgentInstructions(bool isRequested)
+    {
+        var file = Path.Join(request.Root, "AGENTS.md");
+        if (!isRequested)
+        {
+            return new(
+                SetupAction.Skipped,
+                RepositoryFile.Shown(file),
+                "Use --agents to add instructions for coding assistants."
+            );
+        }
+
+        return Extend(
+            file,
+            "dotnet spof",
+            text => text + (text.Length > 0 ? "\n" : "") + Templates.Read("agents.md"),
+            "It tells coding assistants when to run spof."
+        );
+    }
+
+    private SetupStep Create(string file, string text, string next)
+    {
+        if (File.Exists(file) && !overwrites)
+        {
+            return new(SetupAction.Kept, RepositoryFile.Shown(file), AlreadyExists);
+        }
+
+        RepositoryFile.Write(request.Root, file, text);
+        return new(SetupAction.Wrote, RepositoryFile.Shown(file), next);
+    }
+
+    /// <summary>Adds to a file that other tools or people also write, unless it already contains the sign.</summary>
+    private SetupStep Extend(string file, string sign, Func<string, string> add, string next)
+    {
+        var text = RepositoryFile.Read(request.Root, file);
+        if (text.Contains(sign, StringComparison.OrdinalIgnoreCase))
+        {
+            return new(SetupAction.Kept, RepositoryFile.Shown(file), "It already has an entry for spof.");
+        }
+
+        RepositoryFile.Write(request.Root, file, add(text));
+        return new(SetupAction.Wrote, RepositoryFile.Shown(file), next);
+    }
+
+    private static string WithTool(string manifest)
+    {
+        try
+        {
+            var root = JsonNode.Parse(
+                manifest.Length > 0 ? manifest.TrimStart('\uFEFF') : """{ "version": 1, "isRoot": true }"""
+            )!;
+            (root["tools"] ??= new JsonObject())[PackageId] = new JsonObject
+            {
+                ["version"] = CommandLine.Version,
+                ["commands"] = new JsonArray((JsonNode)"spof"),
+            };
+            return root.ToJsonString(new() { WriteIndented = true, NewLine = "\n" }) + "\n";
+        }
+        catch (Exception problem) when (problem is JsonException or InvalidOperationException)
+        {
+            throw new UserError($"dotnet-tools.json is not a valid tool manifest: {problem.Message}");
+        }
+    }
+}
