@@ -164,10 +164,11 @@ public sealed class PipelineTests : IAsyncLifetime
                     .Select(line => line.Contains("/SpofAnalyzers@", StringComparison.Ordinal) ? "      - uses: ./" : line)
             )
         );
-        _shop.Write(
-            ".github/workflows/packages.yml",
-            await File.ReadAllTextAsync(Path.Join(Repository.Root, ".github", "workflows", "packages.yml"))
-        );
+        foreach (var own in Directory.GetFiles(Path.Join(Repository.Root, ".github", "workflows")))
+        {
+            _shop.Write($".github/workflows/{Path.GetFileName(own)}", await File.ReadAllTextAsync(own));
+        }
+
         var (code, said, _) = await Programs.RunAsync(_shop.Folder, ["actionlint"]);
         Assert.True(code == 0, said);
     }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json;
 
 namespace Spof.Tool.Tests.Samples;
@@ -6,19 +5,15 @@ namespace Spof.Tool.Tests.Samples;
 /// <summary>What a machine has restored and who reads the projects changes nothing of what is found.</summary>
 public sealed class ThreeWaysTests
 {
-    private static readonly string Packages = Environment.GetEnvironmentVariable("NUGET_PACKAGES") is { Length: > 0 } set
-        ? set
-        : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
-
     [Fact]
     public async Task FragileShop_gives_the_same_findings_by_source_by_the_SDK_and_with_neither_packages_nor_obj()
     {
-        using var folder = new TemporaryFolder();
-        Copy(Repository.Sample("FragileShop"), folder);
-        var shop = folder[""];
+        using var sample = new SampleCopy("FragileShop");
+        using var noPackages = new TemporaryFolder();
+        var shop = sample.Folder;
 
-        var hidden = await ScanAsync([shop], new() { ["NUGET_PACKAGES"] = Directory.CreateDirectory(folder["none"]).FullName });
-        await RestoreAsync(folder);
+        var hidden = await ScanAsync([shop], new() { ["NUGET_PACKAGES"] = noPackages.Root });
+        await sample.RunDotNetAsync("restore");
         var source = await ScanAsync([shop]);
         var exact = await ScanAsync([shop, "--exact"]);
 
@@ -67,31 +62,4 @@ public sealed class ThreeWaysTests
                 .Select(p => p.GetProperty("load").GetProperty("loader").GetString()!)
                 .Distinct(),
         ];
-
-    /// <summary>From what this machine has: no network. A project whose packages are not all here stays as it was.</summary>
-    private static async Task RestoreAsync(TemporaryFolder folder)
-    {
-        using var restore = Process.Start(
-            new ProcessStartInfo("dotnet", ["restore", folder["FragileShop.slnx"], "--source", Packages, "-v", "q"])
-            {
-                WorkingDirectory = folder.Root,
-                RedirectStandardOutput = true,
-            }
-        )!;
-        await restore.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await restore.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.NotEmpty(Directory.GetFiles(folder.Root, "project.assets.json", SearchOption.AllDirectories));
-    }
-
-    private static void Copy(string sample, TemporaryFolder folder)
-    {
-        foreach (var file in Directory.EnumerateFiles(sample, "*", SearchOption.AllDirectories))
-        {
-            var relative = Path.GetRelativePath(sample, file);
-            if (!relative.Split(Path.DirectorySeparatorChar).Any(s => s is "obj" or "bin"))
-            {
-                folder.With(relative, File.ReadAllText(file));
-            }
-        }
-    }
 }

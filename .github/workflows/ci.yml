@@ -1,0 +1,24 @@
+# Checks the formatting and runs all tests.
+name: ci
+on:
+  pull_request:
+  push:
+    branches: [main]
+permissions:
+  contents: read
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-dotnet@v5
+        with: { dotnet-version: 10.x }
+      # .ci/run uses micromamba to install Helm, Kustomize, OpenTofu and actionlint.
+      - uses: mamba-org/setup-micromamba@v2
+      # .ci/run installs system packages only as root. The runner already has Chromium, jq and curl.
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends graphviz
+      - run: .ci/run
