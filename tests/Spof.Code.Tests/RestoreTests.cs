@@ -89,6 +89,38 @@ public sealed class RestoreTests
     }
 
     [Fact]
+    public async Task An_exact_scan_reports_a_failed_restore_as_a_gap_of_that_project()
+    {
+        using var repository = Shop("9.0.0");
+        Assert.DoesNotContain((await repository.ReadAsync(isExact: true)).Gaps, g => g.IsError);
+        await repository.ReadAsync(restores: true);
+
+        var model = await repository.ReadAsync(isExact: true);
+
+        Assert.Equal(
+            [
+                "Two/Two.csproj:1 --exact: the last restore of the project failed (NU1102). Run 'dotnet restore' and fix its errors.",
+            ],
+            model.Gaps.Where(g => g.IsError).Select(g => $"{g.At} {g.Reason}")
+        );
+        Assert.Equal([("One", 1), ("Two", 0)], Packages(model));
+        Assert.Equal(["Acme.Client"], model.Projects[1].Load.PackagesMissing);
+    }
+
+    [Fact]
+    public async Task An_exact_scan_reports_no_gap_for_a_restore_with_warnings()
+    {
+        // The feed has only 1.0.0, so NuGet takes that and warns (NU1603).
+        using var repository = Shop("0.9.0");
+        await repository.ReadAsync(restores: true);
+        Assert.Contains("NU1603", File.ReadAllText(repository["Two/obj/project.assets.json"]), StringComparison.Ordinal);
+
+        var model = await repository.ReadAsync(isExact: true);
+
+        Assert.Empty(model.Gaps);
+    }
+
+    [Fact]
     public async Task A_feed_that_does_not_answer_costs_no_scan_and_its_password_is_not_told()
     {
         using var repository = Shop()

@@ -1,3 +1,5 @@
+using Spof.Code.References;
+
 namespace Spof.Code.Exact;
 
 /// <summary>How the build would call the compiler for one project.</summary>
@@ -16,12 +18,15 @@ internal sealed record CompilerInvocation(
     private const string AssetsKey = "assets=";
     private const string ReferenceKey = "reference=";
 
+    /// <summary>The NuGet error codes of the project's last restore, such as NU1101. Empty if it succeeded or never ran.</summary>
+    public IReadOnlyList<string> RestoreErrors { get; init; } = [];
+
     /// <param name="lines">What <see cref="DesignTimeBuild"/> had the build write.</param>
     /// <returns>Null when the lines name no project.</returns>
     public static CompilerInvocation? Parse(IReadOnlyList<string> lines)
     {
         string? project = null;
-        var isRestored = false;
+        string? assets = null;
         var references = new List<string>();
         var arguments = new List<string>(lines.Count);
         foreach (var line in lines)
@@ -32,7 +37,7 @@ internal sealed record CompilerInvocation(
             }
             else if (line.StartsWith(AssetsKey, StringComparison.Ordinal))
             {
-                isRestored = File.Exists(line[AssetsKey.Length..]);
+                assets = line[AssetsKey.Length..];
             }
             else if (line.StartsWith(ReferenceKey, StringComparison.Ordinal))
             {
@@ -44,6 +49,17 @@ internal sealed record CompilerInvocation(
             }
         }
 
-        return project is null ? null : new CompilerInvocation(Path.GetFullPath(project), isRestored, references, arguments);
+        if (project is null)
+        {
+            return null;
+        }
+
+        // A failed restore also writes the assets file, but without the packages that it did not find.
+        var hasAssets = File.Exists(assets);
+        var errors = hasAssets ? ProjectAssets.ReadRestoreErrors(assets!) : [];
+        return new CompilerInvocation(Path.GetFullPath(project), hasAssets && errors.Count == 0, references, arguments)
+        {
+            RestoreErrors = errors,
+        };
     }
 }

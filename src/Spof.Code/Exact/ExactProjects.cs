@@ -107,6 +107,18 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
         var arguments = CSharpCommandLineParser.Default.Parse(invocation.Arguments, project.Directory, sdkDirectory: null);
         var files = arguments.SourceFiles.Select(f => f.Path).Distinct(ScanRoot.PathComparer).ToArray();
         var reported = new List<Gap>();
+        if (invocation.RestoreErrors.Count > 0)
+        {
+            var codes = string.Join(", ", invocation.RestoreErrors);
+            reported.Add(
+                new Gap(
+                    root.At(project.Path),
+                    $"--{loader}: the last restore of the project failed ({codes}). Run 'dotnet restore' and fix its errors.",
+                    GapKind.Error
+                )
+            );
+        }
+
         return project with
         {
             Loader = loader,

@@ -24,13 +24,7 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
     /// <exception cref="InvalidDataException">The file is too large.</exception>
     public static ProjectAssets? Read(string path, NuGetFramework framework, PackageFolders folders)
     {
-        using var stream = RegularFile.OpenRead(path);
-        if (stream.Length > MaxBytes)
-        {
-            throw new InvalidDataException("it is larger than 128 MB");
-        }
-
-        using var document = JsonDocument.Parse(stream);
+        using var document = Parse(path);
         var file = document.RootElement;
         if (
             Property(file, "targets") is not { ValueKind: JsonValueKind.Object } targets
@@ -55,6 +49,47 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
         }
 
         return null;
+    }
+
+    /// <summary>Reads the codes of the errors that a restore logged. The messages are not read, because they can quote a feed's password.</summary>
+    /// <param name="path">The assets file.</param>
+    /// <returns>Each code once, such as NU1101. Empty if the restore succeeded or the file cannot be read.</returns>
+    public static IReadOnlyList<string> ReadRestoreErrors(string path)
+    {
+        try
+        {
+            using var document = Parse(path);
+            if (Property(document.RootElement, "logs") is not { ValueKind: JsonValueKind.Array } logs)
+            {
+                return [];
+            }
+
+            return
+            [
+                .. logs.EnumerateArray()
+                    .Where(entry => Text(entry, "level") == "Error")
+                    .Select(entry => Text(entry, "code") ?? "")
+                    .Where(IsNuGetCode)
+                    .Distinct(),
+            ];
+        }
+        catch (Exception e) when (e is JsonException or IOException or UnauthorizedAccessException or InvalidDataException)
+        {
+            return [];
+        }
+    }
+
+    private static bool IsNuGetCode(string code) => code is ['N', 'U', _, _, _, _] && code[2..].All(char.IsAsciiDigit);
+
+    private static JsonDocument Parse(string path)
+    {
+        using var stream = RegularFile.OpenRead(path);
+        if (stream.Length > MaxBytes)
+        {
+            throw new InvalidDataException("it is larger than 128 MB");
+        }
+
+        return JsonDocument.Parse(stream);
     }
 
     private static Dictionary<string, RestoredPackage> Read(JsonElement target, JsonElement libraries, string[] roots)
