@@ -72,6 +72,7 @@ internal sealed class CodeReading
         {
             Projects = [.. _readings.Values.Select(r => Project(r, discovery)).OrderBy(p => p.Path, StringComparer.Ordinal)],
             Solutions = [.. discovery.Solutions.Select(_root.Relative)],
+            InternalDomains = [.. _readings.Values.SelectMany(r => r.InternalDomains).Distinct().Order(StringComparer.Ordinal)],
             Findings = SharedFindings.Join(_readings.Values.SelectMany(r => r.Findings)),
             OpenFindings =
             [

@@ -42,6 +42,9 @@ internal sealed class ProjectReading(ProjectFile file)
     /// <summary>Rule ids of findings that the code suppresses or a configuration switches off, one for each.</summary>
     public ImmutableArray<string> Suppressed { get; private set; } = [];
 
+    /// <summary>The domains that the project lists in <c>spof.internal_domains</c>.</summary>
+    public IReadOnlyList<string> InternalDomains { get; private set; } = [];
+
     /// <summary>True when a web or worker project is this project or references it.</summary>
     public bool RunsInServer { get; set; }
 
@@ -99,6 +102,7 @@ internal sealed class ProjectReading(ProjectFile file)
         }
 
         var options = OptionsOf(defaults with { ApplicationKind = FactMap.ApplicationKindOf(File.Kind, RunsInServer) });
+        InternalDomains = options.Hosts.OwnDomains;
         var ignored = options
             .IgnoredEnvironments.Where(e => !e.Equals(environment, StringComparison.OrdinalIgnoreCase))
             .ToArray();

@@ -30,7 +30,7 @@ public static class Linker
         var overlay = new SettingsOverlay(options.Settings);
         var environment = options.Environment ?? options.Settings.Environment ?? "Production";
         var choice = new SystemChoice(code, manifests, matcher, environment, options.JudgedTarget);
-        var targets = new TargetLinker(code, matcher, options, overlay, choice.NotDeployed);
+        var targets = new TargetLinker(code, matcher, options, overlay, choice.NotDeployed, OwnDomains.Collect(code, manifests));
 
         // Who names the target, or wants a verdict however little is known, takes it for production.
         var isProduction = options.JudgedTarget is not null || options.Settings.LeastCoverage <= 0;

@@ -19,6 +19,9 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 
     public TargetDeclaration Declaration { get; } = declaration;
 
+    /// <summary>The domains whose hosts are not third parties.</summary>
+    public OwnDomains OwnDomains { get; init; } = OwnDomains.None;
+
     /// <summary>What leads into other repositories; null where the repository is taken for the whole system.</summary>
     public OpenEnds? Ends { get; set; }
 

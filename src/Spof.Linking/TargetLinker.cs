@@ -6,7 +6,8 @@ internal sealed class TargetLinker(
     ProjectMatcher matcher,
     LinkOptions options,
     SettingsOverlay overlay,
-    ImmutableArray<CodeProject> notDeployed
+    ImmutableArray<CodeProject> notDeployed,
+    OwnDomains ownDomains
 )
 {
     private readonly ProjectClosure _closure = new(code.Projects);
@@ -180,7 +181,7 @@ internal sealed class TargetLinker(
 
     private TargetGraph NewGraph(TargetDeclaration declaration)
     {
-        var graph = new TargetGraph(declaration);
+        var graph = new TargetGraph(declaration) { OwnDomains = ownDomains };
         if (options.IsFragment)
         {
             graph.Ends = Ends[declaration.Id] = new(graph);

@@ -198,7 +198,8 @@ internal sealed class LossFindings
 
     /// <summary>A service on a host that no manifest describes: how many instances it runs, and where, is decided elsewhere.</summary>
     public static bool IsForeignService(Component component) =>
-        component.Kind == ComponentKind.Workload && component.Id.StartsWith("host:", StringComparison.Ordinal);
+        component is { Kind: ComponentKind.Workload, IsInOwnDomain: false }
+        && component.Id.StartsWith("host:", StringComparison.Ordinal);
 
     private Finding OfDomain(FailureClass failureClass, string nodeId, Impacts impacts)
     {

@@ -43,7 +43,9 @@ internal static class CloudEdges
                     ? []
                     : graph
                         .DependenciesOf(id)
-                        .Where(d => d.Targets.All(t => graph.Find(t)!.Kind == ComponentKind.ThirdParty))
+                        .Where(d =>
+                            d.Targets.All(t => graph.Find(t) is { Kind: ComponentKind.ThirdParty } or { IsInOwnDomain: true })
+                        )
                         .ToList()
             )
             {

@@ -27,7 +27,7 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
         .SelectMany(t => t.Components)
         .Where(c => OpenEnds.IsHost(c.Id))
         .GroupBy(c => c.Id, StringComparer.Ordinal)
-        .ToDictionary(same => same.Key, same => same.MaxBy(c => c.Evidence.Length)!, StringComparer.Ordinal);
+        .ToDictionary(same => same.Key, same => same.MaxBy(c => (c.IsInOwnDomain, c.Evidence.Length))!, StringComparer.Ordinal);
 
     private readonly ILookup<string, ServedPart> _parts = fragments
         .SelectMany(f => f.Body.Parts)

@@ -58,16 +58,26 @@ internal static class ExternalHosts
     )
     {
         var words = technology is { } t ? ComponentKinds.OfClient(t)?.Technology : null;
-        var why =
-            kind == ComponentKind.ThirdParty ? null
-            : verdict.Class == HostClass.CloudManaged
-                ? $"'{address.Host}' is a managed service; its redundancy stands in the infrastructure code"
-            : $"nothing that was read says what stands behind '{address.Host}'";
         var spoken = KindOf(address, technology);
+        var isOwn = graph.OwnDomains.Contains(address.Host);
+        if (isOwn && kind == ComponentKind.ThirdParty)
+        {
+            kind = spoken == ComponentKind.ThirdParty ? ComponentKind.Workload : spoken;
+        }
+
+        var why = (kind, verdict.Class) switch
+        {
+            (ComponentKind.ThirdParty, _) => null,
+            (_, HostClass.CloudManaged) =>
+                $"'{address.Host}' is a managed service that the scanned infrastructure code does not declare",
+            _ when isOwn => $"'{address.Host}' is in your own domain, and the scanned files do not show how it is deployed",
+            _ => $"the scanned files do not show what runs behind '{address.Host}'",
+        };
         graph.AddComponent(
             ComponentFactory.External(address, kind, words ?? verdict.Category, why, at) with
             {
                 StoreBehind = kind == ComponentKind.ThirdParty && spoken.IsStore() ? spoken : null,
+                IsInOwnDomain = isOwn,
             }
         );
     }

@@ -89,6 +89,7 @@ internal static class CloudJoins
             ],
             Names = [.. user.Names, .. cloud.Names],
             Routes = [.. user.Routes, .. cloud.Routes],
+            CustomDomains = [.. user.CustomDomains, .. cloud.CustomDomains],
             Exposures = [.. user.Exposures, .. cloud.Exposures],
             Traffic = [.. user.Traffic, .. cloud.Traffic],
             Unknowns = [.. user.Unknowns, .. cloud.Unknowns],

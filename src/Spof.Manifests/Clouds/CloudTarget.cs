@@ -108,6 +108,13 @@ internal sealed partial class CloudTarget
                 },
             ],
             Routes = [.. routes.SelectMany(own => own)],
+            CustomDomains =
+            [
+                .. from resource in _index.All
+                from domain in resource.ListOf("custom_domains")
+                where domain is { Unknown: null, Text: not null }
+                select new CustomDomainDeclaration(domain.Text!, resource.Resource.At),
+            ],
             Exposures =
             [
                 .. from resource in _components.Keys

@@ -20,6 +20,9 @@ public sealed record CodeModel
     /// <summary>What reading took for granted, such as findings that the code itself accepts.</summary>
     public ImmutableArray<Assumption> Assumptions { get; init; } = [];
 
+    /// <summary>The domains that the projects list in <c>spof.internal_domains</c>.</summary>
+    public ImmutableArray<string> InternalDomains { get; init; } = [];
+
     public static CodeModel Empty { get; } = new();
 }
 

@@ -79,6 +79,9 @@ public sealed record TargetDeclaration
 
     public ImmutableArray<RouteDeclaration> Routes { get; init; } = [];
 
+    /// <summary>The custom domains and DNS zones that its cloud resources declare.</summary>
+    public ImmutableArray<CustomDomainDeclaration> CustomDomains { get; init; } = [];
+
     /// <summary>What proxies answer themselves beside their routes.</summary>
     public ImmutableArray<OwnAnswerDeclaration> OwnAnswers { get; init; } = [];
 

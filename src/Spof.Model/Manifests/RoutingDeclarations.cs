@@ -94,6 +94,11 @@ public sealed record BackendDeclaration(EndpointAddress Address, string Scope, b
     public bool IsResolvedAtStart { get; init; }
 }
 
+/// <summary>A custom domain or DNS zone of a cloud resource. It shows that the user owns the domain.</summary>
+/// <param name="Host">The host name or the name of the zone.</param>
+/// <param name="At">The resource that declares it.</param>
+public sealed record CustomDomainDeclaration(string Host, SourcePosition At);
+
 /// <summary>A proxy answers some requests itself: with static files, a fixed reply.</summary>
 /// <param name="WorkloadId">Workload that runs the proxy.</param>
 /// <param name="Port">Port of the container.</param>

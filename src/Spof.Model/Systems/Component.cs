@@ -82,6 +82,10 @@ public sealed record Component
     /// <summary>For an outside host, the kind of store that its clients take it for, which decides the remedy; null for any other service.</summary>
     public ComponentKind? StoreBehind { get; init; }
 
+    /// <summary>True for an external host in one of the user's own domains. Such a host is not a third party.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsInOwnDomain { get; init; }
+
     /// <summary>Technology in words, such as "PostgreSQL" or "nginx"; null when not known.</summary>
     public string? Technology { get; init; }
 

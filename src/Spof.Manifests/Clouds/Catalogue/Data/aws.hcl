@@ -694,6 +694,7 @@ service "Route 53" {
 
 service "Route 53 zone" {
   type "aws_route53_zone" {}
+  custom_domains = name
 }
 
 service "NAT gateway" {

@@ -22,6 +22,7 @@ defaults {
 
   # Addresses and needs
   hosts      = null
+  custom_domains = null # Host names and DNS zones that the user owns.
   stands_for = null                                 # What a reference to it means, where that is not itself.
   is_member  = false                                # Its address leads to one instance of what it stands for, and follows no failover.
   value      = null                                 # Of a secret.
@@ -60,6 +61,14 @@ service "subnet" {
   zone     = availability_zone ?? availability_zone_id ?? unknown("AWS chooses the zone of a subnet")
   is_roomy = !has(cidr_block, "/28")
   gateway  = users("route table association", "subnet").table.gateway
+}
+
+service "custom domain" {
+  type "azurerm_app_service_custom_hostname_binding" { custom_domains = hostname }
+  type "azurerm_cdn_frontdoor_custom_domain" "azurerm_cdn_endpoint_custom_domain" "Microsoft.Cdn/profiles/customDomains" { custom_domains = host_name }
+  type "azurerm_static_web_app_custom_domain" "aws_api_gateway_domain_name" "aws_apigatewayv2_domain_name" "AWS::ApiGateway::DomainName" "AWS::ApiGatewayV2::DomainName" { custom_domains = domain_name }
+  type "azurerm_container_app_custom_domain" "azurerm_dns_zone" "Microsoft.Network/dnsZones" "Microsoft.Web/sites/hostNameBindings" "google_cloud_run_domain_mapping" { custom_domains = name }
+  type "google_dns_managed_zone" { custom_domains = dns_name }
 }
 
 # Made of each of the 'node_pools' of a cluster that has a taint.

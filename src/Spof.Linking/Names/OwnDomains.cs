@@ -1,0 +1,53 @@
+using Spof.Text;
+
+namespace Spof.Linking;
+
+/// <summary>The DNS domains of the user: those under which the repository serves a host, and those of <c>spof.internal_domains</c>.</summary>
+internal sealed class OwnDomains
+{
+    private readonly HashSet<string> _served;
+    private readonly HostContext _stated;
+
+    private OwnDomains(IEnumerable<string> served, IReadOnlyList<string> stated)
+    {
+        _served = new(served, StringComparer.Ordinal);
+        _stated = new(stated, [], []);
+    }
+
+    /// <summary>Contains no host.</summary>
+    public static OwnDomains None { get; } = new([], []);
+
+    /// <summary>Collects the domains of all environments. Examples and tests do not count, because they use invented or foreign hosts.</summary>
+    public static OwnDomains Collect(CodeModel code, ManifestModel manifests)
+    {
+        var routeHosts =
+            from route in manifests.Targets.SelectMany(target => target.Routes)
+            where route.Host is not null
+            select (Host: route.Host!, route.At.At);
+        var served = manifests
+            .Targets.SelectMany(target => target.CustomDomains)
+            .Select(domain => (domain.Host, domain.At))
+            .Concat(routeHosts)
+            .Where(declared => SideFolders.PurposeOf(declared.At.Path) is Purpose.Product or Purpose.Tool)
+            .Select(declared => HostClassifier.Normalize(declared.Host).TrimStart('*', '.'))
+            .Distinct(StringComparer.Ordinal)
+            .Where(IsPublicName)
+            .Select(host => RegistrableDomains.Find(host) ?? host);
+        return new(served, code.InternalDomains);
+    }
+
+    /// <summary>Returns true if a host belongs to the user. A well-known third party does so only if the user states it.</summary>
+    public bool Contains(string host)
+    {
+        var name = HostClassifier.Normalize(host);
+        return HostClassifier.Classify(name, _stated).Class switch
+        {
+            HostClass.Own => true,
+            HostClass.PublicName => _served.Contains(RegistrableDomains.Find(name) ?? name),
+            _ => false,
+        };
+    }
+
+    private static bool IsPublicName(string host) =>
+        HostClassifier.Classify(host, HostContext.Empty).Class == HostClass.PublicName;
+}
