@@ -217,10 +217,7 @@ internal sealed class CodeReading
         {
             return new()
             {
-                Gaps =
-                [
-                    new(_root.At(program.File.Path), "Its routes, messages and calls through Dapr were not followed, as asked."),
-                ],
+                Gaps = [new(_root.At(program.File.Path), "Its routes, messages and Dapr calls were skipped, as requested.")],
             };
         }
 
@@ -236,7 +233,7 @@ internal sealed class CodeReading
         where reading.UnknownCalls > 0
         select new Gap(
             _root.At(reading.File.Path),
-            $"{reading.UnknownCalls} of {reading.Facts.Candidates} calls that may reach another service could not be understood, not even by their names; they count as endpoints that are not linked.",
+            $"{reading.UnknownCalls} of {reading.Facts.Candidates} possible remote calls could not be resolved or matched by name. They count as unresolved endpoints.",
             GapKind.Note
         );
 
@@ -249,7 +246,7 @@ internal sealed class CodeReading
         where library.Vendor is { Types: [] } && library.Packages.Contains(package.Id, StringComparer.OrdinalIgnoreCase)
         select new Gap(
             _root.At(reading.File.Path),
-            $"Calls through '{package.Id}' are not followed: what stops without {library.Vendor!.Host} is not known; 'links' in spof.yml can say it."
+            $"Calls through '{package.Id}' are not analyzed, so the dependencies on {library.Vendor!.Host} are unknown. Declare them under 'links' in spof.yml."
         );
 
     /// <summary>One project that cannot be read must not cost the others: whatever went wrong becomes a gap that names it.</summary>
@@ -264,7 +261,7 @@ internal sealed class CodeReading
             _gaps.Add(
                 new Gap(
                     _root.At(project.Path),
-                    $"Project '{project.AssemblyName}' could not be read to the end: {Reasons.ReasonOfException(e)}.",
+                    $"Project '{project.AssemblyName}' could not be read completely: {Reasons.ReasonOfException(e)}.",
                     GapKind.Error
                 )
             );

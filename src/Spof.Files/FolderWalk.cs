@@ -104,7 +104,7 @@ internal sealed class FolderWalk(ScanRoot root, ICollection<Gap> gaps)
             return true;
         }
 
-        gaps.Add(new Gap(root.At(entry.FullName), $"The {word} is a link that leaves the scanned root; not followed."));
+        gaps.Add(new Gap(root.At(entry.FullName), $"The {word} is a link to a path outside the scanned root; not followed."));
         return false;
     }
 }

@@ -43,7 +43,7 @@ internal static class RegularFile
         // Everything but a regular file has the length 0, so that only empty files need the second look.
         if (!OperatingSystem.IsWindows() && new FileInfo(target).Length == 0 && TypeOf(target) != TarEntryType.RegularFile)
         {
-            throw new IOException("The file is no regular file.");
+            throw new IOException("The file is not a regular file.");
         }
     }
 

@@ -15,7 +15,7 @@ internal static class Assumptions
             list.Add(
                 new Assumption(
                     "stateless-needs-one",
-                    "One instance of a stateless component carries its load where no load and capacity are declared."
+                    "One instance of a stateless component can carry its load, unless load and capacity are declared."
                 )
             );
         }
@@ -25,7 +25,7 @@ internal static class Assumptions
             list.Add(
                 new Assumption(
                     "third-party-is-one",
-                    "An outside host counts as one thing that can be lost, whatever stands behind it."
+                    "An external host counts as one component, regardless of what runs behind it."
                 )
             );
         }
@@ -35,7 +35,7 @@ internal static class Assumptions
             list.Add(
                 new Assumption(
                     "ingress-by-platform",
-                    "The ingress controller is not declared here; the platform provides it, and it is taken to be up."
+                    "The ingress controller is not declared here. It is assumed that the platform provides it and that it is up."
                 )
             );
         }
@@ -45,7 +45,7 @@ internal static class Assumptions
             list.Add(
                 new Assumption(
                     "cluster-by-platform",
-                    "Cluster DNS, control plane and image registry are not declared here; they are taken to be up."
+                    "Cluster DNS, the control plane and the image registry are not declared here. They are assumed to be up."
                 )
             );
         }
@@ -55,7 +55,7 @@ internal static class Assumptions
             list.Add(
                 new Assumption(
                     "cloud-spreads",
-                    "A cloud keeps the instances of a service on different hosts and spreads them evenly over the zones that it may use; a region that is not known has zones."
+                    "A cloud provider places the instances of a service on different hosts and spreads them evenly over the allowed zones. An unknown region is assumed to have zones."
                 )
             );
         }
@@ -65,7 +65,7 @@ internal static class Assumptions
             list.Add(
                 new Assumption(
                     "failover-works",
-                    "An automatic failover succeeds when a standby and what decides about it are up."
+                    "An automatic failover succeeds if a standby and the failover coordinator are up."
                 )
             );
         }
@@ -75,7 +75,7 @@ internal static class Assumptions
             list.Add(
                 new Assumption(
                     "overload-before-scaling",
-                    "An overload is there at once; an autoscaler measures first (every 15 seconds by default) and its new instances must start, so they do not count."
+                    "An overload is immediate. Instances that an autoscaler would add do not count, because it first has to measure the load (every 15 seconds by default) and start them."
                 )
             );
         }

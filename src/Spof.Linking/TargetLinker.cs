@@ -325,7 +325,7 @@ internal sealed class TargetLinker(
                 graph.AddUnlinked(
                     new UnlinkedEndpoint(
                         $"{unknown} of {calls} calls",
-                        "what they call could not be understood, not even by their names",
+                        "the called methods could not be resolved or matched by name",
                         component.Id,
                         [],
                         [at]

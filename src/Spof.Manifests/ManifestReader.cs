@@ -43,7 +43,7 @@ public static class ManifestReader
         reading.AddGaps(
             ofTests.Select(o => new Gap(
                 new(o.Path, 1),
-                "Helm: not deployed, because it lies among the tests of a chart",
+                "Helm: not deployed, because it belongs to the tests of a chart",
                 GapKind.Note
             ))
         );

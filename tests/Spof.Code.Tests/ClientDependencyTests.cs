@@ -247,7 +247,7 @@ public sealed class ClientDependencyTests
         Assert.Equal(["Adyen", "stripe"], dependencies.Select(d => d.Name == "IPay" ? "Adyen" : d.Name).Order());
         Assert.All(dependencies, d =>
             Assert.Equal(
-                (Strength.Unknown, $"'{d.Name}' is registered but nothing in the code that was read uses it"),
+                (Strength.Unknown, $"'{d.Name}' is registered, but the analyzed code never uses it"),
                 (d.Strength, Assert.Single(d.Unknowns).Reason)
             )
         );
@@ -434,7 +434,7 @@ public sealed class ClientDependencyTests
             )
         );
         Assert.Equal(Strength.Unknown, dependency.Strength);
-        Assert.Equal("nothing in the code that was read uses 'Dead'", Assert.Single(dependency.Unknowns).Reason);
+        Assert.Equal("the analyzed code never uses 'Dead'", Assert.Single(dependency.Unknowns).Reason);
     }
 
     [Theory]
@@ -485,6 +485,6 @@ public sealed class ClientDependencyTests
             )
         );
         Assert.Equal(Strength.Unknown, dependency.Strength);
-        Assert.Contains("goes on when 'rates' fails", Assert.Single(dependency.Unknowns).Reason, StringComparison.Ordinal);
+        Assert.Contains("catches failures of 'rates'", Assert.Single(dependency.Unknowns).Reason, StringComparison.Ordinal);
     }
 }

@@ -152,7 +152,7 @@ public sealed class CodeReaderTests
         var model = await repository.ReadAsync();
         Assert.Equal(2, model.Projects.Length);
         var gap = Assert.Single(model.Gaps);
-        Assert.Equal("B/B.csproj The reference to 'A/A.csproj' closes a cycle; it is left out.", gap.At.Path + " " + gap.Reason);
+        Assert.Equal("B/B.csproj The reference to 'A/A.csproj' is circular and is ignored.", gap.At.Path + " " + gap.Reason);
     }
 
     [Fact]
@@ -279,7 +279,7 @@ public sealed class CodeReaderTests
         Assert.Equal((1, 0), (model.Projects[0].Load.Candidates, model.Projects[0].Load.Bound));
         var gap = Assert.Single(model.Gaps);
         Assert.Equal(
-            "1 of 1 calls that may reach another service could not be understood, not even by their names; they count as endpoints that are not linked.",
+            "1 of 1 possible remote calls could not be resolved or matched by name. They count as unresolved endpoints.",
             gap.Reason
         );
         Assert.Equal(GapKind.Note, gap.Kind);
@@ -294,7 +294,7 @@ public sealed class CodeReaderTests
         );
         var gap = Assert.Single((await repository.ReadAsync()).Gaps);
         Assert.Equal(
-            ("Packages not found, calls into them are told by their names at most: Missing.Client.", GapKind.Unread),
+            ("Packages not found, so calls into them can only be matched by name: Missing.Client.", GapKind.Unread),
             (gap.Reason, gap.Kind)
         );
     }
@@ -314,7 +314,7 @@ public sealed class CodeReaderTests
             (await repository.ReadAsync()).Gaps.Any(g =>
                 g is { Kind: GapKind.Unread }
                 && g.Reason.StartsWith(
-                    "Calls through 'Braintree' are not followed: what stops without api.braintreegateway.com",
+                    "Calls through 'Braintree' are not analyzed, so the dependencies on api.braintreegateway.com",
                     StringComparison.Ordinal
                 )
             )

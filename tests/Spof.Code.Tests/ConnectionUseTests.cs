@@ -72,7 +72,7 @@ public sealed class ConnectionUseTests
     {
         var dependency = await Read(Program(setup, endpoint), Context);
         Assert.Equal(
-            (Strength.Unknown, $"'{dependency.Name}' is set up but nothing in the code that was read uses it"),
+            (Strength.Unknown, $"'{dependency.Name}' is configured, but the analyzed code never uses it"),
             (dependency.Strength, Doubt(dependency))
         );
     }
@@ -161,7 +161,7 @@ public sealed class ConnectionUseTests
     [Fact]
     public async Task A_client_made_in_a_class_that_nothing_uses_is_no_need() =>
         Assert.Equal(
-            "nothing in the code that was read uses 'Dead'",
+            "the analyzed code never uses 'Dead'",
             Doubt(
                 await Read(
                     Program(""),
@@ -172,10 +172,10 @@ public sealed class ConnectionUseTests
 
     [Theory]
     [InlineData("class Orders(IMongoClient client) { public object All => client.GetDatabase(\"a\"); }", null)]
-    [InlineData("class Orders { }", "'MongoDb' is set up but nothing in the code that was read uses it")]
+    [InlineData("class Orders { }", "'MongoDb' is configured, but the analyzed code never uses it")]
     [InlineData(
         "/* IMongoClient */ class Orders { const string Name = \"IMongoClient\"; }",
-        "'MongoDb' is set up but nothing in the code that was read uses it"
+        "'MongoDb' is configured, but the analyzed code never uses it"
     )]
     public async Task A_use_in_another_project_of_the_process_counts(string sibling, string? doubt)
     {
@@ -241,7 +241,7 @@ public sealed class ConnectionUseTests
     }
 
     [Theory]
-    [InlineData("https://api.other.com/v1", "every call of 'stripe' that was read names another host in full")]
+    [InlineData("https://api.other.com/v1", "every analyzed call of 'stripe' uses an absolute URL with another host")]
     [InlineData("https://api.stripe.com/v2", null)]
     [InlineData("v1", null)]
     public async Task The_own_address_of_a_client_whose_calls_all_go_elsewhere_is_open(string called, string? doubt)

@@ -276,13 +276,7 @@ public sealed class DiscoveryTests
         var model = await repository.ReadAsync();
         Assert.Equal(["A/A.csproj"], model.Projects.Select(p => p.Path));
         Assert.Equal(0, model.Projects[0].Load.Files);
-        Assert.Equal(
-            3,
-            model.Gaps.Count(g =>
-                g.Reason.Contains("outside the scanned root", StringComparison.Ordinal)
-                || g.Reason.Contains("leaves the scanned root", StringComparison.Ordinal)
-            )
-        );
+        Assert.Equal(3, model.Gaps.Count(g => g.Reason.Contains("outside the scanned root", StringComparison.Ordinal)));
     }
 
     [Fact]

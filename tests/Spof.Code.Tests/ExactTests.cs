@@ -93,7 +93,7 @@ public sealed class ExactTests
 
         Assert.Equal([("App", "exact"), ("Broken", "source")], exact.Projects.Select(p => (p.AssemblyName, p.Load.Loader)));
         Assert.Null(exact.Projects[0].Load.LoaderReason);
-        Assert.StartsWith("the SDK does not evaluate the project", exact.Projects[1].Load.LoaderReason, StringComparison.Ordinal);
+        Assert.StartsWith("the SDK cannot evaluate the project", exact.Projects[1].Load.LoaderReason, StringComparison.Ordinal);
         var gap = Assert.Single(exact.Gaps, g =>
             g.At.Path == "Broken/Broken.csproj" && g.Reason.StartsWith("--exact:", StringComparison.Ordinal)
         );
@@ -192,8 +192,8 @@ public sealed class ExactTests
     }
 
     [Theory]
-    [InlineData("no log at all", "the file is no binary log that can be read")]
-    [InlineData("", "the file is no binary log that can be read")]
+    [InlineData("no log at all", "the file is not a readable binary log")]
+    [InlineData("", "the file is not a readable binary log")]
     public async Task A_file_that_is_no_log_is_an_error(string content, string message)
     {
         using var repository = OneProject(Project("")).With("build.binlog", content);

@@ -130,7 +130,7 @@ public sealed class NameMatchTests
         Assert.Equal(expected, Show(Assert.Single(model.Projects[0].Dependencies)));
         var (candidates, bound, matched) = Calls(model);
         Assert.Equal((1, candidates), (matched, bound + matched));
-        Assert.DoesNotContain(model.Gaps, g => g.Reason.Contains("could not be understood", StringComparison.Ordinal));
+        Assert.DoesNotContain(model.Gaps, g => g.Reason.Contains("could not be resolved", StringComparison.Ordinal));
         Assert.Empty(model.Findings);
     }
 
@@ -205,7 +205,7 @@ public sealed class NameMatchTests
         var dependency = Assert.Single(model.Projects[0].Dependencies);
         Assert.Equal(expected, Show(dependency));
         Assert.DoesNotContain("S3cr3t", dependency.ToString() + string.Concat(dependency.Evidence), StringComparison.Ordinal);
-        Assert.DoesNotContain(model.Gaps, g => g.Reason.Contains("could not be understood", StringComparison.Ordinal));
+        Assert.DoesNotContain(model.Gaps, g => g.Reason.Contains("could not be resolved", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -261,7 +261,7 @@ public sealed class NameMatchTests
         Assert.Equal((1, 0, 0), Calls(model));
         Assert.Contains(model.Gaps, g =>
             g.Reason.StartsWith("1 of 1 calls", StringComparison.Ordinal)
-            && g.Reason.Contains("not even by their names", StringComparison.Ordinal)
+            && g.Reason.Contains("could not be resolved or matched by name", StringComparison.Ordinal)
         );
     }
 
@@ -435,7 +435,7 @@ public sealed class NameMatchTests
         );
         var dependency = Assert.Single(model.Projects[0].Dependencies);
         Assert.Equal(Strength.Unknown, dependency.Strength);
-        Assert.Contains("told by their names", Assert.Single(dependency.Unknowns).Reason, StringComparison.Ordinal);
+        Assert.Contains("matched by name", Assert.Single(dependency.Unknowns).Reason, StringComparison.Ordinal);
     }
 
     [Theory]

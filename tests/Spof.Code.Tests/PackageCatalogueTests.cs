@@ -110,7 +110,7 @@ public sealed class PackageCatalogueTests
             .With("src/B/B.csproj", Project("""<PackageReference Include="Contoso.Spof" Version="1.0.0" />"""))
             .With("src/B/Program.cs", "WebApplication.Create(args).Run();");
         var gap = Assert.Single((await shop.ReadAsync()).Gaps, g => g.At.Path == "Contoso.spof.catalogue.json");
-        Assert.Equal((2, "Not a valid catalogue of package 'Contoso.Spof': 'hosts' is not known."), (gap.At.Line, gap.Reason));
+        Assert.Equal((2, "Not a valid catalog of package 'Contoso.Spof': 'hosts' is not known."), (gap.At.Line, gap.Reason));
     }
 
     [Fact]
@@ -123,7 +123,8 @@ public sealed class PackageCatalogueTests
         var model = await shop.ReadAsync();
         Assert.Null(CategoryIn(model));
         Assert.Contains(model.Gaps, g =>
-            g.Reason == "'Contoso.spof.catalogue.json' of package 'Contoso.Spof' is a link that leaves the package; not followed."
+            g.Reason
+            == "'Contoso.spof.catalogue.json' of package 'Contoso.Spof' is a link to a path outside the package; not followed."
         );
     }
 
@@ -152,7 +153,7 @@ public sealed class PackageCatalogueTests
         Assert.Null(CategoryIn(model));
         Assert.Contains(model.Gaps, g =>
             g.At.Path == "C26.spof.catalogue.json"
-            && g.Reason.Contains("a package may hold 16 catalogues", StringComparison.Ordinal)
+            && g.Reason.Contains("a package can contain at most 16 catalogs", StringComparison.Ordinal)
         );
     }
 

@@ -57,7 +57,7 @@ public sealed class ProjectFileTests
         var file = Read($"""<Project Sdk="Microsoft.NET.Sdk">{Doubled("a;b;", 13)}<ItemGroup>{items}</ItemGroup></Project>""");
 
         Assert.Equal(2, file.Packages.Length);
-        Assert.Single(file.Gaps, g => g.Reason.Contains("more than 100000 entries", StringComparison.Ordinal));
+        Assert.Single(file.Gaps, g => g.Reason.Contains("more than 100000 item entries", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -331,7 +331,7 @@ public sealed class ProjectFileTests
             )
         );
         Assert.Equal("Looped", file.AssemblyName);
-        Assert.Equal("Import of 'elsewhere.props' leaves the scanned root; not followed.", Assert.Single(file.Gaps).Reason);
+        Assert.Equal("Import of 'elsewhere.props' is outside the scanned root; not followed.", Assert.Single(file.Gaps).Reason);
     }
 
     [Theory]

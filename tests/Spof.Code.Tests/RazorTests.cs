@@ -103,7 +103,7 @@ public sealed class RazorTests
             (
                 "Shop.csproj:1",
                 GapKind.Unread,
-                "2 Razor files are not read wholly (Pages/A.razor, Pages/B.razor): statements in the markup, and blocks of code mixed with markup."
+                "2 Razor files are only partly read (Pages/A.razor, Pages/B.razor): statements in markup and code blocks mixed with markup are skipped."
             ),
             (gap.At.ToString(), gap.Kind, gap.Reason)
         );
@@ -161,7 +161,7 @@ public sealed class RazorTests
             .With("Pages/Many.razor", string.Concat(Enumerable.Repeat("@code {}\n", 200_000)));
 
         Assert.Contains((await repository.ReadAsync()).Gaps, g =>
-            g.Reason.StartsWith("2 Razor files are not read wholly", StringComparison.Ordinal)
+            g.Reason.StartsWith("2 Razor files are only partly read", StringComparison.Ordinal)
         );
     }
 }

@@ -239,7 +239,7 @@ public sealed class ReferenceTests
         Assert.Equal(2, load.PackagesResolved);
         Assert.Equal(["Acme.Gone"], load.PackagesMissing);
         Assert.Equal(
-            "Packages not found, calls into them are told by their names at most: Acme.Gone.",
+            "Packages not found, so calls into them can only be matched by name: Acme.Gone.",
             Assert.Single(model.Gaps).Reason
         );
     }

@@ -81,8 +81,8 @@ public sealed class RestoreTests
         Assert.Equal([("One", 1), ("Three", 0), ("Two", 0)], Packages(model));
         Assert.Equal(
             [
-                "Three/Three.csproj:1 --restore: packages of the project are not restored (NU1503); those that are here are used.",
-                "Two/Two.csproj:1 --restore: packages of the project are not restored (NU1102); those that are here are used.",
+                "Three/Three.csproj:1 --restore: restore failed for this project (NU1503); only local packages are used.",
+                "Two/Two.csproj:1 --restore: restore failed for this project (NU1102); only local packages are used.",
             ],
             model.Gaps.Where(g => g.IsError).Select(g => $"{g.At} {g.Reason}")
         );
@@ -147,7 +147,7 @@ public sealed class RestoreTests
         var gap = Assert.Single((await repository.ReadAsync(restores: true)).Gaps, g => g.IsError);
 
         Assert.Equal(
-            "global.json:1 --restore: the .NET SDK that is asked for is not installed; nothing is restored.",
+            "global.json:1 --restore: the required .NET SDK is not installed; nothing is restored.",
             $"{gap.At} {gap.Reason}"
         );
     }

@@ -79,7 +79,7 @@ public sealed class SicknessTests
             GapAt(
                 model,
                 "Sick/Sick.csproj:1",
-                "Packages not found, calls into them are told by their names at most: Acme.Gone."
+                "Packages not found, so calls into them can only be matched by name: Acme.Gone."
             ).Kind
         );
         Assert.Equal(["Acme.Gone"], model.Projects.Single(p => p.AssemblyName == "Sick").Load.PackagesMissing);
@@ -95,7 +95,7 @@ public sealed class SicknessTests
         var model = await repository.ReadAsync(isExact: isExact);
 
         HasFactsOf(model, Sick);
-        Assert.Equal(GapKind.Unread, GapAt(model, "Sick/Sick.csproj:1", "SDK 'Acme.Build.Sdk' is not one of .NET").Kind);
+        Assert.Equal(GapKind.Unread, GapAt(model, "Sick/Sick.csproj:1", "SDK 'Acme.Build.Sdk' is not a .NET SDK").Kind);
         Assert.Equal(
             isExact,
             model.Gaps.Any(g =>
@@ -142,7 +142,7 @@ public sealed class SicknessTests
         Assert.All(model.Projects, p => Assert.Equal("source", p.Load.Loader));
         var gap = Assert.Single(model.Gaps);
         Assert.Equal(("global.json", GapKind.Error), (gap.At.Path, gap.Kind));
-        Assert.Equal("--exact: the .NET SDK that is asked for is not installed; all projects are read from source.", gap.Reason);
+        Assert.Equal("--exact: the required .NET SDK is not installed; all projects are read from source.", gap.Reason);
     }
 
     [Theory]
@@ -153,7 +153,7 @@ public sealed class SicknessTests
     [InlineData("""<Import Project="gone.props" />""", "Imported file 'gone.props' does not exist.")]
     [InlineData(
         """<ItemGroup Condition="'a' === 'b'"><Compile Include="x.cs" /></ItemGroup>""",
-        "Condition of 'Compile' is not understood"
+        "Condition of 'Compile' cannot be evaluated"
     )]
     public async Task A_project_that_the_build_refuses_is_read_as_far_as_it_is_understood(string body, string reason)
     {
@@ -166,7 +166,7 @@ public sealed class SicknessTests
         GapAt(source, "Sick/Sick.csproj:3", reason);
         HasFactsOf(exact, Sick);
         GapAt(exact, "Sick/Sick.csproj:3", reason);
-        Assert.True(GapAt(exact, "Sick/Sick.csproj:1", "--exact: the SDK does not evaluate the project (MSB").IsError);
+        Assert.True(GapAt(exact, "Sick/Sick.csproj:1", "--exact: the SDK cannot evaluate the project (MSB").IsError);
         Assert.Equal(["exact", "source"], exact.Projects.Select(p => p.Load.Loader));
     }
 
@@ -240,7 +240,7 @@ public sealed class SicknessTests
         HasFactsOf(model, Sick);
         Assert.Equal(["api.sendgrid.com"], HostsOf(model, "Other"));
         Assert.True(
-            Assert.Single(model.Gaps, g => g.Reason.EndsWith("closes a cycle; it is left out.", StringComparison.Ordinal)).IsError
+            Assert.Single(model.Gaps, g => g.Reason.EndsWith("is circular and is ignored.", StringComparison.Ordinal)).IsError
         );
     }
 
@@ -284,7 +284,7 @@ public sealed class SicknessTests
         Assert.True(GapAt(model, "Sick/Circle.cs:1", "File cannot be read").IsError);
         Assert.Contains(model.Gaps, g =>
             g.At.Path is "Sick/Away.cs" or "Sick/Sick.csproj" && g.Reason.Contains("Away.cs", StringComparison.Ordinal)
-            || g.Reason.Contains("leaves the scanned root", StringComparison.Ordinal)
+            || g.Reason.Contains("outside the scanned root", StringComparison.Ordinal)
         );
     }
 
@@ -407,8 +407,8 @@ public sealed class SicknessTests
         HasFactsOf(model, Sick);
         Assert.Equal(
             [
-                "Sick/Sick.csproj:1 Read for net10.0; code for netstandard2.0 alone is not read: Sick/Old.cs:7.",
-                "Sick/Sick.csproj:1 Read for net10.0; files for netstandard2.0 alone are not read: Extra/Extra.cs.",
+                "Sick/Sick.csproj:1 Analyzed for net10.0; code only for netstandard2.0 is not read: Sick/Old.cs:7.",
+                "Sick/Sick.csproj:1 Analyzed for net10.0; files only for netstandard2.0 are not read: Extra/Extra.cs.",
             ],
             model.Gaps.Select(g => $"{g.At} {g.Reason}")
         );

@@ -160,7 +160,7 @@ public sealed class SuppressionTests
         var model = await shop.ReadAsync();
         Assert.Equal(FindingLevel.Warning, LevelOf(model));
         Assert.Contains(model.Gaps, g =>
-            g.At.Path == "src/.editorconfig" && g.Reason.Contains("leaves the scanned root", StringComparison.Ordinal)
+            g.At.Path == "src/.editorconfig" && g.Reason.Contains("outside the scanned root", StringComparison.Ordinal)
         );
     }
 

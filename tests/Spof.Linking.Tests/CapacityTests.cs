@@ -64,7 +64,7 @@ public sealed class CapacityTests
 
         Assert.Null(component.Capacity);
         Assert.Contains(
-            "container 'proxy' declares no CPU request",
+            "container 'proxy' has no CPU request",
             component.Unknowns.Single(u => u.What == "load").Reason,
             StringComparison.Ordinal
         );

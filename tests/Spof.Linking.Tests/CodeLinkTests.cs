@@ -169,7 +169,9 @@ public sealed class CodeLinkTests
         var target = LinkOrders(Orders(), project);
 
         Assert.Empty(target.From("code:Orders"));
-        Assert.Contains(target.Unlinked, u => u.Text == "localhost" && u.Reason.Contains("itself", StringComparison.Ordinal));
+        Assert.Contains(target.Unlinked, u =>
+            u.Text == "localhost" && u.Reason.Contains("points to localhost", StringComparison.Ordinal)
+        );
     }
 
     [Theory]
@@ -326,7 +328,10 @@ public sealed class CodeLinkTests
     [Fact]
     public void What_both_readers_could_not_read_is_told_once()
     {
-        var link = new Gap(new SourcePosition("out", 1), "The folder is a link that leaves the scanned root; not followed.");
+        var link = new Gap(
+            new SourcePosition("out", 1),
+            "The folder is a link to a path outside the scanned root; not followed."
+        );
         var system = Linker.Link(
             new CodeModel { Gaps = [link] },
             new ManifestModel { Gaps = [link] },

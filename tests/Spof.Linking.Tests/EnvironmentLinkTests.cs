@@ -63,7 +63,7 @@ public sealed class EnvironmentLinkTests
         Assert.All(edges, e =>
             Assert.Equal(
                 expected == Strength.Unknown,
-                e.Unknowns.Any(u => u.Reason.Contains("no code of 'front' was read", StringComparison.Ordinal))
+                e.Unknowns.Any(u => u.Reason.Contains("the code of 'front' was not read", StringComparison.Ordinal))
             )
         );
         Assert.Equal(expected == Strength.Unknown ? 1 : 0, target.Coverage.Values - target.Coverage.ValuesKnown);
@@ -118,7 +118,7 @@ public sealed class EnvironmentLinkTests
             Assert.Equal(
                 expected == Strength.Unknown,
                 e.Unknowns.Any(u =>
-                    u.Reason.StartsWith("2 workloads take over the list that holds 'ORDERS_URL'", StringComparison.Ordinal)
+                    u.Reason.StartsWith("2 workloads import the list that contains 'ORDERS_URL'", StringComparison.Ordinal)
                 )
             )
         );

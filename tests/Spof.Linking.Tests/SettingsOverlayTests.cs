@@ -147,8 +147,8 @@ public sealed class SettingsOverlayTests
 
         Assert.Equal(
             [
-                "'links' to 'cache' matches only what 'ignore' takes out (spof.yml:2)",
-                "'nodes' match 'eu-1a' is a failure domain; only components can be named here, and 'domains' places them",
+                "'links' to 'cache' matches only a component that 'ignore' excludes (spof.yml:2)",
+                "'nodes' match 'eu-1a' is a failure domain; name a component here, and use 'domains' to place it",
             ],
             Remarks(settings, Given.Cluster([front, cache])).Select(r => r.Text).Order(StringComparer.Ordinal)
         );
@@ -434,7 +434,10 @@ public sealed class SettingsOverlayTests
                 Given.Cluster([a, b])
             )
         );
-        Assert.Equal($"spof.yml:5: 'db' fits several nodes of k8s: {a.Id}, {b.Id}; write the id that is meant", problem.Message);
+        Assert.Equal(
+            $"spof.yml:5: 'db' matches several components of k8s: {a.Id}, {b.Id}; specify one by its id",
+            problem.Message
+        );
         Assert.Throws<SettingsException>(() =>
             Given.Link(
                 new SpofSettings { EntryPoints = [new EntryPointSetting("home", "db", null, 0, null, null, At)] },

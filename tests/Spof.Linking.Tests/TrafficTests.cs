@@ -17,7 +17,10 @@ public sealed class TrafficTests
 
         var edge = Assert.Single(target.From(web.Id));
         Assert.Equal((Strength.Unknown, Certainty.Inferred), (edge.Strength, Assert.Single(edge.Evidence).How));
-        Assert.Equal("NetworkPolicy p lets web call orders; nothing shows that it must", Assert.Single(edge.Unknowns).Reason);
+        Assert.Equal(
+            "NetworkPolicy p lets web call orders, which does not prove a dependency",
+            Assert.Single(edge.Unknowns).Reason
+        );
     }
 
     [Fact]

@@ -149,7 +149,7 @@ internal static class Sample
                         "Orders",
                         new LoadQuality
                         {
-                            LoaderReason = "the SDK does not evaluate the project",
+                            LoaderReason = "the SDK cannot evaluate the project",
                             Files = 12,
                             Candidates = 6,
                             Bound = 4,

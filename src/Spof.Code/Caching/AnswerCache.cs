@@ -13,7 +13,7 @@ namespace Spof.Code.Caching;
 public sealed class AnswerCache(CodeReaderOptions options, string question)
 {
     private readonly string _folder = options.CacheFolder
-        ?? throw new ArgumentException("There is no folder to keep anything in.", nameof(options));
+        ?? throw new ArgumentException("No cache folder is available.", nameof(options));
     private string? _key;
 
     /// <summary>The answer to this question when it was last asked; null where something has changed since, or nothing can be told.</summary>

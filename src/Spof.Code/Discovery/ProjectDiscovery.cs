@@ -38,7 +38,7 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
             _gaps.Add(
                 new Gap(
                     new SourcePosition(Path.GetFileName(target), 1),
-                    "The path lies outside the scanned root; not read.",
+                    "The path is outside the scanned root; not read.",
                     GapKind.Error
                 )
             );
@@ -112,7 +112,7 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
     {
         if (!root.Contains(project))
         {
-            _gaps.Add(new Gap(listedAt, $"Project '{Path.GetFileName(project)}' lies outside the scanned root; not read."));
+            _gaps.Add(new Gap(listedAt, $"Project '{Path.GetFileName(project)}' is outside the scanned root; not read."));
         }
         else if (IsProject(project))
         {

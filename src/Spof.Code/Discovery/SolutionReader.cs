@@ -49,7 +49,7 @@ internal static class SolutionReader
             }
 
             var serializer = SolutionSerializers.GetSerializerByMoniker(path)
-                ?? throw new InvalidDataException("it is no known kind of solution");
+                ?? throw new InvalidDataException("its format is not supported");
             RegularFile.Require(path);
             var solution = await serializer.OpenAsync(path, cancellationToken);
             return (path, [.. solution.SolutionProjects.Select(p => ScanRoot.Combine(Path.GetDirectoryName(path)!, p.FilePath))]);
@@ -94,7 +94,7 @@ internal static class SolutionReader
             || projects.ValueKind != JsonValueKind.Array
         )
         {
-            throw new InvalidDataException("it names no solution or no projects");
+            throw new InvalidDataException("it lists no solution or no projects");
         }
 
         var solution = ScanRoot.Combine(Path.GetDirectoryName(path)!, target.GetString()!);

@@ -55,7 +55,7 @@ internal static class ProgramEntries
                 [
                     new(
                         EvidenceMap.ToEvidence(page.At).At,
-                        "Not all subscriptions at '/dapr/subscribe' could be read: which routes take messages is not known."
+                        "Some subscriptions at '/dapr/subscribe' could not be read, so it is unknown which routes receive messages."
                     ),
                 ]
                 : [];
@@ -117,7 +117,7 @@ internal static class ProgramEntries
             hops.At(fact.Entry.At),
             [
                 .. fact.IsCutOff
-                    ? [new Unknown("needs", "the program has more code than is followed from its entries")]
+                    ? [new Unknown("needs", "the program's call graph exceeds the analysis limit")]
                     : Array.Empty<Unknown>(),
                 .. fact.Entry.Unread is { } reason
                     ? [new Unknown("needs", reason, hops.At(fact.Entry.At).At)]

@@ -35,13 +35,13 @@ internal static class BinaryLog
         catch (Exception e)
             when (e is IOException or NotSupportedException or InvalidDataException or FormatException or ArgumentException)
         {
-            throw new InvalidDataException("the file is no binary log that can be read", e);
+            throw new InvalidDataException("the file is not a readable binary log", e);
         }
 
         return invocations.Count > 0
             ? invocations
             : throw new InvalidDataException(
-                "the binary log holds no call of the C# compiler; write it with a full build (-bl --no-incremental)"
+                "the binary log contains no C# compiler call; create it with a full build (-bl --no-incremental)"
             );
     }
 

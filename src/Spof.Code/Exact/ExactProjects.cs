@@ -44,9 +44,9 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
             .ToDictionary(p => p.Path, p => p.ChosenFramework!, ScanRoot.PathComparer);
         var invocations = BinaryLog.Read(path, frameworks, cancellationToken);
         return invocations.Keys.Any(projects.ContainsKey)
-            ? Apply(invocations, "binlog", GapKind.Note, _ => "the log does not tell how the project is compiled")
+            ? Apply(invocations, "binlog", GapKind.Note, _ => "the log contains no compiler call for the project")
             : throw new InvalidDataException(
-                "the binary log tells of none of the scanned projects; it must come from a build of this folder"
+                "the binary log contains none of the scanned projects; create it from a build of this folder"
             );
     }
 
@@ -56,12 +56,12 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
         {
             return FromSource(
                 root.FileAbove("global.json", root.Folder) ?? root.Folder,
-                "the .NET SDK that is asked for is not installed"
+                "the required .NET SDK is not installed"
             );
         }
 
         return Apply(result.Invocations, "exact", GapKind.Error, path =>
-            $"the SDK does not evaluate the project{(result.Failures.TryGetValue(path, out var codes) ? $" ({codes[0]})" : "")}"
+            $"the SDK cannot evaluate the project{(result.Failures.TryGetValue(path, out var codes) ? $" ({codes[0]})" : "")}"
         );
     }
 

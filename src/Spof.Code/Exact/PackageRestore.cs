@@ -86,7 +86,7 @@ internal static class PackageRestore
             [
                 new Gap(
                     root.At(root.FileAbove("global.json", root.Folder) ?? root.Folder),
-                    Option + "the .NET SDK that is asked for is not installed; nothing is restored.",
+                    Option + "the required .NET SDK is not installed; nothing is restored.",
                     GapKind.Error
                 ),
             ];
@@ -99,7 +99,7 @@ internal static class PackageRestore
                 .Where(p => errors.ContainsKey(p.Path))
                 .Select(p => new Gap(
                     root.At(p.Path),
-                    $"{Option}packages of the project are not restored ({string.Join(", ", errors[p.Path])}); those that are here are used.",
+                    $"{Option}restore failed for this project ({string.Join(", ", errors[p.Path])}); only local packages are used.",
                     GapKind.Error
                 )),
         ];
@@ -108,7 +108,7 @@ internal static class PackageRestore
             [
                 new Gap(
                     root.At(projects[0].Path),
-                    $"{Option}the SDK ended with exit code {output.ExitCode}; packages that are here are used.",
+                    $"{Option}the SDK exited with code {output.ExitCode}; only local packages are used.",
                     GapKind.Error
                 ),
             ]

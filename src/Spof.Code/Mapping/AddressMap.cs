@@ -22,7 +22,8 @@ internal static class AddressMap
             Key = fact.Key,
             Endpoints = endpoints,
             Otherwise = fact.Otherwise is { } other ? ToCodeAddress(other, provider) : null,
-            UnknownReason = fact.UnknownReason ?? (fact.Key is null && endpoints.IsEmpty ? "the code names no host" : null),
+            UnknownReason = fact.UnknownReason
+                ?? (fact.Key is null && endpoints.IsEmpty ? "the code contains no host name" : null),
             Evidence = EvidenceMap.ToEvidence([fact.Location, .. fact.Path]),
         };
     }

@@ -36,7 +36,7 @@ internal static class AlternativeMap
                 [
                     new Unknown(
                         Unknown.Strength,
-                        $"'{dependency.Name}' is only called where something else has failed, and the code does not show what",
+                        $"'{dependency.Name}' is called only after another call fails, and the code does not show which one",
                         EvidenceMap.ToEvidence(deciding[0].Location)?.At
                     ),
                 ],

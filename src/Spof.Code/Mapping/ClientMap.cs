@@ -42,7 +42,7 @@ internal static class ClientMap
         {
             var doubt =
                 calls.Length == 0 && others.Count > 0
-                    ? $"every call of '{client.Name}' that was read names another host in full"
+                    ? $"every analyzed call of '{client.Name}' uses an absolute URL with another host"
                     : null;
             yield return Dependency(client, id, own, calls, kind, Naming(calls, !client.IsAddressed), doubt);
         }
@@ -147,17 +147,17 @@ internal static class ClientMap
 
     /// <summary>Why it is not known whether the caller fails; null where the code only shows no call, as of a generated client.</summary>
     private static string? ReasonOf(ClientFact client, IReadOnlyList<CallSite> calls) =>
-        client.Use != ClientUse.Used ? $"'{client.Name}' is registered but nothing in the code that was read uses it"
+        client.Use != ClientUse.Used ? $"'{client.Name}' is registered, but the analyzed code never uses it"
         : calls.FirstOrDefault(c => c.UnusedType is not null && c.Outcome != CallOutcome.Substitutes) is { UnusedType: { } type }
         && !calls.Any(c => c.Fails)
-            ? $"nothing in the code that was read uses '{type}'"
+            ? $"the analyzed code never uses '{type}'"
         : client.IsMatchedByName && calls.Count > 0 && calls.All(c => c.Outcome == CallOutcome.Unknown)
-            ? $"the calls of '{client.Name}' are told by their names only, which do not show whether its caller fails"
+            ? $"the calls of '{client.Name}' are matched by name only, so it is unknown whether the caller fails"
         : calls.Count > 0 && !calls.Any(c => c.Fails)
-            ? $"a handler goes on when '{client.Name}' fails, and the code after it does not show whether its caller fails"
+            ? $"a handler catches failures of '{client.Name}', and the code after it does not show whether the caller fails"
         : calls.Count > 0 && client.Routes is { UnknownReason: { } reason }
-            ? $"a hedging handler sends the calls of '{client.Name}' elsewhere, and {reason}"
-        : calls.Count > 0 ? $"a fallback stands around '{client.Name}', and the calls do not show whether it answers by itself"
+            ? $"a hedging handler sends the calls of '{client.Name}' to other hosts, and {reason}"
+        : calls.Count > 0 ? $"'{client.Name}' has a fallback, but the code does not show whether the fallback works without it"
         : null;
 
     /// <summary>What names the host comes first: the registration or construction, or the calls where only they do.</summary>

@@ -71,6 +71,6 @@ internal static class ConnectionMap
     /// <summary>Why it is open whether anything needs the connection; null where something does, as far as the code shows.</summary>
     private static string? DoubtOf(ConnectionFact connection) =>
         connection.Use == ClientUse.Used ? connection.Library?.Doubt
-        : connection.UnusedType is { } type ? $"nothing in the code that was read uses '{type}'"
-        : $"'{connection.Name}' is set up but nothing in the code that was read uses it";
+        : connection.UnusedType is { } type ? $"the analyzed code never uses '{type}'"
+        : $"'{connection.Name}' is configured, but the analyzed code never uses it";
 }

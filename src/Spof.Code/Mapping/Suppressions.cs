@@ -42,7 +42,7 @@ internal static class Suppressions
                 "accepted-in-code",
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"What code rules would say is taken as accepted where the code suppresses it, or an .editorconfig file or NoWarn switches it off: {string.Join(", ", counts)}."
+                    $"Findings of code rules count as accepted if they are suppressed in code, in an .editorconfig file or by NoWarn: {string.Join(", ", counts)}."
                 )
             );
     }

@@ -23,7 +23,7 @@ internal sealed class ItemText(ScanRoot root, ProjectEvaluation evaluation, ICol
         {
             Report(
                 item,
-                $"{item.Element.Name.LocalName} {attribute} '{ProjectEvaluation.Shortened(written)}' is not understood."
+                $"{item.Element.Name.LocalName} {attribute} '{ProjectEvaluation.Shortened(written)}' cannot be evaluated."
             );
             yield break;
         }
@@ -33,7 +33,7 @@ internal sealed class ItemText(ScanRoot root, ProjectEvaluation evaluation, ICol
             if (_entries == MaxEntries)
             {
                 _entries++;
-                Report(item, $"The project has more than {MaxEntries} entries of items; the rest is not read.");
+                Report(item, $"The project has more than {MaxEntries} item entries; the rest are not read.");
             }
 
             if (_entries > MaxEntries)

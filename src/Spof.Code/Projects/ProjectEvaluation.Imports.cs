@@ -49,7 +49,7 @@ internal sealed partial class ProjectEvaluation
         var path = Expansion.Expand(written);
         if (holds is null || !path.IsUnderstood || path.Text.AsSpan().IndexOfAny('*', '?') >= 0)
         {
-            Report(import, file, $"Import '{Shortened(written)}' is not understood and not read.");
+            Report(import, file, $"Import '{Shortened(written)}' cannot be evaluated and is not read.");
             return;
         }
 
@@ -66,7 +66,7 @@ internal sealed partial class ProjectEvaluation
     {
         if (!_root.Contains(path))
         {
-            Report(import, file, $"Import of '{Path.GetFileName(path)}' leaves the scanned root; not followed.");
+            Report(import, file, $"Import of '{Path.GetFileName(path)}' is outside the scanned root; not followed.");
             return;
         }
 

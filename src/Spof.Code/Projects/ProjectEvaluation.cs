@@ -183,7 +183,7 @@ internal sealed partial class ProjectEvaluation
                     Report(
                         element,
                         _project,
-                        $"SDK '{Shortened(plain)}' is not one of .NET; what it adds to the project is not read."
+                        $"SDK '{Shortened(plain)}' is not a .NET SDK; its additions to the project are not read."
                     );
                 }
             }
@@ -250,7 +250,7 @@ internal sealed partial class ProjectEvaluation
             {
                 if (DecidingProperties.Contains(name))
                 {
-                    Report(property, file, $"Condition of property '{name}' is not understood; the property is left as it was.");
+                    Report(property, file, $"Condition of property '{name}' cannot be evaluated; the property is unchanged.");
                 }
 
                 continue;
@@ -259,7 +259,7 @@ internal sealed partial class ProjectEvaluation
             var value = Expansion.Expand(property.Value.Trim());
             if (!value.IsUnderstood && DecidingProperties.Contains(name))
             {
-                Report(property, file, $"Property '{name}' uses '{Shortened(value.NotUnderstood!)}', which is not understood.");
+                Report(property, file, $"Property '{name}' uses '{Shortened(value.NotUnderstood!)}', which cannot be evaluated.");
             }
 
             Properties.Set(name, value);
@@ -316,7 +316,7 @@ internal sealed partial class ProjectEvaluation
         var holds = IsTrue(element.AttributeText("Condition"));
         if (holds is null)
         {
-            Report(element, file, $"Condition of '{element.Name.LocalName}' is not understood; its content is not read.");
+            Report(element, file, $"Condition of '{element.Name.LocalName}' cannot be evaluated; its content is not read.");
         }
 
         return holds;

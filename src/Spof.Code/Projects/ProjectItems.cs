@@ -91,7 +91,7 @@ internal sealed class ProjectItems
         {
             _text.Report(
                 _unversioned[package.Id],
-                $"Package '{package.Id}' has no version: versions are managed centrally, and no PackageVersion names it."
+                $"Package '{package.Id}' has no version: versions are managed centrally, and it has no PackageVersion item."
             );
         }
     }
@@ -131,7 +131,7 @@ internal sealed class ProjectItems
             var isSource = kind == "COMPILE";
             _text.Report(
                 item,
-                $"Condition of '{item.Element.Name.LocalName}' is not understood; the item is {(isSource ? "left out" : "taken")}."
+                $"Condition of '{item.Element.Name.LocalName}' cannot be evaluated; the item is {(isSource ? "excluded" : "included")}."
             );
             if (isSource)
             {
@@ -242,7 +242,7 @@ internal sealed class ProjectItems
             }
             else if (!_root.Contains(path))
             {
-                _text.Report(item, $"Referenced project '{Path.GetFileName(path)}' lies outside the scanned root; not followed.");
+                _text.Report(item, $"Referenced project '{Path.GetFileName(path)}' is outside the scanned root; not followed.");
             }
             else if (!path.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase))
             {

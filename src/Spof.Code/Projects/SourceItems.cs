@@ -80,7 +80,7 @@ internal sealed class SourceItems(
             {
                 text.Report(
                     item,
-                    $"Compile item '{Path.GetFileName(ScanRoot.Native(include))}' leaves the scanned root; not followed."
+                    $"Compile item '{Path.GetFileName(ScanRoot.Native(include))}' is outside the scanned root; not followed."
                 );
             }
             else if (pattern.IsLiteral)

@@ -140,7 +140,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
             gaps.Add(
                 new Gap(
                     root.At(project.Path),
-                    $"Packages not found, calls into them are told by their names at most: {string.Join(", ", unknown)}."
+                    $"Packages not found, so calls into them can only be matched by name: {string.Join(", ", unknown)}."
                 )
                 {
                     Subject = GapSubject.Packages,
@@ -161,7 +161,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
             gaps.Add(
                 new Gap(
                     root.At(project.Path),
-                    $"No file that was read gives a version to {string.Join(", ", unstated)}; any version is taken.",
+                    $"No scanned file specifies a version for {string.Join(", ", unstated)}; any version is accepted.",
                     GapKind.Note
                 )
             );

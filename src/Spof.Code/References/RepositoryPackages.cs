@@ -44,7 +44,7 @@ internal static class RepositoryPackages
     {
         var note = new Gap(
             root.At(project.Path),
-            $"Package '{package.Id}' is in no local package folder; the project that builds it, '{root.Relative(source.Path)}', is read in its place, whatever its version.",
+            $"Package '{package.Id}' is not in a local package folder. Its project '{root.Relative(source.Path)}' is read instead, regardless of the version.",
             GapKind.Note
         );
         return project with

@@ -26,7 +26,7 @@ internal sealed record CatalogueFile(string Path, SourceText? Text, ImmutableArr
                         .FromText(text)
                         .Problems.Select(p => new Gap(
                             root.At(path, p.At.Line, p.At.Column),
-                            $"Not a valid catalogue{from}: {p.Reason}.",
+                            $"Not a valid catalog{from}: {p.Reason}.",
                             GapKind.Error
                         )),
                 ]

@@ -44,7 +44,7 @@ internal static class ConfigurationFiles
 
             if (!root.Contains(path))
             {
-                gaps.Add(new Gap(root.At(path), "The file is a link that leaves the scanned root; not followed."));
+                gaps.Add(new Gap(root.At(path), "The file is a link to a path outside the scanned root; not followed."));
                 continue;
             }
 

@@ -38,7 +38,7 @@ internal static class OtherFrameworkCode
         {
             yield return new Gap(
                 root.At(project.Path),
-                $"Read for {project.ChosenFramework}; code for {string.Join(", ", monikers)} alone is not read: {Some(places)}.",
+                $"Analyzed for {project.ChosenFramework}; code only for {string.Join(", ", monikers)} is not read: {Some(places)}.",
                 GapKind.Note
             );
         }
@@ -51,7 +51,7 @@ internal static class OtherFrameworkCode
                 .Select(o => o.Moniker);
             yield return new Gap(
                 root.At(project.Path),
-                $"Read for {project.ChosenFramework}; files for {string.Join(", ", frameworks)} alone are not read: {Some([.. files.Select(root.Relative)])}.",
+                $"Analyzed for {project.ChosenFramework}; files only for {string.Join(", ", frameworks)} are not read: {Some([.. files.Select(root.Relative)])}.",
                 GapKind.Note
             );
         }

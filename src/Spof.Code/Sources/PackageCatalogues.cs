@@ -39,13 +39,17 @@ internal sealed class PackageCatalogues(ScanRoot root)
                     .Select(path =>
                         inside.Contains(path)
                             ? CatalogueFile.Read(path, root, package.Id)
-                            : Unread(path, package, "is a link that leaves the package; not followed")
+                            : Unread(path, package, "is a link to a path outside the package; not followed")
                     ),
                 .. paths
                     .Skip(MaxFiles)
                     .Take(1)
                     .Select(path =>
-                        Unread(path, package, $"and those after it are not read: a package may hold {MaxFiles} catalogues")
+                        Unread(
+                            path,
+                            package,
+                            $"and the files after it are not read: a package can contain at most {MaxFiles} catalogs"
+                        )
                     ),
             ];
         }

@@ -70,7 +70,7 @@ internal sealed class ProjectOrder
                 _gaps.Add(
                     new Gap(
                         _root.At(project.Path),
-                        $"The reference to '{_root.Relative(reference.Path)}' closes a cycle; it is left out.",
+                        $"The reference to '{_root.Relative(reference.Path)}' is circular and is ignored.",
                         GapKind.Error
                     )
                 );

@@ -38,7 +38,7 @@ internal sealed class RazorFiles(ScanRoot root, ProjectFile project, CSharpParse
             gaps.Add(
                 new Gap(
                     root.At(project.Path),
-                    $"{parts.Count} Razor {(parts.Count == 1 ? "file is" : "files are")} not read wholly ({names}): statements in the markup, and blocks of code mixed with markup."
+                    $"{parts.Count} Razor {(parts.Count == 1 ? "file is" : "files are")} only partly read ({names}): statements in markup and code blocks mixed with markup are skipped."
                 )
             );
         }
@@ -64,7 +64,7 @@ internal sealed class RazorFiles(ScanRoot root, ProjectFile project, CSharpParse
     {
         if (!root.Contains(path))
         {
-            gaps.Add(new Gap(root.At(path), "The file is a link that leaves the scanned root; not followed."));
+            gaps.Add(new Gap(root.At(path), "The file is a link to a path outside the scanned root; not followed."));
             return null;
         }
 

@@ -119,7 +119,7 @@ internal sealed class SourceSet(ScanRoot root)
             return new ParsedSource(
                 null,
                 false,
-                new Gap(root.At(path), "The file is a link that leaves the scanned root; not followed.")
+                new Gap(root.At(path), "The file is a link to a path outside the scanned root; not followed.")
             );
         }
 
@@ -172,7 +172,7 @@ internal sealed class SourceSet(ScanRoot root)
 
         return new Gap(
             At(tree.FilePath, error.Location.GetLineSpan().StartLinePosition),
-            $"Not valid C# ({error.Id}: {error.GetMessage(CultureInfo.InvariantCulture).TrimEnd('.')}); what stands near it may be missed.",
+            $"Not valid C# ({error.Id}: {error.GetMessage(CultureInfo.InvariantCulture).TrimEnd('.')}); nearby code may be missed.",
             GapKind.Error
         );
     }

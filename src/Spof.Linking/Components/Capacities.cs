@@ -28,7 +28,7 @@ internal static class Capacities
             ?? (
                 measured.Length == 0 ? $"the autoscaler measures container '{scaling.Container}', which does not exist"
                 : without is not null
-                    ? $"container '{without.Name}' declares no CPU request, and without one the autoscaler cannot tell how full it is"
+                    ? $"container '{without.Name}' has no CPU request, so the autoscaler cannot calculate its utilization"
                 : null
             );
         if (reason is not null)

@@ -90,7 +90,7 @@ internal static class Clusters
                     [
                         new Unknown(
                             "failover",
-                            "nothing says how another member takes over",
+                            "the manifests do not show how the cluster fails over",
                             replication.Evidence.FirstOrDefault()?.At
                         ),
                     ],

@@ -171,7 +171,7 @@ internal static class ComponentFactory
         };
 
     private static Unknown NoReplication(Count instances, SourcePosition at) =>
-        new("replication", $"instances: {instances}, and nothing in the manifest says that they replicate", at);
+        new("replication", $"instances: {instances}, but the manifest does not configure replication", at);
 
     private static (ComponentKind Kind, string? Technology) KindOf(WorkloadDeclaration workload, bool hasProject)
     {
@@ -256,6 +256,6 @@ internal static class ComponentFactory
 
     private static Count RequiredOf(Count instances, ReplicationStyle style) =>
         instances.Min is { } n ? Count.Exactly(Needed(n, style))
-        : style is ReplicationStyle.Quorum or ReplicationStyle.Sharded ? Count.Unknown("the number of members is not known")
+        : style is ReplicationStyle.Quorum or ReplicationStyle.Sharded ? Count.Unknown("the number of members is unknown")
         : Count.Exactly(1);
 }

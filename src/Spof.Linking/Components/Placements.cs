@@ -86,7 +86,7 @@ internal static class Placements
                     least,
                     mostTogether,
                     rule is null
-                        ? $"nothing keeps the instances from sharing one {kind.ToString().ToLowerInvariant()}"
+                        ? $"no placement rule prevents the instances from sharing one {kind.ToString().ToLowerInvariant()}"
                         : $"the rule allows up to {mostTogether} instances in one {kind.ToString().ToLowerInvariant()}"
                 );
         return new Placement

@@ -28,7 +28,7 @@ internal static class SharedHosts
             if (together is not null)
             {
                 var reason =
-                    $"nothing keeps {string.Join(" and ", together.Take(3).Select(w => $"'{w.Name}'"))} from sharing one host";
+                    $"no placement rule prevents {string.Join(" and ", together.Take(3).Select(w => $"'{w.Name}'"))} from sharing one host";
                 graph.Replace(
                     graph.Find(need.From)! with
                     {

@@ -58,14 +58,14 @@ public static class ConfiguredPrograms
             {
                 When = null,
                 Level = Weaker(need.Level, NeedLevel.Soft),
-                Reason = $"the setting '{when.Key}' chooses otherwise",
+                Reason = $"the setting '{when.Key}' selects another branch",
             },
             _ => need with
             {
                 When = null,
                 Level = Weaker(need.Level, NeedLevel.Unknown),
                 Reason =
-                    $"the setting '{when.Key}' decides, and "
+                    $"it depends on the setting '{when.Key}', and "
                     + (
                         setting is null or { Plain.Length: 0 }
                             ? "no file or variable sets it"

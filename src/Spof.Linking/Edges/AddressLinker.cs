@@ -196,12 +196,12 @@ internal sealed class AddressLinker(
         var host = HostClassifier.Classify(endpoint.Host, HostContext.Empty).Class;
         var reason = host switch
         {
-            HostClass.Loopback => "it points to the machine itself, and nothing in this target overrides it",
-            HostClass.Placeholder => "it is a placeholder, and nothing in this target fills it",
+            HostClass.Loopback => "it points to localhost, and this target does not override it",
+            HostClass.Placeholder => "it is a placeholder, and this target does not replace it",
             HostClass.BindAny or HostClass.Multicast or HostClass.None => null,
             HostClass.Documentation => "it is a name reserved for documentation",
-            HostClass.LinkLocal => "it is an address of the platform",
-            _ => "nothing in this target answers to the name",
+            HostClass.LinkLocal => "it is a platform address",
+            _ => "no component of this target has this host name",
         };
         if (reason is null)
         {

@@ -65,7 +65,7 @@ internal static class AlternativeEdges
                 var missing = path.FirstOrDefault(p => p.Edge is null)?.Code.Name ?? last.Code.AlternativeTo[0];
                 unknown ??= new Unknown(
                     Unknown.Strength,
-                    $"'{last.Code.Name}' stands in for '{missing}', and nothing shows where that is",
+                    $"'{last.Code.Name}' is the fallback for '{missing}', whose address is unresolved",
                     last.Edge!.Evidence.FirstOrDefault()?.At
                 );
                 continue;

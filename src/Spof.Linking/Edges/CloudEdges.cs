@@ -21,7 +21,11 @@ internal static class CloudEdges
                     Strength = Strength.Hard,
                     Evidence = [workload.At with { How = Certainty.Inferred }],
                 };
-                var doubt = new Unknown(Unknown.Strength, "nothing shows in which of the clusters it runs", workload.At.At);
+                var doubt = new Unknown(
+                    Unknown.Strength,
+                    "the scanned files do not show which cluster it runs in",
+                    workload.At.At
+                );
                 List<Dependency> needs = workload is { Cloud: null, RunsOn.Length: > 1 }
                     ?
                     [

@@ -128,7 +128,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             chain = code.Add(
                 store.At with
                 {
-                    Text = $"'{store.Name}' is taken for its {store.Technology}",
+                    Text = $"'{store.Name}' is assumed to be its {store.Technology}",
                     How = Certainty.Inferred,
                 }
             );
@@ -284,7 +284,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         var address = dependency.Address;
         var reason = setting?.UnknownReason
             ?? (address.Key is { } key && setting is null ? $"no file or variable of this target sets '{key}'" : null)
-            ?? (setting is not null ? $"the value of '{setting.Key}' names no host" : null)
+            ?? (setting is not null ? $"the value of '{setting.Key}' contains no host name" : null)
             ?? address.UnknownReason
             ?? "the code does not show the address";
         graph.CountEndpoint(resolved: false);

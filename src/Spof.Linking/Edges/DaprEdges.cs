@@ -10,8 +10,8 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     private static readonly Resilience BuiltIn = new() { HasRetry = true, HasCircuitBreaker = false };
 
     private static readonly Remedy OutOfScope = new(
-        "Keep its component of Dapr out of the start: give it 'scopes' that name only the apps that use it, or 'ignoreErrors'.",
-        "A sidecar that has ignored the error goes on without the component."
+        "Remove the Dapr component from startup: limit its 'scopes' to the apps that use it, or set 'ignoreErrors'.",
+        "With 'ignoreErrors', the sidecar starts without the component."
     );
 
     private readonly WorkloadDeclaration? _own = graph.DaprApps.FirstOrDefault(app => graph.Find(app.Id)!.Id == from);
@@ -77,7 +77,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
                 AddActor(call with { Resilience = PolicyOf("actors", name) ?? BuiltIn }, name);
                 break;
             case Technology.DaprActorState or Technology.DaprWorkflow:
-                AddComponent(call, Components.FirstOrDefault(c => c.KeepsActorState), "keeps the state of actors");
+                AddComponent(call, Components.FirstOrDefault(c => c.KeepsActorState), "stores actor state");
                 AddControlPlane(
                     call,
                     call.Technology == Technology.DaprWorkflow
@@ -98,7 +98,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
             case Technology.Dapr + "secretstores" when name == "kubernetes":
                 break;
             default:
-                AddComponent(call, Components.FirstOrDefault(c => c.Name == name), $"is called '{name}'");
+                AddComponent(call, Components.FirstOrDefault(c => c.Name == name), $"is named '{name}'");
                 break;
         }
     }
@@ -123,7 +123,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
             );
             var doubt = new Unknown(
                 Unknown.Strength,
-                $"no code of '{_own.Name}' was read, so nothing shows whether it uses the component '{component.Name}'",
+                $"the code of '{_own.Name}' was not read, so it is unknown whether it uses the component '{component.Name}'",
                 component.At.At
             );
             AddComponent(
@@ -206,7 +206,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         AddControlPlane(call, DaprSidecar.Placement);
         if (hosts.Contains(_own!))
         {
-            AddComponent(call, Components.FirstOrDefault(c => c.KeepsActorState), "keeps the state of actors");
+            AddComponent(call, Components.FirstOrDefault(c => c.KeepsActorState), "stores actor state");
         }
         else if (hosts.Count > 0)
         {
@@ -216,7 +216,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         {
             AddAddress(
                 call,
-                SettingFactory.Missing(call.Name, "no program with a sidecar is seen to register this type of actor", [])
+                SettingFactory.Missing(call.Name, "no registration of this actor type was found in a program with a sidecar", [])
             );
         }
     }
@@ -234,7 +234,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
                         new(name),
                         ComponentKind.Coordination,
                         technology,
-                        "no scanned file installs the control plane of Dapr",
+                        "no scanned file installs the Dapr control plane",
                         _own!.Dapr!.At
                     )
                 );
@@ -252,8 +252,8 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
                 call,
                 SettingFactory.Missing(
                     call.Name,
-                    _own is null ? "no scanned file gives the program a sidecar of Dapr"
-                        : wanted is null ? "the code does not show which component or app it asks for"
+                    _own is null ? "no scanned file adds a Dapr sidecar to the program"
+                        : wanted is null ? "the code does not show which component or app it calls"
                         : $"no component in the scope of '{_own.Dapr!.AppId}' {wanted}",
                     []
                 )
@@ -278,14 +278,14 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         )
         {
             var problem =
-                $"uses the component '{component.Name}', which keeps everything with one sidecar: no other instance sees it, and it goes with the instance";
+                $"uses the component '{component.Name}', which stores its data in one sidecar. The data is not shared and is lost with the instance";
             graph.Replace(
                 program with
                 {
                     Checks = program.Checks.Add(
                         new("dapr.in-memory " + component.Name, "SPOF6013", problem, component.At)
                         {
-                            Fix = "Give the component a type with a server, such as Redis or PostgreSQL.",
+                            Fix = "Use a component type that is backed by a server, such as Redis or PostgreSQL.",
                         }
                     ),
                 }

@@ -11,8 +11,8 @@ namespace Spof.Linking;
 internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<string, string> clusterByMember)
 {
     private static readonly Remedy TopicFix = new(
-        "Give it a replication factor of 3 and 'min.insync.replicas' of 2.",
-        "The partitions of a topic that exists have to be reassigned for that."
+        "Set the replication factor to 3 and 'min.insync.replicas' to 2.",
+        "For an existing topic, you must reassign the partitions."
     );
 
     /// <param name="singleCopies">What code rules found to be made with one copy, by the component whose code makes it.</param>
@@ -86,7 +86,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         var weakness = ClassicQueue(broker);
         var doubt = new Unknown(
             Unknown.Strength,
-            "neither the code nor the broker's configuration says of which type its queues are",
+            "neither the code nor the broker's configuration shows the queue type",
             broker.Evidence[0].At
         );
         foreach (var edge in clients)
@@ -111,7 +111,11 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
             )
         )
         {
-            var doubt = new Unknown(Unknown.Strength, $"nothing shows who uses the queue '{queue.Name}'", queue.At.At);
+            var doubt = new Unknown(
+                Unknown.Strength,
+                $"no producer or consumer of the queue '{queue.Name}' was found",
+                queue.At.At
+            );
             graph.AddDependency(
                 edge with
                 {
@@ -127,10 +131,10 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
     private static Weakness ClassicQueue(Component broker) =>
         new(
             WeaknessKind.TooFewCopies,
-            $"A classic queue lives on one of the nodes of '{broker.Name}'.",
+            $"A classic queue is stored on only one node of '{broker.Name}'.",
             new(
                 "Declare the queues as quorum queues, or set 'default_queue_type = quorum' for the broker.",
-                "The type of a queue that exists cannot be changed in place."
+                "You cannot change the type of an existing queue in place."
             )
         );
 
@@ -176,8 +180,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
             && (copies is null || (copies.Name is null && (!isQueue || made.Properties.ContainsKey("queueType"))))
         )
         {
-            var reason =
-                $"It is a {(isQueue ? "classic queue" : "topic or stream of a single copy")} that lives on one of the nodes of '{broker.Name}'.";
+            var reason = $"This {(isQueue ? "classic queue" : "topic or stream")} is stored on only one node of '{broker.Name}'.";
             return (
                 new(name, 1, null, made.Evidence[0] with { How = isQueue ? Certainty.Inferred : Certainty.Declared }),
                 new(WeaknessKind.TooFewCopies, reason, new(made.Fix))
@@ -204,8 +207,8 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
                 : new(
                     WeaknessKind.TooFewCopies,
                     count == 1
-                        ? $"Each partition of the topic lives on one of the nodes of '{broker.Name}'."
-                        : $"The topic takes messages only while all of its {count} copies are in sync.",
+                        ? $"Each partition of the topic is stored on only one node of '{broker.Name}'."
+                        : $"The topic accepts messages only while all {count} replicas are in sync.",
                     TopicFix
                 )
         );

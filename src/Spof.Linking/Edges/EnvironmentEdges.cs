@@ -146,13 +146,13 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         }
 
         var doubt = code.Understood is { } project
-            ? $"nothing that '{project}' is known to call uses '{variable.Key}'"
+            ? $"no known call of '{project}' uses '{variable.Key}'"
             : Doubt(variable, linked);
         doubt ??=
             code.HasAllAddresses
             && !variable.Key.StartsWith("services__", StringComparison.OrdinalIgnoreCase)
             && linked.Targets.All(id => !graph.Find(id)!.Projects.IsEmpty)
-                ? $"no client in the code of '{component.Name}' lacks an address, so that '{variable.Key}' may only serve for links"
+                ? $"all clients in '{component.Name}' have an address, so '{variable.Key}' may be used only for links"
                 : null;
         var isUnread =
             !isObserving
@@ -161,7 +161,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
             && component.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer)
             && !LeadsToStore(endpoints, linked);
         doubt ??= isUnread
-            ? $"no code of '{component.Name}' was read, so nothing shows whether it goes on without what '{variable.Key}' names"
+            ? $"the code of '{component.Name}' was not read, so it is unknown whether it requires the host in '{variable.Key}'"
             : null;
         var strength =
             isObserving ? Strength.Soft
@@ -199,11 +199,11 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         if (linked.Targets.All(IsPlainPublicName))
         {
             // It may be the system's own public address.
-            return $"nothing shows what reads '{variable.Key}'";
+            return $"no code that reads '{variable.Key}' was found";
         }
 
         return _takers.GetValueOrDefault(variable.Evidence[^1].At) is > 1 and var takers && variable.IsFromList
-            ? $"{takers} workloads take over the list that holds '{variable.Key}'; nothing shows which of them read it"
+            ? $"{takers} workloads import the list that contains '{variable.Key}', and it is unknown which of them read it"
             : null;
     }
 

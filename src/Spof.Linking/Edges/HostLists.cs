@@ -10,11 +10,8 @@ internal static class HostLists
 {
     private static readonly Weakness InTurn = new(
         WeaknessKind.NoFailover,
-        "Service discovery takes its endpoints in turn, and nothing repeats a call that went to one that is gone.",
-        new(
-            "Add a handler that retries before 'AddServiceDiscovery'.",
-            "Switch its retries off for methods that must not run twice."
-        )
+        "Service discovery uses round-robin, and a call to a failed endpoint is not retried.",
+        new("Add a retry handler before 'AddServiceDiscovery'.", "Disable retries for methods that are not idempotent.")
     );
 
     /// <summary>Run with Microsoft.Extensions.ServiceDiscovery 11.0.1: with one of two endpoints dead every second call fails, and under a retry budget every second one of a busy client.</summary>
@@ -47,7 +44,7 @@ internal static class HostLists
         {
             var busy = new Unknown(
                 Unknown.Strength,
-                "only a retry turns to another endpoint, and the retry budget of a busy client is soon used up",
+                "only a retry selects another endpoint, and a busy client quickly exhausts its retry budget",
                 budgeted.Evidence.FirstOrDefault()?.At
             );
             return budgeted.Targets.Select(t =>
@@ -73,7 +70,7 @@ internal static class HostLists
         var first = linked.Setting?.Options.Contains("loadBalance=failover") == true ? targets[..1] : targets;
         var doubt = new Unknown(
             Unknown.Strength,
-            $"the client asks the next host only where this one refuses; where it is off or silent, connecting fails after {driver.Connect?.Seconds} s (seen with {driver.Seen})",
+            $"the client tries the next host only if this one refuses the connection; if the host is off or does not respond, connecting fails after {driver.Connect?.Seconds} s (measured with {driver.Seen})",
             edge.Evidence.FirstOrDefault()?.At
         );
         return first.Select(t => edge with { Targets = [t], Strength = Strength.Unknown, Unknowns = [doubt] });

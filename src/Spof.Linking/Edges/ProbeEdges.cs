@@ -4,13 +4,13 @@ namespace Spof.Linking;
 internal static class ProbeEdges
 {
     private static readonly Remedy LivenessFix = new(
-        "Let the liveness probe ask a page without checks of other systems (in 'MapHealthChecks': 'Predicate = _ => false').",
-        "A restart mends nothing but the process itself."
+        "Point the liveness probe at an endpoint that does not check other systems (in 'MapHealthChecks': 'Predicate = _ => false').",
+        "A restart fixes only problems in the process itself."
     );
 
     private static readonly Remedy ReadinessFix = new(
-        "Leave that check out of the readiness page, or give it 'failureStatus: HealthStatus.Degraded'.",
-        "Requests that need it then reach the instances and have to fail fast."
+        "Remove that check from the readiness endpoint, or set 'failureStatus: HealthStatus.Degraded'.",
+        "Requests that need the dependency then reach the instances and must fail fast."
     );
 
     /// <summary>After the edges of the program's code.</summary>
@@ -28,7 +28,11 @@ internal static class ProbeEdges
         )
         {
             graph.AddUnknown(
-                new($"what the probe of '{component.Name}' asks", $"no page {lost.Path} was found in its code", lost.At.At)
+                new(
+                    $"the checks behind the probe of '{component.Name}'",
+                    $"no endpoint {lost.Path} was found in its code",
+                    lost.At.At
+                )
             );
         }
 
@@ -57,7 +61,7 @@ internal static class ProbeEdges
                 Unknowns =
                     need.Level == NeedLevel.Hard
                         ? []
-                        : [new Unknown(Unknown.Strength, $"a probe asks {probe.Path}, and {need.Reason}", probe.At.At)],
+                        : [new Unknown(Unknown.Strength, $"a probe calls {probe.Path}, and {need.Reason}", probe.At.At)],
             };
         probed.DistinctBy(d => d.Targets[0]).ToList().ForEach(graph.AddDependency);
     }
@@ -101,7 +105,7 @@ internal static class ProbeEdges
                                     ? n with
                                     {
                                         Level = NeedLevel.Unknown,
-                                        Reason = "the code does not show the path of its health page",
+                                        Reason = "the code does not show the path of its health check endpoint",
                                     }
                                     : n
                             ),
@@ -118,13 +122,13 @@ internal static class ProbeEdges
         probe.IsLiveness
             ? new(
                 WeaknessKind.Liveness,
-                $"The liveness probe of '{program}' asks {probe.Path}, which fails without '{asked}': while that is away, even for a failover, all instances are restarted again and again.",
+                $"The liveness probe of '{program}' calls {probe.Path}, which checks '{asked}'. If that is unavailable, all instances restart repeatedly.",
                 LivenessFix
             )
             : new(
                 isOptional ? WeaknessKind.ReadinessOfOptional : WeaknessKind.ReadinessOfSome,
-                $"The readiness probe of '{program}' asks {probe.Path}, which fails without '{asked}': while that is away no instance gets requests, although "
-                    + (isOptional ? "the code goes on without it." : "not all routes ask it."),
+                $"The readiness probe of '{program}' calls {probe.Path}, which checks '{asked}'. If that fails, no instance gets requests, although "
+                    + (isOptional ? "no route requires it." : "only some routes require it."),
                 ReadinessFix
             );
 }

@@ -50,7 +50,7 @@ internal static class ProxiedCalls
                 [
                     new(
                         Unknown.Strength,
-                        $"which route of '{proxy}' the call takes is not followed",
+                        $"the route of '{proxy}' that handles the call is unresolved",
                         call.Evidence.FirstOrDefault()?.At
                     ),
                 ],

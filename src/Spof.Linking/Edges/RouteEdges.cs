@@ -84,7 +84,7 @@ internal static class RouteEdges
             {
                 var doubt = new Unknown(
                     Unknown.Strength,
-                    $"'{proxy.Name}' does not start while no container has the name '{backend.Address.Host}'",
+                    $"'{proxy.Name}' does not start unless a container named '{backend.Address.Host}' is running",
                     backend.At.At
                 );
                 graph.AddDependency(

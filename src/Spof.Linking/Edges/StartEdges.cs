@@ -23,7 +23,7 @@ internal static class StartEdges
                             [
                                 new Unknown(
                                     Unknown.Strength,
-                                    "a start order alone does not show that the caller fails without it",
+                                    "a startup order alone does not show a hard dependency",
                                     order.At.At
                                 ),
                             ],

@@ -28,7 +28,7 @@ internal static class TrafficEdges
                         Evidence = [traffic.At with { How = Certainty.Inferred }],
                         Unknowns =
                         [
-                            new Unknown(Unknown.Strength, $"{traffic.At.Text}; nothing shows that it must", traffic.At.At),
+                            new Unknown(Unknown.Strength, $"{traffic.At.Text}, which does not prove a dependency", traffic.At.At),
                         ],
                     }
                 );

@@ -59,7 +59,7 @@ internal sealed class CatalogNodes
             .Except(_nodes.Select(n => n.Entity))
             .Select(e => new Gap(
                 e.At,
-                $"Backstage: nothing that runs is called '{e.Name}', so that what it consumes is not joined."
+                $"Backstage: no running component is named '{e.Name}', so its dependencies are not linked."
             ));
 
     /// <summary>Null where the catalog does not tell.</summary>

@@ -147,8 +147,8 @@ internal sealed class CodeJoins
 
         var strength = isPackage && call.Strength == Strength.Hard ? Strength.Unknown : call.Strength;
         var doubt = isPackage
-            ? $"it references the package '{need.Name}', and whether its own code leads to this call is not followed"
-            : "its code does not show what follows when the call fails";
+            ? $"it references the package '{need.Name}', but it is unknown whether its code reaches this call"
+            : "its code does not show what happens when the call fails";
         var edge = new Dependency
         {
             From = caller,

@@ -109,7 +109,7 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
         component with
         {
             Instances = Count.Unknown(
-                format is null ? "only a form for developers runs it" : $"{format}, which deploys it to production, is not read"
+                format is null ? "only a development deployment runs it" : $"its production deployment ({format}) is not read"
             ),
             Placements = [],
             Failover = Failover.Unknown,

@@ -108,13 +108,13 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
             possible.Length > 0 || ProviderIndex.FamilyOf(need.Kind) != NameKind.Host ? possible : providers.Namesakes(name);
         var reason =
             possible.Length == 0 ? "no repository provides it"
-            : repositories is [var only] ? $"it is ambiguous: {possible.Length} things of '{only}' answer to it"
+            : repositories is [var only] ? $"it is ambiguous: {possible.Length} components of '{only}' have this name"
             : $"it is ambiguous: {string.Join(", ", repositories.Take(MostNamed))}{(repositories.Length > MostNamed ? $" and {repositories.Length - MostNamed} more" : "")} provide it";
         graph.AddUnlinked(
             new(
                 name,
                 reason
-                    + "; 'joins' in org.yml can say what is meant"
+                    + "; specify the provider under 'joins' in org.yml"
                     + (possible.Length == 0 && candidates.Any() ? ", or a 'namespace' under 'repositories'" : ""),
                 caller,
                 [.. candidates.Select(p => p.Name.NodeId).Distinct().Take(MostNamed)],

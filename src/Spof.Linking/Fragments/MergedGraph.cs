@@ -228,7 +228,7 @@ internal sealed class MergedGraph
                         [
                             new(
                                 Unknown.Strength,
-                                $"the catalog says that it uses '{need.Name}', and no address shows how",
+                                $"the catalog lists '{need.Name}' as a dependency, but no address refers to it",
                                 need.At.At
                             ),
                         ],

@@ -116,7 +116,7 @@ internal sealed class OpenEnds(TargetGraph graph)
                     new(name),
                     ExternalHosts.KindOf(address, caller.Technology),
                     null,
-                    "it is left to another repository",
+                    "it is expected in another repository",
                     at
                 )
             );

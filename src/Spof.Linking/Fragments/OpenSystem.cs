@@ -140,7 +140,7 @@ public sealed class OpenSystem
             ? gap with
             {
                 Kind = GapKind.Unread,
-                Reason = gap.Reason + " If another repository does, it is judged by its own replicas.",
+                Reason = gap.Reason + " If another repository declares it, the replica count from that repository is used.",
             }
             : gap;
 

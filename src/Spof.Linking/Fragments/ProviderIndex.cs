@@ -73,12 +73,12 @@ internal sealed class ProviderIndex
                 rule.At,
                 !_namespaces.ContainsKey(rule.Provider)
                     ? $"there is no repository '{rule.Provider}'"
-                    : $"the join of '{rule.Need}' applies to nothing: nobody needs it, one repository provides it already, or '{rule.Provider}' provides nothing that fits"
+                    : $"the join of '{rule.Need}' has no effect: no repository needs it, one already provides it, or '{rule.Provider}' provides no match"
             ))
             .Concat(
                 _settings
                     .Namespaces.Where(rule => !_namespaces.Keys.Any(name => IdPattern.Matches(rule.Match, name)))
-                    .Select(rule => new Remark(rule.At, $"no repository is called '{rule.Match}'"))
+                    .Select(rule => new Remark(rule.At, $"no repository is named '{rule.Match}'"))
             );
 
     /// <summary>A name of DNS is one name, whatever answers to it.</summary>

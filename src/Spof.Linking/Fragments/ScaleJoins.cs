@@ -55,7 +55,7 @@ internal sealed class ScaleJoins(ProviderIndex providers, IEnumerable<Fragment> 
                 Together = Math.Min(n, placement.Shares.Max(s => (int?)s.Instances) ?? placement.Together.Max ?? n)
                     is > 1
                         and var most
-                    ? Count.Between(1, most, placement.Together.Reason ?? "it is not known where fewer instances run")
+                    ? Count.Between(1, most, placement.Together.Reason ?? "the placement of the remaining instances is unknown")
                     : Count.Exactly(1),
             },
         };

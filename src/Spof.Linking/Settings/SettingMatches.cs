@@ -35,7 +35,7 @@ internal sealed class SettingMatches
             : NodeNames.Find(nodes, text);
 
     public static SettingsException Ambiguous(string target, SourcePosition at, string text, IEnumerable<string> ids) =>
-        new(at, $"'{text}' fits several nodes of {target}: {string.Join(", ", ids)}; write the id that is meant");
+        new(at, $"'{text}' matches several components of {target}: {string.Join(", ", ids)}; specify one by its id");
 
     public void Hit(SourcePosition at, string text) => _hits.Add((at, text));
 
@@ -81,9 +81,9 @@ internal sealed class SettingMatches
                 at,
                 statement
                     + (
-                        ignored.Node is not null ? $" matches only what 'ignore' takes out ({ignored.By})"
+                        ignored.Node is not null ? $" matches only a component that 'ignore' excludes ({ignored.By})"
                         : !Named(domains, text).IsEmpty
-                            ? " is a failure domain; only components can be named here, and 'domains' places them"
+                            ? " is a failure domain; name a component here, and use 'domains' to place it"
                         : " matches nothing" + NodeNames.DidYouMean(nodes, text)
                     )
             );

@@ -66,11 +66,11 @@ internal sealed partial class AppModel : Instance, ILibrary
         {
             Resources
                 .FindAll(r => r.Kind == ResourceKind.Cloud)
-                .ForEach(r => r.UnknownReason = $"what the resolver '{resolver.Name}' does to it is not followed");
+                .ForEach(r => r.UnknownReason = $"the effect of the resolver '{resolver.Name}' is not analyzed");
         }
 
         Host.Source.Errors.ForEach(at =>
-            Evaluation.AddGap(at, "this is no valid C#, so that the app model may lack a part", GapKind.Error)
+            Evaluation.AddGap(at, "this is not valid C#, so the app model may be incomplete", GapKind.Error)
         );
     }
 
@@ -110,7 +110,7 @@ internal sealed partial class AppModel : Instance, ILibrary
             && call.Values.Any(value => value.Data is Instance and not AppResource)
         )
         {
-            _configured?.UnknownReason = $"what '{helper.Last}' does to it is not known";
+            _configured?.UnknownReason = $"the effect of '{helper.Last}' on it is unknown";
         }
 
         if (
@@ -121,7 +121,7 @@ internal sealed partial class AppModel : Instance, ILibrary
             || (receiver.Data is AppModel && call.Name.StartsWith("Add", StringComparison.Ordinal))
         )
         {
-            Evaluation.AddGap(call.At, $"what '{call.Name}' does to the app model is not known", deploys: true);
+            Evaluation.AddGap(call.At, $"the effect of '{call.Name}' on the app model is unknown", deploys: true);
         }
     }
 
@@ -177,8 +177,8 @@ internal sealed partial class AppModel : Instance, ILibrary
         );
         if (known is null)
         {
-            resource.UnknownReason = $"the integration '{call.Name}' is not known";
-            Evaluation.AddGap(call.At, $"how '{resource.Name}' runs is not known, because '{call.Name}' is not");
+            resource.UnknownReason = $"the integration '{call.Name}' is not supported";
+            Evaluation.AddGap(call.At, $"the deployment of '{resource.Name}' is unknown, because '{call.Name}' is not supported");
         }
 
         ReadArguments(resource, call);
@@ -202,11 +202,7 @@ internal sealed partial class AppModel : Instance, ILibrary
         };
         if (text.Unknown is { } doubt && integration.Kind != ResourceKind.Value)
         {
-            Evaluation.AddGap(
-                at,
-                $"the name of a resource is not known: {doubt.Reason}",
-                deploys: resource.Condition is not null
-            );
+            Evaluation.AddGap(at, $"the name of a resource is unknown: {doubt.Reason}", deploys: resource.Condition is not null);
         }
 
         Resources.Add(resource);
@@ -320,7 +316,7 @@ internal sealed partial class AppModel : Instance, ILibrary
             : ResourceKind.External;
         var resource = Add(own.Arguments.FirstOrDefault(a => a.Data is string, own.Type), new(kind), call.At!, parent);
         (resource.Own, own.Members["Name"]) = (own, resource.Name);
-        resource.Given = kind == ResourceKind.Value ? Program.Unknown("it is computed when the app host runs") : Value.Null;
+        resource.Given = kind == ResourceKind.Value ? Program.Unknown("it is computed when the AppHost runs") : Value.Null;
         return resource;
     }
 }

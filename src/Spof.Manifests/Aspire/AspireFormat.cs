@@ -79,7 +79,7 @@ internal sealed class AspireFormat : IManifestFormat
         {
             evaluation.AddGap(
                 null,
-                $"no file sets {string.Join(", ", model.Configuration.TakenAsUnset.Select(key => $"'{key}'"))}, and the app host is read as it runs without; '--parameters KEY=VALUE' sets one",
+                $"no file sets {string.Join(", ", model.Configuration.TakenAsUnset.Select(key => $"'{key}'"))}, so the AppHost is analyzed with no value there; set one with '--parameters KEY=VALUE'",
                 GapKind.Note
             );
         }

@@ -23,7 +23,7 @@ internal static partial class AspireManifest
         {
             model.Evaluation.AddGap(
                 resource.At,
-                $"the manifest has '{Spof.Text.Redaction.Text(name)}' and the app host, as it is read, has not: one of them is old, or a setting decides"
+                $"'{Spof.Text.Redaction.Text(name)}' is in the manifest but not in the AppHost: one of them is outdated, or the resource depends on a setting"
             );
         }
     }

@@ -91,7 +91,7 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
         {
             model.Evaluation.AddGap(
                 null,
-                "the app host names no compute environment, so that it is judged as its model asks; its manifest and the Docker Compose publisher would keep no replicas",
+                "the AppHost has no compute environment, so its app model is analyzed as written; the manifest and the Docker Compose publisher would drop the replica counts",
                 GapKind.Note
             );
         }
@@ -171,7 +171,7 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
         {
             model.Evaluation.AddGap(
                 workload.InstancesAt.At,
-                $"'{workload.Name}' has 0 replicas, does not run, and is left out",
+                $"'{workload.Name}' has 0 replicas and is not analyzed",
                 GapKind.Note
             );
         }

@@ -31,9 +31,9 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     /// <summary>Why this deployment does not make it; null where it does.</summary>
     public string? WhyElsewhere =>
         resource.Kind == ResourceKind.External
-            ? resource.UnknownReason ?? (resource.Path is null ? "the app model only names it" : "a template describes it")
+            ? resource.UnknownReason ?? (resource.Path is null ? "the app model only references it" : "a template defines it")
         : model.IsPublished && (resource.IsExcluded.Data is true || resource.Integration.IsForDevelopment)
-            ? "it is left out of what the app host publishes"
+            ? "the AppHost excludes it from publishing"
         : !resource.IsConnectionString.IsNull && environment is null ? "its manifest has only a connection string for it"
         : IsDropped ? $"{publisher.Name} does not deploy it"
         : null;
@@ -182,7 +182,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             ?? (publisher == Publisher.AppService && resource.IsProgram ? environment?.UnknownReason : null)
             ?? (
                 resource.IsProgram && Store is null && (publisher == Publisher.Unknown || !publisher.Deploys(resource))
-                    ? "it is not known what its publisher makes of it"
+                    ? "it is unknown how its publisher deploys it"
                     : null
             )
             ?? (
@@ -250,7 +250,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 InstanceFix = workload.InstanceFix is { } fix
                     ? fix with
                     {
-                        Caution = $"In the app host that is done in 'ConfigureInfrastructure'. {fix.Caution}".TrimEnd(),
+                        Caution = $"In the AppHost, set this in 'ConfigureInfrastructure'. {fix.Caution}".TrimEnd(),
                     }
                     : null,
             };
@@ -258,16 +258,16 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     private Remedy SecondInstance() =>
         Store is not null
             ? new(
-                $"Publish it as a service with a standby: {(resource.Integration.Managed is { } managed ? $"'{managed}' with 'RunAsContainer' and high availability, or " : "")}'AddConnectionString' in publish mode for one that runs elsewhere.",
-                "Aspire deploys a store as one container, and a second one would be no copy of it."
+                $"Publish it as a service with a standby: {(resource.Integration.Managed is { } managed ? $"'{managed}' with 'RunAsContainer' and high availability, or " : "")}'AddConnectionString' in publish mode for an external server.",
+                "Aspire deploys a data store as one container. A second container would not replicate its data."
             )
         : resource.Replicas.Data is > 1L && !publisher.KeepsReplicas && publisher.SecondInstance is { Change: var change } way
             ? way with
             {
-                Change = $"Have its {resource.Replicas.Text} replicas published: {char.ToLowerInvariant(change[0])}{change[1..]}",
+                Change = $"Publish its {resource.Replicas.Text} replicas: {char.ToLowerInvariant(change[0])}{change[1..]}",
             }
         : resource.Kind == ResourceKind.Project && publisher.KeepsReplicas && Stated.IsNull
-            ? new("Give it 'WithReplicas(2)' in the app host.")
+            ? new("Add 'WithReplicas(2)' in the AppHost.")
         : publisher.SecondInstance;
 
     private IEnumerable<ConceptCheck> Differences(WorkloadDeclaration deployed, ContainerDeclaration container, string maker)
@@ -278,10 +278,10 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 LossRule,
                 "resource",
                 null,
-                $"is in the app model, and {maker} does not deploy it",
+                $"is in the app model, but {maker} does not deploy it",
                 resource.HasImage
                     ? "Use a managed service for it, or another compute environment."
-                    : "Add 'PublishAsDockerFile', or 'ExcludeFromManifest' where it is for development."
+                    : "Add 'PublishAsDockerFile', or 'ExcludeFromManifest' if it is only for development."
             );
             yield break;
         }
@@ -292,8 +292,8 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 LossRule,
                 "connection string",
                 resource.IsConnectionString.At,
-                $"is to be a connection string by the app model, and {maker} deploys it as one container",
-                "Call 'AddConnectionString' in publish mode: 'PublishAsConnectionString' changes the manifest alone."
+                $"is a connection string in the app model, but {maker} deploys it as one container",
+                "Call 'AddConnectionString' in publish mode. 'PublishAsConnectionString' changes only the manifest."
             );
         }
 
@@ -307,7 +307,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 LossRule,
                 "replicas",
                 resource.Replicas.At,
-                $"has {asked} replicas in the app model, and {maker} deploys {runs}",
+                $"has {asked} replicas in the app model, but {maker} deploys {runs}",
                 $"{publisher.SecondInstance}"
             );
         }
@@ -322,7 +322,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 LossRule,
                 "volume",
                 volume.At.At,
-                $"has a volume in the app model, and {maker} gives it {(publisher == Publisher.Kubernetes ? "an emptyDir" : "none")}: its data goes with the instance",
+                $"has a volume in the app model, but {maker} gives it {(publisher == Publisher.Kubernetes ? "an emptyDir" : "none")}, so its data is lost with the instance",
                 publisher == Publisher.Kubernetes
                     ? "Set 'DefaultStorageType' to \"pvc\" in 'WithProperties' of the environment."
                     : "Keep the data in a storage account or a database."
@@ -342,9 +342,9 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 LossRule,
                 "sidecar",
                 resource.Sidecar.At,
-                $"has a sidecar of Dapr in the app model, and {maker} deploys none: each call through it fails",
+                $"has a Dapr sidecar in the app model, but {maker} deploys none, so all Dapr calls fail",
                 publisher == Publisher.Kubernetes
-                    ? "Give its pod the annotations of Dapr in 'PublishAsKubernetesService', and deploy the components."
+                    ? "Add the Dapr annotations to its pod in 'PublishAsKubernetesService', and deploy the components."
                     : "Add 'daprd' as a container in publish mode, or use Container Apps."
             );
         }
@@ -359,8 +359,8 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 StartRule,
                 "start order",
                 first.At,
-                $"waits for {string.Join(", ", lost.Select(wait => $"'{wait.Other.Name}'").Distinct())} in the app model, and {maker} {(publisher.Waits is null ? "keeps no order of starts" : "waits only for a start, not for health")}",
-                "Let it retry at its start until what it needs answers."
+                $"waits for {ListBriefly(lost.Select(wait => wait.Other.Name))} in the app model, but {maker} {(publisher.Waits is null ? "has no startup order" : "does not wait for health checks")}",
+                "Retry at startup until its dependencies are available."
             );
         }
 
@@ -370,10 +370,17 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 StartRule,
                 "health check",
                 resource.HasHealthCheck.At,
-                $"has a health check in the app model, and {maker} makes no probe of it",
+                $"has a health check in the app model, but {maker} creates no probe for it",
                 "Add 'WithHttpProbe' for readiness and liveness."
             );
         }
+    }
+
+    /// <summary>Quotes up to two names. A longer list is counted, so that a message stays short.</summary>
+    private static string ListBriefly(IEnumerable<string> names)
+    {
+        string[] quoted = [.. names.Distinct().Select(name => $"'{name}'")];
+        return quoted.Length <= 2 ? string.Join(", ", quoted) : $"{quoted[0]} and {quoted.Length - 1} more";
     }
 
     private ConceptCheck Difference(string rule, string what, SourcePosition? at, string problem, string fix) =>

@@ -20,7 +20,7 @@ internal sealed record Publisher(string Name, TargetKind? Platform, Remedy Secon
         };
 
     /// <summary>One that is not in this table, or of which it is not known which it is.</summary>
-    public static Publisher Unknown { get; } = None with { Name = "a publisher that is not known" };
+    public static Publisher Unknown { get; } = None with { Name = "an unknown publisher" };
 
     public static Publisher Compose { get; } =
         new(
@@ -28,7 +28,7 @@ internal sealed record Publisher(string Name, TargetKind? Platform, Remedy Secon
             TargetKind.Compose,
             new(
                 "Set 'service.Deploy = new() { Replicas = 2 }' in 'PublishAsDockerComposeService'.",
-                "Both still run on one machine, and a published port needs a proxy before them."
+                "Both replicas still run on one machine, and a published port needs a proxy in front of them."
             )
         )
         {
@@ -75,7 +75,7 @@ internal sealed record Publisher(string Name, TargetKind? Platform, Remedy Secon
             TargetKind.Arm,
             new(
                 "Set 'Sku.Capacity' of the 'AppServicePlan' to 2 in 'ConfigureInfrastructure' of the environment.",
-                "Each is paid for, and all apps of the plan run on each."
+                "Each instance is billed, and all apps of the plan run on every instance."
             )
         )
         {
@@ -92,8 +92,8 @@ internal sealed record Publisher(string Name, TargetKind? Platform, Remedy Secon
             "the Azure Developer CLI",
             TargetKind.Arm,
             new(
-                "Add 'AddAzureContainerAppEnvironment' to the app host, and ask for two replicas.",
-                "Without it 'WithReplicas' is not published."
+                "Add 'AddAzureContainerAppEnvironment' to the AppHost, and set two replicas.",
+                "Without it, 'WithReplicas' is not published."
             )
         )
         {

@@ -58,7 +58,7 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
                     ) => resource.ConnectionString,
             _ when call.IsRead => resource.Own is { } own
                 ? resource.Members.GetValueOrDefault(call.Name) ?? _program.Member(new(own), call.Name)
-                : _program.Unknown($"'{call.Name}' of '{resource.Name}' is known only when it is deployed"),
+                : _program.Unknown($"'{call.Name}' of '{resource.Name}' is known only after deployment"),
             ['A', 'd', 'd', _, ..] when call[0, "name"].Data is string => AddChild(),
             ['W', 'i', 't', 'h', ..] or ['W', 'a', 'i', 't', ..] or ['A', 'd', 'd', ..] or ['A', 's', ..] or ['O', 'n', ..] =>
                 Change(),
@@ -105,7 +105,7 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
                 && !call.Name.Contains("Scalar", StringComparison.Ordinal)
             )
             {
-                resource.UnknownReason = $"what '{call.Name}' does is not known";
+                resource.UnknownReason = $"the effect of '{call.Name}' is unknown";
             }
         }
 
@@ -363,7 +363,7 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
             {
                 model.Evaluation.AddGap(
                     call.At,
-                    $"what '{resource.Name}' refers to is not known: {_program.UnknownOf(one).Unknown!.Reason}"
+                    $"a reference of '{resource.Name}' is unresolved: {_program.UnknownOf(one).Unknown!.Reason}"
                 );
             }
 

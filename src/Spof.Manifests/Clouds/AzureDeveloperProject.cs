@@ -86,7 +86,7 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
                 reading.AddGap(
                     new(
                         service.KeyAt,
-                        $"Azure Developer CLI: no resource in the scanned files is seen to run the service '{service.Key}'."
+                        $"Azure Developer CLI: no resource that runs the service '{service.Key}' was found in the scanned files."
                     )
                     {
                         Deploys = "Azure Developer CLI",

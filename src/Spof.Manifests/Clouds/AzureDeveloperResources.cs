@@ -56,7 +56,7 @@ internal sealed class AzureDeveloperResources(ValueMap resources, Evaluation eva
             var isKnown = Rows.ContainsKey(TypeOf(resource));
             evaluation.AddGap(
                 resource.KeyAt,
-                $"the resource '{Spof.Text.Redaction.Text(name)}' {(isKnown ? "exists elsewhere, and nothing shows how it runs" : "is of a type that is not understood")}",
+                $"the resource '{Spof.Text.Redaction.Text(name)}' {(isKnown ? "is defined elsewhere, so its redundancy is unknown" : "has an unsupported type")}",
                 deploys: !isKnown
             );
         }

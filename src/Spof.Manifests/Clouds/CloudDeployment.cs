@@ -149,7 +149,7 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
         select (
             parts[0],
             assignment.At is not null && parts[^1].Contains('$')
-                ? evaluation.Symbols.Unknown($"script {parts[^1]}", $"a variable of a script sets '{parts[0]}'", parts[0]) with
+                ? evaluation.Symbols.Unknown($"script {parts[^1]}", $"a script variable sets '{parts[0]}'", parts[0]) with
                 {
                     At = assignment.At,
                 }

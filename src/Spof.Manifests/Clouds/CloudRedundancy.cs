@@ -16,16 +16,17 @@ internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
         get
         {
             int[] options = [.. (_least.Unknown?.Options ?? []).Select(option => NumberOf(option) ?? 0)];
-            return _isManaged ? Count.Between(2, null, "the provider runs as many as it takes")
+            return _isManaged ? Count.Between(2, null, "the provider manages the number of instances")
                 : NumberOf(_least) is not { } least
                     ? new(
                         options is [_, ..] && options.Min() > 1 ? options.Min() : null,
                         options is [_, ..] ? options.Max() : null,
-                        _least.Unknown?.Reason ?? "no number is given"
+                        _least.Unknown?.Reason ?? "no count is specified"
                     )
                 : least < 2 && !resource.Kind!.Value.IsStore() && resource.Resource.Existence is { } doubt
                     ? Count.Unknown(doubt.Reason)
-                : NumberOf(resource["most"]) is { } most && most > least ? Count.Between(least, most, "it is scaled by its load")
+                : NumberOf(resource["most"]) is { } most && most > least
+                    ? Count.Between(least, most, "it autoscales with its load")
                 : Count.Exactly(least);
         }
     }
@@ -34,7 +35,7 @@ internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
         At(
             _least,
             _isManaged
-                ? "run by its provider"
+                ? "managed by the provider"
                 : $"instances: {Instances}{(_least.At is null && _least.Unknown is null ? ", by default" : "")}"
         );
 
@@ -115,7 +116,7 @@ internal sealed class CloudRedundancy(KnownResource resource, Symbols symbols)
             ZoneFix = RemedyOf(
                 HasZones
                     ? resource["fix_zones"].Text
-                    : "Move it to a region that has availability zones. In this one it stops with one datacenter."
+                    : "Move it to a region that has availability zones. In this region, one datacenter outage takes it down."
             ),
         };
 

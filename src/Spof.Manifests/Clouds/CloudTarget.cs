@@ -61,7 +61,7 @@ internal sealed partial class CloudTarget
                 .Where(r => MayRun().IsMatch(r.Type))
         )
         {
-            evaluation.AddGap(unknown.At, $"resources of the type '{unknown.Type}' are not understood", deploys: true);
+            evaluation.AddGap(unknown.At, $"resources of the type '{unknown.Type}' are not supported", deploys: true);
         }
     }
 

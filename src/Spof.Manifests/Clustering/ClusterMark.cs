@@ -81,7 +81,7 @@ internal sealed record ClusterMark(string[] Products, MarkMeaning Meaning, Repli
                 "JOIN_CLUSTER_HOST",
             ],
             FileText = "cluster_formation.",
-            DataUnknown = "quorum queues and streams are replicated, classic queues live on one node",
+            DataUnknown = "quorum queues and streams are replicated, but classic queues are stored on one node",
         },
         new(["cassandra", "scylla"], MarkMeaning.Members, ReplicationStyle.MultiPrimary, Failover.ActiveActive)
         {
@@ -121,7 +121,7 @@ internal sealed record ClusterMark(string[] Products, MarkMeaning Meaning, Repli
         {
             Variables = ["REDIS_NODES", "VALKEY_NODES"],
             ReplicaVariables = ["REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS"],
-            DataUnknown = "which nodes hold the same shard is decided when the cluster is created",
+            DataUnknown = "shards are assigned to nodes when the cluster is created",
         },
         // Whether shards have copies is decided when the cluster is created.
         new(["redis", "valkey"], MarkMeaning.Shared, ReplicationStyle.Sharded, Failover.Unknown)

@@ -28,7 +28,7 @@ internal static class ComposeBuildReader
 
         if (ComposeContext.Path(contextNode ?? build, folder.Text) is not { } root)
         {
-            return Unknown("the build context lies outside of the scanned folder");
+            return Unknown("the build context is outside the scanned folder");
         }
 
         var at = ComposeContext.At(written.At, $"build: {(root.Length == 0 ? "." : root)}");
@@ -47,7 +47,7 @@ internal static class ComposeBuildReader
 
         if (RootedPath.Resolve(root, name.Text) is not { } path)
         {
-            return Unknown("the Dockerfile lies outside of the scanned folder");
+            return Unknown("the Dockerfile is outside the scanned folder");
         }
 
         if (context.Reading.Files.Open(path) is not { } file)
@@ -70,7 +70,7 @@ internal static class ComposeBuildReader
                 {
                     context.Gap(
                         build["target"]!.At,
-                        "the Dockerfile has no stage of the name that the build asks for",
+                        "the Dockerfile has no stage with the name of the build target",
                         GapKind.Error
                     );
                 }

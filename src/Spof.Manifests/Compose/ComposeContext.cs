@@ -54,8 +54,8 @@ internal sealed class ComposeContext(ComposeGroup group, string project, Manifes
             Gap(
                 file.First().At,
                 paths.Count == 1
-                    ? $"Dockerfile {paths[0]} is not in the scanned folder; what the image runs is not known"
-                    : $"{paths.Count} Dockerfiles are not in the scanned folder; what the images run is not known: {string.Join(", ", paths)}"
+                    ? $"Dockerfile {paths[0]} is not in the scanned folder, so the image's program is unknown"
+                    : $"{paths.Count} Dockerfiles are not in the scanned folder, so the images' programs are unknown: {string.Join(", ", paths)}"
             );
         }
     }

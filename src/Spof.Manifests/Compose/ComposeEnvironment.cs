@@ -48,7 +48,7 @@ internal sealed class ComposeEnvironment
     {
         if (name.AsSpan().IndexOfAny(" \t\n") >= 0)
         {
-            context.Gap(at, "an entry of the environment is neither a name nor NAME=value", GapKind.Error);
+            context.Gap(at, "an environment entry is neither a name nor NAME=value", GapKind.Error);
             return;
         }
 
@@ -64,7 +64,7 @@ internal sealed class ComposeEnvironment
         }
         else
         {
-            var reason = $"'{name}' is taken from the shell that starts the project";
+            var reason = $"'{name}' comes from the shell that starts the project";
             Set(name, new InterpolatedText("", reason, []), [evidence]);
         }
     }
@@ -75,13 +75,13 @@ internal sealed class ComposeEnvironment
         var written = context.Expand(pathNode);
         if (!written.IsKnown)
         {
-            context.Gap(node.At, $"env file is not known: {written.UnknownReason}");
+            context.Gap(node.At, $"env file is unknown: {written.UnknownReason}");
             return;
         }
 
         if (ComposeContext.Path(pathNode, written.Text) is not { } path)
         {
-            context.Gap(node.At, "env file lies outside of the scanned folder");
+            context.Gap(node.At, "env file is outside the scanned folder");
             return;
         }
 
@@ -89,7 +89,7 @@ internal sealed class ComposeEnvironment
         {
             if (node["required"]?.Boolean != false)
             {
-                context.GapOnce(node.At, $"env file '{path}' is not in the scanned folder; its variables are not known");
+                context.GapOnce(node.At, $"env file '{path}' is not in the scanned folder; its variables are unknown");
             }
 
             return;

@@ -32,7 +32,7 @@ internal static class ComposeExposures
             .Ports.Where(p => p.IsLoopback is null)
             .Select(p => new Unknown(
                 $"published port of {service.Id}",
-                "a variable without default decides on which address of the host it is published",
+                "its host address depends on a variable that has no default",
                 p.At.At
             ));
 }

@@ -15,7 +15,7 @@ internal static class ComposeFaults
 
         if (root is not YamlMapping)
         {
-            return Broken(file) ?? new Gap(root.At, "Compose: the file is no mapping with 'services'", GapKind.Error);
+            return Broken(file) ?? new Gap(root.At, "Compose: the file is not a mapping with 'services'", GapKind.Error);
         }
 
         if (root.Entries.FirstOrDefault(e => e.Key == "services") is { Key: not null } services)
@@ -50,15 +50,12 @@ internal static class ComposeFaults
 
         if (root.Entries.Count > 0 && root.Entries.All(e => e.Value["image"] is not null || e.Value["build"] is not null))
         {
-            return new Gap(file.Start, "Compose: files of the first version (without 'services') are not read")
-            {
-                Deploys = "Compose",
-            };
+            return new Gap(file.Start, "Compose: version 1 files (without 'services') are not read") { Deploys = "Compose" };
         }
 
         // A part that only adds volumes or networks to another file, or a workflow that is named after what it starts.
         return root.Entries.All(e => ComposeContent.IsSection(e.Key))
             ? new Gap(file.Start, "Compose: not used, because the file defines no services")
-            : new Gap(file.Start, "Compose: not read, because the file has the name of a Compose file and no 'services'");
+            : new Gap(file.Start, "Compose: not read, because the file is named like a Compose file but has no 'services'");
     }
 }

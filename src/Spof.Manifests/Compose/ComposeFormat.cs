@@ -23,7 +23,7 @@ internal sealed class ComposeFormat(IReadOnlyList<IProxyConfigParser> proxies) :
             if (file.Folder.Split('/').Contains(".devcontainer"))
             {
                 reading.AddGap(
-                    new Gap(file.Start, "Compose: not used, because a development container is no deployment", GapKind.Note)
+                    new Gap(file.Start, "Compose: not used, because a development container is not a deployment", GapKind.Note)
                 );
             }
             else if (ComposeFileName.Parse(file.Name) is null && SideFolders.ReasonToLeaveOut(file.Path) is { } aside)

@@ -63,7 +63,7 @@ internal sealed class ComposeGrouping(ManifestReading reading)
         )
         {
             reading.AddGap(
-                new Gap(file.Start, $"Compose: not used, because Compose takes '{basePath}' of the same folder", GapKind.Note)
+                new Gap(file.Start, $"Compose: not used, because Compose prefers '{basePath}' in the same folder", GapKind.Note)
             );
         }
 
@@ -206,7 +206,9 @@ internal sealed class ComposeGrouping(ManifestReading reading)
         var together = Load(folder, variant, [.. below, .. piece.Files], report: false);
         if (together.Document.Incomplete().Any() || together.Document.Undefined().Any())
         {
-            reading.AddGap(new Gap(at, $"Compose: not used; laid over '{below[0]}', {Missing(together.Document)}", GapKind.Note));
+            reading.AddGap(
+                new Gap(at, $"Compose: not used; merged with '{below[0]}', {Missing(together.Document)}", GapKind.Note)
+            );
             return;
         }
 
@@ -234,6 +236,6 @@ internal sealed class ComposeGrouping(ManifestReading reading)
         var incomplete = document.Incomplete().ToList();
         return incomplete.Count > 0
             ? $"service '{incomplete[0]}' has neither image nor build"
-            : $"service '{document.Undefined().First()}' is needed and not defined";
+            : $"service '{document.Undefined().First()}' is required but not defined";
     }
 }

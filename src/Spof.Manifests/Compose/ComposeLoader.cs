@@ -102,7 +102,7 @@ internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables va
 
             if (open.Contains(path) || open.Count > MaxDepth)
             {
-                gap(new Gap(node.At, "Compose: include leads back to a file that is being read", GapKind.Error));
+                gap(new Gap(node.At, "Compose: include is circular", GapKind.Error));
             }
             else if (++_includes > MaxIncludes)
             {
@@ -125,7 +125,7 @@ internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables va
             gap(
                 new Gap(
                     directory.At,
-                    "Compose: project_directory is not applied; paths are taken from the included file's folder"
+                    "Compose: project_directory is not applied; paths are relative to the included file's folder"
                 )
             );
         }
@@ -170,7 +170,7 @@ internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables va
 
         if (!open.Add((path, name)) || open.Count > MaxDepth)
         {
-            gap(new Gap(extends.At, "Compose: extends leads back to a service that is being read", GapKind.Error));
+            gap(new Gap(extends.At, "Compose: extends is circular", GapKind.Error));
             return service;
         }
 
@@ -198,11 +198,11 @@ internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables va
         var text = Expand(node);
         if (!text.IsKnown)
         {
-            gap(new Gap(node.At, $"Compose: {what} is not known: {text.UnknownReason}"));
+            gap(new Gap(node.At, $"Compose: {what} is unknown: {text.UnknownReason}"));
         }
         else if (RootedPath.Resolve(folder, text.Text) is not { } path)
         {
-            gap(new Gap(node.At, $"Compose: {what} lies outside of the scanned folder"));
+            gap(new Gap(node.At, $"Compose: {what} is outside the scanned folder"));
         }
         else if (!reading.Files.Contains(path))
         {

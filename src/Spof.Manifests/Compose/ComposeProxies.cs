@@ -46,7 +46,7 @@ internal sealed class ComposeProxies(
             {
                 var reason = $"the configuration of the proxy is not in the scanned files ({missing.Reason})";
                 unknowns.Add(new Unknown($"routes of {service.Id}", reason, missing.At) { LeadsFrom = service.Id });
-                context.Gap(missing.At, text + "; where the proxy forwards to is not known");
+                context.Gap(missing.At, text + "; the proxy's backends are unknown");
             }
             else
             {

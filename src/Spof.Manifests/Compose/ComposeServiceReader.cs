@@ -27,7 +27,7 @@ internal static class ComposeServiceReader
 
         foreach (var link in node["external_links"]?.Items ?? [])
         {
-            unknowns.Add(new Unknown("external link", "it names a container of another project", link.At));
+            unknowns.Add(new Unknown("external link", "it refers to a container of another project", link.At));
         }
 
         var mounts = ComposeMounts.Read(node, context);
@@ -82,7 +82,7 @@ internal static class ComposeServiceReader
 
         return int.TryParse(text.Text, out var number) && number >= 0
             ? (Count.Exactly(number), evidence)
-            : (Count.Unknown("the number of instances is no whole number"), evidence);
+            : (Count.Unknown("the number of instances is not an integer"), evidence);
     }
 
     /// <summary>Entry point and command: an entry point of the service drops the command of the image.</summary>

@@ -87,7 +87,7 @@ internal sealed class ComposeTargetReader(
             var at = group.Document.Definitions.TryGetValue(name, out var places) ? places[0] : keyAt;
             if (node is not YamlMapping)
             {
-                _context.Gap(at, $"service '{name}' is no map", GapKind.Error);
+                _context.Gap(at, $"service '{name}' is not a mapping", GapKind.Error);
                 continue;
             }
 
@@ -96,7 +96,7 @@ internal sealed class ComposeTargetReader(
             {
                 _context.Gap(
                     at,
-                    $"service '{name}' is left out, because its profile '{profiles[0]}' is not active",
+                    $"service '{name}' is not analyzed, because its profile '{profiles[0]}' is not active",
                     GapKind.Note
                 );
                 leftOut.Add(_context.Id(name));
@@ -115,7 +115,7 @@ internal sealed class ComposeTargetReader(
     {
         foreach (var need in service.DependsOn.Where(d => !ids.Contains(d.TargetId)))
         {
-            var reason = leftOut.Contains(need.TargetId) ? "whose profile is not active" : "that is not defined";
+            var reason = leftOut.Contains(need.TargetId) ? "whose profile is not active" : "which is not defined";
             _context.Gap(need.At.At, $"service '{service.Name}' depends on '{need.TargetId}', {reason}", GapKind.Error);
         }
 

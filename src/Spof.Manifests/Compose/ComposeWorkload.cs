@@ -16,7 +16,7 @@ internal static class ComposeWorkload
         var unknowns = service.Unknowns.ToList();
         if (isSwarm)
         {
-            unknowns.Add(new Unknown("host", "the service is placed by a swarm whose nodes are not in the file", service.At));
+            unknowns.Add(new Unknown("host", "the service runs in a swarm whose nodes are not in the file", service.At));
         }
 
         if (service.Node["network_mode"] is { Text: "host" } mode)

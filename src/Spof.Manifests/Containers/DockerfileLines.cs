@@ -52,7 +52,7 @@ internal static partial class DockerfileLines
                     }
                     else
                     {
-                        gaps.Add(new Gap(at, $"here-document '{end}' has no end", GapKind.Error));
+                        gaps.Add(new Gap(at, $"here-document '{end}' is not closed", GapKind.Error));
                     }
                 }
             }

@@ -75,7 +75,7 @@ internal static class DockerfileReader
 
             if (_stage is null)
             {
-                gaps.Add(new Gap(instruction.At, $"{instruction.Keyword} stands before the first FROM", GapKind.Error));
+                gaps.Add(new Gap(instruction.At, $"{instruction.Keyword} appears before the first FROM", GapKind.Error));
                 return;
             }
 
@@ -110,7 +110,7 @@ internal static class DockerfileReader
                         gaps.Add(
                             new Gap(
                                 instruction.At,
-                                $"'{Shorten(instruction.Keyword)}' is no Dockerfile instruction",
+                                $"'{Shorten(instruction.Keyword)}' is not a Dockerfile instruction",
                                 GapKind.Error
                             )
                         );
@@ -141,7 +141,7 @@ internal static class DockerfileReader
                 .ToArray();
             if (words.Length == 0)
             {
-                gaps.Add(new Gap(instruction.At, "FROM names no image", GapKind.Error));
+                gaps.Add(new Gap(instruction.At, "FROM has no image", GapKind.Error));
                 return;
             }
 

@@ -100,8 +100,7 @@ internal static partial class DaprComponents
             row.Server.Key,
             type.Split('.').Any(Local.Contains)
                 ? null
-                : address
-                    ?? SettingFactory.Missing(name, $"the component '{name}' of Dapr does not say where its server is", [at]),
+                : address ?? SettingFactory.Missing(name, $"the Dapr component '{name}' has no server address", [at]),
             at
         )
         {

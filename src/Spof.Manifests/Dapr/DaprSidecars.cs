@@ -126,9 +126,7 @@ internal static class DaprSidecars
         {
             Kind = ComponentKind.Coordination,
             Technology = technology,
-            InstanceFix = new(
-                "Run the control plane of Dapr with three instances of each part: 'global.ha.enabled' in its chart."
-            ),
+            InstanceFix = new("Run each Dapr control plane service with three replicas: set 'global.ha.enabled' in its chart."),
             Replication =
                 workload.Instances.Max == 1
                     ? null

@@ -77,7 +77,7 @@ internal static class EnvFileReader
             if (_at >= text.Length || text[_at] is '\n' or '#')
             {
                 AddVariable(
-                    outer?.Invoke(name) ?? new Variable(name, "", $"'{name}' is taken from the shell that starts the project", at)
+                    outer?.Invoke(name) ?? new Variable(name, "", $"'{name}' comes from the shell that starts the project", at)
                 );
                 return;
             }

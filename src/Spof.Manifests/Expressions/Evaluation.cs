@@ -183,7 +183,7 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
                             or InvalidOperationException
                 )
             {
-                throw new EvaluationException($"'{name}' cannot take these arguments");
+                throw new EvaluationException($"'{name}' does not accept these arguments");
             }
         }
     }

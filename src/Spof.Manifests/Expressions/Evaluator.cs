@@ -18,12 +18,12 @@ internal abstract class Evaluator(Evaluation evaluation)
                 {
                     Variable variable => scope?.Find(variable.Name)
                         ?? Resolve(variable.Name)
-                        ?? throw new EvaluationException("a name is used here that is not declared"),
+                        ?? throw new EvaluationException("an undeclared name is used here"),
                     MemberAccess access => Find(Evaluate(access.Target, scope), Evaluate(access.Key, scope))
                         ?? (
                             access.IsSafe
                                 ? Value.Null
-                                : throw new EvaluationException("an attribute or item is used here that does not exist")
+                                : throw new EvaluationException("a nonexistent attribute or item is used here")
                         ),
                     Conditional choice => Evaluation.Choose(
                         Condition(choice.Condition, scope),

@@ -17,7 +17,7 @@ internal static class Operands
         /// <summary>True for a scalar that is not known, and for a value of which not even the type is.</summary>
         public bool IsOpaque => value is { Unknown: not null, Text: not null };
 
-        public string String => value.Text ?? throw Wanted("a text");
+        public string String => value.Text ?? throw Wanted("a string");
 
         public double Number =>
             value.Data is long whole ? whole
@@ -70,7 +70,7 @@ internal static class Operands
         : double.IsInteger(number) && Math.Abs(number) < LargestWhole ? (Value)(long)number
         : (Value)number;
 
-    public static EvaluationException Wanted(string what) => new($"{what} is wanted here");
+    public static EvaluationException Wanted(string what) => new($"{what} is expected here");
 
     /// <summary>A text that is the same for the same data.</summary>
     public static string Identity(Value value) =>

@@ -32,7 +32,7 @@ internal sealed partial class Symbols
     public Value Unknown(string identity, string reason, string label = "") => ValueOf(identity, new(label, reason));
 
     /// <summary>An attribute that a resource gets when it is deployed.</summary>
-    public Value Reference(string resource, string attribute, string reason = "it is known only after the deployment") =>
+    public Value Reference(string resource, string attribute, string reason = "it is known only after deployment") =>
         ValueOf($"{resource} {attribute}", new(attribute, reason, resource));
 
     /// <summary>An attribute or item of what is not known.</summary>
@@ -105,7 +105,7 @@ internal sealed partial class Symbols
 
     private Symbol SymbolOf(Match mark) =>
         (mark.Length == 2 ? _all.ElementAtOrDefault(char.ConvertToUtf32(mark.Value, 0) - First) : null)
-        ?? new("", "a part of it is not known");
+        ?? new("", "a part of it is unknown");
 
     private Value ValueOf(string identity, Symbol symbol)
     {
@@ -114,7 +114,7 @@ internal sealed partial class Symbols
             var mark =
                 _all.Count < Most
                     ? char.ConvertFromUtf32(First + _all.Count)
-                    : throw new EvaluationException("more values are unknown than the limit allows");
+                    : throw new EvaluationException("the number of unknown values exceeds the limit");
             _byIdentity[identity] = value = new(mark) { Unknown = new(symbol.Reason) };
             _all.Add(symbol);
         }

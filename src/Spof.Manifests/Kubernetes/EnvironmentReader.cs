@@ -43,7 +43,7 @@ internal sealed class EnvironmentReader(ConfigurationValues configuration, Objec
     {
         var setting = variable.Text is { } text
             ? SettingFactory.Create(name, text, variable.Evidence, variable.IsSecret)
-            : SettingFactory.Missing(name, variable.Reason ?? "the value is not known", variable.Evidence);
+            : SettingFactory.Missing(name, variable.Reason ?? "the value is unknown", variable.Evidence);
         return setting with { IsFromList = variable.IsFromList };
     }
 
@@ -109,8 +109,8 @@ internal sealed class EnvironmentReader(ConfigurationValues configuration, Objec
         return from.Find("fieldRef", "fieldPath")?.Text switch
         {
             "metadata.namespace" => new Variable(ns, false, [here], null),
-            { } field => new Variable(null, false, [here], $"the value is the pod's {field}, known when it runs"),
-            null => new Variable(null, false, [here], "the value is known when the pod runs"),
+            { } field => new Variable(null, false, [here], $"the value is the pod's {field}, which is known only at run time"),
+            null => new Variable(null, false, [here], "the value is known only at run time"),
         };
     }
 
@@ -133,7 +133,7 @@ internal sealed class EnvironmentReader(ConfigurationValues configuration, Objec
     }
 
     private static Variable ToVariable(ConfigurationValue value, Evidence here) =>
-        new(value.Text, value.IsSecret, [here, value.Evidence], value.Text is null ? "the value is no text" : null);
+        new(value.Text, value.IsSecret, [here, value.Evidence], value.Text is null ? "the value is not a string" : null);
 
     /// <summary>
     /// The text with <c>$(NAME)</c> replaced as in arguments; what is not known stays as it is, <c>$$(NAME)</c> is a literal

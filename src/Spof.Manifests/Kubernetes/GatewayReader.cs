@@ -125,7 +125,9 @@ internal sealed class GatewayReader(ObjectSet objects)
 
             if ((reference["kind"]?.Text ?? "Service") != "Service")
             {
-                Gaps.Add(new Gap(reference.At, $"{route.Kind} '{route.Name}' has a backend that is no Service; it is not read."));
+                Gaps.Add(
+                    new Gap(reference.At, $"{route.Kind} '{route.Name}' has a backend that is not a Service; it is not read.")
+                );
                 continue;
             }
 

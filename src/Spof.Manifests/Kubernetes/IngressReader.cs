@@ -21,7 +21,7 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
             if (CanaryMark(ingress) is { } mark)
             {
                 const string Reason =
-                    "it is a canary: a share of the requests of another Ingress goes to its backend, which this version does not follow";
+                    "it is a canary that receives a share of another Ingress's requests, which this version does not analyze";
                 Unknowns.Add(new Unknown($"routes of {ingress.Id}", Reason, mark));
             }
             else
@@ -71,7 +71,7 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
                     Gaps.Add(
                         new Gap(
                             path.At,
-                            $"Ingress '{ingress.Name}' gives the path '{text}' twice; the first is read.",
+                            $"Ingress '{ingress.Name}' defines the path '{text}' twice; the first is used.",
                             GapKind.Note
                         )
                     );
@@ -137,7 +137,10 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
         if (service?.Text is not { } name)
         {
             Gaps.Add(
-                new Gap(backend?.At ?? ingress.At, $"Ingress '{ingress.Name}' has a backend that is no Service; it is not read.")
+                new Gap(
+                    backend?.At ?? ingress.At,
+                    $"Ingress '{ingress.Name}' has a backend that is not a Service; it is not read."
+                )
             );
             return null;
         }

@@ -31,7 +31,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         var rendered = search.Find(claimed).ToLookup(d => d.Choice == Choice.User ? "" : SideOf(d.Root.At.Path, reading));
         var plain = claimed.Where(f => !search.Used.Contains(f.Path)).ToLookup(f => IsLeftOver(f, reading.Files));
         reading.AddGaps(
-            plain[true].Select(f => new Gap(f.Start, "Kustomize: not deployed, because no overlay takes it in", GapKind.Note))
+            plain[true].Select(f => new Gap(f.Start, "Kustomize: not deployed, because no overlay includes it", GapKind.Note))
         );
         var environments = new EnvironmentFolders([.. plain[false]], reading.Environment);
         var byEnvironment = plain[false].ToLookup(f => environments.OtherThanAsked(f.Path), StringComparer.Ordinal);

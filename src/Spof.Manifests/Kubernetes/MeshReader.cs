@@ -38,7 +38,7 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
             where shares is not null
             select new Gap(
                 shares.At,
-                $"DestinationRule '{rule.Name}' ties calls to localities, which is not read: instances elsewhere may get none."
+                $"DestinationRule '{rule.Name}' has locality settings, which are not read. Instances in other localities may receive no calls."
             )
         );
         foreach (var split in objects.OfKind("TrafficSplit"))

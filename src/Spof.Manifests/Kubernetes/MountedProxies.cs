@@ -56,7 +56,7 @@ internal sealed class MountedProxies(ContainerProxies proxies, ProjectGateways g
                     Gaps.Add(
                         new Gap(
                             missing.At,
-                            $"{workload.Declaration.SourceKind} '{workload.Declaration.Name}': {reason}; where it forwards to is not known."
+                            $"{workload.Declaration.SourceKind} '{workload.Declaration.Name}': {reason}; its backends are unknown."
                         )
                     );
                 }

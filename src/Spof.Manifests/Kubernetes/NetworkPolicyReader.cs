@@ -88,7 +88,7 @@ internal sealed class NetworkPolicyReader(ObjectSet objects, PodIndex pods)
         Gaps.Add(
             new Gap(
                 selector.At,
-                $"NetworkPolicy '{policy.Name}' names pods that no workload in the scanned files has.",
+                $"NetworkPolicy '{policy.Name}' selects pods that match no workload in the scanned files.",
                 GapKind.Note
             )
         );

@@ -147,7 +147,7 @@ internal static class OperatorCatalog
                     Port = 5672,
                     Names = [("{0}", Access.Both), ("{0}-nodes", Access.Both)],
                     PodTemplatePath = "",
-                    DataUnknown = "quorum queues and streams are replicated, classic queues live on one node",
+                    DataUnknown = "quorum queues and streams are replicated, but classic queues are stored on one node",
                 },
             ],
         },

@@ -127,12 +127,12 @@ internal sealed class PlacementReader
             if (Topology.KindOf(key) is not { } kind)
             {
                 _unknowns.Add(
-                    new Unknown("placement", $"the topology key '{key}' of a spread constraint is not known", constraint.At)
+                    new Unknown("placement", $"the topology key '{key}' of a spread constraint is unknown", constraint.At)
                 );
             }
             else if (!LabelSelector.Matches(constraint["labelSelector"], _labels))
             {
-                var reason = $"the spread constraint over '{key}' does not select the pods it stands on";
+                var reason = $"the spread constraint for '{key}' does not select its own pods";
                 _unknowns.Add(new Unknown("placement", reason, constraint.At));
             }
             else

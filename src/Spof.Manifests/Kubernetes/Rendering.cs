@@ -88,5 +88,5 @@ internal sealed class Rendering(ManifestReading reading, string format)
     private static string Told(string folder, string path) =>
         FileNames.IsYaml(path)
             ? $"'{(path.Contains(':') ? null : RootedPath.Resolve(folder, path)) ?? RootedPath.FileName(path)}'"
-            : "the file that is named here";
+            : "the referenced file";
 }

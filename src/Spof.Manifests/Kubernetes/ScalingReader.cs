@@ -93,7 +93,7 @@ internal sealed class ScalingReader
     {
         const int Shown = 4;
         var times = definitions.Count == 2 ? "twice" : $"{definitions.Count} times";
-        var said = definitions.Take(Shown).Select(d => $"{d.At.At.Path}:{d.At.At.Line} says {d.Count.Min}");
+        var said = definitions.Take(Shown).Select(d => $"{d.At.At.Path}:{d.At.At.Line} sets {d.Count.Min}");
         return $"defined {times}: {string.Join(", ", said)}{(definitions.Count > Shown ? ", …" : "")}";
     }
 

@@ -80,7 +80,7 @@ internal static class ScalingTarget
         var at = new Evidence(EvidenceLayer.Manifest, percent.At, $"{name}: {percent.Text}");
         return percent.Integer is > 0 and var value
             ? new ScalingDeclaration { Utilisation = value / 100m, At = at }
-            : new ScalingDeclaration { UnknownReason = $"'{name}' is no percentage", At = at };
+            : new ScalingDeclaration { UnknownReason = $"'{name}' is not a percentage", At = at };
     }
 
     private static ScalingDeclaration Amount(YamlNode node)
@@ -88,7 +88,7 @@ internal static class ScalingTarget
         var at = new Evidence(EvidenceLayer.Manifest, node.At, $"averageValue: {node.Text}");
         return Quantity.Parse(node.Text) is { } cores
             ? new ScalingDeclaration { Cores = cores, At = at }
-            : new ScalingDeclaration { UnknownReason = "the autoscaler's CPU target is no amount", At = at };
+            : new ScalingDeclaration { UnknownReason = "the autoscaler's CPU target is not a quantity", At = at };
     }
 
     private static ScalingDeclaration Other(KubernetesObject scaler, SourcePosition at) =>
@@ -96,6 +96,6 @@ internal static class ScalingTarget
         {
             At = new Evidence(EvidenceLayer.Manifest, at, $"{scaler.Kind} {scaler.Name}"),
             UnknownReason =
-                $"{scaler.Kind} '{scaler.Name}' does not follow CPU, and what an instance can take of anything else is not declared",
+                $"{scaler.Kind} '{scaler.Name}' does not scale on CPU, and the capacity of an instance for its metric is not declared",
         };
 }

@@ -64,7 +64,7 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
                 new Unknown(
                     service.Id,
                     isExternal ? "the Service has no external name"
-                        : selector.Count > 0 ? "no workload in the scanned files carries the labels that the Service selects"
+                        : selector.Count > 0 ? "no workload in the scanned files matches the selector of the Service"
                         : "the Service has no selector and no Endpoints in the scanned files",
                     service.At
                 )
@@ -182,7 +182,7 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
         if (found.Count > 1)
         {
             Unknowns.Add(
-                new Unknown(service.Id, $"{found.Count} addresses stand behind the Service; the first is followed", service.At)
+                new Unknown(service.Id, $"the Service has {found.Count} addresses; only the first is analyzed", service.At)
             );
         }
 

@@ -81,11 +81,11 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
 
         if (source.Kind != "DaemonSet" && _scaling.InstancesOfWorkload(source).Instances.Max == 0)
         {
-            return "has 0 replicas, does not run, and is left out";
+            return "has 0 replicas and is not analyzed";
         }
 
         var isSuspended = source.Kind is "CronJob" or "Job" && source.Spec?["suspend"]?.Boolean == true;
-        return isSuspended ? "is suspended, does not run, and is left out" : null;
+        return isSuspended ? "is suspended and is not analyzed" : null;
     }
 
     private WorkloadReading Workload(KubernetesObject source)
@@ -95,7 +95,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
         var (instances, instancesAt) =
             source.Kind == "DaemonSet"
                 ? (
-                    Count.Unknown("a DaemonSet runs one instance on each node, and the number of nodes is not known"),
+                    Count.Unknown("a DaemonSet runs one instance on each node, and the number of nodes is unknown"),
                     source.ToEvidence()
                 )
                 : _scaling.InstancesOfWorkload(source);

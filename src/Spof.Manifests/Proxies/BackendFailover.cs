@@ -11,15 +11,11 @@ internal static class BackendFailover
 
     /// <summary>A change that has the backends asked for their health.</summary>
     public static Remedy HealthCheck(string change) =>
-        new(change, "Let the page that is asked need nothing that all backends share.");
+        new(change, "Use a health check endpoint that does not depend on anything that all backends share.");
 
     /// <summary>A backend that is gone keeps its share of the requests.</summary>
     public static Weakness None(string proxy, Remedy fix) =>
-        new(
-            WeaknessKind.NoFailover,
-            $"{proxy} goes on sending it its share of the requests, so that the other backends do not take over.",
-            fix
-        );
+        new(WeaknessKind.NoFailover, $"{proxy} keeps sending requests to a failed backend and does not fail over.", fix);
 
     /// <summary>A backend that refuses is passed over; null where all other failures are, too.</summary>
     /// <param name="proxy">Name of the product.</param>
@@ -31,7 +27,7 @@ internal static class BackendFailover
             ? null
             : new(
                 WeaknessKind.PartialFailover,
-                $"{proxy} passes over a backend that refuses, but not one that {(noticesFrozen ? "answers with errors" : noticesErrors ? "hangs" : "hangs or answers with errors")}.",
+                $"{proxy} skips a backend that refuses connections, but not one that {(noticesFrozen ? "returns errors" : noticesErrors ? "hangs" : "hangs or returns errors")}.",
                 fix
             );
 }

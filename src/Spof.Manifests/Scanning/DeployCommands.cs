@@ -87,7 +87,7 @@ internal static class DeployCommands
             {
                 return isPipeline
                     ? Note(command, created)
-                    : new Gap(command.At, $"not read by this version: commands of the {created}, '{Words(command)}' first")
+                    : new Gap(command.At, $"not read by this version: {created} commands, starting with '{Words(command)}'")
                     {
                         Deploys = created,
                     };

@@ -31,7 +31,7 @@ internal static class ManifestFiles
                     gaps.Add(
                         new Gap(
                             root.At(folder),
-                            $"The folder is not read, because a build or a package manager filled it; it holds '{manifest.Name}'.",
+                            $"The folder is not read, because a build or a package manager generated it. It contains '{manifest.Name}'.",
                             GapKind.Note
                         )
                     );

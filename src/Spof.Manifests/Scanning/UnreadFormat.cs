@@ -44,7 +44,7 @@ internal sealed record UnreadFormat(string Name)
     public static readonly UnreadFormat ComposeTemplate = new("Compose") { What = "Compose template, not rendered" };
     public static readonly UnreadFormat AspireHost = new("Aspire")
     {
-        What = "Aspire app model in another language than C#",
+        What = "Aspire app model in a language other than C#",
         IsLocal = true,
     };
     public static readonly UnreadFormat Tye = new("Project Tye") { IsLocal = true };
@@ -53,7 +53,7 @@ internal sealed record UnreadFormat(string Name)
     public static readonly UnreadFormat AzureContainerGroup = new("Azure Container Instances");
     public static readonly UnreadFormat AppServiceProfile = new("Azure App Service")
     {
-        What = "publish profile for the Azure App Service",
+        What = "Azure App Service publish profile",
         Role = UnreadRole.Mentions,
     };
     public static readonly UnreadFormat ServiceFabric = new("Service Fabric") { IsTree = true };

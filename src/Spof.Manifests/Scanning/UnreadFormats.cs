@@ -59,7 +59,7 @@ internal static class UnreadFormats
                 var kind = proxy == Yarp && manifestFolders.Count > 0 ? GapKind.Unread : GapKind.Note;
                 yield return new Gap(
                     new SourcePosition(path, 1),
-                    $"no container in the scanned manifests is seen to use this {proxy} configuration",
+                    $"no container that uses this {proxy} configuration was found in the scanned manifests",
                     kind
                 );
             }

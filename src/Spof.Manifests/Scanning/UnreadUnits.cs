@@ -10,7 +10,7 @@ internal sealed class UnreadUnits(bool hasCluster)
     public void AddFile(string path, UnreadFormat format)
     {
         var aside = SideFolders.ReasonToLeaveOut(path)
-            ?? (format.IsLocal && hasCluster ? "a cluster is declared, so that it is for development" : null);
+            ?? (format.IsLocal && hasCluster ? "a cluster is declared, so this is assumed to be for development" : null);
         var key = (format, aside, RootedPath.Folder(path));
         _found[key] = _found.TryGetValue(key, out var met) ? (met.First, met.Files + 1) : (path, 1);
     }

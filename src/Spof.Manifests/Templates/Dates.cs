@@ -94,7 +94,7 @@ internal static partial class Dates
                     ("Before" or "After", [var other]) when TimeOf(other) is { } then => method == "Before"
                         ? time < then
                         : time > then,
-                    _ => new((object)Doubt.StandIn) { Unknown = new("this method of a date is not evaluated") },
+                    _ => new((object)Doubt.StandIn) { Unknown = new("this date method is not evaluated") },
                 },
         };
 

@@ -50,7 +50,7 @@ internal static partial class GoRegex
         }
         catch (Exception wrong) when (wrong is ArgumentException or NotSupportedException)
         {
-            throw new EvaluationException("a pattern is not understood");
+            throw new EvaluationException("a pattern is not supported");
         }
     }
 

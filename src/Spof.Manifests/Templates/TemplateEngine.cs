@@ -16,14 +16,14 @@ internal sealed class TemplateEngine(Budget budget)
     /// <summary>How the messages begin that go on with words of the template, and what is said in their place of a text that is a value.</summary>
     private static readonly (string Start, string Told)[] Faults =
     [
-        ("function ", "names a function that is not defined"),
-        ("undefined variable", "names a variable that is not defined"),
-        ("no template", "names a template that is not defined"),
-        ("nil pointer", "asks for a field of nil"),
-        ("can't evaluate", "asks for a field of what is no map"),
+        ("function ", "uses an undefined function"),
+        ("undefined variable", "uses an undefined variable"),
+        ("no template", "uses an undefined template"),
+        ("nil pointer", "accesses a field of nil"),
+        ("can't evaluate", "accesses a field of a value that is not a map"),
         ("execution error", "calls 'fail'"),
-        ("it ", "passes a limit"),
-        ("parse error", "is no template"),
+        ("it ", "exceeds a limit"),
+        ("parse error", "is not a valid template"),
         ("", "fails"),
     ];
 
@@ -351,7 +351,7 @@ internal sealed class TemplateEngine(Budget budget)
         }
         catch (Exception wrong) when (wrong is ArgumentException or FormatException or ArithmeticException)
         {
-            throw new EvaluationException($"error calling {call.Name}: it does not take such arguments");
+            throw new EvaluationException($"error calling {call.Name}: invalid arguments");
         }
     }
 
@@ -366,9 +366,9 @@ internal sealed class TemplateEngine(Budget budget)
     private Value Miss(Expression message)
     {
         Missing[At] = _isInValue
-            ? "error calling tpl: its text requires a value that is not given"
+            ? "error calling tpl: its text requires a value that is not set"
             : "execution error: " + Shown(message);
-        return new((object)Doubt.StandIn) { Unknown = new("a value that the chart requires is not given") };
+        return new((object)Doubt.StandIn) { Unknown = new("a value that the chart requires is not set") };
     }
 
     /// <summary>Of a message only what the template itself spells out: a value in it may be a secret.</summary>
@@ -380,7 +380,7 @@ internal sealed class TemplateEngine(Budget budget)
             ),
             Expression.Pipeline pipeline => Shown(pipeline.Value),
             Expression.Call { Name: "printf" or "print", Arguments: [var format, ..] } => Shown(format),
-            _ => "(a computed text)",
+            _ => "(a computed string)",
         };
 
     /// <summary>What one run of a template writes, and its variables, innermost last.</summary>

@@ -100,7 +100,7 @@ internal sealed class TemplateFunctions(Budget budget)
     private static Value? NotKnown(string name) =>
         name switch
         {
-            "lookup" => new(new ValueMap()) { Unknown = new("it depends on what 'lookup' finds in the cluster") },
+            "lookup" => new(new ValueMap()) { Unknown = new("it depends on the result of 'lookup' in the cluster") },
             "env" or "getHostByName" => new((object)"") { Unknown = new("it depends on the machine that installs the chart") },
             "requiredEnv" or "expandenv" => new((object)Doubt.StandIn)
             {

@@ -19,7 +19,7 @@ internal sealed class Budget(CancellationToken cancellation = default)
         cancellation.ThrowIfCancellationRequested();
         if ((_left -= Math.Clamp(steps, 0, int.MaxValue)) < 0)
         {
-            throw new EvaluationException("it takes more steps than the limit allows") { IsFinal = true };
+            throw new EvaluationException("it exceeds the limit on evaluation steps") { IsFinal = true };
         }
     }
 
@@ -27,7 +27,7 @@ internal sealed class Budget(CancellationToken cancellation = default)
         Spend(
             length <= MaxText
                 ? (long)length / CharactersAStep
-                : throw new EvaluationException("it makes more text than the limit allows")
+                : throw new EvaluationException("it exceeds the limit on output size")
         );
 
     /// <summary>Pays for one walk through a value, which then is known to have an end.</summary>

@@ -56,7 +56,7 @@ public static partial class YamlReader
                 (start, linesBefore) = NextDocument(text, start, linesBefore, at.Line);
                 if (start < text.Length && ++breaks == BreakLimit)
                 {
-                    var reason = $"YAML: {BreakLimit} documents are broken; the rest of the file is not read.";
+                    var reason = $"YAML: {BreakLimit} documents are invalid; the rest of the file is not read.";
                     errors.Add(new YamlError(new SourcePosition(path, linesBefore + 1), reason, LosesDocument: true));
                     break;
                 }
@@ -101,8 +101,8 @@ public static partial class YamlReader
             YamlLimitException limit => limit.Message,
             AnchorNotFoundException => "YAML: an alias refers to an anchor that is not defined before it.",
             MaximumRecursionLevelReachedException => $"YAML: nested deeper than {DepthLimit} levels.",
-            SyntaxErrorException or SemanticErrorException => "YAML: syntax error; the document from here on is not read.",
-            _ => "YAML: the document from here on cannot be read.",
+            SyntaxErrorException or SemanticErrorException => "YAML: syntax error; the rest of the document is not read.",
+            _ => "YAML: the rest of the document cannot be read.",
         };
 }
 

@@ -145,7 +145,7 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
             else if (Add(value with { Key = key.Content, KeyLine = key.Line, KeyColumn = key.Column }, replaces: true))
             {
                 // Readers that accept a repeated key take the last one.
-                errors.Add(new YamlError(PositionOf(key), "YAML: a key is given twice in one mapping; the last one is used."));
+                errors.Add(new YamlError(PositionOf(key), "YAML: a mapping has a duplicate key; the last value is used."));
             }
         }
 
@@ -205,7 +205,7 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
                 _rows.Slice(value.Content, value.Count).ForEach(item => Merge(item, merged));
                 break;
             default:
-                errors.Add(new YamlError(PositionOf(value), "YAML: a merge key whose value is no mapping is not applied."));
+                errors.Add(new YamlError(PositionOf(value), "YAML: a merge key is ignored, because its value is not a mapping."));
                 break;
         }
     }
@@ -244,7 +244,7 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
         _nodes += nodes;
         if (_nodes > YamlReader.NodeLimit)
         {
-            throw new YamlLimitException(at.Start, $"YAML: more than {YamlReader.NodeLimit} nodes, aliases followed.");
+            throw new YamlLimitException(at.Start, $"YAML: more than {YamlReader.NodeLimit} nodes after expanding aliases.");
         }
     }
 

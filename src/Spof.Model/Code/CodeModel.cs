@@ -66,22 +66,25 @@ public sealed record CodeProject
     /// <summary>Paths of the solutions that list it, relative to the scanned root.</summary>
     public ImmutableArray<string> Solutions { get; init; } = [];
 
-    /// <summary>What the code of this project itself depends on; a deployable also depends on what its references do.</summary>
+    /// <summary>The dependencies of this project's own code. A deployable project also has those of its references.</summary>
     public ImmutableArray<CodeDependency> Dependencies { get; init; } = [];
 
     public ImmutableArray<StateHolder> State { get; init; } = [];
 
-    /// <summary>What starts work in it, and what each needs, in the order of their names; none for a library, whose code runs in its programs.</summary>
+    /// <summary>
+    /// Its routes, consumers and jobs with their dependencies, sorted by name. Empty for a library, whose code runs in its
+    /// programs.
+    /// </summary>
     public ImmutableArray<ProgramEntry> Entries { get; init; } = [];
 
-    /// <summary>The queues, topics and kinds of messages that a program names, with all its libraries; none for a library.</summary>
+    /// <summary>The queues, topics and message types that a program and its libraries use. Empty for a library.</summary>
     public ImmutableArray<MessageUse> Messages { get; init; } = [];
 
-    /// <summary>True for a program whose code speaks of the replicated queues of RabbitMQ.</summary>
+    /// <summary>True for a program whose code refers to RabbitMQ's replicated queues.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AsksForQuorumQueues { get; init; }
 
-    /// <summary>The first endpoint that a gateway answers itself beside what it forwards; null for none, and for a program that forwards nothing.</summary>
+    /// <summary>The first endpoint that a gateway handles itself; null if there is none or the program is not a gateway.</summary>
     public Evidence? OwnEndpoint { get; init; }
 
     /// <summary>Values of its configuration files (<c>appsettings*.json</c>, <c>{App}.settings*.json</c>), base first.</summary>
@@ -96,7 +99,10 @@ public sealed record LoadQuality
     /// <summary>The loader that read it: source, exact or binlog.</summary>
     public string Loader { get; init; } = "source";
 
-    /// <summary>Why it was read from source although a build was asked, such as "the SDK does not evaluate the project"; null where it was read as asked.</summary>
+    /// <summary>
+    /// The reason why it was read from source despite --exact or --binlog, such as "the SDK cannot evaluate the project";
+    /// otherwise null.
+    /// </summary>
     public string? LoaderReason { get; init; }
 
     public int Files { get; init; }
@@ -104,19 +110,19 @@ public sealed record LoadQuality
     /// <summary>Packages whose assemblies were found.</summary>
     public int PackagesResolved { get; init; }
 
-    /// <summary>Packages that are in no folder of restored packages and of which the tool brings no reference assemblies, by name.</summary>
+    /// <summary>The names of packages that are not restored and for which the tool has no reference assemblies.</summary>
     public ImmutableArray<string> PackagesMissing { get; init; } = [];
 
-    /// <summary>Packages that are in no folder of restored packages and that reference assemblies of the tool stand in for, by name.</summary>
+    /// <summary>The names of packages that are not restored and for which the tool's reference assemblies are used.</summary>
     public ImmutableArray<string> PackagesStubbed { get; init; } = [];
 
-    /// <summary>Calls that were looked at because of their name.</summary>
+    /// <summary>The number of calls that were examined because of their name.</summary>
     public int Candidates { get; init; }
 
-    /// <summary>Of those, calls that were bound to a symbol.</summary>
+    /// <summary>The number of examined calls that were bound to a symbol.</summary>
     public int Bound { get; init; }
 
-    /// <summary>Calls that were not bound and were taken for what their name, their arguments and the imports of the file say.</summary>
+    /// <summary>The number of unbound calls that were matched by their name, their arguments and the file's using directives.</summary>
     public int MatchedByName { get; init; }
 
     /// <summary>Calls that may name an endpoint and tell nothing.</summary>
@@ -146,7 +152,7 @@ public static class Technology
     public const string DaprPubSub = Dapr + "pubsub";
 }
 
-/// <summary>One thing that code depends on: a client, a connection, a registration.</summary>
+/// <summary>A dependency in code: a client, a connection or a registration.</summary>
 public sealed record CodeDependency
 {
     /// <summary>Logical id, <c>code:&lt;assembly&gt;/&lt;client or type&gt;</c>.</summary>
@@ -165,34 +171,34 @@ public sealed record CodeDependency
     public Strength Strength { get; init; } = Strength.Unknown;
 
     /// <summary>
-    /// Ids of dependencies of this project that are asked first: this one stands in for each of them, and its strength says what happens
-    /// when it fails too. Hard then means that the caller fails when this one and one of those are away.
+    /// Ids of the dependencies in this project for which this one is the fallback. Its strength describes what happens when
+    /// it also fails: hard means that the caller fails when this one and one of those are unavailable.
     /// </summary>
     public ImmutableArray<string> AlternativeTo { get; init; } = [];
 
     public Access Access { get; init; } = Access.Both;
 
-    /// <summary>Only <see cref="Phase.Startup"/> when every use is on the start-up path; both flags when used there and later.</summary>
+    /// <summary>Only <c>Startup</c> if it is used only at startup; both flags if it is also used later.</summary>
     public Phase Phase { get; init; } = Phase.Request;
 
-    /// <summary>True when a gateway needs it for requests that it answers itself, and for none that it forwards.</summary>
+    /// <summary>True if a gateway needs it only for requests that it handles itself, not for those that it forwards.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfOwnEndpoints { get; init; }
 
-    /// <summary>True where the code tells the client to stay with the member of a cluster that it names.</summary>
+    /// <summary>True if the client is configured to connect only to the named member of a cluster.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsDirect { get; init; }
 
-    /// <summary>The configuration sections from which an integration of Aspire takes its settings, the one that wins first; null for any other client.</summary>
+    /// <summary>The configuration sections that an Aspire integration reads, highest precedence first; null for any other client.</summary>
     public ImmutableArray<string>? Sections { get; init; }
 
     /// <summary>
-    /// The place in the code that shows it, the registration or construction first, then call sites; where only calls name the host,
-    /// these first.
+    /// The locations in code: first the registration or construction, then the call sites. If only the calls name the host,
+    /// they come first.
     /// </summary>
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 
-    /// <summary>What the code leaves open and would decide something, such as the strength of a registration that nothing uses.</summary>
+    /// <summary>Relevant facts that the code does not show, such as the strength of an unused registration.</summary>
     public ImmutableArray<Unknown> Unknowns { get; init; } = [];
 }
 
@@ -222,10 +228,10 @@ public sealed record CodeAddress
     /// <summary>Configuration key with ':' separators, or the name of the environment variable.</summary>
     public string? Key { get; init; }
 
-    /// <summary>The hosts that the code itself names: of a literal, or of the default arm of a configuration read.</summary>
+    /// <summary>The hosts in the code itself: in a literal, or in the default value of a configuration read.</summary>
     public ImmutableArray<EndpointAddress> Endpoints { get; init; } = [];
 
-    /// <summary>Another key that is read where nobody sets this one; null where there is none.</summary>
+    /// <summary>The key that is read if this one is not set; null if there is none.</summary>
     public CodeAddress? Otherwise { get; init; }
 
     /// <summary>Why the address is not known.</summary>
@@ -256,7 +262,7 @@ public sealed record EndpointAddress(
         + (Database is null ? "" : $" (database {Database})");
 }
 
-/// <summary>What stands around a call when its target is away.</summary>
+/// <summary>The resilience measures that apply to a call when its target is unavailable.</summary>
 public sealed record Resilience
 {
     /// <summary>Null when the code does not show it.</summary>
@@ -268,7 +274,7 @@ public sealed record Resilience
 
     public bool? HasHedging { get; init; }
 
-    /// <summary>A substitute answer: fallback strategy, caught exception with a returned default, cached value, queue.</summary>
+    /// <summary>Whether there is a fallback: a fallback strategy, a caught exception with a default value, a cached value or a queue.</summary>
     public bool? HasFallback { get; init; }
 
     /// <summary>Number of retries when the code states or implies it.</summary>
@@ -281,21 +287,21 @@ public sealed record Resilience
     public double? TimeoutSeconds { get; init; }
 
     /// <summary>
-    /// Longest time in seconds until the caller has an answer or gives up, with all attempts and without the pauses between them; null when it is
-    /// not known.
+    /// The maximum time in seconds until the caller gets a response or gives up, including all attempts but not the delays
+    /// between them; null if unknown.
     /// </summary>
     public double? TotalSeconds { get; init; }
 
-    /// <summary>True when it is known that nothing ends a call whose answer does not come.</summary>
+    /// <summary>True if the call is known to have no timeout.</summary>
     public bool IsUnlimited { get; init; }
 
-    /// <summary>The documented default that the times rest on where nobody states one, such as "HttpClient.Timeout"; else null.</summary>
+    /// <summary>The documented default that applies because no timeout is set, such as "HttpClient.Timeout"; otherwise null.</summary>
     public string? DefaultLimit { get; init; }
 
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 }
 
-/// <summary>What happens to the caller when the dependency is away.</summary>
+/// <summary>What happens to the caller when the dependency is unavailable.</summary>
 public enum Strength
 {
     Unknown,
@@ -331,18 +337,18 @@ public enum Phase
 /// <param name="Evidence">Declaration, one insertion, one removal.</param>
 public sealed record StateHolder(string Id, string Name, string Description, bool IsCritical, ImmutableArray<Evidence> Evidence)
 {
-    /// <summary>Assemblies of which a program must run one to hold it; empty where each program with its project does.</summary>
+    /// <summary>A program has this state only if it runs one of these assemblies; empty if every program with its project has it.</summary>
     public ImmutableArray<string> RegisteredBy { get; init; } = [];
 }
 
-/// <summary>A finding of a code rule (SPOF1xxx to 5xxx) as the tool carries it on.</summary>
+/// <summary>A finding of a code rule (SPOF1xxx to 5xxx).</summary>
 /// <param name="RuleId">Rule id.</param>
-/// <param name="Level">Level the rule gave it.</param>
+/// <param name="Level">The severity that the rule assigned.</param>
 /// <param name="Message">What is wrong, in one sentence that stands alone.</param>
 /// <param name="Fix">What to do.</param>
 /// <param name="NodeId">Logical id of what it is about; of the third party or client where there is one.</param>
 /// <param name="ProjectId">The project it was found in; of several that compile the same file, the first.</param>
-/// <param name="Evidence">Where, main place first.</param>
+/// <param name="Evidence">The locations, the primary one first.</param>
 /// <param name="Properties">dependencyKind, host, category, clientName, configKey as far as known; projects where several compile the file.</param>
 public sealed record CodeFinding(
     string RuleId,
@@ -366,6 +372,6 @@ public sealed record CodeFinding(
     [JsonIgnore]
     public bool IsUnprobed { get; init; }
 
-    /// <summary>What the code itself says about taking the risk; null when it says nothing.</summary>
+    /// <summary>The risk acceptance that is declared in code; null if there is none.</summary>
     public StatedAcceptance? Stated { get; init; }
 }

@@ -30,7 +30,7 @@ public sealed record Setting
     [JsonIgnore]
     public string? Plain { get; init; }
 
-    /// <summary>The value where it may be a connection string, secrets included: for the judgements on it alone.</summary>
+    /// <summary>The value, including secrets, if it may be a connection string. It is used only to evaluate connection rules.</summary>
     internal string? ConnectionText { get; init; }
 
     /// <summary>What may be shown of the value.</summary>
@@ -52,6 +52,6 @@ public sealed record Setting
     /// <summary>Seconds that one command of the connection may take, where the value states them; 0 when it may take any time.</summary>
     public double? CommandSeconds { get; init; }
 
-    /// <summary>Where the value stands, followed from the place of use: environment entry first, then ConfigMap, Secret or file.</summary>
+    /// <summary>The locations of the value, starting where it is used: the environment entry, then the ConfigMap, Secret or file.</summary>
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 }

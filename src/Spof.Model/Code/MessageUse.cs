@@ -2,16 +2,16 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>A place where a program sends messages through a broker, or takes them from one.</summary>
+/// <summary>A location where a program sends messages to a broker or receives them from one.</summary>
 /// <param name="IsSent">True where it sends them.</param>
 /// <param name="Names">The queue, topic or type of message, and the exchanges that the queue is bound to; empty where the code does not show it.</param>
 /// <param name="At">Where it stands.</param>
 public sealed record MessageUse(bool IsSent, ImmutableArray<string> Names, Evidence At)
 {
-    /// <summary>True where a bus declares the queue for a consumer by itself.</summary>
+    /// <summary>True if a message bus declares the consumer's queue automatically.</summary>
     public bool IsDeclaredByBus { get; init; }
 
-    /// <summary>True where it takes them from a queue that may go with its connection.</summary>
+    /// <summary>True if the queue may be deleted when its connection closes.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsTemporary { get; init; }
 

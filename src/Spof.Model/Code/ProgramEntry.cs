@@ -33,12 +33,12 @@ public enum EntryKind
     Other,
 }
 
-/// <summary>One thing that starts work in a program, with what that work needs.</summary>
+/// <summary>A route, consumer, job or other start of work in a program, with its dependencies.</summary>
 /// <param name="Kind">What it is.</param>
-/// <param name="Name">How it is called, unique for its kind in the program: method and path, or the type that does the work.</param>
-/// <param name="Needs">What its work asks for, hardest first; what is not listed is not asked, as far as <paramref name="Unknowns"/> leaves that open.</param>
+/// <param name="Name">The name, unique for its kind in the program: method and path, or the type that does the work.</param>
+/// <param name="Needs">Its dependencies, strongest first. Anything not listed is not called, except as noted in <see cref="Unknowns"/>.</param>
 /// <param name="At">Where it is declared; null where no file shows it.</param>
-/// <param name="Unknowns">Ways that were not followed to their end, with the reason and the place.</param>
+/// <param name="Unknowns">Call paths that could not be followed to their end, with the reason and the location.</param>
 public sealed record ProgramEntry(
     EntryKind Kind,
     string Name,
@@ -47,7 +47,7 @@ public sealed record ProgramEntry(
     ImmutableArray<Unknown> Unknowns
 );
 
-/// <summary>How one request, message or run fares without a dependency, weakest first.</summary>
+/// <summary>The effect of an unavailable dependency on one request, message or run, weakest first.</summary>
 public enum NeedLevel
 {
     /// <summary>It was asked once, at start-up or at first use, and what it said is kept: a running program does not notice.</summary>
@@ -67,23 +67,26 @@ public enum NeedLevel
 /// <param name="Dependency">Id of the <see cref="CodeDependency"/>, which is one of the program or of a project that it references.</param>
 /// <param name="Level">What happens without it.</param>
 /// <param name="Access">What the work does with it.</param>
-/// <param name="Reason">Why it is not hard; null for what is.</param>
-/// <param name="Chain">From the entry to the call that leaves the process, one place for each body of code that the call goes through.</param>
+/// <param name="Reason">The reason why it is not a hard dependency; null if it is one.</param>
+/// <param name="Chain">The path from the entry to the remote call, with one location for each method on the way.</param>
 public sealed record EntryNeed(string Dependency, NeedLevel Level, Access Access, string? Reason, ImmutableArray<Evidence> Chain)
 {
-    /// <summary>The setting that decides whether the entry asks at all; null where none does.</summary>
+    /// <summary>The setting that decides whether the entry makes the call; null if there is none.</summary>
     public SettingCondition? When { get; init; }
 
-    /// <summary>The route of another program that it asks, <c>GET /orders/{id}</c> or <c>grpc Place</c>, as far as the code shows it; an address may add to the start of the path.</summary>
+    /// <summary>
+    /// The called route of another program, such as <c>GET /orders/{id}</c> or <c>grpc Place</c>, as far as the code shows
+    /// it. An address may add a path prefix.
+    /// </summary>
     public string? Route { get; init; }
 
-    /// <summary>True where only the health check of an integration of Aspire asks, which a setting can switch off.</summary>
+    /// <summary>True if only the health check of an Aspire integration makes the call. A setting can disable that check.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfIntegration { get; init; }
 }
 
-/// <summary>What a setting has to be.</summary>
+/// <summary>A condition on the value of a setting.</summary>
 /// <param name="Key">Configuration key with ':' separators.</param>
-/// <param name="Values">Values, in lower case; an empty one stands for a setting that nobody sets.</param>
+/// <param name="Values">The values, in lower case. An empty string means that the setting is not set.</param>
 /// <param name="IsOneOf">True where it has to be one of the values, false where it must be none of them.</param>
 public sealed record SettingCondition(string Key, ImmutableArray<string> Values, bool IsOneOf);

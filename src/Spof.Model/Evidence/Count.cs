@@ -1,6 +1,6 @@
 namespace Spof.Model;
 
-/// <summary>A number that an input fixes, bounds, or leaves open.</summary>
+/// <summary>A number that is exact, bounded or unknown.</summary>
 /// <param name="Min">Lower bound, or null when none is known.</param>
 /// <param name="Max">Upper bound, or null when none is known.</param>
 /// <param name="Reason">Why the number is not exact; null when it is.</param>

@@ -21,9 +21,9 @@ public enum Certainty
     Inferred,
 }
 
-/// <summary>One hop of the chain that shows a fact: where it stands, what stands there, and how it was established.</summary>
+/// <summary>One step in the evidence for a fact: its location, its text, and how it was established.</summary>
 /// <param name="Layer">Code, configuration or manifest.</param>
 /// <param name="At">File, line and column.</param>
-/// <param name="Text">The short text that stands there, with every secret removed.</param>
+/// <param name="Text">A short excerpt from that location, with all secrets removed.</param>
 /// <param name="How">How the hop was established.</param>
 public sealed record Evidence(EvidenceLayer Layer, SourcePosition At, string Text, Certainty How = Certainty.Declared);

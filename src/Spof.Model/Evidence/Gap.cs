@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>What a gap means for the answer.</summary>
+/// <summary>The effect of a gap on the result.</summary>
 public enum GapKind
 {
     /// <summary>Left out by a wish of the user or by the rules of the format; the answer lacks nothing.</summary>
@@ -15,7 +15,7 @@ public enum GapKind
     Error,
 }
 
-/// <summary>What is missing, for those who tell the user how to mend it.</summary>
+/// <summary>The kind of input that is missing. Reports use it to suggest a fix.</summary>
 public enum GapSubject
 {
     /// <summary>A file, a folder, or a part of one.</summary>
@@ -37,16 +37,13 @@ public enum GapSubject
     ScaleTarget,
 }
 
-/// <summary>An input, or a part of one, that was not read. Nothing is skipped without one.</summary>
-/// <param name="At">Where; line 1 when the whole file is meant.</param>
+/// <summary>An input, or a part of one, that was not read. Everything that is skipped has a gap.</summary>
+/// <param name="At">The location; line 1 if the gap is about the whole file.</param>
 /// <param name="Reason">What could not be read and why, in one sentence.</param>
-/// <param name="Kind">What it means; all but notes lower coverage.</param>
+/// <param name="Kind">The effect on the result. All kinds except notes lower the coverage.</param>
 public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKind.Unread)
 {
-    /// <summary>
-    /// The format in which the system, or a part of it, is deployed and which this version does not read, such as "Terraform"; null for
-    /// everything else that is missing.
-    /// </summary>
+    /// <summary>The unsupported format that deploys all or part of the system, such as "Terraform"; null for any other gap.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Deploys { get; init; }
 
@@ -57,7 +54,7 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore]
     public SharedName? Scale { get; init; }
 
-    /// <summary>How many files are meant, each one unknown value of the coverage.</summary>
+    /// <summary>The number of affected files. Each counts as one unknown value in the coverage.</summary>
     public int Files { get; init; } = 1;
 
     [JsonIgnore]
@@ -70,16 +67,16 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
         var end = folder.Length <= Told ? folder.Length : folder.LastIndexOf('/', Told);
         return new Gap(
             new SourcePosition(end < 0 ? folder[..Told] : folder[..end], 1),
-            "Folder is not wholly read: paths below it are too long.",
+            "Folder is only partly read: some paths in it are too long.",
             GapKind.Error
         );
     }
 }
 
-/// <summary>A value that decides something and is not known, with the reason.</summary>
+/// <summary>A value that affects the result and is unknown, with the reason.</summary>
 /// <param name="What">What is not known, such as "replicas".</param>
 /// <param name="Reason">Why, such as "variable 'multi_az' has no default".</param>
-/// <param name="At">Where the value would stand.</param>
+/// <param name="At">The location where the value is expected.</param>
 public sealed record Unknown(string What, string Reason, SourcePosition? At = null)
 {
     /// <summary>How much a caller needs what it calls.</summary>
@@ -96,7 +93,7 @@ public sealed record Unknown(string What, string Reason, SourcePosition? At = nu
     public string? LeadsFrom { get; init; }
 }
 
-/// <summary>Something the analysis takes for granted because no input says it.</summary>
+/// <summary>An assumption that the analysis makes because no input provides the fact.</summary>
 /// <param name="Id">Stable identifier in kebab case.</param>
 /// <param name="Text">The assumption in one sentence.</param>
 public sealed record Assumption(string Id, string Text);

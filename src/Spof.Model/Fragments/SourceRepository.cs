@@ -1,15 +1,15 @@
 namespace Spof.Model;
 
-/// <summary>One of the repositories that a merged system is made of. The paths of its files begin with its name.</summary>
+/// <summary>One repository of a merged system. The paths of its files begin with its name.</summary>
 /// <param name="Name">Its name.</param>
 public sealed record SourceRepository(string Name)
 {
     public string? Commit { get; init; }
 
-    /// <summary>Who answers for most of it; null where nothing says so.</summary>
+    /// <summary>The owner of most of its files; null if none is declared.</summary>
     public string? Owner { get; init; }
 
-    /// <summary>The files that have another owner, by their paths inside of it; an empty text for nobody.</summary>
+    /// <summary>The files that have another owner, by path in the repository; an empty string means no owner.</summary>
     public ImmutableSortedDictionary<string, string> FileOwners { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 }
 

@@ -32,7 +32,7 @@ public static class BaselineJson
             : document.Findings.Any(f =>
                 f is not { Fingerprint: not null, RuleId: not null, NodeId: not null, NodeName: not null }
             ) || document.EntryPoints.Any(e => e is not { Id: not null, Name: not null, TargetId: not null })
-                ? throw new JsonException("An entry lacks a member.")
+                ? throw new JsonException("An entry is missing a required member.")
             : new(document.Findings, document.EntryPoints, document.Broken);
     }
 }

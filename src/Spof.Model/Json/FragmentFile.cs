@@ -15,7 +15,7 @@ public sealed class StoredFragment
     {
         (_lines, _headLength) = (lines, head.Length);
         Head = JsonSerializer.Deserialize(head, SpofJson.Compact.TypeInfo<FragmentHead>())
-            ?? throw new JsonException("The head is empty.");
+            ?? throw new JsonException("The header is empty.");
         if (
             Head.FragmentVersion != FragmentHead.Layout
             || Head.Repository is null
@@ -24,8 +24,8 @@ public sealed class StoredFragment
         {
             throw new JsonException(
                 Head.FragmentVersion != FragmentHead.Layout
-                    ? $"It has the layout {Head.FragmentVersion}; this version of the tool reads {FragmentHead.Layout}."
-                    : "It names no repository."
+                    ? $"It has format version {Head.FragmentVersion}; this version of the tool reads {FragmentHead.Layout}."
+                    : "It has no repository name."
             );
         }
     }
@@ -110,7 +110,7 @@ public static class FragmentFile
                 + (
                     text[(start + head)..].IndexOf((byte)'\n') is >= 0 and var body
                         ? body + 1
-                        : throw new InvalidDataException("It is cut off.")
+                        : throw new InvalidDataException("It is truncated.")
                 );
 
             // The only fragment of a file stays packed until somebody opens it, which for one changed repository few are.
@@ -142,7 +142,7 @@ public static class FragmentFile
             text.Advance(
                 text.WrittenCount + count <= Largest
                     ? count
-                    : throw new InvalidDataException("It holds more than 1 GB; merge its parts.")
+                    : throw new InvalidDataException("It contains more than 1 GB; merge its parts.")
             );
         }
 

@@ -49,7 +49,7 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
                 items.Add(
                     (
                         reader.TokenType == JsonTokenType.Null
-                            ? throw new JsonException("An array may not hold null.")
+                            ? throw new JsonException("An array must not contain null.")
                             : ofItem.Read(ref reader, typeof(T), options)
                     )!
                 );

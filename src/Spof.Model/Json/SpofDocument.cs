@@ -14,7 +14,7 @@ internal sealed record SpofDocument
 
     public required string Environment { get; init; }
 
-    /// <summary>What a merged system is made of; absent after the scan of one repository.</summary>
+    /// <summary>The repositories of a merged system; absent after the scan of one repository.</summary>
     public ImmutableArray<SourceRepository>? Repositories { get; init; }
 
     public ImmutableArray<InputFile> Inputs { get; init; } = [];
@@ -35,20 +35,23 @@ internal sealed record SpofDocument
 
     public ImmutableArray<Finding> Findings { get; init; } = [];
 
-    /// <summary>Of the whole system.</summary>
+    /// <summary>The coverage of the whole system.</summary>
     public required CoverageDocument Coverage { get; init; }
 }
 
 internal sealed record ToolDocument(string Name, string Version);
 
-/// <param name="EndpointsResolved">Endpoints that lead somewhere.</param>
+/// <param name="EndpointsResolved">Resolved endpoints.</param>
 /// <param name="Endpoints">All endpoints.</param>
-/// <param name="ValuesKnown">Deciding values that are known.</param>
-/// <param name="Values">All deciding values.</param>
-/// <param name="InputsNotRead">Inputs that were not wholly read.</param>
-/// <param name="Share">What is known of all that, from 0 to 1; absent when there was nothing to know.</param>
-/// <param name="Least">How much must be known for a verdict, in percent. This alone is read back, all else follows from the system.</param>
-/// <param name="Basis">What the answer rests on.</param>
+/// <param name="ValuesKnown">The values that affect the result and are known.</param>
+/// <param name="Values">All values that affect the result.</param>
+/// <param name="InputsNotRead">Inputs that were not read completely.</param>
+/// <param name="Share">The known share, from 0 to 1; absent if the total is zero.</param>
+/// <param name="Least">
+/// The minimum coverage for a conclusive result, in percent. Only this member is read back; the others are computed from the
+/// system.
+/// </param>
+/// <param name="Basis">What the result is based on.</param>
 internal sealed record CoverageDocument(
     int EndpointsResolved,
     int Endpoints,
@@ -60,7 +63,7 @@ internal sealed record CoverageDocument(
     AnswerBasis Basis = default
 );
 
-/// <summary>A deployment target together with the answers about it.</summary>
+/// <summary>A deployment target and the results of its analysis.</summary>
 internal sealed record TargetDocument
 {
     public required string Id { get; init; }
@@ -69,7 +72,7 @@ internal sealed record TargetDocument
 
     public required TargetKind Kind { get; init; }
 
-    /// <summary>Of an app host: the format that its publisher writes.</summary>
+    /// <summary>For an AppHost, the format that its publisher writes.</summary>
     public TargetKind? Platform { get; init; }
 
     public TargetRole Role { get; init; }
@@ -78,7 +81,7 @@ internal sealed record TargetDocument
 
     public string? StandsInFor { get; init; }
 
-    /// <summary>True for an app host of which nothing shows that it is ever published.</summary>
+    /// <summary>True for an AppHost with no sign that it is ever published.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsUnpublished { get; init; }
 
@@ -94,35 +97,35 @@ internal sealed record TargetDocument
 
     public ImmutableArray<Unknown> Unknowns { get; init; } = [];
 
-    /// <summary>Ids of the services and stores that no entry point depends on, because what leads to them was not found.</summary>
+    /// <summary>Ids of the services and stores that no entry point depends on, because no path to them was found.</summary>
     public ImmutableArray<string> Unreached { get; init; } = [];
 
     public required Coverage Coverage { get; init; }
 
-    /// <summary>One answer per entry point and mode; absent when the target was not analysed.</summary>
+    /// <summary>One result per entry point and mode; absent if the target was not analyzed.</summary>
     public ImmutableArray<EntryPointAssessment>? Assessment { get; init; }
 
-    /// <summary>For each entry point that has some, the calls on its way of which nobody knows where they lead; absent where there are none.</summary>
+    /// <summary>The unresolved calls of each entry point; absent if there are none.</summary>
     public ImmutableArray<OpenCalls>? OpenCalls { get; init; }
 
-    /// <summary>Whether what is left can carry the load; absent where nothing says the load.</summary>
+    /// <summary>Whether the remaining instances can carry the load after a failure; absent if no load is declared.</summary>
     public CapacityAssessment? Capacity { get; init; }
 
-    /// <summary>One answer per entry point: how calls multiply and how long they may wait; absent when the target was not analysed.</summary>
+    /// <summary>Retry amplification and maximum wait time per entry point; absent if the target was not analyzed.</summary>
     public ImmutableArray<RequestAssessment>? Requests { get; init; }
 
-    /// <summary>What stops with each failure domain, third party and shared part; absent when the target was not analysed.</summary>
+    /// <summary>The blast radius of each failure domain, third party and shared resource; absent if the target was not analyzed.</summary>
     public ImmutableArray<JointLoss>? JointLosses { get; init; }
 
-    /// <summary>What could be changed, the change that is worth most first; absent when the target was not analysed.</summary>
+    /// <summary>Recommended changes, the most valuable first; absent if the target was not analyzed.</summary>
     public ImmutableArray<Advice>? Advice { get; init; }
 
     /// <summary>Estimated availability; absent when it was not computed.</summary>
     public AvailabilityAssessment? Availability { get; init; }
 
-    /// <summary>Cut sets of more than two losses; absent unless they were asked for.</summary>
+    /// <summary>Cut sets of more than two failures; absent unless requested.</summary>
     public ImmutableArray<HigherOrderCutSets>? HigherOrders { get; init; }
 
-    /// <summary>What is not answered, and why; absent when nothing is missing.</summary>
+    /// <summary>The parts of the analysis that were skipped, with the reasons; absent if there are none.</summary>
     public ImmutableArray<LeftOut>? LeftOut { get; init; }
 }

@@ -133,7 +133,7 @@ public sealed record WorkloadDeclaration
 
     public UpdateStyle Update { get; init; }
 
-    /// <summary>What makes it so, where that is no default.</summary>
+    /// <summary>The setting that selects the update strategy, unless it is the default.</summary>
     public Evidence? UpdateAt { get; init; }
 
     public SelfRepair Repair { get; init; }
@@ -156,10 +156,10 @@ public sealed record WorkloadDeclaration
     /// <summary>Configuration objects, secrets and files that its containers take over; images are told by the containers.</summary>
     public ImmutableArray<SharedPart> Configuration { get; init; } = [];
 
-    /// <summary>Null for what is no resource of a cloud.</summary>
+    /// <summary>Cloud-specific facts; null if it is not a cloud resource.</summary>
     public CloudService? Cloud { get; init; }
 
-    /// <summary>How it gets a second instance in the format that declares it; null where the usual words do.</summary>
+    /// <summary>How to add a second instance in the format that declares it; null if the general advice applies.</summary>
     public Remedy? InstanceFix { get; init; }
 
     /// <summary>Null for what runs without Dapr.</summary>
@@ -199,7 +199,7 @@ public enum UpdateStyle
     Manual,
 }
 
-/// <summary>What the platform does by itself when an instance stops or answers badly.</summary>
+/// <summary>What the platform does automatically when an instance stops or is unhealthy.</summary>
 public enum SelfRepair
 {
     Unknown,
@@ -214,7 +214,7 @@ public enum SelfRepair
     OnExitOrUnhealthy,
 }
 
-/// <summary>What the platform does by itself when the host of an instance is lost.</summary>
+/// <summary>What the platform does automatically when the host of an instance fails.</summary>
 public enum Relocation
 {
     Unknown,

@@ -7,7 +7,7 @@ public enum SharedPartKind
     Secret,
 }
 
-/// <summary>Something that all instances of a workload take from one place: a bad change of it reaches them, and whoever else uses it, together.</summary>
+/// <summary>A resource that all instances of a workload share. A bad change to it affects all its users at once.</summary>
 /// <param name="Kind">What it is.</param>
 /// <param name="Id">Logical id: <c>image:&lt;reference&gt;</c>, that of the Kubernetes object, <c>file:&lt;path&gt;</c>.</param>
 /// <param name="Name">Its name as a person writes it.</param>

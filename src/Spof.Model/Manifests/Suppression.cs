@@ -11,7 +11,7 @@ public sealed record Suppression(string Check, SourcePosition At, int FirstLine,
     public bool Covers(SourcePosition place) => place.Path == At.Path && place.Line >= FirstLine && place.Line <= LastLine;
 }
 
-/// <summary>A check that another scanner is told to pass over.</summary>
+/// <summary>A check that is suppressed for another scanner.</summary>
 /// <param name="Check">As <c>scanner:id</c>.</param>
-/// <param name="At">Where it is told.</param>
+/// <param name="At">The location of the suppression.</param>
 public sealed record SkippedCheck(string Check, SourcePosition At);

@@ -51,7 +51,7 @@ public sealed record SpofSettings
 /// <param name="Path">Path pattern when only one route of it is meant.</param>
 /// <param name="Tier">0 critical … 3; null for the default.</param>
 /// <param name="Owner">Owner.</param>
-/// <param name="Target">Availability target in percent.</param>
+/// <param name="Target">The SLO, in percent.</param>
 /// <param name="At">Where it stands.</param>
 public sealed record EntryPointSetting(
     string Name,

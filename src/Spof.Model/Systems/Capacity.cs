@@ -1,6 +1,6 @@
 namespace Spof.Model;
 
-/// <summary>Where the load of a component is known from.</summary>
+/// <summary>The source of a component's load figure.</summary>
 public enum LoadSource
 {
     /// <summary>The user states the load at peak and what one instance can take.</summary>
@@ -10,7 +10,7 @@ public enum LoadSource
     Autoscaler,
 }
 
-/// <summary>What the instances of a component have to carry, and what each of them can take.</summary>
+/// <summary>The load on a component and the capacity of each instance.</summary>
 public sealed record Capacity
 {
     public required LoadSource Source { get; init; }
@@ -18,16 +18,16 @@ public sealed record Capacity
     /// <summary>Unit of the figures, such as "rps" or "cores".</summary>
     public required string Unit { get; init; }
 
-    /// <summary>The load at peak: of all instances together where it is declared, of each one where an autoscaler keeps it.</summary>
+    /// <summary>The peak load: the total of all instances if it is declared, or per instance if it is an autoscaler's target.</summary>
     public required decimal Load { get; init; }
 
-    /// <summary>What one instance takes for sure: its declared maximum, or the CPU that it requests.</summary>
+    /// <summary>The guaranteed capacity of one instance: its declared maximum, or its CPU request.</summary>
     public required decimal Assured { get; init; }
 
-    /// <summary>What one instance takes at most: its declared maximum or its CPU limit; null when only its host bounds it.</summary>
+    /// <summary>The maximum capacity of one instance: its declared maximum or its CPU limit; null if only its host limits it.</summary>
     public decimal? Most { get; init; }
 
-    /// <summary>Share of what it can take at which an instance counts as full, above 0 and up to 1.</summary>
+    /// <summary>The utilization at which an instance counts as full, above 0 and up to 1.</summary>
     public decimal MaxUtilisation { get; init; } = 1;
 
     /// <summary>The lines that state the figures.</summary>
@@ -40,19 +40,19 @@ public sealed record Capacity
     public int NeededFor(decimal load) => (int)Math.Min(Math.Ceiling(load / (Assured * MaxUtilisation)), int.MaxValue);
 }
 
-/// <summary>What an instance requests and what it is held to; each value is null when it is not declared.</summary>
+/// <summary>The resource requests and limits of an instance. Each value is null if it is not declared.</summary>
 public sealed record InstanceResources
 {
-    /// <summary>Cores that its host keeps for it.</summary>
+    /// <summary>The CPU request, in cores.</summary>
     public decimal? CpuRequest { get; init; }
 
-    /// <summary>Cores that it is throttled at.</summary>
+    /// <summary>The CPU limit, in cores.</summary>
     public decimal? CpuLimit { get; init; }
 
-    /// <summary>Bytes that its host keeps for it.</summary>
+    /// <summary>The memory request, in bytes.</summary>
     public decimal? MemoryRequest { get; init; }
 
-    /// <summary>Bytes at which it is ended.</summary>
+    /// <summary>The memory limit, in bytes.</summary>
     public decimal? MemoryLimit { get; init; }
 
     public ImmutableArray<Evidence> Evidence { get; init; } = [];

@@ -2,11 +2,14 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>What only a resource of a cloud has.</summary>
+/// <summary>Facts that only a cloud resource has.</summary>
 /// <param name="Type">Its type, as its format spells it.</param>
 public sealed record CloudService(string Type)
 {
-    /// <summary>True where the provider runs as many instances as it takes and says no number: the loss of one stops nothing, that of a zone may.</summary>
+    /// <summary>
+    /// True if the provider manages the number of instances. An instance failure has no effect, but a zone failure may have
+    /// one.
+    /// </summary>
     public bool IsManaged { get; init; }
 
     /// <summary>True for a program that nobody calls: it takes messages or does jobs.</summary>
@@ -17,7 +20,7 @@ public sealed record CloudService(string Type)
     [JsonIgnore]
     public bool IsMachine { get; init; }
 
-    /// <summary>A host as this service has them, by which its published availability is found; null where the catalogue names none.</summary>
+    /// <summary>A host name pattern of this service, used to look up its published availability; null if the catalog has none.</summary>
     public string? HostPattern { get; init; }
 
     /// <summary>What <c>azure.yaml</c> calls it, by its tag; null without one.</summary>
@@ -28,7 +31,7 @@ public sealed record CloudService(string Type)
     [JsonIgnore]
     public ImmutableArray<NodePool> NodePools { get; init; } = [];
 
-    /// <summary>How it is spread over zones; null where the catalogue does not say.</summary>
+    /// <summary>How to make it zone redundant; null if the catalog has no advice.</summary>
     public Remedy? ZoneFix { get; init; }
 }
 

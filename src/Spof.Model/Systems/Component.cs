@@ -26,7 +26,7 @@ public enum ComponentKind
     Route,
 }
 
-/// <summary>How copies of a store relate.</summary>
+/// <summary>How the replicas of a store relate to each other.</summary>
 public enum ReplicationStyle
 {
     /// <summary>Not a store, or instances that hold no state of their own.</summary>
@@ -68,7 +68,7 @@ public sealed record Failover(FailoverKind Kind, double? Seconds = null)
     public static Failover ActiveActive { get; } = new(FailoverKind.ActiveActive);
 }
 
-/// <summary>A thing that can be lost and that others need.</summary>
+/// <summary>A part of the system that can fail and that others depend on.</summary>
 public sealed record Component
 {
     public required string Id { get; init; }
@@ -79,7 +79,7 @@ public sealed record Component
 
     public required ComponentKind Kind { get; init; }
 
-    /// <summary>For an outside host, the kind of store that its clients take it for, which decides the remedy; null for any other service.</summary>
+    /// <summary>For an external host, the kind of store that its clients expect, which determines the fix; null for any other service.</summary>
     public ComponentKind? StoreBehind { get; init; }
 
     /// <summary>True for an external host in one of the user's own domains. Such a host is not a third party.</summary>
@@ -102,50 +102,50 @@ public sealed record Component
 
     public Failover Failover { get; init; } = Failover.Unknown;
 
-    /// <summary>False for a <see cref="ComponentKind.Route"/>, which stops only when something it joins does.</summary>
+    /// <summary>False for a <see cref="ComponentKind.Route"/>, which is down only when a component on it is down.</summary>
     public bool CanFail { get; init; } = true;
 
     public ImmutableArray<Placement> Placements { get; init; } = [];
 
-    /// <summary>What one instance requests and is held to, over all its containers; null when nothing is declared.</summary>
+    /// <summary>The resource requests and limits of one instance, summed over its containers; null if none are declared.</summary>
     public InstanceResources? Resources { get; init; }
 
-    /// <summary>Load and capacity; null when nothing says them.</summary>
+    /// <summary>Load and capacity; null if they are not declared.</summary>
     public Capacity? Capacity { get; init; }
 
     public UpdateStyle Update { get; init; }
 
-    /// <summary>What makes it so, where that is no default.</summary>
+    /// <summary>The setting that selects the update strategy, unless it is the default.</summary>
     public Evidence? UpdateAt { get; init; }
 
-    /// <summary>The disruption budget that lets none of its instances go; null where one may.</summary>
+    /// <summary>The PodDisruptionBudget that blocks the eviction of all its instances; null if one can be evicted.</summary>
     public Evidence? DrainBlockedBy { get; init; }
 
-    /// <summary>Of a named pod, a queue or a topic: id of the workload or cluster on some of whose instances it lives; null for all else.</summary>
+    /// <summary>For a named pod, a queue or a topic: the id of the workload or cluster that hosts it; otherwise null.</summary>
     public string? LivesOn { get; init; }
 
-    /// <summary>How it gets a second instance in the format that declares it; null where the usual words do.</summary>
+    /// <summary>How to add a second instance in the format that declares it; null if the general advice applies.</summary>
     public Remedy? InstanceFix { get; init; }
 
-    /// <summary>What starts an instance again that ended or hangs.</summary>
+    /// <summary>What restarts an instance that exits or hangs.</summary>
     public SelfRepair Repair { get; init; }
 
     /// <summary>What becomes of an instance whose host is lost.</summary>
     public Relocation Relocation { get; init; }
 
-    /// <summary>Whether its instances have a volume that outlives them; null where the manifest does not show it.</summary>
+    /// <summary>Whether its instances have a persistent volume; null if the manifest does not show it.</summary>
     public bool? HasLastingVolume { get; init; }
 
     /// <summary>Images, configuration and secrets that all its instances take from one place.</summary>
     public ImmutableArray<SharedPart> SharedParts { get; init; } = [];
 
-    /// <summary>How available the user says it is; null for a default figure.</summary>
+    /// <summary>The availability that the user specifies; null if a default applies.</summary>
     public StatedAvailability? Availability { get; init; }
 
     /// <summary>How critical the user states it to be; null where nothing is stated.</summary>
     public StatedTier? Tier { get; init; }
 
-    /// <summary>Null for what is no resource of a cloud.</summary>
+    /// <summary>Cloud-specific facts; null if it is not a cloud resource.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public CloudService? Cloud { get; init; }
 
@@ -153,11 +153,11 @@ public sealed record Component
     [JsonIgnore]
     public ImmutableArray<ConceptCheck> Checks { get; init; } = [];
 
-    /// <summary>Id of the program of which this is some routes, consumers or jobs; null for everything else.</summary>
+    /// <summary>For a group of routes, consumers or jobs: the id of their program; otherwise null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? PartOf { get; init; }
 
-    /// <summary>In a merged system: name of the repository that declares it; null for an outside host.</summary>
+    /// <summary>In a merged system, the name of the repository that declares it; null for an external host.</summary>
     public string? Repository { get; init; }
 
     /// <summary>Ids of the projects whose code runs in it.</summary>
@@ -185,7 +185,7 @@ public enum DomainKind
 /// <param name="Evidence">Where it is named.</param>
 public sealed record Domain(string Id, DomainKind Kind, string Name, string? ParentId, ImmutableArray<Evidence> Evidence);
 
-/// <summary>How the instances of a component lie over the domains of one kind.</summary>
+/// <summary>How the instances of a component are distributed over the failure domains of one kind.</summary>
 public sealed record Placement
 {
     public required DomainKind Kind { get; init; }
@@ -199,7 +199,7 @@ public sealed record Placement
     /// </summary>
     public Count Together { get; init; } = Count.Unknown("placement is not constrained");
 
-    /// <summary>True where it is about the workloads behind a name or cluster, which stops when so many of them are lost together.</summary>
+    /// <summary>True if it describes the workloads behind a name or cluster, which is down when that many of them fail together.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfMembers { get; init; }
 

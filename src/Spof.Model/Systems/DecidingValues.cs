@@ -27,12 +27,12 @@ public static class DecidingValues
         foreach (var part in components.Where(c => c.CanFail && c.Kind != ComponentKind.ThirdParty))
         {
             yield return part.Instances.Min is null
-                ? Missing($"how often '{part.Name}' runs", part.Unknowns, part.Evidence, "instances")
+                ? Missing($"the replica count of '{part.Name}'", part.Unknowns, part.Evidence, "instances")
                 : null;
             if (part.Instances.Max is null or > 1 && part.Kind.IsStore())
             {
                 yield return part.Replication == ReplicationStyle.Unknown || part.Failover.Kind == FailoverKind.Unknown
-                    ? Missing($"how '{part.Name}' fails over", part.Unknowns, part.Evidence, "replication", "failover")
+                    ? Missing($"the failover of '{part.Name}'", part.Unknowns, part.Evidence, "replication", "failover")
                     : null;
             }
         }
@@ -46,6 +46,6 @@ public static class DecidingValues
     )
     {
         var told = known.FirstOrDefault(u => values.Contains(u.What));
-        return new(what, told?.Reason ?? "nothing that was read says it", told?.At ?? evidence.FirstOrDefault()?.At);
+        return new(what, told?.Reason ?? "the scanned files do not specify it", told?.At ?? evidence.FirstOrDefault()?.At);
     }
 }

@@ -58,9 +58,9 @@ public static class SideFolders
         return Is(Tests)
             || (depth == 0 && Is(TestsAtTop))
             || Array.Exists(TestEndings, e => name.EndsWith(e, StringComparison.Ordinal))
-                ? (Purpose.Test, "it lies among tests")
-            : Is(Documentation) ? (Purpose.Example, "it lies in the documentation")
-            : name == ".devcontainer" ? (Purpose.Tool, "a development container is no deployment")
+                ? (Purpose.Test, "it is in a test folder")
+            : Is(Documentation) ? (Purpose.Example, "it is in a documentation folder")
+            : name == ".devcontainer" ? (Purpose.Tool, "a development container is not a deployment")
             : Is(Examples) && (depth < 2 || char.IsLower(name[0])) ? (Purpose.Example, null)
             : depth == 0 && Is(ToolsAtTop) ? (Purpose.Tool, null)
             : default((Purpose, string?));

@@ -1,11 +1,11 @@
 namespace Spof.Model;
 
-/// <summary>What the user states about the availability of a component, as those who call it see it.</summary>
+/// <summary>The availability of a component as the user specifies it, from the perspective of its callers.</summary>
 /// <param name="Percent">Availability in percent.</param>
-/// <param name="IsSla">True when it is what a provider promises: a threshold for refunds and no measurement.</param>
+/// <param name="IsSla">True if it is a provider's SLA, which is a refund threshold and not a measurement.</param>
 /// <param name="IsOfOneInstance">
-/// True when the component had one instance when it was stated: then instances that are added later help. False when the figure already
-/// holds the redundancy that the component has.
+/// True if the figure was specified for one instance, so that more instances improve it. False if it already includes the
+/// component's redundancy.
 /// </param>
 /// <param name="RepairMinutes">Mean time to repair; null when not stated.</param>
 /// <param name="At">Where it is stated.</param>

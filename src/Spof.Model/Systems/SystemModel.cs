@@ -61,15 +61,15 @@ public sealed record SystemModel
     }
 }
 
-/// <summary>Another form in which the judged workloads are deployed.</summary>
-/// <param name="Id">What <c>--target</c> calls it.</param>
+/// <summary>Another deployment variant of the analyzed workloads.</summary>
+/// <param name="Id">The value that selects it with --target.</param>
 /// <param name="Name">Its environment, or its folder.</param>
-/// <param name="Differences">The workloads of both that it runs another number of, those with one instance first.</param>
+/// <param name="Differences">The workloads whose replica count differs from the analyzed target, those with one instance first.</param>
 public sealed record Variant(string Id, string Name, ImmutableArray<VariantDifference> Differences);
 
-/// <param name="Workload">Its name in the judged target.</param>
-/// <param name="Instances">In the variant.</param>
-/// <param name="Judged">In the judged target.</param>
+/// <param name="Workload">The name of the workload in the analyzed target.</param>
+/// <param name="Instances">The replica count in the variant.</param>
+/// <param name="Judged">The replica count in the analyzed target.</param>
 public sealed record VariantDifference(string Workload, Count Instances, Count Judged);
 
 /// <summary>What a deployment target is for.</summary>
@@ -175,16 +175,16 @@ public sealed record Dependency
 
     public Resilience? Client { get; init; }
 
-    /// <summary>In a fragment, of a call that another repository may answer: the path of its address; null where that has none.</summary>
+    /// <summary>In a fragment, for a call that may go to another repository: the path of its address; null if it has none.</summary>
     public string? BasePath { get; init; }
 
-    /// <summary>The same: the route that it asks for, such as <c>GET /orders/{id}</c>; null where the code does not show it.</summary>
+    /// <summary>In a fragment, the called route, such as <c>GET /orders/{id}</c>; null if the code does not show it.</summary>
     public string? Route { get; init; }
 
-    /// <summary>How a start does without it, where that is no matter of the caller's code; else null.</summary>
+    /// <summary>How to start without it, if that is not a change in the caller's code; otherwise null.</summary>
     public Remedy? StartFix { get; init; }
 
-    /// <summary>The setting that makes it, or makes it worse; null where there is none.</summary>
+    /// <summary>The setting that causes or worsens the dependency; null if there is none.</summary>
     public Weakness? Weakness { get; init; }
 
     /// <summary>The chain code → config → manifest, in this order.</summary>
@@ -206,7 +206,7 @@ public enum EntryPointKind
     Declared,
 }
 
-/// <summary>What must not stop.</summary>
+/// <summary>A route, consumer or job that must stay available.</summary>
 public sealed record EntryPoint
 {
     /// <summary>Logical id: of the exposing object, with <c>#path</c> where it has several routes.</summary>
@@ -219,25 +219,31 @@ public sealed record EntryPoint
     /// <summary>The component that answers: a workload or a route.</summary>
     public required string ComponentId { get; init; }
 
-    /// <summary>Method and path of each route that is meant, where those of its program do not all stop together; empty for everything that answers there.</summary>
+    /// <summary>
+    /// The method and path of each of its routes, if the program's routes have different dependencies; empty if it covers all
+    /// routes.
+    /// </summary>
     public ImmutableArray<string> Routes { get; init; } = [];
 
     /// <summary>0 critical … 3.</summary>
     public int Tier { get; init; } = 1;
 
-    /// <summary>Of a consumer whose program answers no caller: the name of the broker that keeps its messages while it is away. Null where that is not known.</summary>
+    /// <summary>
+    /// For a consumer whose program serves no requests: the name of the broker that keeps its messages while it is down; null
+    /// if unknown.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? WaitsIn { get; init; }
 
     public string? Owner { get; init; }
 
-    /// <summary>Availability target in percent.</summary>
+    /// <summary>The SLO, in percent.</summary>
     public double? Target { get; init; }
 
-    /// <summary>The target for reading alone, in percent; null where <see cref="Target"/> holds.</summary>
+    /// <summary>The SLO for reads, in percent; null if <see cref="Target"/> applies.</summary>
     public double? ReadTarget { get; init; }
 
-    /// <summary>The target for writing alone, in percent; null where <see cref="Target"/> holds.</summary>
+    /// <summary>The SLO for writes, in percent; null if <see cref="Target"/> applies.</summary>
     public double? WriteTarget { get; init; }
 
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
@@ -253,7 +259,7 @@ public sealed record EntryPoint
 }
 
 /// <param name="Text">Host as written.</param>
-/// <param name="Reason">Why no component answers to it.</param>
+/// <param name="Reason">The reason why it is unresolved.</param>
 /// <param name="From">Id of the component or project that names it.</param>
 /// <param name="Candidates">Ids with similar names, best first.</param>
 /// <param name="Evidence">Where it is named.</param>
@@ -265,10 +271,10 @@ public sealed record UnlinkedEndpoint(
     ImmutableArray<Evidence> Evidence
 )
 {
-    /// <summary>What the caller takes it for, <see cref="ComponentKind.Workload"/> for a service; null where nothing says it.</summary>
+    /// <summary>The kind of component that the caller expects, <see cref="ComponentKind.Workload"/> for a service; null if unknown.</summary>
     public ComponentKind? Kind { get; init; }
 
-    /// <summary>True where no request fails for want of an answer: telemetry, calls with a substitute, calls that only a start makes.</summary>
+    /// <summary>True if no request fails without it: telemetry, calls with a fallback, and calls made only at startup.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsSoft { get; init; }
 
@@ -277,12 +283,15 @@ public sealed record UnlinkedEndpoint(
     public bool IsProject => From == "code:" + Text;
 }
 
-/// <summary>Share of what was met that is known.</summary>
-/// <param name="EndpointsResolved">Endpoints that lead to a component or to a known outside host.</param>
-/// <param name="Endpoints">All endpoints met, with the calls that may name one and could not be understood.</param>
-/// <param name="ValuesKnown">Deciding values (instances, replication, placement, addresses) that are known.</param>
-/// <param name="Values">All deciding values met.</param>
-/// <param name="InputsNotRead">Files that deploy something, and other inputs, that were not, or not wholly, read, each one unknown; they are those of the system, so a single target has none.</param>
+/// <summary>The share of endpoints and values that are known.</summary>
+/// <param name="EndpointsResolved">Endpoints that resolve to a component or to a known external host.</param>
+/// <param name="Endpoints">All endpoints, including possible remote calls that could not be resolved.</param>
+/// <param name="ValuesKnown">The values that affect the result (instances, replication, placement, addresses) and are known.</param>
+/// <param name="Values">All values that affect the result.</param>
+/// <param name="InputsNotRead">
+/// Deployment files and other inputs that were not read completely. Each counts as one unknown. They belong to the system, so
+/// a single target has none.
+/// </param>
 public sealed record Coverage(
     int EndpointsResolved,
     int Endpoints,
@@ -291,7 +300,7 @@ public sealed record Coverage(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int InputsNotRead = 0
 )
 {
-    /// <summary>(resolved endpoints + known values) ÷ all that was met, from 0 to 1; null when there was nothing to know.</summary>
+    /// <summary>(resolved endpoints + known values) ÷ total, from 0 to 1; null if the total is zero.</summary>
     public double? Share =>
         Endpoints + Values + InputsNotRead is var all and > 0 ? (double)(EndpointsResolved + ValuesKnown) / all : null;
 

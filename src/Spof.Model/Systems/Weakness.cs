@@ -24,19 +24,19 @@ public enum WeaknessKind
 
 /// <summary>A change of a setting.</summary>
 /// <param name="Change">What to do, in one sentence.</param>
-/// <param name="Caution">What to mind; null where there is nothing.</param>
+/// <param name="Caution">A caveat; null if there is none.</param>
 public sealed record Remedy(string Change, string? Caution = null)
 {
     /// <summary>Both, as a person reads them.</summary>
     public override string ToString() => Caution is null ? Change : $"{Change} {Caution}";
 }
 
-/// <summary>A setting by which a loss does more harm than it has to. Its cure is that setting, and no further instance.</summary>
+/// <summary>A setting that makes a failure worse than necessary. The fix is to change the setting, not to add an instance.</summary>
 /// <param name="Kind">What it is.</param>
 /// <param name="Reason">What happens, in one sentence that stands alone.</param>
 /// <param name="Fix">What to do.</param>
 public sealed record Weakness(WeaknessKind Kind, string Reason, Remedy Fix)
 {
-    /// <summary>True where the loss of one instance would stop nothing without the setting.</summary>
+    /// <summary>True if, without the setting, the failure of one instance would have no effect.</summary>
     public bool IsCause => Kind is WeaknessKind.NoFailover or WeaknessKind.TooFewCopies or WeaknessKind.ReadinessOfOptional;
 }

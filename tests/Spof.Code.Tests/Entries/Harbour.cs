@@ -64,7 +64,7 @@ internal static class Harbour
         }
 
         var model = await repository.ReadAsync();
-        Assert.DoesNotContain(model.Gaps, g => g.Reason.Contains("could not be read to the end", StringComparison.Ordinal));
+        Assert.DoesNotContain(model.Gaps, g => g.Reason.Contains("could not be read completely", StringComparison.Ordinal));
         var project = Assert.Single(model.Projects);
         var names = project.Dependencies.ToDictionary(
             d => d.Id,

@@ -200,23 +200,23 @@ public sealed class CloudReadingTests
         "module 'infra/db.git' is not"
     )]
     [InlineData("main.tf", "resource \"aws_instance\" \"many\" { count = 5000 }", 3, "a count from 0 to 2000")]
-    [InlineData("main.tf", "resource \"hcloud_server\" \"one\" {}", 3, "'hcloud_server' are not understood")]
+    [InlineData("main.tf", "resource \"hcloud_server\" \"one\" {}", 3, "'hcloud_server' are not supported")]
     [InlineData(
         "main.tf",
         "locals { a = local.a }\nresource \"terraform_data\" \"x\" { count = local.a }",
         3,
         "depends on itself"
     )]
-    [InlineData("main.bicep", "var a = 'open", 3, "the end of the text")]
+    [InlineData("main.bicep", "var a = 'open", 3, "the end of the string")]
     [InlineData("main.bicep", "module m 'main.bicep' = { name: 'm' }", 3, "calls itself")]
     [InlineData("main.bicep", "module m 'br/own:db:1' = { name: 'm' }", 3, "is not in the scanned files")]
     [InlineData(
         "template.yaml",
         "  Inner: { Type: 'AWS::CloudFormation::Stack', Properties: { TemplateURL: template.yaml } }",
         4,
-        "holds itself"
+        "contains itself"
     )]
-    [InlineData("template.yaml", "Rules: { Two: { Assertions: [{ Assert: !Equals [!Ref n, 2] }] } }", 4, "break this rule")]
+    [InlineData("template.yaml", "Rules: { Two: { Assertions: [{ Assert: !Equals [!Ref n, 2] }] } }", 4, "violate this rule")]
     public void What_cannot_be_evaluated_is_a_gap_at_its_line_and_the_rest_goes_on(
         string template,
         string more,
@@ -258,7 +258,9 @@ public sealed class CloudReadingTests
             )
         );
 
-        Assert.Contains(tree.Read().Gaps, g => g.IsError && g.Reason.Contains("more steps", StringComparison.Ordinal));
+        Assert.Contains(tree.Read().Gaps, g =>
+            g.IsError && g.Reason.Contains("limit on evaluation steps", StringComparison.Ordinal)
+        );
     }
 
     [Fact]

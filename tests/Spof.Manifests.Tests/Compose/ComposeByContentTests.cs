@@ -164,6 +164,6 @@ public sealed class ComposeByContentTests
         );
 
         Assert.Equal(["a", "b"], Names(scan.Target));
-        Assert.Equal("docker-compose.yml", scan.Gap("Compose takes 'a.yml'").At.Path);
+        Assert.Equal("docker-compose.yml", scan.Gap("Compose prefers 'a.yml'").At.Path);
     }
 }

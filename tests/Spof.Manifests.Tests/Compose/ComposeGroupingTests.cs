@@ -69,7 +69,7 @@ public class ComposeGroupingTests
 
     [Theory]
     [InlineData("services:\n  other: { restart: always }\n", "service 'other' has neither image nor build")]
-    [InlineData("services:\n  x: { image: x, depends_on: [nobody] }\n", "service 'nobody' is needed and not defined")]
+    [InlineData("services:\n  x: { image: x, depends_on: [nobody] }\n", "service 'nobody' is required but not defined")]
     public void A_variant_that_is_incomplete_even_with_the_base_is_a_gap(string variant, string reason)
     {
         var scan = ComposeScan.Of(("compose.yaml", Base), ("compose.old.yaml", variant));
@@ -97,7 +97,7 @@ public class ComposeGroupingTests
         var scan = ComposeScan.Of(("compose.yaml", Base), ("docker-compose.yml", "services:\n  old: { image: old }\n"));
 
         Assert.Equal(["api", "db"], scan.Target.Workloads.Select(w => w.Name));
-        Assert.Equal("docker-compose.yml", scan.Gap("Compose takes 'compose.yaml'").At.Path);
+        Assert.Equal("docker-compose.yml", scan.Gap("Compose prefers 'compose.yaml'").At.Path);
     }
 
     [Fact]
@@ -129,7 +129,7 @@ public class ComposeGroupingTests
 
     [Fact]
     public void Files_of_the_first_version_are_told() =>
-        Assert.NotNull(ComposeScan.Of("web:\n  image: web\ndb:\n  image: db\n").Gap("first version"));
+        Assert.NotNull(ComposeScan.Of("web:\n  image: web\ndb:\n  image: db\n").Gap("version 1 files"));
 
     [Fact]
     public void A_development_container_is_no_deployment()

@@ -220,21 +220,21 @@ public class ComposeMergeTests
             ("other/compose.yaml", "include: [../compose.yaml]\nservices:\n  c: { image: c }\n")
         );
 
-        Assert.Contains(scan.Model.Gaps, g => g.IsError && g.Reason.Contains("include leads back", StringComparison.Ordinal));
-        Assert.Contains(scan.Model.Gaps, g => g.IsError && g.Reason.Contains("extends leads back", StringComparison.Ordinal));
+        Assert.Contains(scan.Model.Gaps, g => g.IsError && g.Reason.Contains("include is circular", StringComparison.Ordinal));
+        Assert.Contains(scan.Model.Gaps, g => g.IsError && g.Reason.Contains("extends is circular", StringComparison.Ordinal));
     }
 
     [Theory]
-    [InlineData("include: [../../etc/compose.yaml]\nservices: { a: { image: a } }", "outside of the scanned folder")]
+    [InlineData("include: [../../etc/compose.yaml]\nservices: { a: { image: a } }", "outside the scanned folder")]
     [InlineData("include: [missing.yaml]\nservices: { a: { image: a } }", "'missing.yaml' is not in the scanned folder")]
     [InlineData("include: ['${WHERE}/x.yaml']\nservices: { a: { image: a } }", "variable 'WHERE' has no default")]
-    [InlineData("services: { a: { image: a, extends: { file: /etc/x.yaml, service: s } } }", "outside of the scanned folder")]
+    [InlineData("services: { a: { image: a, extends: { file: /etc/x.yaml, service: s } } }", "outside the scanned folder")]
     [InlineData("services: { a: { image: a, extends: nobody } }", "'nobody' is not defined")]
-    [InlineData("services: { a: { image: a, env_file: ../secret.env } }", "outside of the scanned folder")]
+    [InlineData("services: { a: { image: a, env_file: ../secret.env } }", "outside the scanned folder")]
     [InlineData("services: { a: { image: a, env_file: missing.env } }", "'missing.env' is not in the scanned folder")]
-    [InlineData("services: { a: { image: a, depends_on: [nobody] } }", "that is not defined")]
+    [InlineData("services: { a: { image: a, depends_on: [nobody] } }", "which is not defined")]
     [InlineData("services: { a: { restart: always } }", "neither image nor build")]
-    [InlineData("services: { a: text, b: { image: b } }", "'a' is no map")]
+    [InlineData("services: { a: text, b: { image: b } }", "'a' is not a mapping")]
     [InlineData("services: { a: { build: ./app } }", "'app/Dockerfile' is not in the scanned folder")]
     public void What_cannot_be_followed_is_a_gap(string compose, string reason) =>
         Assert.NotNull(ComposeScan.Of(compose).Gap(reason));
@@ -247,7 +247,7 @@ public class ComposeMergeTests
         );
 
         Assert.EndsWith(
-            "2 Dockerfiles are not in the scanned folder; what the images run is not known: 'a/Dockerfile', 'b/Dockerfile'",
+            "2 Dockerfiles are not in the scanned folder, so the images' programs are unknown: 'a/Dockerfile', 'b/Dockerfile'",
             gap.Reason,
             StringComparison.Ordinal
         );

@@ -129,7 +129,7 @@ public class ComposeProxyTests
         Assert.Equal("routes of compose:shop/edge", unknown.What);
         Assert.Equal($"the configuration of the proxy is not in the scanned files ({reason})", unknown.Reason);
         Assert.Equal("compose.yaml:5", $"{unknown.At!.Path}:{unknown.At.Line}");
-        Assert.Equal(GapKind.Unread, scan.Gap("where the proxy forwards to").Kind);
+        Assert.Equal(GapKind.Unread, scan.Gap("the proxy's backends are unknown").Kind);
     }
 
     [Fact]

@@ -20,7 +20,7 @@ public class ComposeServiceTests
 
     [Theory]
     [InlineData("deploy: { replicas: '${N}' }", "variable 'N' has no default")]
-    [InlineData("scale: many", "no whole number")]
+    [InlineData("scale: many", "not an integer")]
     [InlineData("deploy: { mode: global }", "every node of the swarm")]
     public void A_number_that_is_not_known_is_unknown_with_the_reason(string line, string reason)
     {
@@ -175,7 +175,7 @@ public class ComposeServiceTests
         var scan = ComposeScan.Of("services:\n  api:\n    image: api\n    ports: ['${BIND}:8080:80', '${PORT}:81']\n");
 
         Assert.Equal("compose:shop/api#random:81", Assert.Single(scan.Target.Exposures).Id);
-        Assert.Contains("which address", Assert.Single(scan.Target.Unknowns).Reason);
+        Assert.Contains("host address", Assert.Single(scan.Target.Unknowns).Reason);
     }
 
     [Fact]
@@ -340,7 +340,7 @@ public class ComposeServiceTests
 
     [Theory]
     [InlineData("https://github.com/shop/api.git#main", "not part of this repository")]
-    [InlineData("../../elsewhere", "outside of the scanned folder")]
+    [InlineData("../../elsewhere", "outside the scanned folder")]
     [InlineData("${WHERE}", "variable 'WHERE'")]
     public void A_build_from_elsewhere_is_unknown(string context, string reason)
     {

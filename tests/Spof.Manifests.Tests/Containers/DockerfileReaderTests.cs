@@ -233,9 +233,9 @@ public class DockerfileReaderTests
     [InlineData("", "no FROM")]
     [InlineData("RUN true", "before the first FROM")]
     [InlineData("FROM x\nCOPY a", "needs a source")]
-    [InlineData("FROM x\nFLY away", "no Dockerfile instruction")]
-    [InlineData("FROM x\nRUN <<EOF\nnever ends", "has no end")]
-    [InlineData("FROM", "names no image")]
+    [InlineData("FROM x\nFLY away", "not a Dockerfile instruction")]
+    [InlineData("FROM x\nRUN <<EOF\nnever ends", "is not closed")]
+    [InlineData("FROM", "has no image")]
     [InlineData("FROM x\0", "not a text file")]
     public void Broken_input_is_a_gap(string text, string reason) =>
         Assert.Contains(DockerfileReader.Read("Dockerfile", text).Gaps, g =>

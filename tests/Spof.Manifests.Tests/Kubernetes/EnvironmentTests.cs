@@ -76,8 +76,8 @@ public sealed class EnvironmentTests
     [InlineData("configMapKeyRef: { name: absent, key: a }", "ConfigMap 'absent' is not in the scanned files")]
     [InlineData("configMapKeyRef: { name: settings, key: a }", "ConfigMap 'settings' has no key 'a'")]
     [InlineData("secretKeyRef: { name: absent, key: a }", "Secret 'absent' is not in the scanned files")]
-    [InlineData("fieldRef: { fieldPath: status.podIP }", "the value is the pod's status.podIP, known when it runs")]
-    [InlineData("resourceFieldRef: { resource: limits.cpu }", "the value is known when the pod runs")]
+    [InlineData("fieldRef: { fieldPath: status.podIP }", "the value is the pod's status.podIP, which is known only at run time")]
+    [InlineData("resourceFieldRef: { resource: limits.cpu }", "the value is known only at run time")]
     public void A_value_that_is_not_there_is_unknown_with_the_reason(string from, string reason) =>
         Assert.Equal(
             reason,

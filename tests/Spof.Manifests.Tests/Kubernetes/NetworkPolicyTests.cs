@@ -191,7 +191,7 @@ public sealed class NetworkPolicyTests
 
         Assert.Empty(Assert.Single(model.Targets).Traffic);
         var gap = Assert.Single(model.Gaps);
-        Assert.Equal("NetworkPolicy 'p' names pods that no workload in the scanned files has.", gap.Reason);
+        Assert.Equal("NetworkPolicy 'p' selects pods that match no workload in the scanned files.", gap.Reason);
         Assert.Equal(line, gap.At.Line);
     }
 

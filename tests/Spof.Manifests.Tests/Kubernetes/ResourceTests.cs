@@ -84,7 +84,7 @@ public sealed class ResourceTests
     )]
     [InlineData("  metrics: [{ type: External, external: { metric: { name: queue }, target: { type: Value, value: 30 } } }]")]
     public void Another_metric_says_nothing_about_the_load_of_an_instance(string spec) =>
-        Assert.Contains("does not follow CPU", Scaling(spec)!.UnknownReason, StringComparison.Ordinal);
+        Assert.Contains("does not scale on CPU", Scaling(spec)!.UnknownReason, StringComparison.Ordinal);
 
     [Fact]
     public void A_KEDA_trigger_on_CPU_is_read_and_one_on_a_queue_is_not()
@@ -97,7 +97,7 @@ public sealed class ResourceTests
             )!.Utilisation
         );
         Assert.Contains(
-            "does not follow CPU",
+            "does not scale on CPU",
             Scaling("  triggers: [{ type: rabbitmq, metadata: { value: '60' } }]", "ScaledObject")!.UnknownReason,
             StringComparison.Ordinal
         );

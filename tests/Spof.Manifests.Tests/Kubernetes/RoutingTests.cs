@@ -114,7 +114,7 @@ public sealed class RoutingTests
         );
 
         Assert.Empty(model.Targets);
-        Assert.Contains("no Service", Assert.Single(model.Gaps).Reason, StringComparison.Ordinal);
+        Assert.Contains("not a Service", Assert.Single(model.Gaps).Reason, StringComparison.Ordinal);
     }
 
     [Fact]

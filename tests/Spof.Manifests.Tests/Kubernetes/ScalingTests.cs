@@ -39,7 +39,7 @@ public sealed class ScalingTests
         );
 
         Assert.Equal(
-            new Count(null, 3, "defined 3 times: 0.yaml:7 says 1, 1.yaml:7 says 3, 2.yaml:7 says 3"),
+            new Count(null, 3, "defined 3 times: 0.yaml:7 sets 1, 1.yaml:7 sets 3, 2.yaml:7 sets 3"),
             workload.Instances
         );
     }

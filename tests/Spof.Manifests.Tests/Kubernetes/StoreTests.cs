@@ -235,7 +235,9 @@ public sealed class StoreTests
         );
 
         Assert.Equal([workload.Id], workload.Replication!.Members);
-        Assert.Contains(workload.Unknowns, u => u.Reason.Contains("classic queues live on one node", StringComparison.Ordinal));
+        Assert.Contains(workload.Unknowns, u =>
+            u.Reason.Contains("classic queues are stored on one node", StringComparison.Ordinal)
+        );
     }
 
     [Theory]

@@ -138,7 +138,7 @@ public class HAProxyConfigParserTests
 
         Assert.Equal(["#:5000 -> ", "#:5001 -> pg:5432"], routes.Lines());
         Assert.Equal(2, routes.Unknowns.Length);
-        Assert.All(routes.Unknowns, u => Assert.Contains("filled in by a template", u.Reason));
+        Assert.All(routes.Unknowns, u => Assert.Contains("a template generates the servers", u.Reason));
     }
 
     [Fact]

@@ -98,7 +98,7 @@ public class NginxConfigParserTests
         Assert.Equal(["#/a -> http://api:8080", "#/b -> http://b:81", "#/c -> "], routes.Lines());
         var unknown = Assert.Single(routes.Unknowns);
         Assert.Equal("backends of compose:shop/web#/c", unknown.What);
-        Assert.Contains("variable of nginx", unknown.Reason);
+        Assert.Contains("nginx variable", unknown.Reason);
     }
 
     [Fact]
@@ -188,8 +188,8 @@ public class NginxConfigParserTests
     [Theory]
     [InlineData("server { location / { proxy_pass http://a; }", "no closing brace")]
     [InlineData("server { } }", "without an opening one")]
-    [InlineData("server { listen 80 }", "not ended by ';'")]
-    [InlineData("proxy_pass", "not ended by ';'")]
+    [InlineData("server { listen 80 }", "not terminated by ';'")]
+    [InlineData("proxy_pass", "not terminated by ';'")]
     public void Broken_syntax_is_a_gap_and_the_rest_is_read(string text, string reason) =>
         Assert.Contains(Parse(text).Gaps, g => g.IsError && g.Reason.Contains(reason, StringComparison.Ordinal));
 

@@ -715,10 +715,10 @@ public sealed class DeploymentTests
     [Theory]
     [InlineData("patches: [{ path: gone.yaml }]", "desk unknown", "not in the scanned files")]
     [InlineData("replicas: [{ name: dusk, count: 2 }]", "desk 1", "no object matches")]
-    [InlineData("replica: [{ name: desk, count: 2 }]", "desk 1", "field of a kustomization is not known")]
+    [InlineData("replica: [{ name: desk, count: 2 }]", "desk 1", "kustomization field is not supported")]
     [InlineData("openapi: { path: 'https://example.com/schema.json' }", "desk 1", "schema is not in the scanned files")]
     [InlineData("bases: [.]", "desk 1", "cycle")]
-    [InlineData("bases: [../../outside]", "desk 1", "lies outside the scanned folder")]
+    [InlineData("bases: [../../outside]", "desk 1", "is outside the scanned folder")]
     public void A_step_of_an_overlay_that_fails_is_a_gap_at_its_line(string step, string judged, string reason)
     {
         var model = Read([.. Base, ("prod/kustomization.yaml", $"resources: [../base]\n{step}")]);
@@ -775,14 +775,14 @@ public sealed class DeploymentTests
     [InlineData("{{ fail (printf \"bad %s\" .Values.password) }}", "execution error: bad %s.")]
     [InlineData("{{ include \"gone\" . }}", "no template \"gone\"")]
     [InlineData("{{ shout 1 }}", "function \"shout\" is not defined")]
-    [InlineData("{{ tpl `{{ hush }}` . }}", "its text names a function")]
+    [InlineData("{{ tpl `{{ hush }}` . }}", "its text uses an undefined function")]
     [InlineData("{{ define `own` }}{{ fail `Say it` }}{{ end }}{{ tpl `{{ include \"own\" . }}` . }}", "execution error: Say it")]
-    [InlineData("{{ .Files.Glob `[` }}", "pattern is not understood")]
+    [InlineData("{{ .Files.Glob `[` }}", "pattern is not supported")]
     [InlineData("{{ if true }}", "unexpected EOF")]
     [InlineData("a: b: c", "YAML")]
     [InlineData("{{ define \"again\" }}{{ include \"again\" . }}{{ end }}{{ include \"again\" . }}", "nests deeper")]
-    [InlineData("{{ range 4000 }}{{ range 4000 }}{{ end }}{{ end }}", "more steps")]
-    [InlineData("{{ repeat 40000000 \"#\" | len }}", "more text")]
+    [InlineData("{{ range 4000 }}{{ range 4000 }}{{ end }}{{ end }}", "limit on evaluation steps")]
+    [InlineData("{{ repeat 40000000 \"#\" | len }}", "limit on output size")]
     public void A_template_that_fails_is_a_gap_at_its_line_and_the_others_go_on(string line, string reason)
     {
         var model = Read([.. Chart, ("chart/templates/wrong.yaml", "# first\n" + line)]);

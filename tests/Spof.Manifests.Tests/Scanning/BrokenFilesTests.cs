@@ -34,7 +34,7 @@ public sealed class BrokenFilesTests
     [InlineData("name: shop\nservices: nginx\n", 2, "'services' is not a mapping")]
     [InlineData("name: shop\nservices:\n", 2, "no service is defined")]
     [InlineData("services: {}\n", 1, "no service is defined")]
-    [InlineData("- web\n- api\n", 1, "is no mapping")]
+    [InlineData("- web\n- api\n", 1, "is not a mapping")]
     [InlineData("", 1, "the file is empty")]
     [InlineData("# only a comment\n", 1, "the file is empty")]
     public void A_Compose_file_without_services_is_an_error(string text, int line, string reason)

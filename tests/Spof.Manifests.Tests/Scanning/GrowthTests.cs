@@ -35,7 +35,7 @@ public sealed class GrowthTests
         var gaps = new List<Gap>();
         var instructions = DockerfileLines.Split("Dockerfile", "RUN cat <<A\nx\nA\nRUN cat <<-B\n\tB\nRUN cat <<A", 0, gaps);
         Assert.Equal([1, 1, 0], instructions.Select(i => i.HereDocuments.Count));
-        Assert.Equal("here-document 'A' has no end", Assert.Single(gaps).Reason);
+        Assert.Equal("here-document 'A' is not closed", Assert.Single(gaps).Reason);
     }
 
     [Fact]

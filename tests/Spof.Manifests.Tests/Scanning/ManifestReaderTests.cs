@@ -243,8 +243,11 @@ public sealed class ManifestReaderTests
 
         Assert.Equal(
             [
-                ("lb/haproxy.cfg", "no container in the scanned manifests is seen to use this haproxy configuration"),
-                ("web/default.conf.template", "no container in the scanned manifests is seen to use this nginx configuration"),
+                ("lb/haproxy.cfg", "no container that uses this haproxy configuration was found in the scanned manifests"),
+                (
+                    "web/default.conf.template",
+                    "no container that uses this nginx configuration was found in the scanned manifests"
+                ),
             ],
             tree.Read().Gaps.Select(g => (g.At.Path, g.Reason))
         );

@@ -279,10 +279,7 @@ public sealed class SarifReportTests
                 load.GetProperty("projectsByLoader").GetProperty("exact").GetInt32()
             )
         );
-        Assert.Equal(
-            1,
-            load.GetProperty("readFromSourceBecause").GetProperty("the SDK does not evaluate the project").GetInt32()
-        );
+        Assert.Equal(1, load.GetProperty("readFromSourceBecause").GetProperty("the SDK cannot evaluate the project").GetInt32());
         Assert.Equal(
             (9, 7, 1),
             (

@@ -465,7 +465,7 @@ public sealed class TextReportTests
         );
 
         Assert.Contains(
-            "C# 1 project by --exact, 1 project from source (1 because the SDK does not evaluate the project), 20 files; 9 calls that may reach another service: 7 bound, 1 told by name, 1 not understood; 9 of 10 endpoints resolved; packages: 1 by assemblies that spof brings, 1 not found",
+            "C# 1 project by --exact, 1 project from source (1 because the SDK cannot evaluate the project), 20 files; 9 calls that may reach another service: 7 bound, 1 told by name, 1 not understood; 9 of 10 endpoints resolved; packages: 1 by assemblies that spof brings, 1 not found",
             text,
             StringComparison.Ordinal
         );

@@ -55,7 +55,7 @@ public sealed class DoctorTests : IDisposable
         var (code, text, _) = await DoctorAsync();
         Assert.Equal(0, code);
         Assert.Contains(
-            $"- src/Web.csproj:5: Compile Remove '@(Others->'%(Identity)')' is not understood.\n       fix  spof scan {_shop.Folder} --exact\n",
+            $"- src/Web.csproj:5: Compile Remove '@(Others->'%(Identity)')' cannot be evaluated.\n       fix  spof scan {_shop.Folder} --exact\n",
             text,
             StringComparison.Ordinal
         );

@@ -87,7 +87,7 @@ public sealed class FailTests : IDisposable
               ✖ stopped           web  (read, write, start)
 
             Calls that may lead to it
-                   help  desk: nothing in this target answers to the name (deploy/help.yaml:8)
+                   help  desk: no component of this target has this host name (deploy/help.yaml:8)
 
             What falls with it
               1  web                          stopped           needs orders-db

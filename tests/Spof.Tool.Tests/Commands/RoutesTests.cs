@@ -74,7 +74,7 @@ public sealed class RoutesTests : IDisposable
         var (_, without, _) = await Shop.RunAsync(["scan", _shop.Folder, "--format", "json", "--no-routes"]);
         var (_, with, _) = await Shop.RunAsync(["scan", _shop.Folder, "--format", "json"]);
 
-        Assert.Contains("were not followed, as asked", without, StringComparison.Ordinal);
+        Assert.Contains("were skipped, as requested", without, StringComparison.Ordinal);
         Assert.DoesNotContain("GET /bills", without, StringComparison.Ordinal);
         Assert.Contains("GET /bills", with, StringComparison.Ordinal);
     }

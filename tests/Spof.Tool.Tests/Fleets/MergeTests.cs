@@ -108,7 +108,7 @@ public sealed class MergeTests
     [InlineData("", "desk: (till.default)", "it is ambiguous: pay, shop provide it")]
     [InlineData("joins: [{ need: till.default.svc.cluster.local, provider: shop }]", "desk: shop/till", null)]
     [InlineData("joins: [{ need: 'till.*', in: 'd*', provider: pay }]", "desk: pay/till", null)]
-    [InlineData("joins: [{ need: 'till.*', in: other, provider: pay }]", "desk: (till.default)", "applies to nothing")]
+    [InlineData("joins: [{ need: 'till.*', in: other, provider: pay }]", "desk: (till.default)", "has no effect")]
     [InlineData("joins: [{ need: 'till.*', provider: pey }]", "desk: (till.default)", "there is no repository 'pey'")]
     [InlineData("repositories: [{ match: pay, namespace: money }]", "desk: shop/till", null)]
     public async Task A_name_that_several_provide_is_listed_until_a_rule_says_which(string rules, string stops, string? said)

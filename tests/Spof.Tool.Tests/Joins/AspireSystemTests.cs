@@ -309,7 +309,7 @@ public sealed class AspireSystemTests
 
         Assert.Equal((FindingLevel.Warning, 4), (finding!.Level, finding.Chain[0].At.Line));
         Assert.StartsWith(
-            "'desk' has 2 replicas in the app model, and the Docker Compose publisher deploys 1.",
+            "'desk' has 2 replicas in the app model, but the Docker Compose publisher deploys 1.",
             finding.Message,
             StringComparison.Ordinal
         );

@@ -88,8 +88,11 @@ public sealed class ProbeTests
 
     [Theory]
     [InlineData("\"/well\"", "")]
-    [InlineData("\"/other\"", "no page /well was found in its code")]
-    [InlineData("""app.Configuration["Page"]!""", "a probe asks /well, and the code does not show the path of its health page")]
+    [InlineData("\"/other\"", "no endpoint /well was found in its code")]
+    [InlineData(
+        """app.Configuration["Page"]!""",
+        "a probe calls /well, and the code does not show the path of its health check endpoint"
+    )]
     public async Task A_probe_whose_page_is_not_found_is_not_known_to_ask_nothing(string path, string reason)
     {
         var target = (await Desk(Live, Tagged, "", Needed, path).ScanAsync()).System.Targets[0];

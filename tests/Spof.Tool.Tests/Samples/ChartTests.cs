@@ -141,9 +141,9 @@ public sealed class ChartTests : IDisposable
     }
 
     [Theory]
-    [InlineData("helm: [{ chart: chrat }]", "'chrat' holds no Chart.yaml")]
+    [InlineData("helm: [{ chart: chrat }]", "'chrat' contains no Chart.yaml")]
     [InlineData("helm: [{ chart: chart, values: [env/prod.yaml] }]", "'chart/env/prod.yaml'")]
-    [InlineData("kustomize: [overlays/prod]", "'overlays/prod' holds no kustomization")]
+    [InlineData("kustomize: [overlays/prod]", "'overlays/prod' contains no kustomization")]
     public async Task A_stated_path_that_leads_nowhere_does_not_pass(string stated, string reason)
     {
         var (code, output, _) = await Commands.Shop.RunAsync(
@@ -163,7 +163,7 @@ public sealed class ChartTests : IDisposable
         _folder.With("eu/kustomization.yaml", "resources: [../base]\nreplicas: [{ name: api, count: 2 }]");
 
         Assert.Contains(
-            "lies outside the scanned folder",
+            "is outside the scanned folder",
             Assert.Single((await Scanned.FolderAsync(Path.Join(_folder.Root, "eu"))).System.Gaps).Reason,
             StringComparison.Ordinal
         );

@@ -45,7 +45,7 @@ public sealed class ClientUseTests
             .ToArray();
         Assert.All(sets, s => Assert.Equal(Verdict.Possible, s.Verdict));
         Assert.Contains(sets, s =>
-            s.Unknowns.Any(u => u.Reason == "'stripe' is registered but nothing in the code that was read uses it")
+            s.Unknowns.Any(u => u.Reason == "'stripe' is registered, but the analyzed code never uses it")
         );
     }
 

@@ -34,7 +34,7 @@ public sealed class OddPathTests
             Assert.Equal(1, code);
             Assert.DoesNotContain("internal error", error, StringComparison.Ordinal);
             Assert.Contains(
-                "paths below it are too long",
+                "some paths in it are too long",
                 string.Join(' ', text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)),
                 StringComparison.Ordinal
             );

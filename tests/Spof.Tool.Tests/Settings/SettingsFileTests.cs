@@ -46,7 +46,7 @@ public sealed class SettingsFileTests : IDisposable
         }
 
         var problem = Assert.Throws<UserError>(() => SettingsFile.Load(null, _shop.Folder, _shop.Folder));
-        Assert.Contains("spof.yml' cannot be read: The file is no regular file.", problem.Message, StringComparison.Ordinal);
+        Assert.Contains("spof.yml' cannot be read: The file is not a regular file.", problem.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -49,7 +49,7 @@ public sealed class UnmatchedSettingsTests : IDisposable
         var (code, text, error) = await _shop.ScanInFullAsync();
         Assert.Equal((2, ""), (code, text));
         Assert.Contains(
-            "spof: spof.yml:2: 'orders-db' fits several nodes of k8s: k8s:blog/StatefulSet/orders-db, k8s:shop/StatefulSet/orders-db",
+            "spof: spof.yml:2: 'orders-db' matches several components of k8s: k8s:blog/StatefulSet/orders-db, k8s:shop/StatefulSet/orders-db",
             error,
             StringComparison.Ordinal
         );

@@ -145,7 +145,7 @@ internal sealed partial class Interpreter
     private Value Miss(Value receiver, MethodCall call)
     {
         library.Miss(receiver, call);
-        var unknown = Unknown(receiver.Unknown?.Reason ?? $"what '{call.Name}' gives is not known");
+        var unknown = Unknown(receiver.Unknown?.Reason ?? $"the result of '{call.Name}' is unknown");
         call.Values.Select(value => value.Data).OfType<Output>().ToList().ForEach(output => output.Write(unknown));
         if (
             receiver.Data is List<Value> changed

@@ -139,7 +139,7 @@ internal sealed partial class Interpreter
             IsPatternExpressionSyntax test => Matches(Evaluate(test.Expression, scope), test.Pattern, scope),
             SwitchExpressionSyntax choice => Switch(Evaluate(choice.GoverningExpression, scope), [.. choice.Arms], scope),
             DefaultExpressionSyntax => Value.Null,
-            ThrowExpressionSyntax => Unknown("it has to be given from outside"),
+            ThrowExpressionSyntax => Unknown("it must be supplied externally"),
             _ => Create(expression, scope),
         };
 

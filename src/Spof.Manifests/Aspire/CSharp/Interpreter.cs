@@ -117,7 +117,7 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
             case null or ThrowStatementSyntax or LocalFunctionStatementSyntax or EmptyStatementSyntax:
                 return Flow.Next;
             default:
-                evaluation.AddGap(ProgramSource.At(statement), "this kind of statement is not followed", deploys: true);
+                evaluation.AddGap(ProgramSource.At(statement), "this kind of statement is not supported", deploys: true);
                 return Flow.Next;
         }
     }
@@ -135,7 +135,7 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
         var earlier = scope.Holding(Result)![Result].Items;
         earlier.Add(
             earlier is [.., var last]
-                ? Branches.Merge(Branches.Condition ?? Unknown("a condition is not known"), last, value)
+                ? Branches.Merge(Branches.Condition ?? Unknown("a condition is unknown"), last, value)
                 : value
         );
     }

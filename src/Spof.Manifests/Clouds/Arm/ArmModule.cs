@@ -77,7 +77,7 @@ internal sealed class ArmModule : Evaluator
             Outputs.Otherwise = name =>
                 _resources["main"] is { } main
                     ? Find(main, name == "resourceId" ? "id" : name)!
-                    : Symbols.Unknown($"{call.At} {name}", "it is the output of a module that is not in the scanned files");
+                    : Symbols.Unknown($"{call.At} {name}", "it is an output of a module that is not in the scanned files");
         }
     }
 
@@ -154,8 +154,8 @@ internal sealed class ArmModule : Evaluator
             _ when IsFunction(call.Name) => ArmFunctions.Run(_variables[call.Name]!, arguments),
             ("parameters", [var key]) => scope?.Find("parameter " + key.Text)
                 ?? Find(new(Parameters), key)
-                ?? throw Operands.Wanted("a parameter that is declared"),
-            ("variables", [var key]) => Find(new(_variables), key) ?? throw Operands.Wanted("a variable that is declared"),
+                ?? throw Operands.Wanted("a declared parameter"),
+            ("variables", [var key]) => Find(new(_variables), key) ?? throw Operands.Wanted("a declared variable"),
             ("copyindex", _) => CopyIndex(arguments, scope),
             (".getsecret", [var vault, var secret, ..]) => Secret(Find(vault, "id") ?? vault, secret),
             (['.', ..], [var target, .. var rest]) => Find(target, call.Name[1..]) is var method && method?.Data is Delegate
@@ -201,11 +201,11 @@ internal sealed class ArmModule : Evaluator
                 : Evaluation.Missing("the environment variable", variable.String, variable.At),
             ("moduledefault", [var input]) => Symbols.Unknown(
                 $"{_call.At} {input.Text}",
-                $"'{input.Text}' is not given, and its default depends on the version of the module"
+                $"'{input.Text}' is not set, and its default depends on the module version"
             ),
             ("loadtextcontent", [var path, ..]) => Evaluation.Open(Beside(path.String)) is { } file
                 ? new(file.Text, file.Start)
-                : throw Operands.Wanted("a file that is scanned"),
+                : throw Operands.Wanted("a scanned file"),
             ("loadjsoncontent" or "loadyamlcontent", [var path, .. var rest]) => Evaluation
                 .Budget.Walk(YamlConversion.Plain.ToValue(_deployment.Document(Beside(path.String) ?? "")))
                 .Find(rest.FirstOrDefault()?.String.TrimStart('$') ?? ""),
@@ -241,7 +241,7 @@ internal sealed class ArmModule : Evaluator
 
     private string? Beside(string path) => RootedPath.Resolve(RootedPath.Folder(_call.Template.Path ?? ""), path);
 
-    private Value Outside(string what) => Symbols.Unknown(what, $"'{what}' is chosen at the deployment");
+    private Value Outside(string what) => Symbols.Unknown(what, $"'{what}' is chosen at deployment time");
 
     private Value Partly(string function, params (string, Value)[] known) =>
         Value.MapOf(known).DependingOn(Outside(function + "()").Unknown);
@@ -325,10 +325,10 @@ internal sealed class ArmModule : Evaluator
             _sources,
             _call with
             {
-                Template = _sources.Open(Beside(file), Evaluation) ?? throw Operands.Wanted("a file that is scanned"),
+                Template = _sources.Open(Beside(file), Evaluation) ?? throw Operands.Wanted("a scanned file"),
             }
         )._variables;
-        return name is null ? new(exported) : exported[name] ?? throw Operands.Wanted("a name that is exported");
+        return name is null ? new(exported) : exported[name] ?? throw Operands.Wanted("an exported name");
     }
 
     /// <summary>The instance of a resource, or a list of those of its loop. Where their number is not known, one stands for all.</summary>

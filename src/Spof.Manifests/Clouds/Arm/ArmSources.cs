@@ -55,7 +55,7 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
                 reading.AddGap(
                     new(
                         new(path, 1),
-                        "not deployed, because no template calls it and no file of parameters is for it",
+                        "not deployed, because no template references it and it has no parameter file",
                         GapKind.Note
                     )
                 );
@@ -143,7 +143,7 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
             )
         );
         var inputs = Operands.Merge([.. deployment.Parameters.Paths.Select(path => ValuesIn(path, deployment)), assigned]);
-        var group = deployment.Evaluation.Symbols.Unknown("group", "the resource group is chosen at the deployment");
+        var group = deployment.Evaluation.Symbols.Unknown("group", "the resource group is chosen at deployment time");
         deployment.Declare = new ArmModule(deployment, this, new(Parse(deployment.Root.Path), inputs, group)).DeclareResources;
     }
 

@@ -154,7 +154,7 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
     }
 
     private string ReadName() =>
-        Peek() != '\'' ? ReadWord() : (ReadString() as Literal)?.Value.Text ?? throw Expected("a constant text");
+        Peek() != '\'' ? ReadWord() : (ReadString() as Literal)?.Value.Text ?? throw Expected("a constant string");
 
     private string ReadTypedName()
     {
@@ -254,7 +254,7 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
             }
             else if (Current == '\0' || (Current == '\n' && !isBlock))
             {
-                throw Expected("the end of the text");
+                throw Expected("the end of the string");
             }
             else
             {

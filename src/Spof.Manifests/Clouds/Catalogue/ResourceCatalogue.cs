@@ -60,6 +60,8 @@ internal static class ResourceCatalogue
     {
         var parser = new HclParser(string.Concat(files.Select(TextOf)), null);
         var all = parser.ReadFile();
-        return parser.Errors is [var error, ..] ? throw new InvalidOperationException("The catalogue is broken.", error) : all;
+        return parser.Errors is [var error, ..]
+            ? throw new InvalidOperationException("The resource catalog is invalid.", error)
+            : all;
     }
 }

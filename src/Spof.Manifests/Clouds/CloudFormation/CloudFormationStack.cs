@@ -140,7 +140,7 @@ internal sealed partial class CloudFormationStack
             ? _evaluation.Guard(name.At, () => Condition(WithItems(Evaluate(name, entry.Scope).String, entry.Scope)))
             : true;
 
-    private Value Condition(string name) => _conditions[name] ?? throw Operands.Wanted("a condition that is declared");
+    private Value Condition(string name) => _conditions[name] ?? throw Operands.Wanted("a declared condition");
 
     private void CheckRulesAndMacros()
     {
@@ -150,7 +150,7 @@ internal sealed partial class CloudFormationStack
         {
             rule["Assertions"]
                 .Items.FindAll(a => a["Assert"].Data is false)
-                .ForEach(a => _evaluation.AddGap(a["Assert"].At, "the parameters break this rule", GapKind.Error));
+                .ForEach(a => _evaluation.AddGap(a["Assert"].At, "the parameters violate this rule", GapKind.Error));
         }
 
         foreach (
@@ -205,7 +205,7 @@ internal sealed partial class CloudFormationStack
 
         _evaluation.Try(stack.At, () =>
             nested = paths.Contains(path)
-                ? throw new EvaluationException("a stack holds itself")
+                ? throw new EvaluationException("a stack contains itself")
                 : new(
                     new CloudFormationStack(
                         _deployment,
@@ -235,7 +235,7 @@ internal sealed partial class CloudFormationStack
             var items = Evaluate(source, scope);
             if (items.Unknown is { } doubt)
             {
-                _evaluation.AddGap(entry.KeyAt, $"what this loop makes is not known: {doubt.Reason}", deploys: true);
+                _evaluation.AddGap(entry.KeyAt, $"the resources of this loop are unknown: {doubt.Reason}", deploys: true);
             }
 
             return items.Items.SelectMany(item => Entries(body, new(name.Text, item, scope)));
@@ -282,7 +282,7 @@ internal sealed partial class CloudFormationStack
                 },
                 { Text: ['{', '{', 'r', 'e', 's', 'o', 'l', 'v', 'e', ':', ..] } => new(node.Text, node.At)
                 {
-                    Unknown = new("it is looked up at the deployment"),
+                    Unknown = new("it is looked up at deployment time"),
                 },
                 _ => YamlConversion.Plain.ToValue(node),
             }
@@ -313,7 +313,7 @@ internal sealed partial class CloudFormationStack
             ("Base64", _) => argument,
             ("GetAZs", _) => CloudDeployment.ZonesOf(Value.Null, MostZones),
             ("ImportValue", _) => _deployment.Import(argument.String)
-                ?? Symbols.Unknown("export " + argument.Text, "no one template in the scanned files exports it"),
+                ?? Symbols.Unknown("export " + argument.Text, "it is not exported by exactly one scanned template"),
             ("Split", [var separator, var text]) => Split(separator.String, text),
             ("Select", [var index, { IsOpaque: true } list]) => Symbols.Below(list, index.Text),
             ("Select", [_, { Items: [{ IsOpaque: true } whole] }]) => whole,
@@ -366,10 +366,10 @@ internal sealed partial class CloudFormationStack
             ["AWS::URLSuffix"] => "amazonaws.com",
             [['A', 'W', 'S', ':', ..]] => Symbols.Unknown(
                 name == "AWS::StackName" ? KeyOf(name) : name,
-                $"'{name}' is chosen at the deployment"
+                $"'{name}' is chosen at deployment time"
             ),
             [var stack, "Outputs", var output] when _nested[stack] is { } nested => nested.Data is CloudFormationStack read
-                ? read._outputs[output] ?? throw Operands.Wanted("an output that is declared")
+                ? read._outputs[output] ?? throw Operands.Wanted("a declared output")
                 : Symbols.Below(nested, output),
             var steps => Symbols.Reference(KeyOf(steps[0]), steps.Length > 1 ? steps[^1] : "id"),
         };

@@ -167,7 +167,7 @@ internal sealed class ClusterResources(CloudContainers containers, CloudRoot roo
     {
         if (document.Unknown is { } doubt)
         {
-            evaluation.AddGap(resource.At, $"a part of what this installs is not known: {doubt.Reason}", deploys: true);
+            evaluation.AddGap(resource.At, $"some of the installed objects are unknown: {doubt.Reason}", deploys: true);
         }
 
         return document;

@@ -156,7 +156,7 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
         var (at, lines) = (Here(), new List<string>());
         while (ReadWhile(c => c is not ('\n' or '\0')) is var line && line.Trim() != mark)
         {
-            lines.Add(TakeHere("\n") ? line : throw new EvaluationException("this heredoc has no end", at));
+            lines.Add(TakeHere("\n") ? line : throw new EvaluationException("this heredoc is not closed", at));
         }
 
         var margin = isIndented
@@ -188,7 +188,7 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
             }
             else if (!TakeHere("%{~") && !TakeHere("%{"))
             {
-                end = !isQuoted || TakeHere("\"") ? "" : throw Expected("the end of the text");
+                end = !isQuoted || TakeHere("\"") ? "" : throw Expected("the end of the string");
             }
             else if (Sees("if") || Sees("for"))
             {

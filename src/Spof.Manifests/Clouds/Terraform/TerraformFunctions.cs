@@ -54,7 +54,7 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
             )!,
             ("sensitive", [var value]) => evaluation.Symbols.Hide(Walked(value)),
             ("coalesce", _) => Array.Find(Unified(arguments), a => a.Data is not (null or ""))
-                ?? throw Operands.Wanted("a value that is not empty"),
+                ?? throw Operands.Wanted("a non-empty value"),
             ("alltrue" or "anytrue", [var all]) => evaluation.Decide(
                 name == "anytrue",
                 all.Unknown is null ? all.List.Select(item => item.Or(false)) : [evaluation.Symbols.Below(all, name)]

@@ -66,7 +66,7 @@ internal sealed class TerraformModule : Evaluator
             Named("var").Otherwise = name => call.Inputs[name] ?? Value.Null;
             Outputs.Otherwise = name =>
                 main is null
-                    ? Symbols.Unknown(KeyOf(name), "it is the output of a module that is not in the scanned files")
+                    ? Symbols.Unknown(KeyOf(name), "it is an output of a module that is not in the scanned files")
                     : Symbols.Reference(KeyOf(string.Join('.', main.Labels)), name);
         }
     }
@@ -141,7 +141,7 @@ internal sealed class TerraformModule : Evaluator
             ),
             ("lookup", [var map, var key, .. var otherwise]) => Find(map, key)
                 ?? otherwise.FirstOrDefault()
-                ?? throw Operands.Wanted("a key that exists"),
+                ?? throw Operands.Wanted("an existing key"),
             ("file", [var path]) => Content(path),
             ("filebase64", [var path]) => _functions.Invoke("base64encode", [Content(path)]),
             ("fileexists", [{ Unknown: null } path]) => Evaluation.Files.Contains(PathOf(path) ?? ""),

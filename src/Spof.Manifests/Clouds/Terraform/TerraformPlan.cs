@@ -36,7 +36,7 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
         CheckModule(ModuleAt([]), source, deployment.Root.Name, open);
 
     public void Reject(SourcePosition? at, string fault) =>
-        _evaluation.AddGap(at, $"the plan '{path}' {fault}; make the plan anew, or remove it", GapKind.Error);
+        _evaluation.AddGap(at, $"the plan '{path}' {fault}; create the plan again, or remove it", GapKind.Error);
 
     /// <returns>Those of the source.</returns>
     public List<CloudResource> ReplaceResources()
@@ -154,7 +154,7 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
             );
         if (changed is not null)
         {
-            Reject(changed.At, "does not hold this resource as it is written");
+            Reject(changed.At, "does not match the source of this resource");
         }
     }
 
@@ -174,7 +174,7 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
             ]);
             if ((block is null ? address : Outdated(expressions, block)) is { } name)
             {
-                Reject(block?.At ?? part.At, $"holds '{name}' as it is no longer written");
+                Reject(block?.At ?? part.At, $"contains '{name}', which no longer matches the source");
             }
             else if (
                 block!.Constant("source") is ['.', ..] relative
@@ -211,7 +211,7 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
                 ? written
                 : referred(expression) switch
                 {
-                    [] => _evaluation.Symbols.Unknown($"{expression.At}:{expression.At?.Column}", "the plan does not hold it"),
+                    [] => _evaluation.Symbols.Unknown($"{expression.At}:{expression.At?.Column}", "the plan does not contain it"),
                     [var only] => only,
                     var several => Value.ListOf(several),
                 };

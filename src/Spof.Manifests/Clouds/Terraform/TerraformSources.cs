@@ -94,7 +94,7 @@ internal sealed class TerraformSources
                     .Where(path => path != plan)
                     .Select(path => new Gap(
                         new(path, 1),
-                        "Terraform: nothing shows that this plan is of what is judged; name it in spof.yml",
+                        "Terraform: it is unknown whether this plan belongs to the analyzed deployment; specify it in spof.yml",
                         GapKind.Note
                     ))
             );
@@ -248,7 +248,7 @@ internal sealed class TerraformSources
         var (evaluation, folder) = (deployment.Evaluation, deployment.Root.Name);
         var plan = planPath is null ? null : new TerraformPlan(deployment, planPath);
         var source = Open(folder, evaluation)
-            ?? (plan is null ? throw new EvaluationException($"'{folder}' holds no module") : new("", [], null));
+            ?? (plan is null ? throw new EvaluationException($"'{folder}' contains no module") : new("", [], null));
         var module = RootModule(
             deployment,
             source,
@@ -333,7 +333,7 @@ internal sealed class TerraformSources
             .ToList();
         if (changes.Count > 0 && changes.TrueForAll(at => at is not null))
         {
-            plan.Reject(changes[0], "was made with other variables than the files give, and has this resource otherwise");
+            plan.Reject(changes[0], "was created with variables that differ from the files, and differs for this resource");
         }
 
         Evaluation Scratch() => new(_reading, deployment.Evaluation.Symbols, Format, deployment.Evaluation.Start);

@@ -87,7 +87,7 @@ internal static partial class ArgoCd
         if (folder is null && (source["ref"].IsNull || !source["path"].IsNull))
         {
             rendering.Gaps.Add(
-                new Gap(source.At ?? application.At!, "Argo CD: what is deployed here is not in the scanned files.")
+                new Gap(source.At ?? application.At!, "Argo CD: the deployed source is not in the scanned files.")
             );
         }
 
@@ -268,7 +268,7 @@ internal static partial class ArgoCd
             rendering.Gaps.Add(
                 new Gap(
                     generator.At!,
-                    "Argo CD: of the generators only 'list', 'git' and 'matrix' are read, and 'clusters' where the source is the same for all.",
+                    "Argo CD: only the generators 'list', 'git' and 'matrix' are read, and 'clusters' if all clusters use the same source.",
                     choosesFromTree && !generator.Entries.ContainsKey("pullRequest") ? GapKind.Error : GapKind.Unread
                 )
             );

@@ -33,7 +33,7 @@ internal sealed record Deployment(string Format, string Folder, Func<Rendering, 
             var name = Spof.Text.Redaction.Text(RootedPath.FileName(chart.Text ?? ""));
             rendering.Gaps.Add(
                 new Gap(
-                    chart.At ?? throw new EvaluationException("no chart is named"),
+                    chart.At ?? throw new EvaluationException("no chart is specified"),
                     $"Helm: the chart '{name}' is not in the scanned files."
                 )
                 {

@@ -33,7 +33,9 @@ internal sealed class DeploymentSearch(ManifestReading reading)
             RenderStated(
                 OfRelease(release),
                 release.At,
-                Chart.IsAt(RootedPath.Resolve("", release.Chart), _files) ? null : $"'{release.Chart}' holds no {Chart.FileName}"
+                Chart.IsAt(RootedPath.Resolve("", release.Chart), _files)
+                    ? null
+                    : $"'{release.Chart}' contains no {Chart.FileName}"
             );
         }
 
@@ -43,7 +45,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
             RenderStated(
                 Deployment.OfOverlay(path ?? folder, at),
                 at,
-                KustomizeBuild.FileIn(path, _files) is null ? $"'{folder}' holds no kustomization" : null
+                KustomizeBuild.FileIn(path, _files) is null ? $"'{folder}' contains no kustomization" : null
             );
         }
 
@@ -283,7 +285,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
                 Render(
                     _all.Count < MaxDeployments
                         ? deployment
-                        : throw new EvaluationException($"more than {MaxDeployments} charts and overlays are chosen"),
+                        : throw new EvaluationException($"more than {MaxDeployments} charts and overlays are selected"),
                     at,
                     choice,
                     parent

@@ -65,7 +65,7 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
     {
         if (Deployment.Locate(_spec["path"].Text, files) is not { } folder)
         {
-            choosing.Gaps.Add(new Gap(item.At!, "Flux: what is deployed here is not in the scanned files."));
+            choosing.Gaps.Add(new Gap(item.At!, "Flux: the deployed source is not in the scanned files."));
             return [];
         }
 
@@ -121,7 +121,7 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
                         ? Value.Null
                         : new(Doubt.StandIn, reference.At)
                         {
-                            Unknown = new("Flux takes it from an object that is not in the scanned files"),
+                            Unknown = new("Flux reads it from an object that is not in the scanned files"),
                         }
                 );
 

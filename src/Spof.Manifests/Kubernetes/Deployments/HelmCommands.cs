@@ -158,18 +158,16 @@ internal static class HelmCommands
                 .Where(word => !reading.Places.ContainsKey(word))
                 .ToLookup(word => word.Contains("secret", StringComparison.OrdinalIgnoreCase));
             var open =
-                lacking.Contains(false) ? "a file of values that is named here is not found in the scanned files"
-                : Given(HelmValues.Options).Exists(word => word.StartsWith('$')) ? "a variable says which values are set here"
-                : named.Count == 0 && script.IsOpen(chart, PathReading.None) ? "a variable names the chart that is installed here"
+                lacking.Contains(false) ? "a referenced values file is not in the scanned files"
+                : Given(HelmValues.Options).Exists(word => word.StartsWith('$')) ? "the values set here depend on a variable"
+                : named.Count == 0 && script.IsOpen(chart, PathReading.None) ? "the chart installed here depends on a variable"
                 : null;
             return new[]
             {
                 open is null
                     ? null
-                    : new Gap(at, $"Helm: {open}; 'inputs.manifests.helm' in spof.yml says what is deployed.", GapKind.Error),
-                lacking.Contains(true)
-                    ? new Gap(at, "Helm: the file of secrets that is named here is not in the scanned files.")
-                    : null,
+                    : new Gap(at, $"Helm: {open}; specify the release under 'inputs.manifests.helm' in spof.yml.", GapKind.Error),
+                lacking.Contains(true) ? new Gap(at, "Helm: the referenced secrets file is not in the scanned files.") : null,
                 more.Count > 0 ? new Gap(at, "Helm: the options that a variable adds here are not read.") : null,
             }.OfType<Gap>();
         }
@@ -204,7 +202,7 @@ internal static class HelmCommands
                 )
                 .Copy(value =>
                     value.At is not null ? value
-                    : value.Text?.Contains('$') == true ? new(Doubt.StandIn, at) { Unknown = new("a script fills it in") }
+                    : value.Text?.Contains('$') == true ? new(Doubt.StandIn, at) { Unknown = new("a script sets it") }
                     : value with { At = at }
                 );
     }

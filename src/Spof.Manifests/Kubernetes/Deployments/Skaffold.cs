@@ -70,7 +70,7 @@ internal static class Skaffold
 
         static Value Filled(Value value) =>
             value.Text?.Contains("{{", StringComparison.Ordinal) == true
-                ? new(Doubt.StandIn, value.At) { Unknown = new("Skaffold fills it in") }
+                ? new(Doubt.StandIn, value.At) { Unknown = new("Skaffold sets it") }
                 : value;
     }
 }

@@ -64,7 +64,7 @@ internal static partial class ValuesFiles
                         [
                             new Gap(
                                 new(path, 1),
-                                "Helm: these values fit several charts, and were given to none; 'inputs.manifests.helm' in spof.yml says to which."
+                                "Helm: this values file matches several charts and is not used; assign it under 'inputs.manifests.helm' in spof.yml."
                             ),
                         ]
                         : []

@@ -74,8 +74,8 @@ internal static class BuiltInObjects
         var isThere = hasBearing && KindCatalog.ReadsGroup(group);
         tell(
             isThere
-                ? $"the cluster is taken to serve the API '{group}', which is asked for here"
-                : "what is made only where the cluster serves the API that is asked for here is left out",
+                ? $"the cluster is assumed to serve the API '{group}', which this template checks for"
+                : "objects that require the API checked here are not rendered",
             hasBearing ? GapKind.Unread : GapKind.Note
         );
         return isThere;

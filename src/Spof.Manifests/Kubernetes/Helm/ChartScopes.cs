@@ -18,7 +18,7 @@ internal sealed class ChartScopes(Budget budget)
 {
     private const int MaxDepth = 16;
     private const string VersionsDiffer =
-        "whether null removes the default of a sub-chart here depends on the version of Helm (3.16, 3.17 and 4.2 differ)";
+        "whether null removes a subchart's default here depends on the Helm version (3.16, 3.17 and 4.2 differ)";
 
     /// <summary>Nulls for a sub-chart that its parent states (true) or that stand over a value of its parent (false).</summary>
     private readonly Dictionary<Value, bool> _disputed = new(ReferenceEqualityComparer.Instance);
@@ -36,9 +36,7 @@ internal sealed class ChartScopes(Budget budget)
         }
 
         var (charts, listed) = (
-            depth < MaxDepth
-                ? chart.SubCharts()
-                : throw new EvaluationException("charts depend on each other in a circle", entry.At),
+            depth < MaxDepth ? chart.SubCharts() : throw new EvaluationException("the chart dependencies are circular", entry.At),
             chart.Dependencies
         );
         var children = listed

@@ -55,7 +55,7 @@ internal sealed class HelmRenderer(HelmRelease release, Rendering rendering)
         rendering.Gaps.AddRange(
             _engine.OpenConditions.Select(c => new Gap(
                 c.Key,
-                $"Helm: a condition is read as at a first installation without any further input; {c.Value.Reason}.",
+                $"Helm: a condition is evaluated as for a first installation with no further input; {c.Value.Reason}.",
                 GapKind.Note
             ))
         );

@@ -179,7 +179,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         rendering.Gaps.Add(
             new Gap(
                 path.At!,
-                "Kustomize: this schema is not in the scanned files; the lists of custom resources are patched as those of built-in kinds."
+                "Kustomize: this schema is not in the scanned files; lists in custom resources are patched like those of built-in kinds."
             )
         );
         return _ => MergeKeys.Usual;
@@ -197,13 +197,13 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         {
             _lacksBase = true;
             throw new EvaluationException(
-                "what is taken in here lies outside the scanned folder; scan the folder that holds both, and choose the overlay with --environment"
+                "the included path is outside the scanned folder; scan a folder that contains both, and select the overlay with --environment"
             );
         }
         else if (rendering.Open(FileIn(path, rendering.Files)) is not { } file)
         {
             rendering.Gaps.Add(
-                new Gap(entry.At!, "Kustomize: what is taken in here is not in the scanned files.", ifAbsent)
+                new Gap(entry.At!, "Kustomize: the included path is not in the scanned files.", ifAbsent)
                 {
                     Deploys = "Kustomize",
                 }
@@ -220,7 +220,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
                         && !KnownFields.Contains(field.Key, StringComparer.OrdinalIgnoreCase)
                     select new Gap(
                         field.Value.KeyAt ?? file.Start,
-                        "Kustomize: this field of a kustomization is not known.",
+                        "Kustomize: this kustomization field is not supported.",
                         GapKind.Error
                     )
                 );
@@ -231,7 +231,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         }
         else
         {
-            throw new EvaluationException("cycle detected: a kustomization takes itself in");
+            throw new EvaluationException("cycle detected: a kustomization includes itself");
         }
 
         return resources;

@@ -19,7 +19,7 @@ internal static class Patches
         var before = Change(target, operation["path"], name is "move" or "copy" ? "add" : name, value);
         if (name == "test" && !before.IsSameAs(value))
         {
-            throw new EvaluationException("the test of a patch fails", operation.At);
+            throw new EvaluationException("the 'test' operation of a patch fails", operation.At);
         }
     }
 
@@ -52,7 +52,7 @@ internal static class Patches
             case ("test", _):
                 break;
             default:
-                throw new EvaluationException("the operation of a patch does not apply: its path is missing", pointer.At);
+                throw new EvaluationException("a patch operation does not apply: its path is missing", pointer.At);
         }
 
         return before;

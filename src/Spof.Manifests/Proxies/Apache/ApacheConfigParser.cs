@@ -67,7 +67,7 @@ internal sealed class ApacheConfigParser : IProxyConfigParser
                 "Apache",
                 settings.Contains("failontimeout"),
                 settings.Contains("failonstatus"),
-                BackendFailover.HealthCheck("Give each 'BalancerMember' 'hcmethod=GET' and an 'hcuri'.")
+                BackendFailover.HealthCheck("Set 'hcmethod=GET' and 'hcuri' on each 'BalancerMember'.")
             );
 
     private static string? BalancerOf(string? url) =>

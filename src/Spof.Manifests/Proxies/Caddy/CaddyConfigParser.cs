@@ -176,7 +176,7 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
                     }
                     else if (inner.Words is ["dynamic", ..])
                     {
-                        reason = "the upstreams are found when the proxy runs";
+                        reason = "the upstreams are discovered at run time";
                     }
 
                     if (inner.Opens)

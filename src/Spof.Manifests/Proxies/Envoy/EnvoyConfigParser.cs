@@ -166,7 +166,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
             List<BackendDeclaration> backends
         )
         {
-            var fix = BackendFailover.HealthCheck("Give the cluster 'health_checks' or 'outlier_detection'.");
+            var fix = BackendFailover.HealthCheck("Add 'health_checks' or 'outlier_detection' to the cluster.");
             return cluster["health_checks"] is not null || cluster["outlier_detection"] is not null ? null
                 : backends.Count == 1
                 || (
@@ -232,7 +232,7 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
         {
             if (socket?["address"]?.Text is not { } written)
             {
-                return "an endpoint of the cluster is no socket address";
+                return "an endpoint of the cluster is not a socket address";
             }
 
             var address = collector.Expand(written);

@@ -78,7 +78,7 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
             {
                 if (current is not null)
                 {
-                    current.UnknownReason ??= "the servers are filled in by a template when the proxy starts";
+                    current.UnknownReason ??= "a template generates the servers when the proxy starts";
                 }
             }
             else if (Proxying.Contains(line.Keyword))

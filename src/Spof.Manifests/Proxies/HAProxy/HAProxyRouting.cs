@@ -49,7 +49,7 @@ internal sealed class HAProxyRouting
             _collector.AddGap(
                 new Gap(
                     _section.At,
-                    $"haproxy: '{_section.Name}' tells more than {MaxValues} hosts and paths apart; the further ones are not read"
+                    $"haproxy: '{_section.Name}' distinguishes more than {MaxValues} hosts and paths; the rest are not read"
                 )
             );
             (hosts, paths) = ([.. hosts.Take(MaxValues / 2)], [.. paths.Take(MaxValues / 2)]);
@@ -144,7 +144,7 @@ internal sealed class HAProxyRouting
                 : new HAProxySection("backend", name, at)
                 {
                     UnknownReason = name.Contains("%[", StringComparison.Ordinal)
-                        ? "the backend is chosen by each request"
+                        ? "the backend is selected per request"
                         : $"there is no backend '{name}' in the file",
                 },
             at,

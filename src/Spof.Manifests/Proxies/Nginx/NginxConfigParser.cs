@@ -105,7 +105,7 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
         {
             if (depth == MaxIncludeDepth || includes >= MaxIncludes)
             {
-                collector.AddGap(new Gap(at, "nginx: includes nest too deep or are too many", GapKind.Error));
+                collector.AddGap(new Gap(at, "nginx: there are too many includes, or they are nested too deeply", GapKind.Error));
                 return [];
             }
 

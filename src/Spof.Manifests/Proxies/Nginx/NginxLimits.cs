@@ -50,7 +50,7 @@ internal static class NginxLimits
                     "nginx",
                     new(
                         $"Remove '{module}_next_upstream off' or 'max_fails=0'.",
-                        "Without the first, a GET may reach two backends."
+                        "Without 'off', a GET request may reach two backends."
                     )
                 )
             : BackendFailover.Partial(
@@ -59,7 +59,7 @@ internal static class NginxLimits
                 next.Contains("http_503"),
                 new(
                     $"Set '{module}_read_timeout' to a few seconds and '{module}_next_upstream error timeout http_503'.",
-                    "Answers that take longer then fail."
+                    "Slower responses then fail."
                 )
             )
                 ?? (
@@ -67,8 +67,8 @@ internal static class NginxLimits
                         ? null
                         : new Weakness(
                             WeaknessKind.PartialFailover,
-                            "nginx hands no POST to another backend once one has answered it with an error.",
-                            new($"Add 'non_idempotent' to '{module}_next_upstream' where a POST may run twice without harm.")
+                            "nginx does not retry a POST on another backend after an error response.",
+                            new($"Add 'non_idempotent' to '{module}_next_upstream' if a POST can safely run twice.")
                         )
                 );
     }

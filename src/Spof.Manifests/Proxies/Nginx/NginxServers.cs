@@ -61,7 +61,7 @@ internal sealed class NginxServers(RouteCollector collector)
 
         if (authority.Contains('$'))
         {
-            return ([], expanded.UnknownReason ?? $"{pass.Name} takes the host from a variable of nginx");
+            return ([], expanded.UnknownReason ?? $"{pass.Name} takes the host from an nginx variable");
         }
 
         return collector.Backend(text, isBackup, pass.At) is { } backend
@@ -87,7 +87,7 @@ internal sealed class NginxServers(RouteCollector collector)
             }
             else
             {
-                reason ??= address.UnknownReason ?? "the address of a server of the upstream cannot be read";
+                reason ??= address.UnknownReason ?? "the address of an upstream server cannot be read";
             }
         }
 

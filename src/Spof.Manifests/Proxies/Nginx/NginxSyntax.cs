@@ -55,7 +55,7 @@ internal static class NginxSyntax
                         _at++;
                         if (words.Count > 0)
                         {
-                            gap(new Gap(at, "nginx: directive is not ended by ';'", GapKind.Error));
+                            gap(new Gap(at, "nginx: directive is not terminated by ';'", GapKind.Error));
                         }
 
                         if (!open.TryPop(out var outer))
@@ -77,7 +77,7 @@ internal static class NginxSyntax
 
             if (words.Count > 0)
             {
-                gap(new Gap(at, "nginx: directive is not ended by ';'", GapKind.Error));
+                gap(new Gap(at, "nginx: directive is not terminated by ';'", GapKind.Error));
             }
 
             while (open.TryPop(out var unclosed))

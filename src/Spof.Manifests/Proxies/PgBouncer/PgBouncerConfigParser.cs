@@ -7,8 +7,8 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
 
     private static readonly Weakness HostList = new(
         WeaknessKind.PartialFailover,
-        "PgBouncer takes the hosts of a list in turn, whichever is the primary, and clients wait or fail while it tries one that is away.",
-        new("Give PgBouncer one name that follows the primary.")
+        "PgBouncer uses its hosts round-robin, ignoring which is the primary. Clients wait or fail while it tries a failed host.",
+        new("Point PgBouncer at one host name that follows the primary.")
     );
 
     public string Format => "pgbouncer";
@@ -44,7 +44,7 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
             .SelectMany(d => d.Hosts.Split(',').Select(host => collector.Backend(host, isBackup: false, d.At)))
             .ToList();
         var reason =
-            databases.Count != 1 ? "which of its databases a client asks for is not followed"
+            databases.Count != 1 ? "it is unknown which of its databases a client uses"
             : backends.Contains(null) ? "the host cannot be read"
             : null;
         collector.AddRoute(

@@ -62,7 +62,7 @@ internal sealed class TraefikRoutes
         }
         else if (file.Text.Contains("routers", StringComparison.Ordinal))
         {
-            _collector.AddRoute(null, null, null, [], "of the files of Traefik only plain YAML is read", file.Origin, "routers");
+            _collector.AddRoute(null, null, null, [], "only plain YAML files of Traefik are read", file.Origin, "routers");
         }
     }
 
@@ -152,7 +152,7 @@ internal sealed class TraefikRoutes
                 .ToList();
             var reason =
                 backends.Contains(null) || backends.Count == 0
-                    ? "the servers of its service are not all in the scanned files"
+                    ? "some servers of its service are not in the scanned files"
                     : null;
             _collector.AddRoute(
                 port,
@@ -184,7 +184,7 @@ internal sealed class TraefikRoutes
             && service["weighted.healthCheck"] is null
             && parts.Any(p => p.PartsOf("loadBalancer.servers").Count == 1);
         var fix = BackendFailover.HealthCheck(
-            $"Give the load balancer a 'healthCheck'{(isBlind ? ", and the weighted service 'healthCheck: {}'" : "")}."
+            $"Add a 'healthCheck' to the load balancer{(isBlind ? ", and 'healthCheck: {}' to the weighted service" : "")}."
         );
         var servers = service.PartsOf("loadBalancer.servers").Values;
         var passesOverRefusal =

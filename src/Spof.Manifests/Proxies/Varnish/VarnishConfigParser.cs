@@ -50,8 +50,7 @@ internal sealed partial class VarnishConfigParser : IProxyConfigParser
         var isProbed = after["probe"].Contains("default") || members.SkipLast(isFallback ? 1 : 0).All(m => m.Contains(".probe"));
         var reason =
             backends.Contains(null) ? "the address of a backend cannot be read"
-            : after["backend"].Count() > members.Count && chosen.Length > 0
-                ? "the program chooses among its backends by the request"
+            : after["backend"].Count() > members.Count && chosen.Length > 0 ? "the VCL program selects a backend per request"
             : null;
         collector.AddRoute(
             null,
@@ -63,7 +62,7 @@ internal sealed partial class VarnishConfigParser : IProxyConfigParser
             $"backend {name}",
             weakness: members.Count < 2 || isProbed
                 ? null
-                : BackendFailover.None("Varnish", BackendFailover.HealthCheck("Give each backend a '.probe'."))
+                : BackendFailover.None("Varnish", BackendFailover.HealthCheck("Add a '.probe' to each backend."))
         );
         return collector.ToRoutes();
     }

@@ -53,7 +53,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             Weakness? weakness = null;
             if (Key(route, "ClusterId")?.Text is not { } clusterId)
             {
-                reason = "the route names no cluster";
+                reason = "the route has no cluster";
             }
             else if (clusters is null || Key(clusters, clusterId) is not { } cluster)
             {
@@ -85,7 +85,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
 
     private static Weakness? FailoverOf(YamlNode cluster, string prefix, Resilience client, RouteCollector collector)
     {
-        var fix = BackendFailover.HealthCheck("Switch on 'HealthCheck:Active' for the cluster.");
+        var fix = BackendFailover.HealthCheck("Enable 'HealthCheck:Active' for the cluster.");
         var (isActive, isPassive) = (
             Is("true", "HealthCheck", "Active", "Enabled"),
             Is("true", "HealthCheck", "Passive", "Enabled")
@@ -94,7 +94,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             : Is("true", "SessionAffinity", "Enabled") && Is("Return503Error", "SessionAffinity", "FailurePolicy")
                 ? new(
                     WeaknessKind.NoFailover,
-                    "YARP answers 503 to all whose session is bound to it.",
+                    "YARP returns 503 to all clients whose session is bound to the failed backend.",
                     new("Set 'SessionAffinity:FailurePolicy' to 'Redistribute', and keep sessions in a shared store.")
                 )
             : isActive ? null

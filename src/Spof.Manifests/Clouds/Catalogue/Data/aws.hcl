@@ -5,7 +5,7 @@
 
 service "ECS service" {
   source = "Without a count Terraform runs none (the provider's page aws_ecs_service), CloudFormation one (its page AWS::ECS::Service)."
-  type "aws_ecs_service" { count = is(0, known(desired_count ?? 0)) ? unknown("Terraform starts no task, so something else sets their number") : desired_count }
+  type "aws_ecs_service" { count = is(0, known(desired_count ?? 0)) ? unknown("Terraform starts no task, so the task count is set elsewhere") : desired_count }
   type "AWS::ECS::Service" { count = desired_count ?? 1 }
   name      = name ?? service_name
   kind      = "Workload"
@@ -18,7 +18,7 @@ service "ECS service" {
   registry  = find(service_registries.registry_arn)
   capacity  = known(find(capacity_provider_strategy.capacity_provider, "capacity provider")).group
   needs     = launch_type == "FARGATE" || has(first(capacity_provider_strategy).capacity_provider, "FARGATE") ? null : this.capacity ?? known(find(cluster, "ECS cluster")).nodes
-  instances = scheduling_strategy == "DAEMON" ? first(this.needs).instances ?? unknown("one runs on each machine of a cluster") : this.least == 0 ? min(this.scaler.most, 1) : this.least ?? this.count
+  instances = scheduling_strategy == "DAEMON" ? first(this.needs).instances ?? unknown("one task runs on each machine of the cluster") : this.least == 0 ? min(this.scaler.most, 1) : this.least ?? this.count
   most      = this.scaler.most
   subnets   = network_configuration.subnets ?? network_configuration.awsvpc_configuration.subnets ?? this.needs.subnets
   containers = [for c in this.task.definitions : {
@@ -39,7 +39,7 @@ service "ECS service" {
     "vpc.ip-capacity"          = given(known(find(this.subnets, "subnet"))) ? every(known(find(this.subnets, "subnet")).is_roomy) : null
     "wl.resource-limits"       = given(this.task.memory ?? this.task.definitions.memory)
   }
-  fix_instances = "Run at least two tasks, in subnets of two zones: the desired count, and the minimum capacity of its scalable target."
+  fix_instances = "Run at least two tasks in subnets of two zones: set the desired count and the minimum capacity of its scalable target."
   fix_zones     = "Give the service subnets in at least two zones."
 }
 
@@ -105,7 +105,7 @@ service "Auto Scaling group" {
   kind      = is_for_operators() ? null : this.is_node ? "Node" : "Workload"
   policies  = users("scaling policy", "group")
   scaled    = given(this.policies) || any(this.providers.scales)
-  instances = this.scaled ? max(min(min_size, this.policies.least), 1) : desired_capacity ?? min_size ?? unknown("no size is given")
+  instances = this.scaled ? max(min(min_size, this.policies.least), 1) : desired_capacity ?? min_size ?? unknown("no size is specified")
   most      = this.scaled ? max_size : null
   subnets   = vpc_zone_identifier
   zones     = given(this.subnets) ? subnet_zones(this.subnets) : zones_of(availability_zones)
@@ -123,7 +123,7 @@ service "Auto Scaling group" {
     "asg.mixed-instances" = given(mixed_instances_policy)
     "vm.spot"             = (mixed_instances_policy.instances_distribution.on_demand_percentage_above_base_capacity ?? 100) + (mixed_instances_policy.instances_distribution.on_demand_base_capacity ?? 0) > 0
   }
-  fix_instances = "Raise the minimum size and the desired capacity of the group to two, in subnets of two zones."
+  fix_instances = "Raise the minimum size and the desired capacity of the group to two, with subnets in two zones."
   fix_zones     = "Give the group subnets in at least two zones."
 }
 
@@ -203,7 +203,7 @@ service "App Runner" {
   containers    = { image = source_configuration.image_repository.image_identifier, env = this.env, liveness = health_check_configuration.path }
   public        = network_configuration.ingress_configuration.is_publicly_accessible ?? true
   checks        = { "paas.instance-count" = this.redundant }
-  fix_instances = "Give it an auto scaling configuration with a minimum size of two."
+  fix_instances = "Add an auto scaling configuration with a minimum size of two."
 }
 
 service "App Runner ingress" {
@@ -224,7 +224,7 @@ service "Elastic Beanstalk" {
   name          = name ?? environment_name
   kind          = "Workload"
   option        = { for o in this.options : o.name => o.value }
-  instances     = this.option.environment_type == "SingleInstance" ? 1 : this.option.min_size ?? (given(template_name) ? unknown("its options stand in a saved configuration") : 1)
+  instances     = this.option.environment_type == "SingleInstance" ? 1 : this.option.min_size ?? (given(template_name) ? unknown("its options are in a saved configuration") : 1)
   most          = this.option.environment_type == "SingleInstance" ? 1 : this.option.max_size ?? 4
   subnets       = given(this.option.subnets) ? split(",", this.option.subnets) : null
   zones         = given(this.subnets) ? subnet_zones(this.subnets) : 3
@@ -246,12 +246,12 @@ service "EKS" {
   instances     = this.managed ? 2 : given(this.pools) ? sum(this.pools.instances) : unknown("no node group without a taint is declared")
   subnets       = this.pools.subnets ?? vpc_config.subnet_ids ?? resources_vpc_config.subnet_ids
   checks        = { "k8s.nodepool-min-nodes" = this.redundant, "k8s.nodepool-zones" = this.redundant ? this.spread : null }
-  fix_instances = "Let the node groups run at least two nodes."
+  fix_instances = "Run at least two nodes in the node groups."
   fix_zones     = "Give the node groups subnets in at least two zones."
 }
 
 service "EKS node group" {
-  type "aws_eks_node_group" "AWS::EKS::Nodegroup" { instances = scaling_config.desired_size ?? scaling_config.min_size ?? unknown("no size is given") }
+  type "aws_eks_node_group" "AWS::EKS::Nodegroup" { instances = scaling_config.desired_size ?? scaling_config.min_size ?? unknown("no size is specified") }
   type "aws_eks_fargate_profile" "AWS::EKS::FargateProfile" { managed = true }
   name       = node_group_name ?? nodegroup_name ?? name
   cluster    = find(cluster_name, "EKS")
@@ -279,7 +279,7 @@ service "RDS instance" {
   zones         = multi_az == false || multi_az == null ? zones_of(availability_zone) ?? 2 : 2
   hosts         = all(address, "${this.name ?? ""}.*.rds.amazonaws.com")
   checks        = { "db.multi-az" = this.spread }
-  fix_instances = "Set 'multi_az' (in CloudFormation 'MultiAZ') to true: a standby in another zone then takes over behind the same address. It doubles the instances that are paid for; a read replica does not take over by itself."
+  fix_instances = "Set 'multi_az' (in CloudFormation 'MultiAZ') to true for automatic failover to a standby in another zone. This doubles the billed instances; a read replica does not fail over automatically."
 }
 
 service "RDS cluster" {
@@ -296,7 +296,7 @@ service "RDS cluster" {
   zones         = given(this.members.zone) && count(this.members.zone) == count(this.members) ? zones_of(this.members.zone) : 3
   hosts         = all(endpoint, reader_endpoint, "${this.name ?? ""}.cluster-*.amazonaws.com")
   checks        = { "db.multi-az" = this.spread }
-  fix_instances = "Add a second instance to the cluster, in another zone: it is promoted when the writer fails. Without one the writer is made anew, which takes minutes."
+  fix_instances = "Add a second instance to the cluster in another zone, to be promoted when the writer fails. Without one, the writer is re-created, which takes minutes."
   fix_zones     = "Put the instances of the cluster into different zones."
 }
 
@@ -330,7 +330,7 @@ service "Redshift" {
   instances     = multi_az ? 2 : 1
   zones         = 2
   checks        = { "db.multi-az" = this.spread }
-  fix_instances = "Make the cluster Multi-AZ; more nodes in one zone do not take over from each other."
+  fix_instances = "Make the cluster Multi-AZ; more nodes in one zone do not provide failover."
 }
 
 service "DynamoDB" {
@@ -356,7 +356,7 @@ service "ElastiCache cluster" {
   zones         = zones_of(preferred_availability_zones ?? preferred_availability_zone ?? availability_zone) ?? (az_mode == "cross-az" ? 3 : 1)
   hosts         = "${this.name ?? ""}.*.cache.amazonaws.com"
   checks        = { "cache.multi-az" = this.spread }
-  fix_instances = "Use a replication group of at least two nodes with automatic failover and Multi-AZ, or let callers go on without the cache."
+  fix_instances = "Use a replication group of at least two nodes with automatic failover and Multi-AZ, or add a fallback for the cache."
 }
 
 service "ElastiCache replication group" {
@@ -372,8 +372,8 @@ service "ElastiCache replication group" {
   zones         = zones_of(preferred_cache_cluster_azs) ?? (multi_az_enabled ? 2 : first(known(find(subnet_group_name ?? cache_subnet_group_name, "subnet group"))).only_zone)
   hosts         = all(primary_endpoint_address, configuration_endpoint_address, "${this.name ?? ""}.*.cache.amazonaws.com", "*.${this.name ?? ""}.*.cache.amazonaws.com")
   checks        = { "cache.multi-az" = this.spread, "cache.auto-failover" = this.redundant ? this.automatic : null }
-  fix_instances = "Switch automatic failover and Multi-AZ on, with at least two nodes. A replica may lack the last writes."
-  fix_zones     = "Switch Multi-AZ on, with a subnet group over two zones."
+  fix_instances = "Enable automatic failover and Multi-AZ, with at least two nodes. A replica may lack the latest writes."
+  fix_zones     = "Enable Multi-AZ, with a subnet group that spans two zones."
 }
 
 service "ElastiCache Serverless" {
@@ -396,7 +396,7 @@ service "MemoryDB" {
   zones         = first(known(find(subnet_group_name, "subnet group"))).only_zone ?? 2
   checks        = { "cache.multi-az" = this.spread }
   fix_instances = "Give each shard at least one replica."
-  fix_zones     = "Give it a subnet group over at least two zones."
+  fix_zones     = "Use a subnet group that spans at least two zones."
 }
 
 service "subnet group" {
@@ -416,7 +416,7 @@ service "Amazon MQ" {
   replication   = deployment_mode == "CLUSTER_MULTI_AZ" ? "quorum" : "standby"
   zones         = 3
   checks        = { "broker.multi-az" = this.spread }
-  fix_instances = "Choose the deployment mode CLUSTER_MULTI_AZ (RabbitMQ) or ACTIVE_STANDBY_MULTI_AZ (ActiveMQ). That makes a new broker: move the messages first."
+  fix_instances = "Choose the deployment mode CLUSTER_MULTI_AZ (RabbitMQ) or ACTIVE_STANDBY_MULTI_AZ (ActiveMQ). This creates a new broker, so move the messages first."
 }
 
 service "MSK" {
@@ -495,7 +495,7 @@ service "OpenSearch" {
     "search.dedicated-masters" = this.redundant ? this.cluster.dedicated_master_enabled == true || this.instances >= 3 : null
   }
   fix_instances = "Run three nodes with zone awareness over three zones, or two with three dedicated masters."
-  fix_zones     = "Switch zone awareness on, over three zones."
+  fix_zones     = "Enable zone awareness with three zones."
 }
 
 service "S3" {
@@ -523,7 +523,7 @@ service "file system" {
   kind      = "ObjectStore"
   managed   = true
   checks    = { "fs.multi-az" = this.spread }
-  fix_zones = "Use the regional or Multi-AZ form. That is a new file system: copy the data."
+  fix_zones = "Use a regional or Multi-AZ file system. This creates a new file system, so copy the data."
 }
 
 service "Cognito" {
@@ -704,7 +704,7 @@ service "NAT gateway" {
   kind      = "Network"
   managed   = true
   zones     = availability_mode == "regional" ? 3 : zones_of(known(find(subnet_id, "subnet").zone)) ?? 1
-  fix_zones = "Run a NAT gateway in each zone and route each private subnet to that of its own zone, or use a regional one. Each is paid for by the hour."
+  fix_zones = "Run a NAT gateway in each zone and route each private subnet to the gateway in its zone, or use a regional one. Each gateway is billed hourly."
 }
 
 service "route table" {
@@ -745,7 +745,7 @@ service "VPC endpoint" {
   kind      = vpc_endpoint_type == "Interface" ? "Network" : null
   managed   = true
   subnets   = subnet_ids
-  zones     = given(this.subnets) ? subnet_zones(this.subnets) : unknown("it names no subnets")
+  zones     = given(this.subnets) ? subnet_zones(this.subnets) : unknown("no subnets are specified")
   checks    = { "vpc.endpoint-multi-az" = this.spread }
   fix_zones = "Give the endpoint a subnet in each zone of its callers."
 }
@@ -758,7 +758,7 @@ service "Network Firewall" {
   managed   = true
   subnets   = all((subnet_mapping ?? subnet_mappings).subnet_id)
   places    = availability_zone_mapping ?? availability_zone_mappings
-  zones     = given(this.subnets) ? subnet_zones(this.subnets) : zones_of(this.places.availability_zone_id ?? this.places.availability_zone) ?? unknown("it names no subnets")
+  zones     = given(this.subnets) ? subnet_zones(this.subnets) : zones_of(this.places.availability_zone_id ?? this.places.availability_zone) ?? unknown("no subnets are specified")
   checks    = { "net.zone-redundancy" = this.spread }
   fix_zones = "Give the firewall a subnet in each zone."
 }

@@ -39,7 +39,7 @@ service "App Service" {
   }
   kind        = "Workload"
   published   = "*.azurewebsites.net"
-  plan        = first(find(service_plan_id ?? app_service_plan_id ?? server_farm_id, "App Service plan")) ?? unknown("no plan is named")
+  plan        = first(find(service_plan_id ?? app_service_plan_id ?? server_farm_id, "App Service plan")) ?? unknown("no plan is specified")
   config      = site_config
   env         = all(pairs(app_settings), [for s in find(storage_account_name, "Storage account") : { name = "AzureWebJobsStorage", value = s }])
   connections = connection_string
@@ -64,8 +64,8 @@ service "App Service" {
     "paas.always-on"       = this.is_function ? null : this.always_on
     "wl.session-affinity"  = client_affinity_enabled != true
   }
-  fix_instances = "Give its App Service plan at least two instances: 'sku.capacity' (in Terraform 'worker_count'), or the minimum of its autoscale setting. Each is paid for, and all apps of the plan run on each."
-  fix_zones     = "Make its plan zone redundant: 'zoneRedundant' (in Terraform 'zone_balancing_enabled'). That takes a Premium plan."
+  fix_instances = "Give its App Service plan at least two instances: set 'sku.capacity' (in Terraform 'worker_count') or the minimum of its autoscale setting. Each instance is billed, and all apps of the plan run on every instance."
+  fix_zones     = "Make its plan zone redundant: set 'zoneRedundant' (in Terraform 'zone_balancing_enabled'). This requires a Premium plan."
 }
 
 service "site configuration" {
@@ -130,8 +130,8 @@ service "Container Apps" {
     "wl.local-storage"     = every([for v in template.volume ?? template.volumes : (v.storage_type ?? "EmptyDir") != "EmptyDir"])
     "wl.session-affinity"  = this.ingress.sticky_sessions.affinity != "sticky"
   }
-  fix_instances = this.add_on != null ? "Use a managed service with a standby in its place. An add-on is meant for development." : "Keep at least two replicas: 'minReplicas' (in Terraform 'min_replicas'). They are paid for while they idle."
-  fix_zones     = "Make its environment zone redundant. That takes a virtual network, and a new environment."
+  fix_instances = this.add_on != null ? "Replace it with a managed service that has a standby. An add-on is meant for development." : "Keep at least two replicas: set 'minReplicas' (in Terraform 'min_replicas'). Idle replicas are billed."
+  fix_zones     = "Make its environment zone redundant. This requires a virtual network and a new environment."
 }
 
 service "Container Apps environment" {
@@ -225,7 +225,7 @@ service "scale set" {
     "asg.elasticity"      = given(users("autoscale setting", "target"))
     "asg.mixed-instances" = count(sku_profile.vm_sizes) >= 2
   }
-  fix_instances = "Let the scale set run at least two machines, in two zones."
+  fix_instances = "Run at least two machines in the scale set, in two zones."
   fix_zones     = "Give the scale set at least two 'zones'."
 }
 
@@ -258,8 +258,8 @@ service "AKS" {
     "net.snat"                  = (network_profile.outbound_type ?? "loadBalancer") != "loadBalancer"
     "k8s.surge-upgrade"         = !any([for p in this.pools : is(p.upgrade_settings.max_surge, "0", "0%")])
   }
-  fix_instances = "Let the node pools run at least two nodes."
-  fix_zones     = "Give the node pools at least two zones. That makes new pools."
+  fix_instances = "Run at least two nodes in the node pools."
+  fix_zones     = "Give the node pools at least two zones. This creates new pools."
 }
 
 service "AKS node pool" {
@@ -292,7 +292,7 @@ service "SQL Database" {
   managed    = true
   zones      = (first(find(elastic_pool_id)).zonal ?? zone_redundant) ? 3 : 1
   checks     = { "db.multi-az" = this.spread, "db.auto-failover" = given(known(this.server).groups) ? any(this.server.groups.automatic) : null }
-  fix_zones  = "Make the database or its pool zone redundant: 'zoneRedundant' (in Terraform 'zone_redundant'). The tiers Basic and Standard do not have it."
+  fix_zones  = "Make the database or its pool zone redundant: set 'zoneRedundant' (in Terraform 'zone_redundant'). The Basic and Standard tiers do not support it."
 }
 
 service "elastic pool" {
@@ -316,7 +316,7 @@ service "SQL Managed Instance" {
   zones      = (zone_redundant_enabled ?? zone_redundant) ? 3 : 1
   hosts      = "${this.name}.*.database.windows.net"
   checks     = { "db.multi-az" = this.spread }
-  fix_zones  = "Make the instance zone redundant; its backups must be so first."
+  fix_zones  = "Make the instance zone redundant; its backups must be zone redundant first."
 }
 
 service "flexible server" {
@@ -334,12 +334,12 @@ service "flexible server" {
   }
   kind          = "Database"
   burstable     = is("Burstable", known(sku.tier)) || has(known(sku_name), "B_Standard")
-  instances     = !is(high_availability.mode, "ZoneRedundant", "SameZone") ? 1 : this.burstable ? unknown("its tier, Burstable, cannot have the high availability that it asks for") : 2
+  instances     = !is(high_availability.mode, "ZoneRedundant", "SameZone") ? 1 : this.burstable ? unknown("the Burstable tier does not support the configured high availability") : 2
   replication   = "standby"
   zones         = high_availability.mode == "ZoneRedundant" ? 2 : zones_of(zone ?? availability_zone) ?? 1
   checks        = { "db.replica-count" = this.redundant, "db.multi-az" = this.redundant ? this.spread : null, "db.storage-autogrow" = this.grows }
-  fix_instances = "Set the mode of its high availability to 'ZoneRedundant': a standby then takes over behind the same address. It is paid for like the primary, and the Burstable tier does not have it."
-  fix_zones     = "Set the mode of its high availability to 'ZoneRedundant'."
+  fix_instances = "Set its high availability mode to 'ZoneRedundant' for automatic failover to a standby. The standby is billed like the primary, and the Burstable tier does not support it."
+  fix_zones     = "Set its high availability mode to 'ZoneRedundant'."
 }
 
 service "Cosmos DB" {
@@ -355,7 +355,7 @@ service "Cosmos DB" {
   zones      = any(first(this.places).zone_redundant, first(this.places).is_zone_redundant) || (count(this.places) >= 2 && this.automatic) ? 3 : null
   hosts      = ["${this.name}.documents.azure.com", "${this.name}.mongo.cosmos.azure.com"]
   checks     = { "db.multi-az" = this.spread, "db.multi-region" = count(this.places) >= 2, "db.auto-failover" = count(this.places) >= 2 ? this.automatic : null }
-  fix_zones  = "Make the location that takes the writes zone redundant."
+  fix_zones  = "Make the write region zone redundant."
 }
 
 service "MongoDB cluster" {
@@ -369,7 +369,7 @@ service "MongoDB cluster" {
   zones         = this.mode == "SameZone" ? 1 : 2
   hosts         = "${this.name}.*mongocluster.cosmos.azure.com"
   checks        = { "db.multi-az" = this.spread }
-  fix_instances = "Set the mode of its high availability to 'ZoneRedundantPreferred'."
+  fix_instances = "Set its high availability mode to 'ZoneRedundantPreferred'."
 }
 
 service "Cache for Redis" {
@@ -383,8 +383,8 @@ service "Cache for Redis" {
   zones         = zones_of(zones) ?? (zonal_allocation_policy == "NoZones" ? null : 3)
   hosts         = "${this.name}.redis.cache.windows.net"
   checks        = { "cache.sku" = this.redundant, "cache.multi-az" = this.redundant ? this.spread : null }
-  fix_instances = "Choose the tier Standard or Premium, which have a replica that takes over, or let callers go on without the cache."
-  fix_zones     = "Name at least two 'zones', or let Azure allocate them."
+  fix_instances = "Choose the Standard or Premium tier, which has a replica with automatic failover, or add a fallback for the cache."
+  fix_zones     = "Set at least two 'zones', or let Azure allocate them."
 }
 
 service "Managed Redis" {
@@ -397,7 +397,7 @@ service "Managed Redis" {
   zones         = zones_of(zones) ?? 3
   hosts         = "${this.name}.*.redis*.azure.net"
   checks        = { "cache.auto-failover" = this.redundant }
-  fix_instances = "Switch its high availability on."
+  fix_instances = "Enable high availability."
 }
 
 service "Service Bus" {
@@ -423,7 +423,7 @@ service "part of a namespace" {
   type "azurerm_servicebus_queue" "azurerm_servicebus_topic" "azurerm_servicebus_namespace_authorization_rule" "azurerm_servicebus_queue_authorization_rule" {}
   type "azurerm_servicebus_topic_authorization_rule" "azurerm_eventhub_authorization_rule" "azurerm_eventhub_namespace_authorization_rule" {}
   type "azurerm_eventhub" "Microsoft.EventHub/namespaces/eventhubs" {
-    days  = message_retention ?? message_retention_in_days ?? unknown("a hub does not say how long it keeps events")
+    days  = message_retention ?? message_retention_in_days ?? unknown("a hub has no retention period")
     keeps = retention_description.cleanup_policy == "Compact" || (retention_description.retention_time_in_hours ?? this.days * 24) > 24
   }
   stands_for = all(find(namespace_id ?? queue_id ?? topic_id ?? parent), find(namespace_name, "Service Bus"))
@@ -464,7 +464,7 @@ service "Storage account" {
   zones      = has(account_replication_type ?? sku.name, "ZRS") ? 3 : 1
   hosts      = "${this.name}.*.core.windows.net"
   checks     = { "storage.redundancy" = this.spread }
-  fix_zones  = "Choose the replication ZRS or GZRS. LRS and GRS keep all copies of the region in one place."
+  fix_zones  = "Choose ZRS or GZRS replication. LRS and GRS keep all copies of the region in one datacenter."
 }
 
 service "AI Search" {
@@ -475,7 +475,7 @@ service "AI Search" {
   zones         = 3
   hosts         = "${this.name}.search.windows.net"
   checks        = { "search.replicas" = this.redundant }
-  fix_instances = "Run two replicas for queries, three where indexing must go on too. Each is paid for."
+  fix_instances = "Run two replicas for queries, or three if indexing must also stay available. Each replica is billed."
 }
 
 service "Key Vault" {
@@ -518,7 +518,7 @@ service "AI services" {
   type "azurerm_cognitive_account" "Microsoft.CognitiveServices/accounts" {}
   kind    = "Gateway"
   managed = true
-  zones   = unknown("Azure does not say whether it spans zones")
+  zones   = unknown("Azure does not document whether it spans zones")
   hosts   = [for s in ["openai", "cognitiveservices"] : "${custom_subdomain_name ?? name}.${s}.azure.com"]
   checks  = { "paas.multi-region" = count(distinct(siblings().region)) >= 2 }
 }
@@ -537,7 +537,7 @@ service "API Management" {
   routes        = users("managed API", "gateway")
   public        = virtual_network_type != "Internal"
   checks        = { "paas.sku-sla" = this.managed, "paas.zone-redundancy" = this.managed ? this.spread : null, "api.multi-region" = given(additional_location ?? additional_locations) }
-  fix_instances = "Choose another tier than Developer."
+  fix_instances = "Choose a tier other than Developer."
   fix_zones     = "Choose the Premium tier, with automatic or at least two zones."
 }
 
@@ -573,8 +573,8 @@ service "Application Gateway" {
     "lb.health-check"        = given(probe ?? probes)
     "lb.connection-draining" = any((backend_http_settings ?? backend_http_settings_collection).connection_draining.enabled)
   }
-  fix_instances = "Move to version 2 of the gateway."
-  fix_zones     = "Give the gateway, and its public address, at least two 'zones'. That makes a new gateway."
+  fix_instances = "Upgrade the gateway to version 2."
+  fix_zones     = "Give the gateway and its public IP address at least two 'zones'. This creates a new gateway."
 }
 
 service "Azure Load Balancer" {
@@ -665,7 +665,7 @@ service "Traffic Manager" {
 service "network appliance" {
   source = "Guides of NAT Gateway (2026-01-06) and of virtual network gateways (2025-11-18)."
   type "azurerm_nat_gateway" "Microsoft.Network/natGateways" { zones = has(sku_name ?? sku.name, "V2") ? 3 : zones_of(zones) ?? 1 }
-  type "azurerm_firewall" "Microsoft.Network/azureFirewalls" { zones = zones_of(zones) ?? unknown("it names no zones") }
+  type "azurerm_firewall" "Microsoft.Network/azureFirewalls" { zones = zones_of(zones) ?? unknown("no zones are specified") }
   type "azurerm_virtual_network_gateway" "Microsoft.Network/virtualNetworkGateways" {
     zones  = (sku.name ?? sku) == "Basic" ? null : 2
     checks = { "vpn.redundancy" = active_active == true, "net.sku" = (sku.name ?? sku) != "Basic" }
@@ -673,7 +673,7 @@ service "network appliance" {
   kind      = "Network"
   managed   = true
   checks    = { "net.zone-redundancy" = this.spread }
-  fix_zones = "Choose a tier that spans zones, and name at least two."
+  fix_zones = "Choose a tier that supports zones, and set at least two zones."
 }
 
 service "ExpressRoute" {
@@ -713,7 +713,7 @@ service "NetApp Files" {
   zones     = zones_of(zones) ?? 1
   checks    = { "fs.multi-az" = count(distinct(siblings().zones)) >= 2, "fs.replication" = any(siblings().is_copy) }
   is_copy   = given(data_protection.replication)
-  fix_zones = "Replicate the volume to another zone. A person switches to the copy."
+  fix_zones = "Replicate the volume to another zone. Failover to the replica is manual."
 }
 
 service "managed disk" {
@@ -723,5 +723,5 @@ service "managed disk" {
   managed   = true
   zones     = has(storage_account_type ?? sku.name, "ZRS") ? 3 : zones_of(zone ?? zones) ?? 1
   checks    = { "disk.redundancy" = this.spread }
-  fix_zones = "Choose a ZRS type of disk, so that a machine in another zone can attach it."
+  fix_zones = "Choose a ZRS disk type, so that a machine in another zone can attach it."
 }

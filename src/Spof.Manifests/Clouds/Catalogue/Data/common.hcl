@@ -78,7 +78,7 @@ service "node pool" {
   kind          = "Node"
   instances     = instances
   zones         = zones
-  fix_instances = "Let the node pool run at least two nodes."
+  fix_instances = "Run at least two nodes in the node pool."
   fix_zones     = "Give the node pool at least two zones."
 }
 

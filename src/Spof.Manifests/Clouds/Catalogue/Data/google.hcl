@@ -16,7 +16,7 @@ service "Cloud Run" {
     liveness = c.liveness_probe.http_get.path
   }]
   public        = !this.worker && ingress != "INGRESS_TRAFFIC_INTERNAL_ONLY"
-  fix_instances = "Let it scale to more than one instance."
+  fix_instances = "Allow more than one instance."
 }
 
 service "Cloud Functions" {
@@ -28,7 +28,7 @@ service "Cloud Functions" {
   containers    = { env = pairs(service_config.environment_variables ?? environment_variables) }
   worker        = given(event_trigger)
   public        = !this.worker
-  fix_instances = "Let it scale to more than one instance."
+  fix_instances = "Allow more than one instance."
 }
 
 service "Compute Engine instance" {
@@ -51,8 +51,8 @@ service "managed instance group" {
   most          = this.scaler.max_replicas
   script        = script(find(version.instance_template).script)
   checks        = { "asg.min-size" = this.redundant, "asg.multi-az" = this.redundant ? this.spread : null, "asg.auto-repair" = given(auto_healing_policies) }
-  fix_instances = "Run at least two machines: 'target_size', or 'min_replicas' of its autoscaler."
-  fix_zones     = "Use a regional group over at least two zones."
+  fix_instances = "Run at least two machines: set 'target_size', or 'min_replicas' of its autoscaler."
+  fix_zones     = "Use a regional group that spans at least two zones."
 }
 
 service "instance template" {
@@ -73,7 +73,7 @@ service "GKE" {
   technology = "Kubernetes"
   region     = null
   managed    = enable_autopilot == true
-  zonal      = location == null ? unknown("it names no location") : length(regexall("-[a-z]$", location)) > 0
+  zonal      = location == null ? unknown("no location is specified") : length(regexall("-[a-z]$", location)) > 0
   inline     = [for p in node_pool : max(p.autoscaling.min_node_count ?? p.node_count ?? p.initial_node_count ?? 1, 1)]
   pools      = [for p in users("GKE node pool", "cluster") : p if !p.is_tainted]
   node_pools = users("GKE node pool", "cluster")
@@ -86,8 +86,8 @@ service "GKE" {
     "k8s.nodepool-zones"     = this.redundant ? this.spread : null
     "k8s.node-auto-repair"   = every(this.pools.repairs)
   }
-  fix_instances = "Let the node pools run at least two nodes."
-  fix_zones     = "Name further 'node_locations', or make the cluster regional."
+  fix_instances = "Run at least two nodes in the node pools."
+  fix_zones     = "Add more 'node_locations', or make the cluster regional."
 }
 
 service "GKE node pool" {
@@ -113,7 +113,7 @@ service "Cloud SQL" {
   replication   = "standby"
   zones         = 2
   checks        = { "db.multi-az" = this.spread, "db.storage-autogrow" = settings.disk_autoresize != false }
-  fix_instances = "Set 'settings.availability_type' to REGIONAL: a standby in another zone then takes over behind the same address, and is paid for."
+  fix_instances = "Set 'settings.availability_type' to REGIONAL for automatic failover to a standby in another zone. The standby is billed."
 }
 
 service "AlloyDB" {
@@ -138,7 +138,7 @@ service "Memorystore" {
   replication   = "standby"
   zones         = zone_distribution_config.mode == "SINGLE_ZONE" ? 1 : 2
   checks        = { "cache.sku" = this.redundant }
-  fix_instances = "Choose the tier STANDARD_HA, or give each shard a replica; or let callers go on without the cache."
+  fix_instances = "Choose the STANDARD_HA tier, give each shard a replica, or add a fallback for the cache."
 }
 
 service "Spanner and Firestore" {
