@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Text;
 using Spof.Text;
+using SpofAnalyzers.Code;
 
 namespace Spof.Code.Mapping;
 
@@ -16,6 +17,16 @@ internal static class ShownCode
 {
     /// <summary>Digits of a number that is shown whatever they are.</summary>
     private const int LongestNumber = 5;
+
+    /// <summary>The longest word of an exception message that is shown. A longer one may be a generated key.</summary>
+    private const int LongestWord = 24;
+
+    /// <summary>The longest interpolated string, in characters, that is checked as a whole for each of its pieces.</summary>
+    private const int LongestInterpolation = 500;
+
+    private static readonly SearchValues<char> SentenceSigns = SearchValues.Create(
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ .,'"
+    );
 
     private static readonly SearchValues<char> NameSigns = SearchValues.Create(
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_ .,;()[]{}<>=!?:&|+-*%^~"
@@ -49,6 +60,7 @@ internal static class ShownCode
         "Bind",
         "Configure",
         "WithName",
+        "Redirect",
         "RequireRateLimiting",
         "Find",
         "Queue",
@@ -58,8 +70,8 @@ internal static class ShownCode
     /// <summary>By the name of a call: few names are called in many lines.</summary>
     private static readonly ConcurrentDictionary<string, bool> TakesName = new(StringComparer.Ordinal);
 
-    /// <summary>Calls of a broker whose texts are all names.</summary>
-    private static readonly string[] NamesOnly = ["Queue", "Exchange"];
+    /// <summary>Calls whose texts are all names or paths.</summary>
+    private static readonly string[] NamesOnly = ["Queue", "Exchange", "MapForwarder"];
 
     /// <summary>Last words of properties and parameters that hold names.</summary>
     private static readonly HashSet<string> NamingWords = new(StringComparer.Ordinal)
@@ -106,7 +118,20 @@ internal static class ShownCode
                 ? (first.Parent!, first.SpanStart)
                 : (inLine!, inLine!.SpanStart);
         return (line.Contains(at) && IsPlainCode(near) ? OfPlainCode(near, tree.GetText(), line) : null)
-            ?? Redaction.CodeLine(OfTokens(tree, line));
+            ?? RedactLine(OfTokens(tree, line));
+    }
+
+    /// <summary>
+    /// Applies the text-based redaction as a second check. That check treats every "token" as a secret and masks the line's
+    /// strings, so cancellation tokens are hidden from it.
+    /// </summary>
+    private static string RedactLine(string line)
+    {
+        const string Name = "ancellationToken";
+        const string Alias = "ancellationT0ken";
+        return Redaction
+            .CodeLine(line.Replace(Name, Alias, StringComparison.Ordinal))
+            .Replace(Alias, Name, StringComparison.Ordinal);
     }
 
     /// <summary>False inside of an interpolated text, and in a file of which the parser has not understood all: there, what looks like names may be anything.</summary>
@@ -157,7 +182,7 @@ internal static class ShownCode
         }
 
         shown = copied == 0 ? code : string.Concat(shown, code.AsSpan(copied));
-        return hasValues ? Redaction.CodeLine(shown) : shown;
+        return hasValues ? RedactLine(shown) : shown;
     }
 
     private static bool IsRoutePath(SyntaxToken literal) =>
@@ -221,9 +246,7 @@ internal static class ShownCode
             or SyntaxKind.MultiLineRawStringLiteralToken
             or SyntaxKind.Utf8StringLiteralToken
             or SyntaxKind.Utf8SingleLineRawStringLiteralToken
-            or SyntaxKind.Utf8MultiLineRawStringLiteralToken => "\""
-                + ShownText.TextToShow(token.ValueText, IsName(token.Parent!, token.ValueText))
-                + "\"",
+            or SyntaxKind.Utf8MultiLineRawStringLiteralToken => "\"" + RedactLiteral(token.Parent!, token.ValueText) + "\"",
             SyntaxKind.InterpolatedStringTextToken => Part(token),
             SyntaxKind.NumericLiteralToken
                 when token.Text.Count(char.IsAsciiDigit) > LongestNumber
@@ -231,12 +254,47 @@ internal static class ShownCode
             _ => token.Text,
         };
 
+    private static string RedactLiteral(SyntaxNode literal, string text) =>
+        IsSeparator(text) || IsPlainExceptionMessage(literal, text) ? text : ShownText.TextToShow(text, IsName(literal, text));
+
+    private static bool IsSeparator(string text) => text is "/" or "," or ";" or ":" or "." or " ";
+
+    /// <summary>Returns true for the message of an exception that consists of plain words and does not mention credentials.</summary>
+    private static bool IsPlainExceptionMessage(SyntaxNode literal, string text) =>
+        literal.Parent is ArgumentSyntax { Parent.Parent: ObjectCreationExpressionSyntax creation }
+        && creation.Type.GetLastToken().ValueText.EndsWith("Exception", StringComparison.Ordinal)
+        && text.Contains(' ', StringComparison.Ordinal)
+        && !text.AsSpan().ContainsAnyExcept(SentenceSigns)
+        && text.Split(' ').All(word => word.Length <= LongestWord && !SpeaksOfSecret(word));
+
+    /// <summary>Returns true if an interpolated string would be shown unchanged with a plain word in each of its holes.</summary>
+    private static bool IsSafeAsWhole(InterpolatedStringExpressionSyntax whole)
+    {
+        if (whole.Span.Length > LongestInterpolation)
+        {
+            return false;
+        }
+
+        var text = string.Concat(
+            whole.Contents.Select(part => (part as InterpolatedStringTextSyntax)?.TextToken.ValueText ?? "x")
+        );
+
+        // A colon after the scheme may start a password whose '@' is in a hole.
+        var mayHaveUserInfo = !text.StartsWith('/') && text.IndexOf(':', UriText.SchemeLength(text, 0)) >= 0;
+        return IsPlainExceptionMessage(whole, text) || (!mayHaveUserInfo && RedactLiteral(whole, text) == text);
+    }
+
     /// <summary>A piece of an interpolated text: an address at its beginning is shown, and the names of a path.</summary>
     private static string Part(SyntaxToken token)
     {
         if (token.Parent?.Parent is not InterpolatedStringExpressionSyntax whole)
         {
             return Redaction.Mask;
+        }
+
+        if (IsSafeAsWhole(whole))
+        {
+            return token.ValueText;
         }
 
         var isFirst = whole.Contents[0] == token.Parent;
@@ -263,8 +321,16 @@ internal static class ShownCode
             place = place.Parent;
         }
 
+        if (text.StartsWith('/') && place is BinaryExpressionSyntax { RawKind: (int)SyntaxKind.AddExpression } sum)
+        {
+            return IsPathAfterVariable(sum, literal) && IsName(sum, text);
+        }
+
         return place switch
         {
+            ArgumentSyntax argument when IsRequestUri(argument) => true,
+            EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax variable } => DeclaresName(variable.Identifier.ValueText),
+            EqualsValueClauseSyntax { Parent: PropertyDeclarationSyntax property } => DeclaresName(property.Identifier.ValueText),
             ArgumentSyntax { NameColon.Name.Identifier.ValueText: var name } => NamesSomething(name),
             ArgumentSyntax { Parent: BracketedArgumentListSyntax } => true,
             ArgumentSyntax { Parent: ArgumentListSyntax { Parent: InvocationExpressionSyntax call } list } argument => NameOf(
@@ -284,6 +350,41 @@ internal static class ShownCode
             _ => false,
         };
     }
+
+    /// <summary>Returns true for the argument that holds the URI of an HTTP request, which is often relative.</summary>
+    private static bool IsRequestUri(ArgumentSyntax argument)
+    {
+        if (argument is not { NameColon: null, Parent: ArgumentListSyntax list })
+        {
+            return false;
+        }
+
+        var position = list.Arguments.IndexOf(argument);
+        return list.Parent switch
+        {
+            InvocationExpressionSyntax call => position == 0
+                && HttpMethods.Sends(NameOf(call))
+                && NameOf(call) is not ("Send" or "SendAsync"),
+            ObjectCreationExpressionSyntax creation => (creation.Type.GetLastToken().ValueText, position) switch
+            {
+                ("HttpRequestMessage", 1) or ("RestRequest", 0) => true,
+                ("Uri", 0) => list.Arguments
+                    is [_, { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Relative" } }],
+                _ => false,
+            },
+            _ => false,
+        };
+    }
+
+    /// <summary>Returns true for <c>baseUrl + "/orders"</c>. After another string or a webhook's URL, the path may be a key.</summary>
+    private static bool IsPathAfterVariable(BinaryExpressionSyntax sum, SyntaxNode literal) =>
+        sum.Right == literal
+        && sum.Left is IdentifierNameSyntax or MemberAccessExpressionSyntax
+        && !MentionsKeyWord(sum.Left.ToString());
+
+    private static bool DeclaresName(string identifier) => NamesSomething(identifier) && !MentionsKeyWord(identifier);
+
+    private static bool MentionsKeyWord(string code) => KeyWords.SplitIntoWords(code).Exists(PathText.PrecedesKey);
 
     private static bool IsNamingCall(string method) =>
         method is not ("Add" or "GetBytes") && BeginsWith(method, NamingCalls) && !SpeaksOfSecret(method);

@@ -94,20 +94,26 @@ internal static class RouteText
     {
         var end = name.IndexOf(Handler, StringComparison.Ordinal);
         var segments = (end < 0 ? name : name.Substring(0, end)).Split('/');
+        var followsKeyWord = false;
         for (var i = 1; i < segments.Length; i++)
         {
-            segments[i] = shown.GetOrAdd(segments[i], SegmentToShow);
+            var segment = segments[i];
+            segments[i] = followsKeyWord
+                ? SegmentToShow(segment, followsKeyWord: true)
+                : shown.GetOrAdd(segment, static s => SegmentToShow(s, followsKeyWord: false));
+            followsKeyWord |= PathText.PrecedesKey(segment);
         }
 
-        return string.Join("/", segments) + (end < 0 ? "" : Handler + SegmentToShow(name.Substring(end + Handler.Length)));
+        return string.Join("/", segments)
+            + (end < 0 ? "" : Handler + SegmentToShow(name.Substring(end + Handler.Length), followsKeyWord));
     }
 
-    private static string SegmentToShow(string segment)
+    private static string SegmentToShow(string segment, bool followsKeyWord)
     {
         var open = segment.IndexOf('{');
         if (open < 0)
         {
-            return PathText.PathOfUrl("/" + segment).Substring(1);
+            return PathText.RedactRouteSegment(segment, followsKeyWord);
         }
 
         // Behind brackets and defaults, where a parameter ends is not known.
@@ -116,13 +122,13 @@ internal static class RouteText
         {
             var end = segment.IndexOfAny(['}', '(', '='], open);
             shown
-                .Append(SegmentToShow(segment.Substring(at, open - at)))
+                .Append(SegmentToShow(segment.Substring(at, open - at), followsKeyWord))
                 .Append(segment, open, end < 0 ? 1 : end - open)
                 .Append('}');
             at = end >= 0 && segment[end] == '}' ? end + 1 : segment.Length;
         }
 
-        return shown.Append(SegmentToShow(segment.Substring(at))).ToString();
+        return shown.Append(SegmentToShow(segment.Substring(at), followsKeyWord)).ToString();
     }
 
     private static string? OfMember(CodeType type, string name, ProgramCode code, ref int left)

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Spof.Text;
 
 /// <summary>Takes secrets out of the path of a URL or a route: tokens in segments, and the query with all that follows.</summary>
@@ -7,6 +9,11 @@ internal static class PathText
 
     /// <summary>Its addresses begin with the token of a bot.</summary>
     private const string BotHost = "api.telegram.org";
+
+    private static readonly Regex NumberedName = new(
+        @"^(?<word>[A-Za-z_-]{0,40}[a-z]{3})(?!(19|20)[0-9]{2})[0-9]{3,4}([._-][A-Za-z]{1,20}|[A-Z][a-z]{1,20}){0,3}\z",
+        RegexOptions.CultureInvariant
+    );
 
     private static readonly char[] Separators = ['/', '?'];
 
@@ -79,12 +86,14 @@ internal static class PathText
         // A location of nginx begins with how it is compared ("~ ^/api").
         var isPath = host is not null || (path.Length > 0 && path[0] is '/' or '~' or '^' or '=');
         var segments = path.Substring(0, end).Split('/');
+        var allowsNumbers = host is null || !HoldsSecretAddresses(host);
         for (var i = 0; i < segments.Length; i++)
         {
-            var mayBeKey = i > 0 && BeforeKeys.Contains(segments[i - 1]);
+            var mayBeKey = i > 0 && PrecedesKey(segments[i - 1]);
+            allowsNumbers &= !mayBeKey;
             if (
                 IsSecretSegment(segments[i])
-                || (isPath && i > 0 && !IsNamed(segments[i], mayBeKey))
+                || (isPath && i > 0 && !IsPathName(segments[i], mayBeKey, allowsNumbers))
                 || (isHook && i > 1 && segments[i].Length > 0)
             )
             {
@@ -94,6 +103,18 @@ internal static class PathText
 
         return string.Join("/", segments);
     }
+
+    /// <summary>Returns one segment of a route that the program declares, or <c>***</c> if it may be a secret.</summary>
+    /// <param name="segment">The segment, without slashes. A query is removed.</param>
+    /// <param name="followsKeyWord">True if <see cref="PrecedesKey"/> holds for an earlier segment of the route.</param>
+    public static string RedactRouteSegment(string segment, bool followsKeyWord)
+    {
+        var shown = PathOfUrl("/" + segment).Substring(1);
+        return followsKeyWord && !IsNamed(shown, mayBeKey: false) ? Redaction.Mask : shown;
+    }
+
+    /// <summary>Returns true for a segment such as <c>webhook</c> or <c>token</c>, after which a path often contains a key.</summary>
+    public static bool PrecedesKey(string segment) => BeforeKeys.Contains(segment);
 
     /// <summary>True for a host all or some of whose addresses are secrets themselves.</summary>
     public static bool HoldsSecretAddresses(string host) =>
@@ -159,6 +180,28 @@ internal static class PathText
 
         return true;
     }
+
+    private static bool IsPathName(string segment, bool mayBeKey, bool allowsNumbers) =>
+        !HasRandomCasing(segment) && (IsNamed(segment, mayBeKey) || (allowsNumbers && IsNumberedName(segment)));
+
+    /// <summary>
+    /// Returns true for words with one number, such as <c>invoice106</c> or <c>test500NoException</c>. A generated key has
+    /// digits in several places. A word with a year, or a word such as "secret", is the typical form of a password.
+    /// </summary>
+    private static bool IsNumberedName(string segment)
+    {
+        var match = NumberedName.Match(segment);
+        return match.Success
+            && !Redaction.IsSecretKey(match.Groups["word"].Value)
+            && !CodeSecrets.TakesCredentials(match.Groups["word"].Value);
+    }
+
+    /// <summary>Returns true for a long word with far more capitals than PascalCase has: a generated key that happens to lack digits.</summary>
+    private static bool HasRandomCasing(string segment) =>
+        segment.Length >= LongRun
+        && segment.All(char.IsLetterOrDigit)
+        && segment.Any(char.IsLower)
+        && segment.Count(char.IsUpper) * 3 > segment.Length;
 
     /// <summary>The signs of a named or looking group in a pattern: <c>(?&lt;id&gt;</c>, <c>(?!</c>, <c>(?=</c>.</summary>
     private static bool IsGroup(string text, int at) =>

@@ -334,6 +334,8 @@ public sealed class RouteTests
     [InlineData(""" "/hook?key=Zk81xQ93LmPa77vTw2" """, "/hook")]
     [InlineData(""" "/hook/{id}-Zk81xQ93LmPa77vTw2-{v=1}" """, "/hook/{id}***{v}")]
     [InlineData("""settings["Zk81xQ93LmPa77vTw2"]""", "/{…}")]
+    [InlineData(""" "/invoice106/{id}" """, "/invoice106/{id}")]
+    [InlineData(""" "/hook/in/invoice106" """, "/hook/in/***")]
     [InlineData(""" "/files/{name}.{kind?}" """, "/files/{name}.{kind?}")]
     public async Task A_secret_beside_a_parameter_is_not_shown(string path, string shown) =>
         Assert.Equal($"POST {shown}:\nstart-up:", await Harbour.NeedsAsync("", $"app.MapPost({path}, () => 0);"));
