@@ -13,7 +13,7 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange)
 {
     public const string Move = "Move the address to appsettings.json";
 
-    public const string Default = "Read the address from configuration, with this one as the default";
+    public const string Default = "Read the address from configuration, with the current value as the default";
 
     /// <summary>First labels of hosts that say nothing about the service.</summary>
     private static readonly string[] PlainLabels = ["www", "api", "app", "rest", "grpc", "services"];

@@ -6,7 +6,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof1004CodeFix))]
 public sealed class Spof1004CodeFix() : SpofCodeFix("SPOF1004")
 {
-    private const string Title = "Read the region from configuration, with this one as the default";
+    private const string Title = "Read the region from configuration, with the current value as the default";
 
     private const string Key = "AWS:Region";
 

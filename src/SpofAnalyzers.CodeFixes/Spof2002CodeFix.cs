@@ -55,7 +55,7 @@ public sealed class Spof2002CodeFix() : SpofCodeFix("SPOF2002")
             var pieces = TextLiteral
                 .Pieces(text, ';')
                 .Select(p => TextLiteral.Names(p, old) ? known + p.Substring(p.IndexOf('=')) : p);
-            return ($"Write '{known}'", string.Join(";", pieces));
+            return ($"Replace the keyword with '{known}'", string.Join(";", pieces));
         }
 
         return null;

@@ -15,10 +15,10 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
     private const string Title = "Retry transient faults with EnableRetryOnFailure";
 
     private const string GuardedTitle =
-        "Retry transient faults with EnableRetryOnFailure (own transactions must move into an execution strategy)";
+        "Retry transient faults with EnableRetryOnFailure (move explicit transactions into an execution strategy)";
 
     private const string Warning =
-        "A retrying strategy throws for transactions that are begun outside of 'CreateExecutionStrategy().Execute…'.";
+        "A retrying execution strategy throws for transactions that start outside 'CreateExecutionStrategy().Execute'.";
 
     protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {

@@ -12,7 +12,7 @@ public sealed class Spof2004CodeFix() : SpofCodeFix("SPOF2004")
     private const string Title = "Run the transaction inside the execution strategy";
 
     private const string Warning =
-        "The block may run more than once: what it does besides the database, such as sending mail, must bear that.";
+        "The block can run more than once. Make sure that its side effects, such as sending email, are safe to repeat.";
 
     private const string Namespace = "Microsoft.EntityFrameworkCore";
 

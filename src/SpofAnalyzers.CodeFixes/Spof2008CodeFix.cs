@@ -6,7 +6,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2008CodeFix))]
 public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
 {
-    private const string Title = "Connect as soon as Redis answers (abortConnect=false)";
+    private const string Title = "Keep reconnecting until Redis is available (abortConnect=false)";
 
     protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {

@@ -7,7 +7,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2011CodeFix))]
 public sealed class Spof2011CodeFix() : SpofCodeFix("SPOF2011")
 {
-    private const string Title = "Use a pool that takes several nodes (add the others by hand)";
+    private const string Title = "Use a multi-node pool (add the other nodes manually)";
 
     private static readonly ImmutableDictionary<string, string> Pools = ImmutableDictionary<string, string>
         .Empty.Add("SingleNodePool", "StaticNodePool")

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2012CodeFix))]
 public sealed class Spof2012CodeFix() : SpofCodeFix("SPOF2012")
 {
-    private const string Title = "Keep three copies; the cluster needs as many nodes, and what exists is not changed";
+    private const string Title = "Use three replicas (requires three nodes; existing data is not changed)";
 
     protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2015CodeFix))]
 public sealed class Spof2015CodeFix() : SpofCodeFix("SPOF2015")
 {
-    private const string Title = "Declare a quorum queue; one that exists must be deleted or renamed first";
+    private const string Title = "Declare a quorum queue (delete or rename an existing queue first)";
 
     // The text and not Headers.XQueueType: version 6 has no such name, and Confluent.Kafka has another Headers.
     private const string Arguments =

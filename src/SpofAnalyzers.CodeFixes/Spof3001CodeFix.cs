@@ -34,7 +34,7 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001")
             return;
         }
 
-        var title = readsOnly ? Title : Title + " (retries off for unsafe methods)";
+        var title = readsOnly ? Title : Title + " (no retries for unsafe methods)";
         var final = readsOnly ? changed : ResilienceCode.WithImport(changed, model, chain.SpanStart);
         Offer(context, diagnostic, title, () => final);
     }

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3003CodeFix))]
 public sealed class Spof3003CodeFix() : SpofCodeFix("SPOF3003")
 {
-    private const string Title = "Replace by the standard resilience handler (retries off for unsafe methods)";
+    private const string Title = "Replace with the standard resilience handler (no retries for unsafe methods)";
 
     protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {

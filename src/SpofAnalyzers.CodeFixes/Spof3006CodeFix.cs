@@ -4,7 +4,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3006CodeFix))]
 public sealed class Spof3006CodeFix() : SpofCodeFix("SPOF3006")
 {
-    private const string Title = "Renew connections every two minutes, so that DNS is asked again";
+    private const string Title = "Recycle connections every two minutes to pick up DNS changes";
 
     private const string Handler =
         "new global::System.Net.Http.SocketsHttpHandler { PooledConnectionLifetime = global::System.TimeSpan.FromMinutes(2) }";

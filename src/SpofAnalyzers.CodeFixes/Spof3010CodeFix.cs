@@ -4,7 +4,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3010CodeFix))]
 public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
 {
-    private const string Title = "Retry three times with back-off, then fail";
+    private const string Title = "Retry three times with backoff, then fail";
     private const string Pause =
         "attempt => global::System.TimeSpan.FromSeconds(global::System.Math.Pow(2, attempt)) + global::System.TimeSpan.FromMilliseconds(global::System.Random.Shared.Next(1000))";
 

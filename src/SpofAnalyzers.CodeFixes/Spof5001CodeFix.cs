@@ -4,7 +4,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof5001CodeFix))]
 public sealed class Spof5001CodeFix() : SpofCodeFix("SPOF5001")
 {
-    private const string Title = "Map '/health'; the probes of the orchestrator are still to be pointed at it";
+    private const string Title = "Map a health check endpoint at '/health' (configure the probes separately)";
 
     protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {

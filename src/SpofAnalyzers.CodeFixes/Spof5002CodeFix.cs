@@ -7,7 +7,7 @@ namespace SpofAnalyzers.CodeFixes;
 public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
 {
     private const string Title =
-        "Map health endpoints in every environment; keep strangers out by a management port or the ingress";
+        "Map health check endpoints in every environment (restrict access with a management port or the ingress)";
 
     private static readonly string[] Mappings = ["MapHealthChecks", "UseHealthChecks"];
 

@@ -6,7 +6,8 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof5003CodeFix))]
 public sealed class Spof5003CodeFix() : SpofCodeFix("SPOF5003")
 {
-    private const string Title = "Run only the checks tagged 'live'; where none is, the answer says that the process responds";
+    private const string Title =
+        "Run only the checks tagged 'live' (without any, the endpoint only shows that the process responds)";
 
     private const string Options =
         "new global::Microsoft.AspNetCore.Diagnostics.HealthChecks.HealthCheckOptions { Predicate = check => check.Tags.Contains(\"live\") }";

@@ -72,7 +72,7 @@ public sealed class LanguageServerTests(ConsumerBuild build)
             }
         );
         var action = Assert.Single(actions!.AsArray(), a => (string?)a!["diagnostics"]![0]!["code"] == "SPOF3006")!;
-        Assert.Equal("Renew connections every two minutes, so that DNS is asked again", (string?)action["title"]);
+        Assert.Equal("Recycle connections every two minutes to pick up DNS changes", (string?)action["title"]);
         Assert.Equal(
             typed.Replace("new HttpClient()", Fixed, StringComparison.Ordinal),
             Apply(typed, action["edit"]!["changes"]![uri]!.AsArray())

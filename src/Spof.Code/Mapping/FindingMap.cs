@@ -1,4 +1,3 @@
-using System.Globalization;
 using Spof.Text;
 using SpofAnalyzers.Rules;
 
@@ -12,13 +11,7 @@ internal static class FindingMap
         var properties = finding
             .Properties.Where(p => !string.IsNullOrEmpty(p.Value))
             .ToImmutableSortedDictionary(p => p.Key, p => Redaction.Text(p.Value!), StringComparer.Ordinal);
-        var message = finding is { IsOpen: true, Connection: not null }
-            ? ""
-            : string.Format(
-                CultureInfo.InvariantCulture,
-                finding.Rule.MessageFormat.ToString(CultureInfo.InvariantCulture),
-                [.. finding.Arguments.Cast<object>()]
-            );
+
         return new CodeFinding(
             finding.Rule.Id,
             finding.Severity switch
@@ -28,7 +21,7 @@ internal static class FindingMap
                 DiagnosticSeverity.Info => FindingLevel.Note,
                 _ => FindingLevel.None,
             },
-            message.EndsWith('.') ? message : message + ".",
+            finding.FormatMessage(),
             finding.Fix,
             NodeOf(finding, assembly, properties),
             "code:" + assembly,

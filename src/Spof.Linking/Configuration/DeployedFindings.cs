@@ -1,4 +1,3 @@
-using System.Globalization;
 using Spof.Text;
 
 namespace Spof.Linking;
@@ -18,8 +17,6 @@ internal sealed record RunningProgram(
 /// <summary>Has the code rules judge again, by what the judged deployments show: the text of each connection, the branch that is taken, the number of instances.</summary>
 internal static class DeployedFindings
 {
-    private const int MaxMessageLength = 200;
-
     /// <summary>All findings of code rules; those about code that no judged target runs stay as they are.</summary>
     public static IEnumerable<CodeFinding> Judge(
         CodeModel code,
@@ -116,25 +113,13 @@ internal static class DeployedFindings
             ? finding with
             {
                 IsReplicated = true,
-                Message = AddConsequence(finding.Message, $"'{component.Name}' runs {instances} instances: {consequence}."),
+                Message = MessageText.ReplaceConsequence(
+                    finding.Message,
+                    $"'{component.Name}' runs {instances} replicas: {consequence}."
+                ),
                 Evidence = finding.Evidence.Add(component.Evidence[0]),
             }
             : said;
-    }
-
-    /// <summary>
-    /// Adds the consequence in the deployment to a rule's message. If the result is too long, the sentences after the first are
-    /// dropped in their order: the rule's general consequence, and then its action, which the finding's fix repeats.
-    /// </summary>
-    private static string AddConsequence(string message, string consequence)
-    {
-        List<string> sentences = [.. message.TrimEnd('.').Split(". ").Select(sentence => sentence + "."), consequence];
-        while (sentences.Count > 2 && string.Join(' ', sentences).Length > MaxMessageLength)
-        {
-            sentences.RemoveAt(1);
-        }
-
-        return string.Join(' ', sentences);
     }
 
     /// <summary>False where no volume that all instances see can hold the path.</summary>
@@ -226,7 +211,7 @@ internal static class DeployedFindings
                     finding.Properties.ContainsKey(CodeFinding.LevelStated) ? finding.Level
                     : verdict.IsWarning ? FindingLevel.Warning
                     : FindingLevel.Note,
-                Message = string.Format(CultureInfo.InvariantCulture, connection.MessageFormat, [.. verdict.Arguments]) + ".",
+                Message = MessageText.Format(connection.MessageFormat, verdict.Arguments),
                 Fix = verdict.Fix,
                 NodeId = verdict.Host is null ? finding.NodeId : "host:" + verdict.Host,
                 Evidence = [.. setting.Evidence.Reverse(), .. finding.Evidence.Where(e => e.Layer == EvidenceLayer.Code)],

@@ -119,7 +119,7 @@ internal sealed record CallSite(
         ?? (
             client.IsAddressed
                 ? client.Address
-                : AddressFact.Unknown("neither the call nor its client shows the address", Location)
+                : AddressFact.Unknown("neither the call nor its client specifies an address", Location)
         );
 
     /// <summary>What it throws when the server refuses.</summary>

@@ -152,10 +152,7 @@ internal sealed partial class ClientIndex
             0
                 when vendor.ElsewhereType is { } type
                     && Array.Exists(trees, t => TreeNames.NamesInFile(t, _cancellationToken).Creations(type).Count > 0) =>
-                AddressFact.Unknown(
-                    $"'{type}' is told an address, and the library that would show which one is not at hand",
-                    location
-                ),
+                AddressFact.Unknown($"'{type}' is given an address, but its library could not be resolved", location),
             0 => new AddressFact
             {
                 Source = AddressSource.Literal,
@@ -163,7 +160,7 @@ internal sealed partial class ClientIndex
                 Location = location,
             },
             1 => told[0],
-            _ => AddressFact.Unknown($"clients of {vendor.Name} are told different addresses", told[0].Location),
+            _ => AddressFact.Unknown($"clients of {vendor.Name} are configured with different addresses", told[0].Location),
         };
     }
 }

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Connections;
 internal static class AmazonServices
 {
     /// <summary>What a client without a region in the code is known by: the service is the same, wherever it runs.</summary>
-    private const string RegionUnknown = "the region is set outside of the code";
+    private const string RegionUnknown = "the region is set outside the code";
 
     /// <summary>The host in a region that is written as a constant (<c>eu-west-1</c>, <c>EUWest1</c>); null for one that says no more.</summary>
     public static string? Host(Server server, string region) =>
@@ -64,7 +64,7 @@ internal static class AmazonServices
 
     /// <summary>What is known where settings are passed that the code does not show: they may name another host than Amazon's.</summary>
     public static AddressFact MadeElsewhere(Location location) =>
-        AddressFact.Unknown("the settings of the client are made elsewhere", location);
+        AddressFact.Unknown("the client options are created elsewhere", location);
 
     /// <summary>True for types and variables of settings, which may name a host; credentials do not.</summary>
     public static bool IsSettings(string name) =>

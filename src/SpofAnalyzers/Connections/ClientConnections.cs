@@ -58,7 +58,7 @@ internal static class ClientConnections
     public static AddressFact NotTold(ClientApi api, Location location) =>
         api.Server.AmazonName is not null
             ? AmazonServices.Somewhere(api, location)
-            : AddressFact.Unknown("the client is not told a host here", location);
+            : AddressFact.Unknown("no host is set on the client here", location);
 
     /// <summary>True for settings that are neither made here nor read from the configuration.</summary>
     private static bool IsHidden(IArgumentOperation argument) =>

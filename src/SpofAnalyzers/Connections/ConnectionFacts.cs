@@ -223,7 +223,9 @@ internal static class ConnectionFacts
         var location = argument.Value.Syntax.GetLocation();
         return new(
             api,
-            name is null ? AddressFact.Unknown("the connection name is computed", location) : AddressOfName(api, name, location),
+            name is null
+                ? AddressFact.Unknown("the connection name is computed at run time", location)
+                : AddressOfName(api, name, location),
             [],
             call
         );

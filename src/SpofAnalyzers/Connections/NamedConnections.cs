@@ -111,7 +111,7 @@ internal sealed class NamedConnections(
         {
             return NamedSettings.Assigned(creation, "Uri", "HostName") is { } host
                 ? Resolve(host)
-                : AddressFact.Unknown("the connection factory is not told a host here", creation.GetLocation());
+                : AddressFact.Unknown("no host is set on the connection factory here", creation.GetLocation());
         }
 
         var text =

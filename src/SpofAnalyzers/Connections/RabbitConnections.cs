@@ -31,7 +31,7 @@ internal static class RabbitConnections
     {
         var value = settings["Uri"] ?? settings["HostName"] ?? settings["Endpoint"];
         return value is null
-            ? AddressFact.Unknown("the connection factory is not told a host here", creation.Syntax.GetLocation())
+            ? AddressFact.Unknown("no host is set on the connection factory here", creation.Syntax.GetLocation())
             : AddressResolver.Resolve(value, context, cancellationToken);
     }
 

@@ -84,7 +84,7 @@ internal static class RedisConnections
             {
                 Text = string.Join(",", members.Select(m => m.Text)),
             }
-            : AddressFact.Unknown("each member of the group has an address of its own", call.Syntax.GetLocation());
+            : AddressFact.Unknown("each member of the group has its own address", call.Syntax.GetLocation());
     }
 
     /// <summary>A <c>ConfigurationOptions</c>: parsed from text, or with its end points set one by one.</summary>
@@ -109,7 +109,7 @@ internal static class RedisConnections
         }
 
         return EndPoints(settings, options, context, cancellationToken)
-            ?? AddressFact.Unknown("the end points are set elsewhere", value.Syntax.GetLocation());
+            ?? AddressFact.Unknown("the endpoints are set elsewhere", value.Syntax.GetLocation());
     }
 
     private static AddressFact? EndPoints(

@@ -23,7 +23,7 @@ internal sealed class Authentication(ProgramCode code, EntryWork work)
         _ofAnyRequest ??= [
             .. Steps
                 .Where(s => s.IsDefault != false)
-                .Select(s => work.AddedBy(s.Line, s.Code, "only requests that bring credentials get there")),
+                .Select(s => work.AddedBy(s.Line, s.Code, "only requests with credentials reach this code")),
         ];
 
     private Step[] Steps =>
@@ -71,7 +71,7 @@ internal sealed class Authentication(ProgramCode code, EntryWork work)
             scheme is null ? true : IsDefault(scheme),
             steps,
             work.AddedBy(line, steps),
-            work.AddedBy(line, steps, "nothing that was read tells whether its requests use this scheme")
+            work.AddedBy(line, steps, "the authentication scheme of the route could not be determined")
         );
 
     /// <summary>Null where another scheme may forward to it. Since ASP.NET Core 7, the only scheme is the default.</summary>

@@ -5,7 +5,7 @@ internal sealed class Authorization(ProgramCode code, EntryWork work, Authentica
 {
     public const string Handler = "AuthorizationHandler";
     public const string HandlerMethod = "HandleRequirementAsync";
-    public const string Open = "nothing that was read tells what its policy requires";
+    public const string Open = "the requirements of the authorization policy could not be determined";
 
     private const string Authorize = "AuthorizeAttribute";
 
@@ -113,7 +113,7 @@ internal sealed class Authorization(ProgramCode code, EntryWork work, Authentica
                         work.AddedBy(
                             type.Declared!.Parts[0],
                             work.OfStep(type, "HandleAsync"),
-                            "nothing that was read tells which requirements it handles"
+                            "the requirements that the authorization handler covers could not be determined"
                         )
                     )
             );

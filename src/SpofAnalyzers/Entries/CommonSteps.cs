@@ -5,7 +5,7 @@ internal sealed class CommonSteps(ProgramCode code, EntryWork work, Authenticati
 {
     public const string AddsMiddleware = "UseMiddleware";
 
-    private const string ForSome = "only some requests pass this step";
+    private const string ForSome = "only some requests pass through this step";
 
     private static readonly string[] Invoke = ["InvokeAsync", "Invoke"];
 
@@ -79,7 +79,7 @@ internal sealed class CommonSteps(ProgramCode code, EntryWork work, Authenticati
                 Work: work.AddedBy(
                     call,
                     work.OfStep(type, filter.Methods),
-                    isForOneMessage ? "only some messages pass this filter" : null
+                    isForOneMessage ? "only some messages pass through this filter" : null
                 )
             )
         ).ToLookup(f => f.Form, f => f.Work);

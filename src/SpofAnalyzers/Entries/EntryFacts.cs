@@ -73,12 +73,7 @@ internal static class EntryFacts
     private static EntryNeedFact AskedByItself(string dependency, Entry entry, ProgramCode code) =>
         entry is not { Form: EntryForm.Consumer, Asks.Count: > 1 } ? new(dependency, Need.Hard, null, [entry.At])
         : code.Choices.OfClient(dependency) is { } choice ? new(dependency, Need.Hard, null, [entry.At]) { When = choice }
-        : new(
-            dependency,
-            Need.Unknown,
-            "nothing that was read tells which of several brokers its messages come from",
-            [entry.At]
-        );
+        : new(dependency, Need.Unknown, "the messages may come from any of several brokers", [entry.At]);
 
     private static IReadOnlyList<EntryNeedFact> Doubted(IReadOnlyList<EntryNeedFact> needs, Entry entry) =>
         entry is { Doubt: null, MayAsk.Count: 0 }
@@ -90,12 +85,7 @@ internal static class EntryFacts
                 ),
                 .. entry
                     .MayAsk.Except(needs.Select(n => n.Dependency))
-                    .Select(id => new EntryNeedFact(
-                        id,
-                        Need.Unknown,
-                        "nothing that was read tells whether one of its checks asks it",
-                        [entry.At]
-                    )),
+                    .Select(id => new EntryNeedFact(id, Need.Unknown, "a health check may call it", [entry.At])),
             ];
 
     private static EntryNeedFact FactOf(FoundNeed found, Entry entry)
@@ -114,7 +104,7 @@ internal static class EntryFacts
             ? new(
                 found.Dependency,
                 Need.Unknown,
-                ("several settings decide: " + string.Join(", ", SettingsOn(found.Way).Distinct())).TrimEnd(' ', ':'),
+                ("it depends on several settings: " + string.Join(", ", SettingsOn(found.Way).Distinct())).TrimEnd(' ', ':'),
                 places
             )
             {

@@ -61,7 +61,7 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame, string? ser
     {
         var found = Nearest(node, isHanded: false);
         return found.Need == Need.Hard && IsInHandler(node)
-            ? (Need.Unknown, "it is asked only when something else has failed")
+            ? (Need.Unknown, "it is called only after another call has failed")
             : found;
     }
 
@@ -95,10 +95,7 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame, string? ser
                     Left: IdentifierNameSyntax { Identifier.ValueText: "_" },
                     Right: InvocationExpressionSyntax started
                 } when RunsUnwaited(node, started) && !IsWorker(frame, code):
-                    return (
-                        Need.Unknown,
-                        "nobody waits for it, and nothing that was read tells whether the work is done without it"
-                    );
+                    return (Need.Unknown, "the call is not awaited, and the work may or may not complete without it");
                 case AnonymousFunctionExpressionSyntax
                 {
                     Parent: ArgumentSyntax { Parent.Parent: InvocationExpressionSyntax taker } function
@@ -108,7 +105,7 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame, string? ser
         }
 
         return node is InvocationExpressionSyntax call && AsksItsAnswer(call)
-            ? (Need.Unknown, "its failure stands in the answer, which the code looks at; what comes of that is not followed")
+            ? (Need.Unknown, "the call returns its failure as a result, and the code that checks the result is not analyzed")
             : (Need.Hard, null);
     }
 
@@ -137,10 +134,10 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame, string? ser
     {
         if (code.Calls.Find(taker, frame).Bodies is not [{ Body: { Code: MethodDeclarationSyntax method } body }])
         {
-            return IsFailSafe(taker) ? (Need.Unknown, "the cache answers with the old value, where it has had one")
+            return IsFailSafe(taker) ? (Need.Unknown, "the cache returns a stale value if it has one")
                 : TreeNames.NameOf(taker) == "ExecuteAsync"
                 && Fallbacks.Any(name => TreeNames.NamesInFile(taker.SyntaxTree, code.CancellationToken).Calls(name).Count > 0)
-                    ? (Need.Unknown, "a fallback of Polly may answer in its place")
+                    ? (Need.Unknown, "a Polly fallback may handle the failure")
                 : (Need.Hard, null);
         }
 
@@ -283,8 +280,8 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame, string? ser
         return !goesOn || (!string.IsNullOrEmpty(exception) && inside.Any(n => HandsOn(n, exception!))) ? (Need.Hard, null)
             : (answers.Length > 0 && Array.TrueForAll(answers, a => a.IsKind(SyntaxKind.FalseLiteralExpression)))
             || inside.OfType<InvocationExpressionSyntax>().Any(c => TellsOn(c, exception))
-                ? (Need.Unknown, "a handler reports its failure to other code, and nothing that was read shows what that does")
-            : (Need.Soft, "its failure is handled, and the work goes on without it");
+                ? (Need.Unknown, "a handler passes the failure to other code, whose effect is unknown")
+            : (Need.Soft, "its failure is handled, and the work continues without it");
     }
 
     /// <summary>True where only a failure comes behind the statement, and the answer there is an error.</summary>

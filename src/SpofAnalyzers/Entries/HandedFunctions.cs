@@ -35,7 +35,7 @@ internal sealed class HandedFunctions(ProgramCode code)
             is not { } handler
             ? []
         : FailureHandlers.IsWorker(frame, code) ? [new(new Work(handler), null, Need.Hard, null, subscription)]
-        : [new(new Work(handler), null, Need.Unknown, "it runs when an event is raised", subscription)];
+        : [new(new Work(handler), null, Need.Unknown, "it runs only when an event is raised", subscription)];
 
     /// <summary>For the call of a delegate: the functions that its file puts into that field or variable, or into the collection that it is taken from.</summary>
     public Link[] OfStored(InvocationExpressionSyntax call, Frame frame)
@@ -59,7 +59,7 @@ internal sealed class HandedFunctions(ProgramCode code)
                 _stored.GetOrAdd((call.SyntaxTree, owner, name), StoredIn),
                 null,
                 Need.Unknown,
-                "nothing that was read tells which function is kept there",
+                "the target of the delegate could not be determined",
                 call
             ),
         ];

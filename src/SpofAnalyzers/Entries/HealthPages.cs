@@ -42,7 +42,9 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
                             .Except(checks.Where(c => !IsLeftToSettings(c)).SelectMany(AskedBy)),
                     ],
                     MayAsk = [.. isSure[false].SelectMany(AskedBy)],
-                    Doubt = isSure[false].SelectMany(WorkOf).Any() ? "nothing that was read tells which checks it runs" : null,
+                    Doubt = isSure[false].SelectMany(WorkOf).Any()
+                        ? "the health checks that the endpoint runs could not be determined"
+                        : null,
                 };
             }
         }

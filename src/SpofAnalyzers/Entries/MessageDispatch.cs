@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Entries;
 internal sealed class MessageDispatch(ProgramCode code)
 {
     private const string HandlerMethod = "Handle";
-    private const string Open = "the type of the message is known only when it runs";
+    private const string Open = "the message type is known only at run time";
 
     private readonly Dictionary<(CodeType Taken, string Handler), CodeType[]> _handlers = [];
     private readonly Dictionary<DeclaredType, (string Parameter, CodeType Wanted)[]> _constraints = [];

@@ -71,9 +71,7 @@ internal sealed class MinimalRoutes(ProgramCode code, EntryWork work, RouteGuard
                     )
                     {
                         Unread =
-                            own.Length > 0 || TreeNames.NameOf(call) == "MapForwarder"
-                                ? null
-                                : "the code that answers was not found",
+                            own.Length > 0 || TreeNames.NameOf(call) == "MapForwarder" ? null : "the route handler was not found",
                         Asks =
                             TreeNames.NameOf(call) == "MapForwarder"
                                 ? code.Clients.Addressed(null, call.ArgumentList.Arguments[1])

@@ -52,7 +52,7 @@ internal sealed class RazorViews(ProgramCode code, EntryWork work)
             work.AddedBy(
                 layout.Parts[0],
                 [.. InMarkup(code.Types.Open(layout))],
-                all.Length == 1 ? null : "nothing that was read tells which layout it has"
+                all.Length == 1 ? null : "the layout of the view could not be determined"
             )
         );
 

@@ -17,8 +17,8 @@ internal sealed class ServiceMaking(ProgramCode code)
         foreach (var one in provided.All)
         {
             var (need, reason) =
-                one.IsSingleton ? (Need.Start, "it is made once and kept")
-                : provided.IsOpen ? (Need.Unknown, "nothing that was read tells which class does it")
+                one.IsSingleton ? (Need.Start, "it is used only when a singleton is created")
+                : provided.IsOpen ? (Need.Unknown, "the implementing class could not be determined")
                 : (Need.Hard, default(string));
             if (one.Factory is { } factory)
             {

@@ -18,7 +18,7 @@ internal sealed class UntypedCalls(ProgramCode code)
             : LinksTo(
                 name,
                 [.. call.ArgumentList.Arguments.Select(a => code.Expressions.TypeOf(a.Expression, frame) ?? new CodeType("?"))],
-                "nothing that was read tells the class of the object",
+                "the type of the object could not be determined",
                 call
             );
 
@@ -35,7 +35,7 @@ internal sealed class UntypedCalls(ProgramCode code)
                     ?? []
             let name = RouteText.TextOf(written, frame, code)
             where name is not null
-            from link in LinksTo(name, null, "reflection looks for a method of this name", search)
+            from link in LinksTo(name, null, "a method with this name may be called through reflection", search)
             select link,
         ];
 

@@ -82,13 +82,7 @@ internal sealed class WorkLinks(ProgramCode code)
             if (uses.Last() is var at && !IsAsked(uses.Key, links) && reachability.MayRun(at))
             {
                 links.Add(
-                    new(
-                        null,
-                        uses.Key,
-                        Need.Unknown,
-                        "the code has it at hand, and nothing that was read tells whether it asks it",
-                        at
-                    )
+                    new(null, uses.Key, Need.Unknown, "the code has a reference to it, but no call was found", at)
                     {
                         When = code.Choices.Around(at, frame),
                     }
@@ -140,7 +134,7 @@ internal sealed class WorkLinks(ProgramCode code)
 
         void AddWeakened(Need most, string? why, string? server)
         {
-            (most, why) = isForSome && most > Need.Unknown ? (Need.Unknown, "only some requests get there") : (most, why);
+            (most, why) = isForSome && most > Need.Unknown ? (Need.Unknown, "only some requests reach this code") : (most, why);
             foreach (var link in found)
             {
                 var route =
@@ -236,7 +230,7 @@ internal sealed class WorkLinks(ProgramCode code)
                         l with
                         {
                             Need = Need.Soft,
-                            Reason = "the library answers without it, only later",
+                            Reason = "the library tolerates its failure, but responds more slowly",
                         }
                     )
                 : AsksNobody(name, receiving) || code.Clients.ConnectsLater(call) ? []
@@ -253,7 +247,7 @@ internal sealed class WorkLinks(ProgramCode code)
             && !PassingCalls.AtHand.Contains(name)
             && ClientsBehind(start, frame) is { Length: > 0 } behind
             && !FollowsAnswer(call, frame)
-                ? LinksTo(behind, Need.Unknown, "nothing that was read tells whether this call asks it", call)
+                ? LinksTo(behind, Need.Unknown, "this call may or may not use it", call)
             : target.Receiver is null ? _untyped.OnValue(call, name, frame)
             : [];
     }
@@ -272,7 +266,7 @@ internal sealed class WorkLinks(ProgramCode code)
             new Work(b.Body),
             null,
             target.IsOpen ? Need.Unknown : Need.Hard,
-            target.IsOpen ? "nothing that was read tells which class does it" : null,
+            target.IsOpen ? "the implementing class could not be determined" : null,
             call
         )
         {
@@ -418,11 +412,6 @@ internal sealed class WorkLinks(ProgramCode code)
 
         var ids = client.Split('|');
         var isSure = code.Clients.LeadToOneServer(ids);
-        return LinksTo(
-            ids,
-            isSure ? Need.Hard : Need.Unknown,
-            isSure ? null : "the code does not show which of several connections it uses",
-            at
-        );
+        return LinksTo(ids, isSure ? Need.Hard : Need.Unknown, isSure ? null : "the code may use any of several connections", at);
     }
 }

@@ -21,9 +21,9 @@ internal static class LibraryTable
     private const string QuartzAddress = "connectionString,=ConnectionString";
 
     private const string WithoutKeys =
-        "tokens are checked by keys of the login server: an instance that has them goes on, one that starts without them refuses every token";
+        "token validation uses the identity provider's signing keys: running instances have them cached, but a new instance rejects every token";
 
-    private const string WithoutLogin = "nobody can sign in without the login server; who has signed in goes on";
+    private const string WithoutLogin = "new sign-ins require the identity provider; existing sessions are not affected";
 
     /// <summary>What stands before any client of a language model.</summary>
     private static readonly string[] Models =
@@ -40,7 +40,7 @@ internal static class LibraryTable
     private static readonly SdkDefaults OfOpenAI = new("OpenAI 2.15", 3, "RetryPolicy", "Transport");
 
     private static readonly SdkDefaults OfAzure = new(
-        "Azure.Core, by its documentation",
+        "Azure.Core, according to its documentation",
         3,
         "MaxRetries",
         "RetryPolicy",
@@ -48,7 +48,7 @@ internal static class LibraryTable
     );
 
     private static readonly SdkDefaults OfEventHubs = new(
-        "Azure.Messaging.EventHubs, by its documentation",
+        "Azure.Messaging.EventHubs, according to its documentation",
         3,
         "MaximumRetries",
         "CustomRetryPolicy"
@@ -667,8 +667,8 @@ internal static class LibraryTable
         new(Server.Http, ["Postmark"], []) { Vendor = new("Postmark", "api.postmarkapp.com") },
         new(Server.Http, ["Vonage"], []) { Vendor = new("Vonage", "api.nexmo.com") },
         new(Server.Http, ["SlackNet"], []) { Vendor = new("Slack", "slack.com") },
-        new(Server.Http, ["Microsoft.Extensions.AI.OpenAI"], []) { Vendor = new("OpenAI", "the provider of its model") },
-        new(Server.Http, ["Microsoft.SemanticKernel"], []) { Vendor = new("Semantic Kernel", "the provider of its model") },
+        new(Server.Http, ["Microsoft.Extensions.AI.OpenAI"], []) { Vendor = new("OpenAI", "its model provider") },
+        new(Server.Http, ["Microsoft.SemanticKernel"], []) { Vendor = new("Semantic Kernel", "its model provider") },
         new(Server.Http, [], [])
         {
             Clients = """

@@ -47,18 +47,18 @@ internal sealed record HedgingRoutes(IReadOnlyList<AddressFact> Hosts, string? U
                 .ToList();
             if (addresses.Count > 1)
             {
-                return Unknown("a group of it has several hosts, of which each attempt takes one by chance");
+                return Unknown("one of its groups has several hosts, and each attempt picks one at random");
             }
 
             if (addresses.Count == 0 || addresses[0].Source == AddressSource.Unknown || group.IsInLoop())
             {
-                return Unknown("its hosts are computed");
+                return Unknown("its hosts are computed at run time");
             }
 
             hosts.Add(addresses[0]);
         }
 
-        return hosts.Count == 0 ? Unknown("its hosts are computed") : new(hosts, null);
+        return hosts.Count == 0 ? Unknown("its hosts are computed at run time") : new(hosts, null);
     }
 
     private static HedgingRoutes Unknown(string reason) => new([], reason);

@@ -43,7 +43,7 @@ internal sealed partial class StateDefinition
             .ToList();
         if (IsWaiter(member.Container!.Element))
         {
-            return later.Exists(u => u.IsLookup || TakesValue(u)) ? "the callers who wait to be told" : null;
+            return later.Exists(u => u.IsLookup || TakesValue(u)) ? "the waiting subscribers" : null;
         }
 
         return
@@ -53,7 +53,7 @@ internal sealed partial class StateDefinition
             && leaving.Exists(u =>
                 InsertionContent.ContentOfInsertion(u, StateShape.Map, Flow(u.Body).Origins, uses) == InsertedContent.Original
             )
-            ? "what one request leaves for another"
+            ? "data passed between requests"
             : null;
     }
 

@@ -144,9 +144,7 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
             Element = meaning ?? ElementName(member),
             Location = member.Symbol.Locations.FirstOrDefault(l => l.IsInSource) ?? Location.None,
             Insertion = insertion.Location,
-            InsertedIn = NameOf(insertion.Body.Owner),
             Removal = removals.FirstOrDefault()?.Location,
-            RemovedIn = removals.FirstOrDefault() is { } removal ? NameOf(removal.Body.Owner) : "",
             IsDrainedByHostedService = IsBatch(shape, removals) || (shape == StateShape.Queue && IsDrainedByHostedService(uses)),
             IsMessagingPersistence = owner.AllInterfaces.Any(i => IsMessagingContract(i.Name)),
         };
@@ -285,8 +283,6 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
         var element = member.Container?.Element ?? member.Type;
         return index.Content.Find(element)?.Name ?? element.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
     }
-
-    private static string NameOf(ISymbol owner) => CodeBody.Named(owner).Name is var name && name is "<Main>$" ? "" : name;
 
     private (BodyFlow Flow, ValueOrigins Origins) Flow(CodeBody body)
     {

@@ -41,12 +41,7 @@ internal sealed record StateFact
 
     public Location? Insertion { get; init; }
 
-    /// <summary>Name of the method that inserts; empty for top-level code.</summary>
-    public string InsertedIn { get; init; } = "";
-
     public Location? Removal { get; init; }
-
-    public string RemovedIn { get; init; } = "";
 
     /// <summary>Assemblies of the other projects that alone make its owner a singleton; empty where its own project does, and for a static member.</summary>
     public IReadOnlyList<string> RegisteredBy { get; init; } = [];

@@ -216,7 +216,7 @@ internal sealed class JsonReader
                     _at++;
                     return _buffer.ToString();
                 case '\n':
-                    Fail("a string does not end on its line");
+                    Fail("a string is not closed on its line");
                     return null;
                 case '\\':
                     if (!Escape())
@@ -232,7 +232,7 @@ internal sealed class JsonReader
             }
         }
 
-        Fail("a string does not end");
+        Fail("a string is not closed");
         return null;
     }
 
@@ -313,7 +313,7 @@ internal sealed class JsonReader
         var end = _text.IndexOf("*/", _at + 2, StringComparison.Ordinal);
         if (end < 0)
         {
-            Fail("a comment does not end");
+            Fail("a comment is not closed");
             _at = _text.Length;
             return false;
         }

@@ -62,7 +62,7 @@ public sealed class RoutesTests : IDisposable
         );
 
         Assert.Contains(
-            "GET /bills  perhaps needs anything: the code that answers was not found",
+            "GET /bills  perhaps needs anything: the route handler was not found",
             (await RoutesAsync()).Out,
             StringComparison.Ordinal
         );

@@ -6,8 +6,8 @@ namespace Spof.Tool.Tests.Joins;
 public sealed class LoginServerTests
 {
     [Theory]
-    [InlineData("JwtBearer", "Authority", "refuses every token")]
-    [InlineData("OpenIdConnect", "Authority", "nobody can sign in")]
+    [InlineData("JwtBearer", "Authority", "rejects every token")]
+    [InlineData("OpenIdConnect", "Authority", "new sign-ins require the identity provider")]
     [InlineData("JwtBearer", "Audience", null)]
     public async Task The_authority_is_needed_by_some_requests(string scheme, string property, string? reason)
     {

@@ -54,7 +54,7 @@ public sealed class ClientConnectionsTests
         "var c = new MongoClient(new MongoClientSettings { Servers = [new MongoServerAddress(\"m1\"), new MongoServerAddress(\"m2\")] });",
         "MongoDb MongoDb m1,m2"
     )]
-    [InlineData("var c = new MongoClient();", "MongoDb MongoDb the client is not told a host here")]
+    [InlineData("var c = new MongoClient();", "MongoDb MongoDb no host is set on the client here")]
     [InlineData(
         "var c = new ProducerConfig { BootstrapServers = configuration[\"Kafka:Servers\"] };",
         "Kafka Kafka Kafka:Servers"
@@ -107,7 +107,7 @@ public sealed class ClientConnectionsTests
     [InlineData("services.AddAWSService<IAmazonS3>(configuration.GetAWSOptions());", "S3 S3 AWS:ServiceURL")]
     [InlineData(
         "Make(new AmazonS3Config()); static AmazonS3Client Make(AmazonS3Config config) { return new AmazonS3Client(config); }",
-        "S3 S3 the settings of the client are made elsewhere"
+        "S3 S3 the client options are created elsewhere"
     )]
     [InlineData(
         "services.AddAWSService<IAmazonS3>(new Amazon.Extensions.NETCore.Setup.AWSOptions { Region = RegionEndpoint.CNNorth1 });",
@@ -145,7 +145,7 @@ public sealed class ClientConnectionsTests
     public void A_client_of_Amazon_without_a_region_in_the_code_asks_the_service_somewhere()
     {
         var address = Assert.Single(Facts("var c = new AmazonS3Client();")).Address;
-        Assert.Equal(("s3.amazonaws.com", "the region is set outside of the code"), (address.Text, address.UnknownReason));
+        Assert.Equal(("s3.amazonaws.com", "the region is set outside the code"), (address.Text, address.UnknownReason));
     }
 
     private const string Handled = "try { BODY } catch (Exception) { }";

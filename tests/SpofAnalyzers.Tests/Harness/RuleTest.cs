@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -116,6 +117,7 @@ internal sealed class RuleTest
         );
         var found = await run.GetAnalyzerDiagnosticsAsync();
         Assert.True(exceptions.Count == 0, "The analyzer threw:\n" + string.Join("\n", exceptions));
+        Assert.All(found, AssertMessageIsShortAndComplete);
         return
         [
             .. found
@@ -156,6 +158,17 @@ internal sealed class RuleTest
             .SelectMany(a => a.SupportedDiagnostics)
             .Where(d => !d.IsEnabledByDefault)
             .Select(d => KeyValuePair.Create(d.Id, ReportDiagnostic.Info));
+
+    /// <summary>A message that is too long loses its action last, so a single sentence means that the rule's text is too long.</summary>
+    private static void AssertMessageIsShortAndComplete(Diagnostic diagnostic)
+    {
+        var message = diagnostic.GetMessage(CultureInfo.InvariantCulture);
+        Assert.True(message.Length <= 200, $"{diagnostic.Id} has a message of {message.Length} characters: {message}");
+        Assert.True(
+            message.Contains(". ", StringComparison.Ordinal) && message.EndsWith('.'),
+            $"{diagnostic.Id} does not state a problem and an action: {message}"
+        );
+    }
 
     private static bool ExpectsId(string[] sources) => sources.Any(s => s.Contains("{|SPOF", StringComparison.Ordinal));
 

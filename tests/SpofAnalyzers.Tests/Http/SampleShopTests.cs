@@ -32,7 +32,7 @@ public sealed class SampleShopTests
     {
         var fragile = await new RuleTest { Analyzer = new Spof3001Analyzer() }.RunAsync(Sources("FragileShop", "Orders"));
         Assert.Contains(
-            "'StripePayments' depends on 'api.stripe.com'",
+            "'StripePayments' calls 'api.stripe.com'",
             Assert.Single(fragile).GetMessage(null),
             StringComparison.Ordinal
         );

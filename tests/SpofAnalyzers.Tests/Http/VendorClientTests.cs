@@ -82,7 +82,7 @@ public sealed class VendorClientTests
     [Fact]
     public void Two_addresses_leave_it_open() =>
         Assert.Equal(
-            "clients of Stripe are told different addresses",
+            "clients of Stripe are configured with different addresses",
             ClientCode
                 .One(
                     Stripe

@@ -31,13 +31,13 @@ public sealed class CatalogueTests
 
     [Theory]
     [InlineData("{ \"resilienceMethods\": [\"A\"", "1:28 ',' or ']' is expected")]
-    [InlineData("[]", "1:1 the document is no object")]
-    [InlineData("{ \"resilienceMethod\": [] }", "1:3 'resilienceMethod' is not known")]
-    [InlineData("{ \"resilienceMethods\": \"A\" }", "1:24 'resilienceMethods' is no list")]
-    [InlineData("{ \"thirdPartyHosts\": { \"a.io\": 1 } }", "1:32 the category of a host is no text")]
+    [InlineData("[]", "1:1 the document must be an object")]
+    [InlineData("{ \"resilienceMethod\": [] }", "1:3 'resilienceMethod' is not a known property")]
+    [InlineData("{ \"resilienceMethods\": \"A\" }", "1:24 'resilienceMethods' must be an array")]
+    [InlineData("{ \"thirdPartyHosts\": { \"a.io\": 1 } }", "1:32 the category of a host must be a non-empty string")]
     [InlineData(
         "{ \"stateTypes\": { \"critical\": [\" \"], \"other\": 1 } }",
-        "1:32 an item of 'critical' is no text; 1:38 'other' is not known"
+        "1:32 an item of 'critical' must be a non-empty string; 1:38 'other' is not a known property"
     )]
     public void What_is_not_understood_is_told_with_its_place(string text, string problems) =>
         Assert.Equal(problems, string.Join("; ", Read(text).Problems.Select(p => $"{p.At.Line}:{p.At.Column} {p.Reason}")));

@@ -139,7 +139,7 @@ public sealed class Spof1001Tests
             ("http", "orders.shop.com", null),
             (found.Properties["dependencyKind"], found.Properties["host"], found.Properties["category"])
         );
-        Assert.StartsWith("Program depends on 'orders.shop.com'", found.GetMessage(null), StringComparison.Ordinal);
+        Assert.StartsWith("Program uses the hard-coded host 'orders.shop.com'", found.GetMessage(null), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -111,7 +111,7 @@ public sealed class Spof1002Tests
             await Rule.RunAsync(Program("var c = new Npgsql.NpgsqlConnection(\"Host=10.20.0.5;Password=hunter2\");"))
         );
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
-        Assert.StartsWith("Program depends on the fixed address '10.20.0.5'", found.GetMessage(null), StringComparison.Ordinal);
+        Assert.StartsWith("Program uses the fixed IP address '10.20.0.5'", found.GetMessage(null), StringComparison.Ordinal);
         Assert.DoesNotContain(
             "hunter2",
             found.GetMessage(null) + string.Join(" ", found.Properties.Values),

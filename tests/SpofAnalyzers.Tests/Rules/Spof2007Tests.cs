@@ -63,7 +63,7 @@ public sealed class Spof2007Tests
         var found = Assert.Single(await Rule().RunAsync(Program($"var client = new MongoClient({text});")));
         Assert.Equal(DiagnosticSeverity.Info, found.Severity);
         Assert.Contains(
-            "start-up seed",
+            "single seed host",
             found.GetMessage(System.Globalization.CultureInfo.InvariantCulture),
             StringComparison.Ordinal
         );

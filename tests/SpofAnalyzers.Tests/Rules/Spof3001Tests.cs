@@ -373,7 +373,8 @@ public sealed class Spof3001Tests
         );
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
         Assert.Contains(
-            "'StripeGateway' depends on 'api.stripe.com' (payments)",
+            "'StripeGateway' calls 'api.stripe.com' without retries or a fallback. An outage fails the call. "
+                + "Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience)",
             found.GetMessage(null),
             StringComparison.Ordinal
         );

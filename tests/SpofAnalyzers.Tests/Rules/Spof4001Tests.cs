@@ -1530,8 +1530,8 @@ public sealed class Spof4001Tests
             )
         );
         Assert.Equal(
-            "'Book._orders' (Dictionary<Guid, Order>) is the only copy of Order: added in 'Place', removed in 'Close'; "
-                + "it is lost when this process stops, and a second instance does not see it",
+            "'Book._orders' holds the only copy of its data (Order). It is lost on restart, and other replicas do not see it. "
+                + "Move it to a database or distributed cache.",
             found.GetMessage()
         );
         Assert.Equal(2, found.AdditionalLocations.Count);

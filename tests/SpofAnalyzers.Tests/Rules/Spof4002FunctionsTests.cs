@@ -66,11 +66,7 @@ public sealed class Spof4002FunctionsTests
         await Test.VerifyAsync(Program(handler));
         var found = Assert.Single(await Test.RunAsync(Program(handler)));
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
-        Assert.StartsWith(
-            "'TaskQueue._work' holds accepted Order in memory until a hosted service takes it",
-            found.GetMessage(null),
-            StringComparison.Ordinal
-        );
+        Assert.StartsWith("'TaskQueue._work' queues Order in memory.", found.GetMessage(null), StringComparison.Ordinal);
     }
 
     [Theory]

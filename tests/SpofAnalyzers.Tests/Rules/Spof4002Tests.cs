@@ -109,7 +109,7 @@ public sealed class Spof4002Tests
         );
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
         Assert.Equal(
-            $"'JobQueue._jobs' holds accepted {item} in memory until a hosted service takes it: it is lost when this process stops, and whoever handed it over was told that it was accepted",
+            $"'JobQueue._jobs' queues {item} in memory. Accepted work is lost when the process stops. Write it to an outbox table or a broker first.",
             found.GetMessage()
         );
         Assert.Equal(2, found.AdditionalLocations.Count);

@@ -204,8 +204,8 @@ public sealed class Spof4003Tests
         Assert.Equal(
             (
                 DiagnosticSeverity.Info,
-                "'AddDistributedMemoryCache' keeps what is put into the distributed cache in the memory of this process, which is the only one registered: "
-                    + "a restart loses it, and another replica does not see it"
+                "'AddDistributedMemoryCache' keeps cache entries in memory. Restarts lose them. "
+                    + "Use AddStackExchangeRedisCache (package Microsoft.Extensions.Caching.StackExchangeRedis)."
             ),
             (found.Severity, found.GetMessage())
         );
@@ -218,10 +218,7 @@ public sealed class Spof4003Tests
             await Test.RunAsync(Program("builder.Services.AddRazorPages(); builder.Services.[|AddSession|]();"))
         );
         Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
-        Assert.Contains(
-            "'AddSession' keeps sessions in the memory of this process, since the only distributed cache is the one that 'AddRazorPages' registers",
-            found.GetMessage()
-        );
+        Assert.Contains("'AddSession' keeps sessions in memory (via 'AddRazorPages')", found.GetMessage());
         Assert.Single(found.AdditionalLocations);
     }
 

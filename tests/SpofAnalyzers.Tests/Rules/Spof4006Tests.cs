@@ -118,7 +118,7 @@ public sealed class Spof4006Tests
     [Fact]
     public async Task The_message_names_the_scheduler_and_what_is_lost() =>
         Assert.Equal(
-            "Hangfire keeps its jobs in the memory of this process ('UseInMemoryStorage'): what was enqueued or scheduled is lost when it stops",
+            "Hangfire keeps its jobs in process memory ('UseInMemoryStorage'). Enqueued and scheduled jobs are lost on restart. Use persistent storage (for example, package Hangfire.SqlServer).",
             Assert.Single(await Test.RunAsync(Program("builder.Services.AddHangfire(c => c.UseInMemoryStorage());"))).GetMessage()
         );
 }

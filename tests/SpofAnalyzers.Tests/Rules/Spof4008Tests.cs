@@ -152,7 +152,7 @@ public sealed class Spof4008Tests
             await Test.RunAsync(Program("builder.Services.AddSingleton<IOutboxRepository, InMemoryOutboxRepository>();"), Store)
         );
         Assert.StartsWith(
-            "'InMemoryOutboxRepository' keeps OutboxMessage (ConcurrentDictionary<Guid, OutboxMessage>) in the memory of this process",
+            "'InMemoryOutboxRepository' keeps OutboxMessage (ConcurrentDictionary<Guid, OutboxMessage>) in process memory",
             found.GetMessage()
         );
         Assert.Single(found.AdditionalLocations);

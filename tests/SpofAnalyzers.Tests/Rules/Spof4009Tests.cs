@@ -89,7 +89,7 @@ public sealed class Spof4009Tests
     [Fact]
     public async Task The_message_names_the_service_and_the_writing() =>
         Assert.Equal(
-            "'Cleanup' does its round in every replica and writes to a shared store ('SaveChangesAsync'), and no lock or lease decides who does it",
+            "'Cleanup' writes to a shared store ('SaveChangesAsync') periodically without a lock or lease. Every replica repeats the work. Take a lock or lease in a shared store.",
             Assert
                 .Single(
                     await Test.RunAsync(

@@ -263,7 +263,7 @@ public sealed class Spof4010Tests
     [Fact]
     public async Task The_message_names_the_lock() =>
         Assert.Equal(
-            "The lock file 'imports.lock' works on one machine only: two replicas both get it, and what it guards runs twice",
+            "The lock file 'imports.lock' works on one machine only. Two replicas can run the guarded code at the same time. Use a distributed lock.",
             Assert
                 .Single(
                     await Test.RunAsync(

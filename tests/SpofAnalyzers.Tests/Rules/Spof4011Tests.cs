@@ -114,7 +114,7 @@ public sealed class Spof4011Tests
     [Fact]
     public async Task The_message_names_the_root() =>
         Assert.Equal(
-            "'File.WriteAllText' writes below 'WebRootPath' on the disk of this machine: it is lost with the machine or container, and another replica does not have it",
+            "'File.WriteAllText' writes to the local disk under 'WebRootPath'. The files are lost with the machine, and other replicas do not see them. Use blob storage or a shared volume.",
             Assert
                 .Single(
                     await Test.RunAsync(Program("File.WriteAllText(Path.Combine(environment.WebRootPath, file.FileName), \"\");"))

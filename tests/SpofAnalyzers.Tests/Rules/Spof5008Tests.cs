@@ -43,10 +43,10 @@ public sealed class Spof5008Tests
     public async Task The_note_tells_what_is_needed_from_what_is_spared() =>
         Assert.Equal(
             [
-                "GET /offers needs 'Offers'",
-                "POST /orders needs 'ConnectionStrings:Orders'; goes on without 'Offers'",
-                "PUT /stock needs 'ConnectionStrings:Orders'",
+                "GET /offers requires 'Offers'",
+                "POST /orders requires 'ConnectionStrings:Orders'. It has a soft dependency on 'Offers'",
+                "PUT /stock requires 'ConnectionStrings:Orders'",
             ],
-            (await Test.RunAsync(Shop)).Select(d => d.GetMessage(CultureInfo.InvariantCulture).Split("; what it needs")[0])
+            (await Test.RunAsync(Shop)).Select(d => d.GetMessage(CultureInfo.InvariantCulture).Split(". Run 'spof routes'")[0])
         );
 }

@@ -54,7 +54,6 @@ public sealed class StateFactsTests
         Assert.Equal("Dictionary<Guid, Order>", fact.Description);
         Assert.Equal("Order", fact.Element);
         Assert.Equal(StateShape.Map, fact.Shape);
-        Assert.Equal(("Place", "Close"), (fact.InsertedIn, fact.RemovedIn));
         Assert.Equal(6, fact.Insertion!.GetLineSpan().StartLinePosition.Line);
         Assert.Equal(8, fact.Removal!.GetLineSpan().StartLinePosition.Line);
     }

@@ -50,12 +50,12 @@ public sealed class JsonReaderTests
     [InlineData("{ \"a\" 1 }", "':' is expected", 1, 7)]
     [InlineData("{\n \"a\": 1 \"b\": 2 }", "',' or '}' is expected", 2, 9)]
     [InlineData("[1, 2", "',' or ']' is expected", 1, 6)]
-    [InlineData("[\"a", "string does not end", 1, 4)]
-    [InlineData("[\"a\nb\"]", "does not end on its line", 1, 4)]
+    [InlineData("[\"a", "string is not closed", 1, 4)]
+    [InlineData("[\"a\nb\"]", "is not closed on its line", 1, 4)]
     [InlineData("[nope]", "value is expected", 1, 2)]
     [InlineData("{} x", "after the end", 1, 4)]
     [InlineData("[\"\\q\"]", "escape", 1, 3)]
-    [InlineData("[1] /* x", "comment does not end", 1, 5)]
+    [InlineData("[1] /* x", "comment is not closed", 1, 5)]
     public void Broken_text_gives_an_error_with_its_place(string text, string reason, int line, int column)
     {
         var result = JsonReader.Parse(text);

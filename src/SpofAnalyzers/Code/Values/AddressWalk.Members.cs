@@ -64,7 +64,7 @@ internal sealed partial class AddressWalk
         {
             return Section(indexed) is { } section && FullText(property.Arguments[0].Value) is { } key
                 ? Configured(ConfigurationReads.Join(section, key), property)
-                : Unknown("the configuration key is computed", property);
+                : Unknown("the configuration key is computed at run time", property);
         }
 
         switch (property.Property.Name)
@@ -72,7 +72,7 @@ internal sealed partial class AddressWalk
             case "Value" when property.Instance is { } instance && ConfigurationReads.IsConfiguration(instance.Type):
                 return Section(instance) is { Length: > 0 } own
                     ? Configured(own, property)
-                    : Unknown("the configuration key is computed", property);
+                    : Unknown("the configuration key is computed at run time", property);
             case "AbsoluteUri" or "OriginalString" when property.Instance is { Type.Name: "Uri" } uri:
                 return Value(uri);
             case "Uri" when property.Instance is { Type.Name: "UriBuilder" } builder:
@@ -104,7 +104,7 @@ internal sealed partial class AddressWalk
             return Value(passed);
         }
 
-        return Unknown("the property '" + property.Property.Name + "' gets its value elsewhere", property);
+        return Unknown("the property '" + property.Property.Name + "' is set elsewhere", property);
     }
 
     /// <summary>The parameter of a record that declares the property; null for all others.</summary>
@@ -125,15 +125,15 @@ internal sealed partial class AddressWalk
             case "GetConnectionString" when Receiver(call) is { } receiver && ConfigurationReads.IsConfiguration(receiver.Type):
                 return Section(receiver) is { } section && KeyArgument(call) is { } name
                     ? Configured(ConfigurationReads.Join(section, ConfigurationKey.ConnectionStrings + name), call)
-                    : Unknown("the name of the connection string is computed", call);
+                    : Unknown("the connection string name is computed at run time", call);
             case "GetValue" when Receiver(call) is { } receiver && ConfigurationReads.IsConfiguration(receiver.Type):
                 return Section(receiver) is { } parent && KeyArgument(call) is { } key
                     ? Defaulted(Configured(ConfigurationReads.Join(parent, key), call), call)
-                    : Unknown("the configuration key is computed", call);
+                    : Unknown("the configuration key is computed at run time", call);
             case "Get" when Receiver(call) is { } receiver && ConfigurationReads.IsConfiguration(receiver.Type):
                 return Section(receiver) is { Length: > 0 } own
                     ? Configured(own, call)
-                    : Unknown("the configuration key is computed", call);
+                    : Unknown("the configuration key is computed at run time", call);
             case "GetEnvironmentVariable" when method.ContainingType.Name == "Environment":
                 return call.Arguments.Length > 0 && FullText(call.Arguments[0].Value) is { } variable
                     ? new AddressFact
@@ -142,7 +142,7 @@ internal sealed partial class AddressWalk
                         Key = variable,
                         Location = call.Syntax.GetLocation(),
                     }
-                    : Unknown("the name of the environment variable is computed", call);
+                    : Unknown("the environment variable name is computed at run time", call);
             case "Select"
                 when call.Arguments is [var items, var selector]
                     && ObjectSettings.Lambda(selector.Value)

@@ -22,7 +22,10 @@ internal sealed partial class AddressWalk
             if (OptionsClass(instance) is { } type)
             {
                 return (hops == 0 ? SetByCallback(property) : null)
-                    ?? Unknown("the options class '" + type.Name + "' is not bound to one section in this project", property);
+                    ?? Unknown(
+                        "the options class '" + type.Name + "' is not bound to a single configuration section in this project",
+                        property
+                    );
             }
 
             // A property may hold an options object of its own, such as the settings of a Startup class; the outermost one counts.

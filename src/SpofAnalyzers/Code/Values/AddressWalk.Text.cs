@@ -92,7 +92,7 @@ internal sealed partial class AddressWalk
 
         return fact.Source is AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable ? fact with { Text = null }
             : fact is { Source: AddressSource.Literal, Text: { } text } ? Literal(head + text, whole) with { IsPartial = true }
-            : head.Length > 0 ? Unknown("only the start of the text is constant", whole)
+            : head.Length > 0 ? Unknown("only the start of the string is constant", whole)
             : fact;
     }
 
@@ -140,7 +140,7 @@ internal sealed partial class AddressWalk
     {
         if (call.Arguments.Length == 0)
         {
-            return Unknown("the value is computed", call);
+            return Unknown("the value is computed at run time", call);
         }
 
         var first = call.Arguments[0].Value;

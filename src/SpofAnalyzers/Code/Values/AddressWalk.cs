@@ -34,7 +34,7 @@ internal sealed partial class AddressWalk
 
         if (!Enter())
         {
-            return Unknown("the value passes through too many places", operation);
+            return Unknown("the value passes through too many assignments to trace", operation);
         }
 
         var fact = Kind(operation.Unwrapped());
@@ -93,7 +93,7 @@ internal sealed partial class AddressWalk
             IPropertyReferenceOperation property => Property(property),
             IParameterReferenceOperation parameter => Parameter(parameter),
             IInvocationOperation invocation => Invocation(invocation),
-            _ => Listed(operation) ?? Unknown("the value is computed", operation),
+            _ => Listed(operation) ?? Unknown("the value is computed at run time", operation),
         };
 
     private AddressFact WithDefault(AddressFact fact, IOperation fallback)
@@ -162,7 +162,7 @@ internal sealed partial class AddressWalk
     }
 
     private AddressFact OfConditionalAccess(IConditionalAccessInstanceOperation instance) =>
-        instance.Accessed() is { } accessed ? Value(accessed) : Unknown("the value is computed", instance);
+        instance.Accessed() is { } accessed ? Value(accessed) : Unknown("the value is computed at run time", instance);
 
     private AddressFact Creation(IObjectCreationOperation creation)
     {
@@ -192,10 +192,10 @@ internal sealed partial class AddressWalk
                 return Value(creation.Arguments[0].Value) with { IsThroughBuilder = true };
             }
 
-            return ServerOf(creation) ?? Unknown("the connection string builder is not told a server here", creation);
+            return ServerOf(creation) ?? Unknown("no server is set on the connection string builder here", creation);
         }
 
-        return Listed(creation) ?? Unknown("the value is computed", creation);
+        return Listed(creation) ?? Unknown("the value is computed at run time", creation);
     }
 
     /// <summary>Hosts that stand for each other: <c>new[] { a, b }</c>, <c>new List&lt;string&gt; { a, b }</c>, <c>[a, .. others]</c>; null for anything else.</summary>
@@ -215,7 +215,7 @@ internal sealed partial class AddressWalk
     {
         if (LocalWrites.Single(local) is not { } written)
         {
-            return Unknown("the local '" + local.Local.Name + "' gets its value in several places", local);
+            return Unknown("the local variable '" + local.Local.Name + "' is assigned in several places", local);
         }
 
         Passed(local);
@@ -239,7 +239,7 @@ internal sealed partial class AddressWalk
     {
         if (Written(field.Field) is not { } written)
         {
-            return Unknown("the field '" + field.Field.Name + "' gets its value elsewhere", field);
+            return Unknown("the field '" + field.Field.Name + "' is set elsewhere", field);
         }
 
         Passed(field.Field);
@@ -250,7 +250,7 @@ internal sealed partial class AddressWalk
     {
         if (Argument(parameter.Parameter) is not { } passed)
         {
-            return Unknown("the parameter '" + parameter.Parameter.Name + "' is given by the caller", parameter);
+            return Unknown("the parameter '" + parameter.Parameter.Name + "' is supplied by the caller", parameter);
         }
 
         Passed(parameter.Parameter);

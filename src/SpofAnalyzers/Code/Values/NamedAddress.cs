@@ -13,7 +13,7 @@ internal static class NamedAddress
     {
         var fact = match.Operation(value) is { } operation
             ? AddressResolver.Resolve(operation, context, cancellationToken)
-            : AddressFact.Unknown("the value is computed", value.GetLocation());
+            : AddressFact.Unknown("the value is computed at run time", value.GetLocation());
         return fact.Source == AddressSource.Unknown && KeyOf(Written(value), match, context, cancellationToken) is { } key
             ? new()
             {

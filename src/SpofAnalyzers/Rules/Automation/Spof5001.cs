@@ -9,7 +9,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof5001() : OperationRule(Rule)
 {
     private const string Fix =
-        "Call 'AddHealthChecks' on the services and map '/health' with 'MapHealthChecks'; point the probes at it.";
+        "Add a health check endpoint. Call 'AddHealthChecks' and 'MapHealthChecks(\"/health\")', and point the probes at that path.";
 
     private static readonly string[] Mappings =
     [
@@ -41,8 +41,8 @@ internal sealed class Spof5001() : OperationRule(Rule)
         "SPOF5001",
         DiagnosticSeverity.Info,
         "Web service has no health check endpoint",
-        "The service answers requests ('{0}') but no probe: nothing can tell that an instance is broken, so it gets traffic until someone notices",
-        "A web service without a health endpoint cannot be restarted or taken out of rotation by what looks after it."
+        "The service has no health check endpoint. A broken instance keeps receiving traffic. Add AddHealthChecks and MapHealthChecks.",
+        "Without a health check endpoint, an orchestrator or load balancer cannot restart a broken instance or take it out of rotation."
     );
 
     public override IReadOnlyList<string> Calls => ["Run", "RunAsync", "UseEndpoints"];
@@ -57,7 +57,7 @@ internal sealed class Spof5001() : OperationRule(Rule)
         && !HealthMappings.All(context, cancellationToken).Any()
         && !OtherHealthEndpoints.Exist(context, cancellationToken)
         && !OutsideSetup.Exists(context, cancellationToken)
-            ? Finding(call.NameLocation(), Fix, endpoint.TargetMethod.Name) with
+            ? Finding(call.NameLocation(), Fix) with
             {
                 AdditionalLocations = ImmutableArray.Create(endpoint.NameLocation()),
             }

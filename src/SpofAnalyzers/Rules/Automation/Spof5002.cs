@@ -12,14 +12,14 @@ internal sealed class Spof5002() : OperationRule(Rule)
     private const string DefaultEndpoints = "MapDefaultEndpoints";
 
     private const string Fix =
-        "Map the health endpoints in every environment, and keep strangers out by a management port or by the ingress.";
+        "Map the health check endpoints in every environment. Restrict access to them with a management port or the ingress.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF5002",
         DiagnosticSeverity.Warning,
         "Health check endpoints are mapped only in Development",
-        "{0} in Development only: in production no probe gets an answer, so an instance that hangs is neither restarted nor taken out of the load balancer",
-        "Every health endpoint of the code is mapped under a check for the development environment, so that none exists where instances fail for real."
+        "{0} only in Development. In production, probes cannot detect an instance that hangs. Map health checks in every environment.",
+        "All health check endpoints are mapped only in the Development environment, so production has none."
     );
 
     public override IReadOnlyList<string> Calls { get; } = [.. HealthMappings.Names, DefaultEndpoints];
@@ -57,7 +57,7 @@ internal sealed class Spof5002() : OperationRule(Rule)
             return null;
         }
 
-        var subject = HealthMappings.Path(mapping) is { } path ? $"'{path}' is mapped" : "The health endpoint is mapped";
+        var subject = HealthMappings.Path(mapping) is { } path ? $"'{path}' is mapped" : "The health check endpoint is mapped";
         var finding = Finding(mapping.NameLocation(), Fix, subject);
         return choice is IfStatementSyntax branch
             ? finding with
@@ -84,11 +84,7 @@ internal sealed class Spof5002() : OperationRule(Rule)
             && !MapsInProduction(method, cancellationToken)
             && !HealthMappings.All(context, cancellationToken).Any()
             && !OtherHealthEndpoints.Exist(context, cancellationToken)
-            ? Finding(
-                call.NameLocation(),
-                Fix,
-                "'MapDefaultEndpoints' of the service-defaults template maps health endpoints"
-            ) with
+            ? Finding(call.NameLocation(), Fix, "'MapDefaultEndpoints' (ServiceDefaults template) maps health checks") with
             {
                 Severity = DiagnosticSeverity.Info,
             }

@@ -9,14 +9,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof5003() : OperationRule(Rule)
 {
     private const string Fix =
-        "Give the liveness endpoint a 'Predicate' that leaves out checks of other systems; ask those in the readiness endpoint.";
+        "Exclude dependency checks from the liveness endpoint. Use a 'Predicate' for that, and run those checks in the readiness endpoint.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF5003",
         DiagnosticSeverity.Info,
         "Liveness check depends on a remote dependency",
-        "'{0}' answers for liveness and runs every check, '{1}' too: when that dependency is down, every instance is restarted and one outage becomes a full one",
-        "A liveness endpoint that runs the checks of other systems restarts every instance when one of those systems is down."
+        "Liveness endpoint '{0}' runs all checks, including '{1}'. If that dependency is down, every instance is restarted. Exclude dependency checks with a Predicate.",
+        "A liveness endpoint that checks remote dependencies causes every instance to restart when one of them is down."
     );
 
     public override IReadOnlyList<string> Calls => HealthMappings.Names;

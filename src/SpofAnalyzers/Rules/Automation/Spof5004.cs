@@ -8,14 +8,15 @@ internal sealed class Spof5004() : OperationRule(Rule)
 {
     private const string Setting = "BackgroundServiceExceptionBehavior";
 
-    private const string Fix = "Leave 'StopHost' as it is and handle expected failures inside the loop, with a delay and a log.";
+    private const string Fix =
+        "Keep the default 'StopHost'. Handle expected failures inside the loop: log them and retry after a delay.";
 
     internal static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF5004",
         DiagnosticSeverity.Info,
         "Background service failure is ignored",
-        "{0}, so a background service that fails is gone for good while the process looks healthy: nothing restarts it and its work is not done",
-        "A background service whose failure is ignored ends without a trace, and the process that lost it is never restarted."
+        "{0}. A failed service is never restarted, and the process still looks healthy. Handle failures inside the loop, or let them stop the host.",
+        "If the failure of a background service is ignored, its work stops silently and the process is never restarted."
     );
 
     public override IReadOnlyList<string> Assignments => [Setting];
@@ -27,6 +28,6 @@ internal sealed class Spof5004() : OperationRule(Rule)
         && context.Is(target.Property.ContainingType, "Microsoft.Extensions.Hosting.HostOptions")
         && value.Core() is IFieldReferenceOperation { Field.Name: "Ignore" }
         && !DevelopmentOnly.Covers(operation)
-            ? Finding(value.Syntax.GetLocation(), Fix, "The host ignores exceptions of background services")
+            ? Finding(value.Syntax.GetLocation(), Fix, "The host ignores background service exceptions")
             : null;
 }

@@ -6,14 +6,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof5004Worker() : TypeRule(Spof5004.Rule)
 {
     private const string Fix =
-        "Catch inside the loop, log and wait before the next round; let through what the loop cannot handle, so that the host stops.";
+        "Catch expected failures inside the loop. Log them and wait before the next iteration. Let other exceptions stop the host.";
 
     public override IReadOnlyList<string> Bases => ["BackgroundService"];
 
     public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken) =>
         BackgroundLoop.Body(type, context, cancellationToken) is { } body
         && Swallowing(body) is { Syntax: CatchClauseSyntax clause }
-            ? Finding(clause.CatchKeyword.GetLocation(), Fix, $"'{type.Name}' swallows what ends its loop")
+            ? Finding(clause.CatchKeyword.GetLocation(), Fix, $"'{type.Name}' swallows exceptions that end its loop")
             : null;
 
     /// <summary>The handler that ends the method without a trace.</summary>

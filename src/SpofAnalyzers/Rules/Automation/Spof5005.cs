@@ -7,17 +7,17 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof5005() : OperationRule(Rule)
 {
     private const string FixTimeout =
-        "Leave the default of 30 seconds, or give at least as long as the longest request or job takes.";
+        "Keep the default shutdown timeout of 30 seconds. If you change it, allow at least the duration of the longest request or job.";
 
     private const string FixExit =
-        "Call 'StopApplication' of IHostApplicationLifetime: the host then stops after work in flight is finished.";
+        "Call 'IHostApplicationLifetime.StopApplication' instead. The host then stops after in-flight work has finished.";
 
     internal static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF5005",
         DiagnosticSeverity.Info,
         "Shutdown does not wait for in-flight work",
-        "{0}, so work that is in flight is cut off instead of finished",
-        "A process that stops at once loses the requests and jobs that it has begun, at every deployment, scale-in and drained node."
+        "{0}. In-flight work is aborted at shutdown. {1}.",
+        "A process that stops immediately loses its in-flight requests and jobs on every deployment, scale-in and node drain."
     );
 
     public override IReadOnlyList<string> Assignments => ["ShutdownTimeout"];
@@ -40,14 +40,20 @@ internal sealed class Spof5005() : OperationRule(Rule)
                 when EndsProcess(call, context) && ServedCode.Contains(call, context) && !DevelopmentOnly.Covers(call) => Finding(
                 call.Syntax.GetLocation(),
                 FixExit,
-                $"'{call.TargetMethod.ContainingType.Name}.{call.TargetMethod.Name}' ends the process at once"
+                $"'{call.TargetMethod.ContainingType.Name}.{call.TargetMethod.Name}' ends the process immediately",
+                "Call IHostApplicationLifetime.StopApplication instead"
             ),
             _ => null,
         };
 
     private RuleFinding? OfTimeout(IOperation time) =>
         IsShort(time) && !DevelopmentOnly.Covers(time)
-            ? Finding(time.Syntax.GetLocation(), FixTimeout, "The host waits less than a second when it stops")
+            ? Finding(
+                time.Syntax.GetLocation(),
+                FixTimeout,
+                "The shutdown timeout is less than one second",
+                "Keep the default of 30 seconds"
+            )
             : null;
 
     private static bool IsShort(IOperation time) =>

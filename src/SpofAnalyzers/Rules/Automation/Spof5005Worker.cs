@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF5005, the other shape: a worker that never looks at its token writes until the process is killed under it.</summary>
 internal sealed class Spof5005Worker() : TypeRule(Spof5005.Rule)
 {
-    private const string Fix = "End the loop when the token is cancelled, and pass the token on to what the loop waits for.";
+    private const string Fix = "Exit the loop when the token is canceled. Pass the token to every call that the loop awaits.";
 
     /// <summary>First words of methods that change something outside of the process.</summary>
     private static readonly string[] Writing =
@@ -37,7 +37,12 @@ internal sealed class Spof5005Worker() : TypeRule(Spof5005.Rule)
         && !IsUsed(method.Parameters[0], body)
         && body.Descendants().OfType<ILoopOperation>().Any(l => NeverEnds(l) && Writes(l))
         && !StopsOtherwise(type)
-            ? Finding(at, Fix, $"The loop of '{type.Name}' never looks at '{method.Parameters[0].Name}'")
+            ? Finding(
+                at,
+                Fix,
+                $"The loop in '{type.Name}' ignores '{method.Parameters[0].Name}'",
+                "Exit the loop when the token is canceled"
+            )
             : null;
 
     private static bool IsUsed(IParameterSymbol token, IOperation body) =>

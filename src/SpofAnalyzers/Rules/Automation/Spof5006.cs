@@ -7,7 +7,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof5006() : OperationRule(Rule)
 {
     private const string Fix =
-        "Migrate once per deployment: a job, an init container or a migration bundle that runs before the new version starts.";
+        "Migrate once per deployment. Use a job, an init container or a migration bundle that runs before the new version starts.";
 
     private static readonly string[] Questions =
     [
@@ -38,8 +38,8 @@ internal sealed class Spof5006() : OperationRule(Rule)
         "SPOF5006",
         DiagnosticSeverity.Info,
         "Every replica migrates the database at startup",
-        "'{0}' runs when the service starts: every replica changes the schema, and none starts while the database is away or the migration fails",
-        "A schema that each replica migrates at its start makes the start of all of them depend on the database and on the migration.",
+        "'{0}' runs at startup in every replica. No replica starts if the database is unavailable or the migration fails. Migrate once per deployment, in a job or init container.",
+        "If every replica migrates the schema at startup, none can start unless the database is available and the migration succeeds.",
         isEnabledByDefault: false
     );
 

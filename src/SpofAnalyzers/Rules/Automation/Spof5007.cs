@@ -7,9 +7,9 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof5007() : OperationRule(Rule)
 {
     private const string FixStore =
-        "Publish it as a managed resource ('AddAzure…', 'AddConnectionString' in publish mode for a cluster of yours), or say that it is for development ('ExcludeFromManifest').";
+        "Publish it as a managed resource. Use an 'AddAzure*' method, or 'AddConnectionString' in publish mode for your own cluster. If it is only for development, call 'ExcludeFromManifest'.";
 
-    private const string FixProject = "Add 'WithReplicas(2)', or set the scale where it is published ('PublishAs…').";
+    private const string FixProject = "Add 'WithReplicas(2)', or set the replica count in the 'PublishAs*' call.";
 
     private static readonly string[] Stores =
     [
@@ -34,8 +34,8 @@ internal sealed class Spof5007() : OperationRule(Rule)
         "SPOF5007",
         DiagnosticSeverity.Info,
         "AppHost resource deploys as a single container",
-        "'{0}' deploys as a single {1}: when it is lost, {2}, and nothing takes over",
-        "A resource of an Aspire AppHost that is deployed as one container or one instance, although others depend on it."
+        "'{0}' is deployed as a single {1}. If it fails, {2}. {3}.",
+        "An Aspire AppHost resource that others depend on is deployed as a single container or replica."
     );
 
     public override IReadOnlyList<string> Calls { get; } = [.. Stores, "AddProject"];
@@ -67,12 +67,26 @@ internal sealed class Spof5007() : OperationRule(Rule)
 
         return method.Name != "AddProject"
             ? uses.IsReferenced
-                ? Finding(call.NameLocation(), FixStore, name, "container", "every project that refers to it loses it")
+                ? Finding(
+                        call.NameLocation(),
+                        FixStore,
+                        name,
+                        "container",
+                        "it is unavailable to every project that references it",
+                        "Publish it as a managed resource"
+                    )
                     .With("dependencyKind", "store")
                     .With("host", name)
                 : null
             : uses.Call("WithExternalHttpEndpoints") is not null && IsOneInstance(uses.Call("WithReplicas"))
-                ? Finding(call.NameLocation(), FixProject, name, "instance", "its public endpoints do not answer")
+                ? Finding(
+                    call.NameLocation(),
+                    FixProject,
+                    name,
+                    "replica",
+                    "its public endpoints are down",
+                    "Add WithReplicas(2)"
+                )
                 : null;
     }
 

@@ -12,8 +12,8 @@ internal sealed class Spof5008() : FactRule(Rule)
         "SPOF5008",
         DiagnosticSeverity.Info,
         "Dependencies of a route",
-        "{0} {1}; what it needs through other projects, 'spof routes' tells",
-        "A route is no more available than all that it needs.",
+        "{0} {1}. Run 'spof routes' for the full list, including other projects.",
+        "A route is available only when all of its hard dependencies are available.",
         isEnabledByDefault: false
     );
 
@@ -40,13 +40,14 @@ internal sealed class Spof5008() : FactRule(Rule)
     private IEnumerable<RuleFinding> NotesAt(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
         from fact in context.GetOrCreate(c => EntriesByPlace(c, cancellationToken))[node]
         let needs = fact
-            .Needs.GroupBy(WordsOf, n => $"'{n.Dependency}'")
-            .Select(g => g.Key + " " + string.Join(", ", g.Distinct()))
+            .Needs.OrderByDescending(n => n.Need)
+            .GroupBy(WordsOf, n => $"'{n.Dependency}'")
+            .Select(g => g.Key + " " + MessageText.ListNames(g.Distinct()))
         select Finding(
             NameOf(node),
-            "Give the route an answer that does without it, or make what it needs redundant.",
+            "Add a fallback to the route, or make its dependencies redundant.",
             fact.Entry.Name,
-            string.Join("; ", needs)
+            string.Join(". It ", needs)
         );
 
     private static ILookup<SyntaxNode, EntryFact> EntriesByPlace(FactContext context, CancellationToken cancellationToken)
@@ -75,11 +76,11 @@ internal sealed class Spof5008() : FactRule(Rule)
     private static string WordsOf(EntryNeedFact need) =>
         need switch
         {
-            { Need: Need.Hard, When: null } => "needs",
-            { Need: Need.Hard, When: { } choice } => $"needs, as '{choice.Key}' decides,",
-            { Need: Need.Soft } => "goes on without",
-            { Need: Need.Start } => "needs only the first time",
-            _ => "perhaps needs",
+            { Need: Need.Hard, When: null } => "requires",
+            { Need: Need.Hard, When: { } choice } => $"requires (depending on '{choice.Key}')",
+            { Need: Need.Soft } => "has a soft dependency on",
+            { Need: Need.Start } => "initially needs",
+            _ => "may need",
         };
 
     private static Location NameOf(SyntaxNode node) =>

@@ -5,14 +5,14 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF5009: what a background service throws stops its host. A dependency of one loop then becomes one of every request that the process answers.</summary>
 internal sealed class Spof5009() : TypeRule(Rule)
 {
-    private const string Fix = "Catch the failure inside the loop, log it, and wait before the next round.";
+    private const string Fix = "Catch the exception inside the loop. Log it and wait before the next iteration.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF5009",
         DiagnosticSeverity.Info,
         "Failed remote call in a background service stops the host",
-        "Nothing in the loop of '{0}' catches a failure of '{1}': while that server is away, the whole process stops, in every instance",
-        "Since .NET 6 an exception that leaves a background service stops the host."
+        "The loop in '{0}' does not catch failures of '{1}'. An outage of that server stops the host in every replica. Catch the exception inside the loop and retry.",
+        "Since .NET 6, an unhandled exception in a background service stops the host."
     );
 
     private static readonly string[] WebHosts = ["WebApplication", "IApplicationBuilder", "WebHost"];

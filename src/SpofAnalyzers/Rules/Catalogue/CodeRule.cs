@@ -23,7 +23,7 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
     /// <param name="id">Such as <c>SPOF2001</c>; its page is the help.</param>
     /// <param name="severity">For the usual case; a finding may be weaker or stronger.</param>
     /// <param name="title">What is wrong, without the place.</param>
-    /// <param name="message">What is wrong, why it stops the service and how to mend it, with places for arguments.</param>
+    /// <param name="message">A format with sentences for the problem, the consequence and the action; see <see cref="MessageText"/>.</param>
     /// <param name="description">Why it matters, in one sentence.</param>
     /// <param name="isEnabledByDefault">False for what a team switches on.</param>
     protected static DiagnosticDescriptor Describe(

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace SpofAnalyzers.Rules;
 
 /// <summary>What a rule says about a fact; the analyzer turns it into a diagnostic, the tool into a finding.</summary>
@@ -28,7 +30,7 @@ internal sealed record RuleFinding(
     public (string Consequence, string? Path)? Replicated { get; init; }
 
     /// <summary>The finding with what goes wrong already where several instances run; the tool then warns.</summary>
-    /// <param name="consequence">Ends the sentence "… runs 3 instances:".</param>
+    /// <param name="consequence">Ends the sentence "… runs 3 replicas:".</param>
     /// <param name="path">Where a volume that all instances share ends that; empty where the code does not show it, null where none does.</param>
     public RuleFinding WithSeveralInstances(string consequence, string? path = null) =>
         this with
@@ -63,14 +65,31 @@ internal sealed record RuleFinding(
             };
     }
 
+    /// <summary>
+    /// Formats the message within <see cref="MessageText.MaxLength"/> characters. Returns an empty string for an open finding about
+    /// a connection, whose arguments are known only from the deployment.
+    /// </summary>
+    public string FormatMessage() =>
+        this is { IsOpen: true, Connection: not null }
+            ? ""
+            : MessageText.Format(Rule.MessageFormat.ToString(CultureInfo.InvariantCulture), Arguments);
+
     public Diagnostic ToDiagnostic(Compilation compilation) =>
         Diagnostic.Create(
-            Rule,
-            Location,
+            Rule.Id,
+            Rule.Category,
+            FormatMessage(),
             Severity,
+            Rule.DefaultSeverity,
+            Rule.IsEnabledByDefault,
+            warningLevel: Severity == DiagnosticSeverity.Error ? 0 : 1,
+            Rule.Title,
+            Rule.Description,
+            Rule.HelpLinkUri,
+            Location,
             AdditionalLocations.Where(l => IsIn(compilation, l)),
-            Properties,
-            Arguments.ToArray<object>()
+            Rule.CustomTags,
+            Properties
         );
 
     private static bool IsIn(Compilation compilation, Location location) =>

@@ -11,14 +11,14 @@ internal sealed class Spof1001() : FactRule(Rule)
 {
     public const string Id = "SPOF1001";
 
-    private const string Fix = "Read the address from configuration, so that it can point elsewhere without a new build.";
+    private const string Fix = "Read the address from configuration. You can then change it without a new build.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         Id,
         DiagnosticSeverity.Warning,
         "Remote endpoint is hard-coded",
-        "{0} depends on '{1}' by an address written into the code: if that host is lost or moves, nothing can take over without a new build; read the address from configuration",
-        "An address that configuration does not know cannot be pointed to another instance, region or provider while the system is down."
+        "{0} uses the hard-coded host '{1}'. If it fails or moves, switching hosts requires a new build. Read the address from configuration.",
+        "A hard-coded address cannot be switched to another instance, region or provider during an outage."
     );
 
     public override IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context) =>

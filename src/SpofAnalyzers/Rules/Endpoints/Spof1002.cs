@@ -14,12 +14,11 @@ internal sealed class Spof1002() : OperationRule(Rule)
         Id,
         DiagnosticSeverity.Warning,
         "Remote endpoint is a fixed IP address",
-        "{0} depends on the fixed address '{1}': if the machine behind it is lost or moves, no name can be pointed at another one; use a DNS name{2}",
-        "An IP address means one machine: a name can be moved to a standby or to a load balancer, an address that clients know cannot."
+        "{0} uses the fixed IP address '{1}'. If that machine fails or moves, DNS cannot redirect the traffic. Use a DNS name{2}.",
+        "An IP address identifies one machine. A DNS name can be moved to a standby or a load balancer."
     );
 
-    private const string Fix =
-        "Give the host a DNS name and read it from configuration, so that it can be pointed elsewhere without a new build.";
+    private const string Fix = "Use a DNS name and read it from configuration. You can then switch hosts without a new build.";
 
     public override IReadOnlyList<string> Calls => [.. ClientApis.MethodNames];
 
@@ -39,7 +38,7 @@ internal sealed class Spof1002() : OperationRule(Rule)
             return null;
         }
 
-        return Finding(sink.Address.Location, Fix, sink.Owner, host, ", and read it from configuration")
+        return Finding(sink.Address.Location, Fix, sink.Owner, host, " from configuration")
             .AlsoAt(sink.Location)
             .With("dependencyKind", sink.Server.Key)
             .With("host", host);

@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof1002Settings() : SettingsRule(Spof1002.Rule)
 {
-    private const string Fix = "Give the host a DNS name, so that it can be pointed elsewhere without telling its clients.";
+    private const string Fix = "Use a DNS name. You can then switch hosts without reconfiguring the clients.";
 
     public override IEnumerable<RuleFinding> JudgeSettings(string path, FactContext context)
     {

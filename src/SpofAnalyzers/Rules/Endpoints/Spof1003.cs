@@ -10,14 +10,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof1003() : SettingsRule(Rule)
 {
     private const string Fix =
-        "Point the key at a name that stands for the service (a load balancer, a listener, a service name), or list the other machines too.";
+        "Use a name that fails over (a load balancer, a listener or a service name), or list the other machines too.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF1003",
         DiagnosticSeverity.Info,
         "Deployment configuration points to a single machine",
-        "'{0}' points at the one machine '{1}': if it is lost, the service has no other address to go to; use a name that stands for the whole service, or list several hosts",
-        "An address of one machine in the configuration of a deployment keeps a service on it, even where a second one runs."
+        "'{0}' points to the single machine '{1}'. If it fails, the service has no other address. Use a load-balanced name or list several hosts.",
+        "A machine address in the deployment configuration ties the service to that machine, even if a second one is running."
     );
 
     public override IEnumerable<RuleFinding> JudgeSettings(string path, FactContext context)

@@ -11,7 +11,7 @@ internal sealed class Spof1004() : OperationRule(Rule)
     public const string Id = "SPOF1004";
 
     private const string Fix =
-        "Read the region from configuration or leave it to the environment of the process, so that the same build runs in another region.";
+        "Read the region from configuration or the environment. The same build can then run in another region.";
 
     private const string AmazonClientConfig = "Amazon.Runtime.ClientConfig";
 
@@ -19,8 +19,8 @@ internal sealed class Spof1004() : OperationRule(Rule)
         Id,
         DiagnosticSeverity.Info,
         "Cloud region is hard-coded",
-        "'{0}' is bound to the region '{1}' by the code: if that region fails, the same build cannot run against another one; read the region from configuration or the environment",
-        "Moving to another region must not need a new build."
+        "'{0}' uses the hard-coded region '{1}'. If that region fails, switching requires a new build. Read the region from configuration or the environment.",
+        "Failing over to another region should not require a new build."
     );
 
     /// <summary>Clients of services that live in a region; those with one global endpoint (IAM, Route 53, CloudFront) need their fixed region.</summary>

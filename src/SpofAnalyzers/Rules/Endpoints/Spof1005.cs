@@ -8,14 +8,14 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof1005() : OperationRule(Rule)
 {
-    public const string Fix = "List the other members too, or give a name that stands for all of them.";
+    public const string Fix = "List the other cluster members, or use a load-balanced name.";
 
     public static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF1005",
         DiagnosticSeverity.Info,
         "Server list contains a single endpoint",
-        "'{0}' takes a list of servers and is given the one '{1}': if it is lost, the client knows no other; list the other members, or a name that stands for all of them",
-        "A client that fails over between the servers it knows cannot do so when it knows one."
+        "'{0}' accepts several servers but lists only '{1}'. If it fails, the client cannot fail over. List the other members or use a load-balanced name.",
+        "A client can fail over only between the servers in its list."
     );
 
     /// <summary>Properties and constructor parameters that take a list, as an array or as text.</summary>

@@ -9,11 +9,10 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof1006() : OperationRule(Rule)
 {
-    public const string OneDestination =
-        "Add a second destination, or point the one at a name behind which the platform balances.";
+    public const string OneDestination = "Add a second destination, or point the destination at a load-balanced name.";
 
     public const string NoHealthCheck =
-        "Enable passive health checks ('HealthCheck: { Passive: { Enabled: true } }'), active ones, or both.";
+        "Enable passive health checks ('HealthCheck: { Passive: { Enabled: true } }'), active health checks, or both.";
 
     public static readonly string[] Library = ["Yarp.ReverseProxy"];
 
@@ -21,8 +20,8 @@ internal sealed class Spof1006() : OperationRule(Rule)
         "SPOF1006",
         DiagnosticSeverity.Info,
         "Reverse proxy cluster has one destination or no health checks",
-        "Reverse-proxy cluster '{0}' {1}",
-        "A reverse proxy passes a loss on when it has nowhere else to send to, or does not notice which destination is gone."
+        "Reverse proxy cluster '{0}' {1}.",
+        "A reverse proxy can route around a failure only if it has another destination and detects which one has failed."
     );
 
     /// <summary>Methods that turn one destination into the machines behind its name.</summary>
@@ -88,15 +87,15 @@ internal sealed class Spof1006() : OperationRule(Rule)
 
         return hosts.Count == 1
             ? (
-                "has the one destination '"
+                "has the single destination '"
                     + hosts[0]
-                    + "': if it is lost, every route to the cluster fails; add a second destination, or a name behind which the platform balances",
+                    + "'. If it fails, all routes to the cluster are down. Add a second destination or use a load-balanced name",
                 OneDestination
             )
             : (
                 "has "
                     + hosts.Count.ToString(CultureInfo.InvariantCulture)
-                    + " destinations and no health check: one that is lost keeps getting its share of the requests; enable passive or active health checks",
+                    + " destinations and no health checks. A failed destination keeps receiving requests. Enable passive or active health checks",
                 NoHealthCheck
             );
     }

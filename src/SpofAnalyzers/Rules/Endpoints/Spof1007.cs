@@ -16,7 +16,7 @@ internal sealed class Spof1007() : OperationRule(Rule)
     private const string Registrations = "Microsoft.Extensions.DependencyInjection.GrpcClientServiceExtensions";
 
     private const string Fix =
-        "Use a 'dns:///' address with a ServiceConfig that balances round robin (credentials then have to be set), or service discovery.";
+        "Use a 'dns:///' address with a round-robin 'ServiceConfig' (this requires setting the channel credentials), or use service discovery.";
 
     private static readonly string[] PlainHandlers = ["System.Net.Http.SocketsHttpHandler", "System.Net.Http.HttpClientHandler"];
 
@@ -24,8 +24,8 @@ internal sealed class Spof1007() : OperationRule(Rule)
         "SPOF1007",
         DiagnosticSeverity.Info,
         "gRPC channel has no load balancing or failover",
-        "The gRPC channel to '{0}' sends every call over one connection to one instance: when that instance is lost or too busy, the channel does not go on with another; use a 'dns:///' address with a ServiceConfig, or service discovery",
-        "An http(s) address bypasses the resolvers and balancers of the gRPC client; one HTTP/2 connection then carries every call."
+        "The gRPC channel to '{0}' sends all calls to one instance. It cannot balance load or fail over. Use a 'dns:///' address with a ServiceConfig, or service discovery.",
+        "An http or https address bypasses the gRPC client's resolvers and load balancers, so one HTTP/2 connection carries every call."
     );
 
     public override IReadOnlyList<string> Assemblies => ["Grpc.Net.Client", "Grpc.Net.ClientFactory"];

@@ -8,14 +8,14 @@ internal sealed class Spof1008() : OperationRule(Rule)
     public const string Id = "SPOF1008";
 
     private const string Fix =
-        "Use the name of the directory domain, a relay or share with failover behind one name, or give a second host.";
+        "Use a name that fails over (the directory domain, a mail relay or a clustered share), or add a second host.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         Id,
         DiagnosticSeverity.Info,
         "Directory, mail or file server is a single host",
-        "{0} reaches the {1} '{2}' as a single host: if it is lost, nothing takes over; use a name that stands for several hosts, or try a second one",
-        "Directory, mail and file servers are often single machines that nobody counted.",
+        "{0} uses the single {1} '{2}'. If it fails, there is no failover. Use a name that resolves to several hosts, or add a second host.",
+        "Directory, mail and file servers are often single machines that are overlooked in availability planning.",
         isEnabledByDefault: false
     );
 

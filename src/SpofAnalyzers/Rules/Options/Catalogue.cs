@@ -126,7 +126,7 @@ internal sealed class Catalogue
     {
         if (value.Kind != JsonKind.Object)
         {
-            _problems.Add(new JsonError(what + " is no object", value.At));
+            _problems.Add(new JsonError(what + " must be an object", value.At));
         }
 
         return value.Members;
@@ -136,7 +136,7 @@ internal sealed class Catalogue
     {
         if (member.Value.Kind != JsonKind.Array)
         {
-            _problems.Add(new JsonError("'" + member.Name + "' is no list", member.Value.At));
+            _problems.Add(new JsonError("'" + member.Name + "' must be an array", member.Value.At));
         }
 
         names.AddRange(member.Value.Items.Select(i => Text(i, "an item of '" + member.Name + "'")).OfType<string>());
@@ -149,9 +149,10 @@ internal sealed class Catalogue
             return value.Text.Trim();
         }
 
-        _problems.Add(new JsonError(what + " is no text", value.At));
+        _problems.Add(new JsonError(what + " must be a non-empty string", value.At));
         return null;
     }
 
-    private void Unknown(JsonMember member) => _problems.Add(new JsonError("'" + member.Name + "' is not known", member.At));
+    private void Unknown(JsonMember member) =>
+        _problems.Add(new JsonError("'" + member.Name + "' is not a known property", member.At));
 }

@@ -42,15 +42,15 @@ internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRu
     /// <summary>A finding whose message takes the client, the destination, the call, and what is not known.</summary>
     protected RuleFinding About(ClientFact client, CallSite call, string destination, string fix, FactContext context)
     {
-        var method =
-            call.Passes.Count > 0 ? $"{call.Method}, whose {call.Failure.Name} passes the catch around it," : call.Method;
+        var consequence =
+            call.Passes.Count > 0 ? $"The catch around {call.Method} misses {call.Failure.Name}" : "An outage fails the call";
         return Finding(
                 client.Location,
                 fix,
                 client.Name,
                 destination,
-                method,
-                IsOpen(client, context) ? ", unless the program gives one to all clients" : ""
+                consequence,
+                IsOpen(client, context) ? " in this project" : ""
             )
             .AlsoAt(client.Registration is { } registration ? [registration, call.Location] : [call.Location])
             .With("dependencyKind", client.IsGrpc ? "grpc" : "http")

@@ -20,7 +20,7 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
 
     /// <summary>What a call connects or sends to, as a person would say it; null for all others.</summary>
     public static string? Needed(IInvocationOperation call, FactContext context) =>
-        HttpMethods.IsCall(call, context) ? "the other service" : Needed(call.TargetMethod, context);
+        HttpMethods.IsCall(call, context) ? "the remote service" : Needed(call.TargetMethod, context);
 
     public static string? Needed(IMethodSymbol method, FactContext context) =>
         method.ContainingType.Name != "SqliteConnection"

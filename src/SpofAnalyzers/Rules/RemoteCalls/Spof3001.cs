@@ -9,14 +9,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof3001() : BareClientRule(Rule)
 {
     private const string Fix =
-        "Add a resilience handler with retries off for unsafe methods, and a fallback: a second provider, a queue that retries later, or a reduced answer.";
+        "Add a resilience handler and a fallback. Use 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) with retries disabled for unsafe methods. The fallback can be a second provider, a queue or a degraded response.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3001",
         DiagnosticSeverity.Warning,
         "Third-party API client has no resilience handler or fallback",
-        "Client '{0}' depends on {1} with neither retry, pipeline nor fallback{3}: while that is away, {2} fails and so does its caller; add a resilience handler and a fallback",
-        "A third party cannot be given a second instance by the owner of the code; what the code does while it is away decides whether the service stops."
+        "'{0}' calls {1} without retries or a fallback{3}. {2}. Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience) and a fallback.",
+        "You cannot add a replica to a third party. Without a resilience handler and a fallback, its outage becomes an outage of your service."
     );
 
     protected override RuleFinding? JudgeCall(
@@ -31,7 +31,8 @@ internal sealed class Spof3001() : BareClientRule(Rule)
             return null;
         }
 
-        var finding = About(client, call, destination.Description, Fix, context)
+        var name = destination.Host is { } host ? $"'{host}'" : destination.Description;
+        var finding = About(client, call, name, Fix, context)
             .With("host", destination.Host)
             .With("category", destination.Category)
             .With("readsOnly", client.Calls.All(c => !c.IsUnsafe) ? "true" : "false");

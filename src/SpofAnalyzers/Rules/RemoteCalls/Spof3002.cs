@@ -11,16 +11,16 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof3002() : OperationRule(Rule)
 {
     private const string CatchMore =
-        "Catch Polly's ExecutionRejectedException too: the base of what the timeout and the open circuit breaker throw.";
+        "Also catch Polly's 'ExecutionRejectedException'. It is the base class of the timeout and circuit breaker exceptions.";
     private const string Fix =
-        "Add a fallback: a second provider behind the same interface, a queue that charges later, the last answer that is known, or a reduced service.";
+        "Add a fallback (a second provider behind the same interface, a queue, a cached response or a degraded response).";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3002",
         DiagnosticSeverity.Info,
         "Critical third-party call has no fallback",
-        "Client '{0}' of {1} retries, but has no fallback{3}: while that stays away, {2} fails; a second provider, a queue, a cached or a reduced answer would take over",
-        "Retries end. What happens when a payments or identity provider is away for an hour is decided by the fallback."
+        "'{0}' retries calls to {1} but has no fallback{3}. {2} fails during a longer outage. {4}.",
+        "Retries cover only short failures. A longer outage of a payment or identity provider requires a fallback."
     );
 
     public override IReadOnlyList<string> Calls => ["AddHttpClient", "AddRefitClient", "AddRefitGeneratedClient"];
@@ -59,20 +59,13 @@ internal sealed class Spof3002() : OperationRule(Rule)
                     && Uncaught(client, call, context, cancellationToken) is [var (_, attempt), ..] uncaught
                 )
                 {
-                    var names = string.Join(" and ", uncaught.Select(u => u.Failure.Name).Distinct());
+                    var names = MessageText.ListNames(uncaught.Select(u => u.Failure.Name).Distinct());
                     var handler = attempt
                         .Tree.GetRoot(cancellationToken)
                         .FindToken(attempt.Start)
                         .Parent!.FirstAncestorOrSelf<TryStatementSyntax>()!
                         .Catches[0];
-                    return About(
-                        client,
-                        call,
-                        guarded,
-                        handler.CatchKeyword.GetLocation(),
-                        CatchMore,
-                        $" for {names}, which this handler does not catch"
-                    );
+                    return About(client, call, guarded, handler.CatchKeyword.GetLocation(), CatchMore, $" for {names}");
                 }
             }
         }
@@ -123,7 +116,17 @@ internal sealed class Spof3002() : OperationRule(Rule)
         string fix,
         string uncaught
     ) =>
-        Finding(at, fix, client.Name, destination.Description, call.Method, uncaught)
+        Finding(
+                at,
+                fix,
+                client.Name,
+                destination.Description,
+                call.Method,
+                uncaught,
+                fix == CatchMore
+                    ? "Also catch ExecutionRejectedException"
+                    : "Add a fallback (second provider, queue or cached response)"
+            )
             .AlsoAt(call.Location)
             .With("dependencyKind", "http")
             .With("clientName", client.Name)

@@ -9,14 +9,15 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3003() : OperationRule(Rule)
 {
-    private const string Fix = "Add the standard resilience handler, or the strategy that is missing; delete what is not used.";
+    private const string Fix =
+        "Add 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) or the missing strategy. Delete policies that are not used.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3003",
         DiagnosticSeverity.Warning,
         "Resilience configuration has no effect",
-        "{0} looks like resilience but does nothing: {1}, so every failure of the other side goes straight to the caller",
-        "An empty pipeline, a NoOp policy, a policy that nothing executes, or one that is handed a task and does not await it makes one attempt and hands its failure on."
+        "{0} has no effect: {1}. Failures reach the caller. {2}.",
+        "An empty pipeline, a NoOp policy, a policy that is never executed and a policy that does not await its task all pass the first failure to the caller."
     );
 
     /// <summary>Calls that run a function and wait for nothing: what is thrown after its first await passes them by.</summary>
@@ -37,45 +38,58 @@ internal sealed class Spof3003() : OperationRule(Rule)
             return null;
         }
 
-        var (subject, reason) = call.TargetMethod.Name switch
+        var (subject, reason, action) = call.TargetMethod.Name switch
         {
             ResilienceCalls.Policy when ResilienceCalls.Is(call, context) => (
                 "'AddPolicyHandler'",
-                NoPolicy(call, context, cancellationToken)
+                NoPolicy(call, context, cancellationToken),
+                "Use a retry or circuit breaker policy"
             ),
             ResilienceCalls.OwnHandler when ResilienceCalls.Is(call, context) => (
                 "'AddResilienceHandler'",
-                NoStrategy(call, context, cancellationToken)
+                NoStrategy(call, context, cancellationToken),
+                "Add a retry, timeout or circuit breaker strategy"
             ),
             "AddResiliencePipeline" when call.TargetMethod.ContainingType.IsInNamespace("Polly") => (
                 "'AddResiliencePipeline'",
-                NoStrategy(call, context, cancellationToken)
+                NoStrategy(call, context, cancellationToken),
+                "Add a retry, timeout or circuit breaker strategy"
             ),
             ResilienceCalls.StandardHandler when ResilienceCalls.Is(call, context) => (
                 "The retry of 'AddStandardResilienceHandler'",
-                NoRetry(call, context, cancellationToken)
+                NoRetry(call, context, cancellationToken),
+                "Use a value greater than 0"
             ),
             "AddRetry"
                 when call.TargetMethod.ContainingType.IsInNamespace("Polly")
                     && call.Arguments.Argument("options") is { } options
                     && RetryBudgets.OfOptions(options) > 0 => (
                 "'AddRetry'",
-                "it refuses options with a budget, which belong to 'AddRetryWithBudget', and each call throws before it is sent"
+                "it rejects options with a retry budget, so every call throws",
+                "Use AddRetryWithBudget"
             ),
-            var name when Synchronous.Contains(name) => ($"'{name}'", NotAwaited(call)),
-            _ when Spof3003Unused.Holder(call, cancellationToken) is { } holder => ($"'{holder.Name}'", "nothing executes it"),
-            _ => ("", null),
+            var name when Synchronous.Contains(name) => (
+                $"'{name}'",
+                NotAwaited(call),
+                "Use an asynchronous policy with ExecuteAsync"
+            ),
+            _ when Spof3003Unused.Holder(call, cancellationToken) is { } holder => (
+                $"'{holder.Name}'",
+                "it is never executed",
+                "Run the calls through it, or delete it"
+            ),
+            _ => ("", null, ""),
         };
         var finding = reason is null
             ? NotAsked(call, context, cancellationToken)
-            : Finding(call.NameLocation(), Fix, subject, reason);
+            : Finding(call.NameLocation(), Fix, subject, reason, action);
         return finding is null || DevelopmentOnly.Covers(operation) ? null : finding;
     }
 
     private static string? NotAwaited(IInvocationOperation call) =>
         call.TargetMethod.ContainingType.IsInNamespace("Polly")
         && call.TargetMethod.TypeArguments.Concat(call.TargetMethod.ContainingType.TypeArguments).Any(CallProtection.IsTask)
-            ? "its function gives a task back at once, and only 'ExecuteAsync' awaits it"
+            ? "it does not await the task that its delegate returns"
             : null;
 
     /// <summary>Of a selector every answer must be a NoOp: one for some requests is a choice.</summary>
@@ -104,9 +118,9 @@ internal sealed class Spof3003() : OperationRule(Rule)
         }
 
         var names = body.Descendants().OfType<IInvocationOperation>().Select(i => i.TargetMethod.Name).ToList();
-        return names.Contains("AddRetry") || names.Contains("AddRetryWithBudget") ? "it retries 0 times"
-            : names.Exists(n => n.StartsWith("AddChaos", StringComparison.Ordinal)) ? "it only adds chaos"
-            : "no strategy is added to it";
+        return names.Contains("AddRetry") || names.Contains("AddRetryWithBudget") ? "its retry count is 0"
+            : names.Exists(n => n.StartsWith("AddChaos", StringComparison.Ordinal)) ? "it only injects chaos"
+            : "it contains no strategy";
     }
 
     /// <summary>False where a value may be replaced after the one that is read.</summary>
@@ -143,8 +157,8 @@ internal sealed class Spof3003() : OperationRule(Rule)
     private static string? NoRetry(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         ChainResilience.Read(call, isReadable: false, context, cancellationToken).Adds switch
         {
-            { RetryRatio: 0 } => "its budget allows none ('RetryRatio' is 0)",
-            { Retries: 0 } => "it refuses 'MaxRetryAttempts' of 0, and each call throws before it is sent",
+            { RetryRatio: 0 } => "'RetryRatio' is 0",
+            { Retries: 0 } => "it rejects 'MaxRetryAttempts = 0', so every call throws",
             _ => null,
         };
 
@@ -176,9 +190,10 @@ internal sealed class Spof3003() : OperationRule(Rule)
 
         var finding = Finding(
             call.NameLocation(),
-            "Give the channel a 'ServiceConfig' with a 'RetryPolicy' for 'Unavailable' whose 'InitialBackoff' is a second or more.",
-            $"While the server refuses connections, as in a restart, '{call.TargetMethod.Name}'",
-            "a gRPC channel connects by itself and does not ask it"
+            "Add a 'RetryPolicy' to the channel's 'ServiceConfig'. Retry on 'Unavailable', with an 'InitialBackoff' of at least one second.",
+            $"On refused connections, '{call.TargetMethod.Name}'",
+            "the gRPC channel connects without it",
+            "Add a RetryPolicy to the ServiceConfig"
         );
         return finding with { Severity = DiagnosticSeverity.Info };
     }

@@ -10,14 +10,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof3004() : OperationRule(Rule)
 {
     private const string Fix =
-        "Keep one handler that retries: remove the inner one, or take the default away with 'RemoveAllResilienceHandlers' first.";
+        "Keep only one handler that retries. Remove the inner handler, or call 'RemoveAllResilienceHandlers' first to remove the default.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3004",
         DiagnosticSeverity.Warning,
         "Resilience handlers are stacked",
-        "'{0}' of client '{1}' stands inside of '{2}', which {3}: each attempt of one is repeated by the other{4}, so an outage is met with a multiple of the load",
-        "Handlers of one client add up, whether they are added in one chain, in two places or by the defaults of all clients; their retries multiply."
+        "Client '{1}' nests '{0}' in {3}'{2}'. Retries multiply{4}. Keep only one handler.",
+        "Resilience handlers from one chain, from separate registrations and from the client defaults are all applied. Their retries multiply the load during an outage."
     );
 
     public override IReadOnlyList<string> Assemblies => ResilienceCalls.Assemblies;
@@ -58,7 +58,7 @@ internal sealed class Spof3004() : OperationRule(Rule)
                     inner.Method,
                     client.Name,
                     foreign.TargetMethod.Name,
-                    "as a rule adds a standard handler to every client",
+                    "the handler usually added by ",
                     ""
                 ) with
                 {
@@ -86,7 +86,7 @@ internal sealed class Spof3004() : OperationRule(Rule)
                 inner.Method,
                 client,
                 outer.Method,
-                isDefault ? "every client gets" : "already retries",
+                isDefault ? "the default " : "",
                 product
             )
             .AlsoAt(outer.Call.NameLocation())

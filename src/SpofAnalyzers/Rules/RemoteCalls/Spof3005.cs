@@ -10,14 +10,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof3005() : OperationRule(Rule)
 {
     private const string Fix =
-        "Add the resilience handler first and 'AddServiceDiscovery' after it, in two statements on the builder: in one chain that order does not compile.";
+        "Add the resilience handler before 'AddServiceDiscovery'. Use two statements on the builder, because that order does not compile in one chain.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3005",
         DiagnosticSeverity.Warning,
         "Retries always go to the failed instance",
-        "'{0}' is added after 'AddServiceDiscovery'{1}, so discovery picks one instance for all attempts: when several endpoints are configured and that one is lost, every attempt goes to it",
-        "Only what stands inside of the retries runs again for each attempt; discovery must be added after the resilience handler."
+        "'{0}' is added after 'AddServiceDiscovery'{1}. Every retry goes to the same instance, even if it has failed. Add the resilience handler first.",
+        "Only handlers inside the resilience handler run again for each attempt. Add service discovery after it, so that a retry can pick another instance."
     );
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.Extensions.ServiceDiscovery"];
@@ -54,7 +54,7 @@ internal sealed class Spof3005() : OperationRule(Rule)
                 && !client.Defaults.Handlers.Any(h => h.Repeats)
             )
             {
-                return Pinned(handler, common, " of the defaults for all clients", client) with
+                return Pinned(handler, common, " in the client defaults", client) with
                 {
                     Severity = ClientAddresses.IsLogical(client.Address) ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
                 };

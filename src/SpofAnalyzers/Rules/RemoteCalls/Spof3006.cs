@@ -10,14 +10,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof3006() : OperationRule(Rule)
 {
     private const string Fix =
-        "Give the handler a 'PooledConnectionLifetime' of a few minutes, or take clients from IHttpClientFactory.";
+        "Set 'PooledConnectionLifetime' on the handler to a few minutes, or create clients with 'IHttpClientFactory'.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3006",
         DiagnosticSeverity.Warning,
         "Long-lived HttpClient never re-resolves DNS",
-        "'{0}' keeps its connections for as long as the process lives, so it does not follow when DNS moves the name to a standby; its handler has no 'PooledConnectionLifetime'",
-        "A static or singleton HttpClient whose handler has no connection lifetime stays with the address that it resolved first, which defeats failover by DNS."
+        "'{0}' keeps its connections open indefinitely. It does not follow a DNS failover. Set PooledConnectionLifetime on its handler, or use IHttpClientFactory.",
+        "A static or singleton HttpClient without a connection lifetime keeps using the address that it resolved first, which defeats DNS failover."
     );
 
     public override IReadOnlyList<string> Creations => ["HttpClient"];

@@ -9,14 +9,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof3007() : OperationRule(Rule)
 {
     private const string Fix =
-        "Set a time limit that fits the caller, or add a resilience handler with a timeout and keep the infinite one around it.";
+        "Set a timeout that suits the caller. Alternatively, keep the infinite timeout and add a resilience handler that has its own timeout.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3007",
         DiagnosticSeverity.Info,
         "Remote call has no timeout",
-        "{0} has no time limit{1}: when the other side hangs, the caller hangs with it, and so do all that wait for it",
-        "A dependency that hangs is worse than one that refuses: without a time limit it stops its callers too."
+        "{0} has no timeout{1}. If the server hangs, the call and all of its callers hang too. Set a timeout.",
+        "Without a timeout, a dependency that hangs also blocks its callers."
     );
 
     public override IReadOnlyList<string> Assignments => ["Timeout", "MaxTimeout"];

@@ -10,14 +10,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof3008() : OperationRule(Rule)
 {
     private const string Fix =
-        "Call 'options.Retry.DisableForUnsafeHttpMethods()', or send an 'Idempotency-Key' that stays the same for all attempts.";
+        "Call 'options.Retry.DisableForUnsafeHttpMethods()', or send the same 'Idempotency-Key' header with every attempt.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3008",
         DiagnosticSeverity.Info,
         "Unsafe requests to a payment provider are retried",
-        "'{0}' of client '{1}' also repeats {2}, and no idempotency key is seen: when only the answer is lost, {3} is asked to do it again",
-        "The standard handler sends POST requests again like any other; a payment may then be made twice."
+        "'{0}' retries {1} to {2} without an idempotency key. A lost response can cause a duplicate payment. Call DisableForUnsafeHttpMethods or send a key.",
+        "The standard resilience handler also retries POST requests, so a payment can be made twice."
     );
 
     public override IReadOnlyList<string> Assemblies => ResilienceCalls.Assemblies;
@@ -95,7 +95,7 @@ internal sealed class Spof3008() : OperationRule(Rule)
                 && !SpeaksOfIdempotency(client, handler, cancellationToken)
             )
             {
-                return Finding(at, Fix, handler.Method, client.Name, call.Method, destination.Description)
+                return Finding(at, Fix, client.Name, call.Method, destination.Description)
                     .AlsoAt(call.Location, handler.Call.NameLocation())
                     .With("dependencyKind", "http")
                     .With("clientName", client.Name)

@@ -12,14 +12,14 @@ internal sealed class Spof3009() : OperationRule(Rule)
     private const int MaxHops = 3;
 
     private const string Fix =
-        "Give hedging other hosts with 'ConfigureOrderedGroups', or add service discovery after it; else a retry does the same with less load.";
+        "Add other hosts with 'ConfigureOrderedGroups', or add service discovery after the hedging handler. With a single host, a retry has the same effect and causes less load.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3009",
         DiagnosticSeverity.Info,
         "Hedging has no alternative endpoint",
-        "Hedging of client '{0}' has neither routes nor service discovery: its second attempt goes to the same host{1} and fails with it",
-        "Hedging is redundancy only where the second attempt can go somewhere else."
+        "Client '{0}' hedges to the same host{1}. If that host fails, all attempts fail. Add hosts with ConfigureOrderedGroups, or add service discovery.",
+        "Hedging adds redundancy only if the second attempt can go to another endpoint."
     );
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.Extensions.Http.Resilience"];

@@ -7,7 +7,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof3010() : OperationRule(Rule)
 {
     private const string Fix =
-        "Retry a few times with exponential back-off and jitter, then fail or answer with a substitute; or put a circuit breaker around it.";
+        "Limit the number of retries. Use exponential backoff with jitter, then fail or use a fallback. Alternatively, add a circuit breaker.";
 
     /// <summary>Words of conditions that an answer of a broken service fulfils.</summary>
     private static readonly string[] Broken =
@@ -24,8 +24,8 @@ internal sealed class Spof3010() : OperationRule(Rule)
         "SPOF3010",
         DiagnosticSeverity.Warning,
         "Retries are unlimited",
-        "{0} tries again without limit and without a circuit breaker: while the other side is away, every request stays here and adds to its load",
-        "A retry must end. Without a limit, callers pile up behind a dependency that is away, and the service stops with it."
+        "{0} retries without a limit. During an outage, requests pile up and add load. Limit the retries or add a circuit breaker.",
+        "With unlimited retries, requests pile up while a dependency is unavailable, until the service itself is down."
     );
 
     public override IReadOnlyList<string> Calls =>

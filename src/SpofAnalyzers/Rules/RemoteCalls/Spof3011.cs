@@ -6,14 +6,14 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3011() : OperationRule(Rule)
 {
-    private const string Fix = "Leave the retries of the client at their default, or wrap its calls in a pipeline of your own.";
+    private const string Fix = "Keep the client's default retries, or wrap its calls in a resilience pipeline.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3011",
         DiagnosticSeverity.Info,
         "SDK retries are disabled",
-        "{0} leaves {1} without retries, and no pipeline around its calls is seen: the first short disturbance on the way to it is a failure",
-        "Clients of vendors come with retries that fit their service; without them and without a pipeline every disturbance surfaces."
+        "{0} leaves {1} without retries. Any transient fault fails the call. Enable the SDK's retries or add a resilience pipeline.",
+        "Vendor SDKs include retries that suit their service. Without them or a resilience pipeline, every transient fault reaches the caller."
     );
 
     public override IReadOnlyList<string> Assignments => ["MaxRetries", "MaxErrorRetry", "MaxNetworkRetries"];

@@ -10,7 +10,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof3012() : OperationRule(Rule)
 {
     private const string Fix =
-        "Set 'ServiceConfig' of the channel options with a 'MethodConfig' that has a 'RetryPolicy' whose 'InitialBackoff' is a second or more, or a 'HedgingPolicy'.";
+        "Add a 'RetryPolicy' or a 'HedgingPolicy' to the channel's 'ServiceConfig'. Set it in a 'MethodConfig', and give retries an 'InitialBackoff' of at least one second.";
     private const string Extensions = "Microsoft.Extensions.DependencyInjection.GrpcClientServiceExtensions";
     private const string Channel = "Grpc.Net.Client.GrpcChannel";
 
@@ -18,8 +18,8 @@ internal sealed class Spof3012() : OperationRule(Rule)
         "SPOF3012",
         DiagnosticSeverity.Info,
         "gRPC client has no retry or hedging policy",
-        "gRPC client '{0}' has neither a retry nor a hedging policy: the first call that meets a lost connection or an unavailable server fails",
-        "Without a policy in its service configuration a gRPC channel makes one attempt.",
+        "gRPC client '{0}' has no retry or hedging policy. A lost connection or an unavailable server fails the call. Add a RetryPolicy to the channel's ServiceConfig.",
+        "A gRPC channel makes only one attempt unless its service configuration contains a retry or hedging policy.",
         isEnabledByDefault: false
     );
 

@@ -10,14 +10,14 @@ internal sealed class Spof3013() : OperationRule(Rule)
 {
     private const int MaxCallers = 3;
     private const string Fix =
-        "Ask after start, in a background service that tries again, and report not ready until then; or catch the failure and start without.";
+        "Move the call to a background service that retries. Report the service as not ready until the call succeeds. Alternatively, catch the exception and start without the result.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3013",
         DiagnosticSeverity.Info,
         "Startup fails when a remote dependency is down",
-        "'{0}' runs while the host starts and nothing catches its failure: as long as {1} is away, no instance of this service can start",
-        "What start-up needs, every restart needs. A dependency of start-up stops the repair of the service, not only its requests.",
+        "'{0}' runs at startup without error handling. No instance can start while {1} is unavailable. Move the call to a background service that retries.",
+        "A startup dependency is required for every restart, so its outage also prevents the service from recovering.",
         isEnabledByDefault: false
     );
 
@@ -30,7 +30,7 @@ internal sealed class Spof3013() : OperationRule(Rule)
         && IsFatal(call, MaxCallers, context, cancellationToken)
         && !DevelopmentOnly.Covers(call)
             ? Finding(call.NameLocation(), Fix, call.TargetMethod.Name, remote)
-                .With("dependencyKind", remote == "the other service" ? "http" : "connection")
+                .With("dependencyKind", remote == "the remote service" ? "http" : "connection")
             : null;
 
     /// <summary>True when its failure leaves the method, and the methods that lead here, uncaught and untried.</summary>

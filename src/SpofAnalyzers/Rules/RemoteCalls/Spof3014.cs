@@ -8,14 +8,14 @@ internal sealed class Spof3014() : OperationRule(Rule)
 {
     private const int MinClasses = 3;
     private const string Fix =
-        "Put the vendor behind an interface of your own, in one class; a second provider is then a second class.";
+        "Wrap the vendor's client in your own interface. A second provider then needs only a second implementation.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3014",
         DiagnosticSeverity.Info,
         "Third-party client is used without an abstraction",
-        "{0} is used directly in {1} classes ({2}): a second provider would have to be written into each of them",
-        "Where one class stands between the vendor and the rest, a second provider is a class; else it is a project.",
+        "{0} is used directly in {1} classes ({2}). Adding a second provider means changing all of them. Wrap it in your own interface.",
+        "A second provider is much easier to add when only one class uses the vendor's client.",
         isEnabledByDefault: false
     );
 
@@ -42,14 +42,11 @@ internal sealed class Spof3014() : OperationRule(Rule)
                 Fix,
                 vendor,
                 classes.Count.ToString(System.Globalization.CultureInfo.InvariantCulture),
-                Names(classes)
+                MessageText.ListNames(classes.Select(c => c.Name))
             ) with
             {
                 AdditionalLocations = classes.Select(c => c.Locations[0]).ToImmutableArray(),
                 Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "sdk").Add("clientName", vendor),
             };
     }
-
-    private static string Names(IReadOnlyList<INamedTypeSymbol> classes) =>
-        string.Join(", ", classes.Take(MinClasses).Select(c => c.Name)) + (classes.Count > MinClasses ? ", …" : "");
 }

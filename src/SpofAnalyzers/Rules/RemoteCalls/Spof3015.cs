@@ -7,14 +7,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof3015() : BareClientRule(Rule)
 {
     private const string Fix =
-        "Add 'AddStandardResilienceHandler(o => o.Retry.DisableForUnsafeHttpMethods())' to the client, or at least a 'Timeout' that fits its caller.";
+        "Add 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) and call 'Retry.DisableForUnsafeHttpMethods()' in its options. At a minimum, set a 'Timeout' that suits the caller; the default is 100 s.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3015",
         DiagnosticSeverity.Info,
         "Internal service client has no retry, timeout or fallback",
-        "Client '{0}' calls {1} with neither retry, timeout of its own nor fallback{3}: when one instance of it restarts, {2} fails, and when one hangs, the caller waits 100 s",
-        "Instances restart with every release. A caller that neither gives up nor asks again fails with each of them, however many there are."
+        "'{0}' calls {1} without retries, a timeout or a fallback{3}. {2}. Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience).",
+        "Instances restart with every release. A client without retries fails on each restart, and without a timeout it waits 100 s for an instance that hangs."
     );
 
     protected override RuleFinding? JudgeCall(

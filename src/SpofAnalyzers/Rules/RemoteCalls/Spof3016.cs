@@ -7,14 +7,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof3016() : OperationRule(Rule)
 {
     private const string Fix =
-        "Keep the result only when the call has succeeded: connect under a SemaphoreSlim while the field is null, or replace the lazy value when it has failed.";
+        "Cache the result only after the call succeeds. Connect under a 'SemaphoreSlim' while the field is null, or replace the lazy value after a failure.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3016",
         DiagnosticSeverity.Warning,
         "Lazy value caches a failed remote call",
-        "'{0}' keeps the outcome of its first '{1}', a failure too: if the server is away at that moment, every later use fails until the process is restarted",
-        "Lazy<T> throws the same exception at every use, and a task that has failed stays failed."
+        "'{0}' caches a failure of its first '{1}'. It is never tried again, so every use fails until a restart. Cache only a successful result.",
+        "Lazy<T> rethrows the same exception on every use, and a faulted task stays faulted."
     );
 
     public override IReadOnlyList<string> Creations => ["Lazy"];

@@ -6,16 +6,17 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF4001: a singleton or static member is the only copy of what users entrusted to the service.</summary>
 internal sealed class Spof4001() : FactRule(Rule)
 {
-    public const string Fix = "Keep the state in a database, a distributed cache or a broker, or make it rebuildable from one.";
+    public const string Fix =
+        "Move the state to a shared store (a database, a distributed cache or a broker), or make it possible to rebuild the state from one.";
 
-    public const string Consequence = "their answers differ now";
+    public const string Consequence = "each has different data";
 
     public static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4001",
         DiagnosticSeverity.Warning,
         "Singleton or static member holds critical state",
-        "'{0}' ({1}) is the only copy of {2}: {3}; it is lost when this process stops, and a second instance does not see it",
-        "State that exists in the memory of one process is lost with it and cannot be shared by a second instance. Keep it in a database, a distributed cache or a broker."
+        "'{0}' holds the only copy of its data ({1}). It is lost on restart, and other replicas do not see it. Move it to a database or distributed cache.",
+        "State in process memory is lost on restart and is not shared with other replicas. Store it in a database, a distributed cache or a broker."
     );
 
     public override bool AppliesTo(FactContext context) => StateFacts.Applies(context);
@@ -69,7 +70,7 @@ internal sealed class Spof4001() : FactRule(Rule)
             fact.Tier == StateTier.A ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
             fact.Location,
             additional.ToImmutable(),
-            ImmutableArray.Create(owner.Name + "." + fact.Member.Name, fact.Description, fact.Element, Sites(fact)),
+            ImmutableArray.Create(owner.Name + "." + fact.Member.Name, fact.Element),
             ImmutableDictionary<string, string?>
                 .Empty.Add("dependencyKind", "inProcessState")
                 .Add("stateShape", char.ToLowerInvariant(fact.Shape.ToString()[0]) + fact.Shape.ToString().Substring(1))
@@ -79,18 +80,6 @@ internal sealed class Spof4001() : FactRule(Rule)
             Replicated = fact is { Tier: StateTier.B, IsOriginal: true } ? (Consequence, null) : null,
         };
     }
-
-    private static string Sites(StateFact fact)
-    {
-        var verb =
-            fact.Shape is StateShape.Counter ? "counted"
-            : fact.Shape is StateShape.Scalar ? "set"
-            : "added";
-        var inserted = verb + " in " + Where(fact.InsertedIn);
-        return fact.Removal is null ? inserted : inserted + ", removed in " + Where(fact.RemovedIn);
-    }
-
-    private static string Where(string method) => method.Length == 0 ? "the top-level program" : "'" + method + "'";
 
     private static bool IsIgnored(StateFact fact, IReadOnlyCollection<string> names) =>
         names.Count > 0

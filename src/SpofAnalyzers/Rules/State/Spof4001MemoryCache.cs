@@ -38,14 +38,7 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
             return null;
         }
 
-        return Finding(
-            call.NameLocation(),
-            Spof4001.Fix,
-            call.Receiver()?.Syntax.ToString() ?? "cache",
-            Cache,
-            item.Name,
-            "added here, and nothing else keeps it"
-        ) with
+        return Finding(call.NameLocation(), Spof4001.Fix, call.Receiver()?.Syntax.ToString() ?? "cache", item.Name) with
         {
             Severity = DiagnosticSeverity.Info,
             Replicated = isHandedOver ? (Spof4001.Consequence, null) : null,

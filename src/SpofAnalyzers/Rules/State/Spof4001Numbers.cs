@@ -81,15 +81,7 @@ internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
             return null;
         }
 
-        var method = operation.EnclosingSymbol()?.Name;
-        return Finding(
-            field.Locations[0],
-            Spof4001.Fix,
-            owner.Name + "." + field.Name,
-            field.Type.ToDisplayString(),
-            "the last number given out",
-            method is null or "" or "<Main>$" ? "counted in the top-level program" : "counted in '" + method + "'"
-        ) with
+        return Finding(field.Locations[0], Spof4001.Fix, owner.Name + "." + field.Name, "the last issued number") with
         {
             Severity = DiagnosticSeverity.Info,
             AdditionalLocations = ImmutableArray.Create(operation.NameLocation()),

@@ -9,14 +9,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof4002() : OperationRule(Rule)
 {
     private const string Fix =
-        "Write the work to an outbox table or a broker before it is accepted, and let the worker take it from there.";
+        "Write the work to an outbox table or a broker before accepting it. Let the worker read it from there.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4002",
         DiagnosticSeverity.Warning,
         "Accepted work is queued only in memory",
-        "'{0}' {1}: it is lost when this process stops, and whoever handed it over was told that it was accepted",
-        "Work that was accepted and waits in a channel, a queue or a task of this process is lost with it. Write it to an outbox table or a broker first."
+        "'{0}' {1}. Accepted work is lost when the process stops. Write it to an outbox table or a broker first.",
+        "Accepted work that waits in an in-process channel, queue or task is lost when the process stops. Write it to an outbox table or a broker first."
     );
 
     /// <summary>Words that say that somebody counts on the work.</summary>
@@ -65,13 +65,7 @@ internal sealed class Spof4002() : OperationRule(Rule)
             && context.Is(type, "System.Threading.Tasks.Task")
             && Spof4002Tasks.Item(call, context) is { } item
             && !DevelopmentOnly.Covers(call)
-                ? FindingAt(
-                    call,
-                    "Task.Run",
-                    $"goes on with {item.Name} after the request was answered",
-                    IsWeighty(item.Name),
-                    []
-                )
+                ? FindingAt(call, "Task.Run", $"processes {item.Name} after the response is sent", IsWeighty(item.Name), [])
                 : null;
     }
 
@@ -97,7 +91,7 @@ internal sealed class Spof4002() : OperationRule(Rule)
         return FindingAt(
             call,
             owner.Name + "." + member.Name,
-            $"holds accepted {fact.Element} in memory until a hosted service takes it",
+            $"queues {fact.Element} in memory",
             fact.Tier == StateTier.A && (IsWeighty(fact.Element) || IsWeighty(owner.Name)),
             [fact.Location, fact.Removal]
         );
@@ -111,7 +105,7 @@ internal sealed class Spof4002() : OperationRule(Rule)
             ? FindingAt(
                 call,
                 $"Channel<{shared.Item.Name}>",
-                $"holds accepted {shared.Item.Name} in memory until a hosted service takes it",
+                $"queues {shared.Item.Name} in memory",
                 IsWeighty(shared.Item.Name),
                 [shared.Creation.NameLocation(), shared.Reading.NameLocation()]
             )
@@ -123,7 +117,7 @@ internal sealed class Spof4002() : OperationRule(Rule)
             ? FindingAt(
                 call,
                 queue.ContainingType.Name + "." + queue.Name,
-                $"holds accepted {item.Name} in memory until a hosted service takes it",
+                $"queues {item.Name} in memory",
                 IsWeighty(item.Name) || IsWeighty(queue.ContainingType.Name),
                 places.Cast<Location?>()
             )

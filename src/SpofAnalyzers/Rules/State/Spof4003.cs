@@ -6,8 +6,9 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4003() : OperationRule(Rule)
 {
-    private const string Cached = "what is put into the distributed cache";
-    private const string Fix = "Register a cache that all replicas share, such as AddStackExchangeRedisCache.";
+    private const string Cached = "cache entries";
+    private const string Fix =
+        "Register a cache that all replicas share. For example, call 'AddStackExchangeRedisCache' (package Microsoft.Extensions.Caching.StackExchangeRedis).";
 
     private static readonly string[] Uses = ["Session", "AddSessionStateTempDataProvider", "AddSessionTokenCaches"];
 
@@ -15,8 +16,8 @@ internal sealed class Spof4003() : OperationRule(Rule)
         "SPOF4003",
         DiagnosticSeverity.Warning,
         "Session state is stored in process memory",
-        "'{0}' keeps {1} in the memory of this process, {2}: a restart loses it, and another replica does not see it",
-        "Sessions are stored in the registered IDistributedCache. The memory one, which MVC and Razor Pages register without being asked, is not distributed."
+        "'{0}' keeps {1} in memory{2}. Restarts lose them. Use AddStackExchangeRedisCache (package Microsoft.Extensions.Caching.StackExchangeRedis).",
+        "Sessions are stored in the registered IDistributedCache. MVC and Razor Pages register an in-memory implementation by default, which replicas do not share."
     );
 
     public override IReadOnlyList<string> Calls => ["AddSession", "AddDistributedMemoryCache"];
@@ -40,16 +41,12 @@ internal sealed class Spof4003() : OperationRule(Rule)
         var isSession = type.Name == Spof4003Caches.SessionExtensions;
         if (!isSession && Spof4003Caches.IsOneArm(call.Syntax, context, cancellationToken))
         {
-            var arm = FindingAt(
-                    call,
-                    hasSession ? "sessions" : Cached,
-                    "wherever this branch is taken in place of the shared cache"
-                )
+            var arm = FindingAt(call, hasSession ? "sessions" : Cached, " in this branch")
                 .With("branch", hasSession ? "sessions" : "cache") with
             {
                 Severity = DiagnosticSeverity.Info,
             };
-            return hasSession ? arm.WithSeveralInstances("they take this branch, so answers differ now") : arm;
+            return hasSession ? arm.WithSeveralInstances("each takes this branch and has different data") : arm;
         }
 
         if (isSession != hasSession || Spof4003Caches.HasOther(context, cancellationToken))
@@ -59,18 +56,14 @@ internal sealed class Spof4003() : OperationRule(Rule)
 
         if (!isSession)
         {
-            var only = FindingAt(call, Cached, "which is the only one registered") with { Severity = DiagnosticSeverity.Info };
+            var only = FindingAt(call, Cached, "") with { Severity = DiagnosticSeverity.Info };
             return Spof4003Caches.HoldsOriginals(context, cancellationToken)
                 ? only.WithSeveralInstances(Spof4001.Consequence)
                 : only;
         }
 
         return Spof4003Caches.Memory(context, cancellationToken) is { } memory
-            ? FindingAt(
-                call,
-                "sessions",
-                $"since the only distributed cache is the one that '{memory.TargetMethod.Name}' registers"
-            ) with
+            ? FindingAt(call, "sessions", $" (via '{memory.TargetMethod.Name}')") with
             {
                 AdditionalLocations = ImmutableArray.Create(memory.NameLocation()),
                 Severity = IsUnused(context, cancellationToken) ? DiagnosticSeverity.Info : Rule.DefaultSeverity,

@@ -6,15 +6,18 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4004() : OperationRule(Rule)
 {
+    private const string ShareKeys =
+        "Call PersistKeysToDbContext (package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore)";
+
     private const string Fix =
-        "Keep the keys where all replicas read them: PersistKeysToDbContext, PersistKeysToStackExchangeRedis, PersistKeysToAzureBlobStorage.";
+        "Store the keys where all replicas can read them. Use 'PersistKeysToDbContext' (package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore), 'PersistKeysToStackExchangeRedis' (package Microsoft.AspNetCore.DataProtection.StackExchangeRedis) or 'PersistKeysToAzureBlobStorage' (package Azure.Extensions.AspNetCore.DataProtection.Blobs).";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4004",
         DiagnosticSeverity.Warning,
         "Data Protection keys are not shared",
-        "'{0}' {1}",
-        "Authentication cookies, sessions and antiforgery tokens are protected with the keys of data protection. Keys that one machine keeps for itself are lost with it, and no other replica can read what they protect."
+        "'{0}' {1}.",
+        "Data Protection keys protect authentication cookies, sessions and antiforgery tokens. Keys that are stored on one machine are lost with it, and other replicas cannot read what they protect."
     );
 
     /// <summary>Calls that make the application issue protected cookies or tokens, the most telling first, with the type that declares them.</summary>
@@ -83,11 +86,7 @@ internal sealed class Spof4004() : OperationRule(Rule)
             return !MayRunInProduction(call) ? null
                 : name == "UseEphemeralDataProtectionProvider"
                 && !(RegistrationBranch.IsConditional(operation.Syntax) && HasOther(context, cancellationToken))
-                    ? FindingAt(
-                        call,
-                        "makes keys that live as long as this process: every restart makes all cookies and tokens invalid, and another replica cannot read them",
-                        DiagnosticSeverity.Warning
-                    )
+                    ? FindingAt(call, "loses its keys on restart. Users are signed out. " + ShareKeys, DiagnosticSeverity.Warning)
                 : name == "PersistKeysToFileSystem" ? OfFolder(call)
                 : null;
         }
@@ -97,11 +96,7 @@ internal sealed class Spof4004() : OperationRule(Rule)
             && !DevelopmentOnly.Covers(operation)
             && IsFirst(call, context, cancellationToken)
             && !IsConfigured(context, cancellationToken)
-            ? FindingAt(
-                call,
-                "protects cookies and tokens with keys that only this machine keeps: they become invalid when it is replaced, and another replica cannot read them",
-                DiagnosticSeverity.Info
-            )
+            ? FindingAt(call, "uses machine-local keys. Other replicas reject its cookies. " + ShareKeys, DiagnosticSeverity.Info)
             : null;
     }
 
@@ -118,7 +113,7 @@ internal sealed class Spof4004() : OperationRule(Rule)
             : FindingAt(call, Message("a folder"), DiagnosticSeverity.Info, "");
 
         static string Message(string where) =>
-            $"keeps the keys in {where}: another replica can read the cookies only if that is a volume that all replicas share";
+            $"stores the keys in {where}. Replicas that do not share it reject each other's cookies. Mount it from a shared volume, or use a shared key store";
     }
 
     private RuleFinding FindingAt(
@@ -134,7 +129,7 @@ internal sealed class Spof4004() : OperationRule(Rule)
             // Many who ask for views render no form.
             Replicated = call.TargetMethod.Name is "AddMvc" or "AddControllersWithViews"
                 ? null
-                : ("each refuses the cookies and forms of the others now", folder),
+                : ("they reject each other's cookies and forms", folder),
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
         };
 
@@ -194,13 +189,13 @@ internal sealed class Spof4004() : OperationRule(Rule)
             );
         var finding = FindingAt(
             call,
-            "lets each instance make its own key for tokens: another replica refuses them, and replacing this one signs everybody out",
+            "creates a token key per instance. Other replicas reject its tokens, and replacing it signs users out. Give all replicas the same certificate",
             isCertain ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info
         );
         return finding with
         {
             Fix =
-                "Give all replicas the same certificate: AddSigningCredential, AddSigningCertificate, AddEncryptionCertificate.",
+                "Give all replicas the same certificate. Use 'AddSigningCredential', 'AddSigningCertificate' or 'AddEncryptionCertificate'.",
             Replicated = null,
         };
     }

@@ -6,16 +6,17 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4005() : OperationRule(Rule)
 {
-    private const string HubFix = "Add a backplane: AddStackExchangeRedis or AddAzureSignalR behind AddSignalR.";
+    private const string HubFix =
+        "Add a backplane. After 'AddSignalR', call 'AddStackExchangeRedis' (package Microsoft.AspNetCore.SignalR.StackExchangeRedis) or 'AddAzureSignalR' (package Microsoft.Azure.SignalR).";
     private const string CircuitFix =
-        "Let the load balancer keep a user on one replica, or use AddAzureSignalR; keep what must not be lost outside of the circuit.";
+        "Enable sticky sessions in the load balancer, or call 'AddAzureSignalR' (package Microsoft.Azure.SignalR). Store important state outside the circuit.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4005",
         DiagnosticSeverity.Info,
         "SignalR has no backplane",
-        "'{0}' {1}",
-        "Connections of SignalR belong to one process. Messages reach clients of other replicas through a backplane only; circuits of Blazor Server live and die with their replica."
+        "'{0}' {1}.",
+        "Each SignalR connection belongs to one process. Messages reach clients on other replicas only through a backplane, and a Blazor Server circuit ends with its replica."
     );
 
     /// <summary>Methods of the server builder that say how messages are written, not whom they reach.</summary>
@@ -60,11 +61,11 @@ internal sealed class Spof4005() : OperationRule(Rule)
                 isHub ? HubFix : CircuitFix,
                 method.Name,
                 isHub
-                    ? "has no backplane: a message reaches only clients that are connected to the replica that sends it, so the service cannot run twice"
-                    : "keeps the circuit of each user in the memory of one replica: it ends with the replica, and several replicas need sticky sessions"
+                    ? "has no backplane. Clients on other replicas miss messages. Add AddStackExchangeRedis (package Microsoft.AspNetCore.SignalR.StackExchangeRedis)"
+                    : "keeps each user's circuit in one replica's memory. The circuit is lost with that replica. Use sticky sessions and store important state elsewhere"
             )
             .With("dependencyKind", "inProcessState");
-        return isHub ? finding.WithSeveralInstances("clients miss messages now") : finding;
+        return isHub ? finding.WithSeveralInstances("clients miss messages") : finding;
     }
 
     private static bool HasBackplane(FactContext context, CancellationToken cancellationToken) =>

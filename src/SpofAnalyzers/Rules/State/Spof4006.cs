@@ -6,17 +6,18 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4006() : OperationRule(Rule)
 {
-    private const string HangfireFix = "Give Hangfire a storage that survives: SQL Server, PostgreSQL or Redis.";
+    private const string HangfireFix =
+        "Use persistent Hangfire storage. Choose SQL Server (package Hangfire.SqlServer), PostgreSQL (package Hangfire.PostgreSql) or Redis.";
     private const string CoravelFix =
-        "Let each job take a lock in a shared store; 'PreventOverlapping' holds within one process only.";
-    private const string QuartzFix = "Use UsePersistentStore with UseClustering.";
+        "Make each job take a lock in a shared store. 'PreventOverlapping' works only within one process.";
+    private const string QuartzFix = "Call 'UsePersistentStore' with 'UseClustering'.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4006",
         DiagnosticSeverity.Warning,
         "Jobs or schedules are stored in memory",
-        "{0} keeps its jobs in the memory of this process ('{1}'): {2}",
-        "Jobs that were accepted and triggers that were set at run time are gone after a restart, and replicas do not share them. A persistent store keeps them, and lets another replica take over."
+        "{0} keeps its jobs in process memory ('{1}'). {2}.",
+        "In-memory jobs and triggers are lost on restart and are not shared between replicas. A persistent store keeps them and lets another replica run them."
     );
 
     /// <summary>Words in the name of a job that only brings a copy up to date: what it misses, the next start makes good.</summary>
@@ -51,7 +52,7 @@ internal sealed class Spof4006() : OperationRule(Rule)
                 CoravelFix,
                 "Coravel",
                 "UseScheduler",
-                "what is due while it is stopped is left out, and every replica runs every schedule"
+                "Runs are missed during downtime, and every replica runs every schedule. Take a lock in a shared store"
             ) with
             {
                 Severity = DiagnosticSeverity.Info,
@@ -67,7 +68,13 @@ internal sealed class Spof4006() : OperationRule(Rule)
     private RuleFinding? Hangfire(IOperation at, string marker, FactContext context, CancellationToken cancellationToken) =>
         RegistrationBranch.IsConditional(at.Syntax) && CallSearch.AnyName(IsOtherStorage, context, cancellationToken)
             ? null
-            : FindingAt(at, HangfireFix, "Hangfire", marker, "what was enqueued or scheduled is lost when it stops") with
+            : FindingAt(
+                at,
+                HangfireFix,
+                "Hangfire",
+                marker,
+                "Enqueued and scheduled jobs are lost on restart. Use persistent storage (for example, package Hangfire.SqlServer)"
+            ) with
             {
                 Severity = OnlyRecurs(context, cancellationToken) ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
             };
@@ -93,7 +100,7 @@ internal sealed class Spof4006() : OperationRule(Rule)
                 QuartzFix,
                 "Quartz",
                 "UseInMemoryStore",
-                "what was scheduled while it ran is lost when it stops, and every replica fires every trigger"
+                "Scheduled jobs are lost on restart, and every replica fires every trigger. Call UsePersistentStore with UseClustering"
             );
 
     /// <summary>Without a word about a store, Quartz takes the one in memory; properties and configuration may name another.</summary>
@@ -120,7 +127,7 @@ internal sealed class Spof4006() : OperationRule(Rule)
                 QuartzFix,
                 "Quartz",
                 "AddQuartz",
-                "no store is configured, so what was scheduled while it ran is lost when it stops, and every replica fires every trigger"
+                "Scheduled jobs are lost on restart, and every replica fires every trigger. Call UsePersistentStore with UseClustering"
             ) with
             {
                 Severity = DiagnosticSeverity.Info,
@@ -129,7 +136,7 @@ internal sealed class Spof4006() : OperationRule(Rule)
     private RuleFinding FindingAt(IOperation at, string fix, string product, string marker, string loss) =>
         Finding(at.NameLocation(), fix, product, marker, loss)
             .With("dependencyKind", "inProcessState")
-            .WithSeveralInstances("each of them runs every recurring job now");
+            .WithSeveralInstances("each runs every recurring job");
 
     private static bool IsOtherStorage(string name) =>
         name.StartsWith("Use", StringComparison.Ordinal)

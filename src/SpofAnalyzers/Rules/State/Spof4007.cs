@@ -10,8 +10,8 @@ internal sealed class Spof4007() : OperationRule(Rule)
         "SPOF4007",
         DiagnosticSeverity.Warning,
         "Cluster runs in development mode",
-        "'{0}' is meant for development: {1}",
-        "Development clustering, memory storage, memory reminders and a single seed node tie a cluster to one process."
+        "'{0}' {1}.",
+        "Development clustering, in-memory storage, in-memory reminders and a single seed node each make a cluster depend on one process."
     );
 
     public override IReadOnlyList<string> Calls => [.. Spof4007Marks.Names];
@@ -70,9 +70,9 @@ internal sealed class Spof4007() : OperationRule(Rule)
         && !CallSearch.Mentions(context, cancellationToken, "WithClusterBootstrap", "WithAkkaManagement")
             ? Finding(
                 assignment.Value.Syntax.GetLocation(),
-                "List several seed nodes, or let Akka.Management find them.",
+                "List several seed nodes, or discover them with Cluster Bootstrap (package Akka.Management).",
                 "SeedNodes",
-                "it lists one node, and while that one is down no other can join the cluster"
+                "lists a single node. While it is down, no other node can join the cluster. List several seed nodes or use package Akka.Management"
             )
             : null;
 

@@ -11,34 +11,34 @@ internal sealed record Spof4007Mark(string Loss, string Fix, bool IsNamed, Func<
 internal static class Spof4007Marks
 {
     private const string ClusteringFix =
-        "Keep the membership table in a database, Redis, Consul or Azure storage (AddRedisClustering, UseAdoNetClustering, …).";
+        "Store cluster membership in a database or another shared store. For example, call 'UseRedisClustering' (package Microsoft.Orleans.Clustering.Redis) or 'UseAdoNetClustering' (package Microsoft.Orleans.Clustering.AdoNet).";
     private const string StorageFix =
-        "Store the grains in a database, Redis or Azure storage (AddRedisGrainStorage, AddAdoNetGrainStorage, …).";
+        "Store grain state in a database or another shared store. For example, call 'AddRedisGrainStorage' (package Microsoft.Orleans.Persistence.Redis) or 'AddAdoNetGrainStorage' (package Microsoft.Orleans.Persistence.AdoNet).";
 
     private static readonly Spof4007Mark OneSilo = new(
-        "the membership of the cluster is in the memory of one silo, and when it stops no other silo can join",
+        "keeps cluster membership in one silo's memory. If it stops, no silo can join. Use a shared store (for example, package Microsoft.Orleans.Clustering.Redis)",
         ClusteringFix,
         false,
         IsClustering
     );
 
     private static readonly Spof4007Mark OneGateway = new(
-        "clients know one gateway, and without it they reach no silo at all",
+        "gives clients a single gateway. If it fails, they reach no silo. Use a shared membership store (for example, package Microsoft.Orleans.Clustering.Redis)",
         ClusteringFix,
         false,
         IsClustering
     );
 
     private static readonly Spof4007Mark Storage = new(
-        "the state of grains is in the memory of one silo, and is lost with it",
+        "keeps grain state in a silo's memory. The state is lost with that silo. Use persistent storage (for example, package Microsoft.Orleans.Persistence.Redis)",
         StorageFix,
         true,
         n => n.IndexOf("GrainStorage", StringComparison.Ordinal) >= 0 && n.IndexOf("Memory", StringComparison.Ordinal) < 0
     );
 
     private static readonly Spof4007Mark Reminders = new(
-        "reminders are in the memory of one silo, and are lost with it",
-        "Keep reminders in a database, Redis or Azure storage.",
+        "keeps reminders in one silo's memory. They are lost with that silo. Use persistent storage (for example, package Microsoft.Orleans.Reminders.Redis)",
+        "Store reminders in a database or another shared store. For example, call 'UseRedisReminderService' (package Microsoft.Orleans.Reminders.Redis).",
         false,
         n =>
             n.IndexOf("Reminder", StringComparison.Ordinal) >= 0
@@ -47,8 +47,8 @@ internal static class Spof4007Marks
     );
 
     private static readonly Spof4007Mark Streams = new(
-        "events are queued in the memory of one silo, and what was not yet delivered is lost with it",
-        "Use a stream provider over a queue, such as Azure Queue, Event Hubs or Kafka.",
+        "queues events in a silo's memory. Undelivered events are lost with that silo. Use a durable provider (for example, package Microsoft.Orleans.Streaming.EventHubs)",
+        "Use a stream provider with a durable queue, such as Azure Queue Storage, Event Hubs (package Microsoft.Orleans.Streaming.EventHubs) or Kafka.",
         true,
         n =>
             n.EndsWith("Streams", StringComparison.Ordinal)

@@ -8,14 +8,14 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof4008() : OperationRule(Rule)
 {
-    private const string Fix = "Keep sagas and outbox messages in the database that the service writes to anyway.";
+    private const string Fix = "Store sagas and outbox messages in the service's database.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4008",
         DiagnosticSeverity.Warning,
         "Saga or outbox state is stored in memory",
-        "'{0}' keeps {1} in the memory of this process: after a restart no one knows what was begun, and another replica cannot go on with it",
-        "Saga and outbox state in memory is lost with the process, which is the case that sagas and outboxes are for."
+        "'{0}' keeps {1} in process memory. Work in progress is lost on restart. Store it in the service's database.",
+        "Sagas and outboxes exist to survive a process failure. They cannot do that if their state is in process memory."
     );
 
     public override IReadOnlyList<string> Calls =>

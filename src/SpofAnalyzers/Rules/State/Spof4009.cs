@@ -9,14 +9,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof4009() : TypeRule(Rule)
 {
     private const string Fix =
-        "Let one replica own the round: a lease or lock in the shared store, SKIP LOCKED, a Quartz cluster or Hangfire.";
+        "Let only one replica run the job at a time. Use a lease or lock in the shared store, SKIP LOCKED, a Quartz cluster or Hangfire.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4009",
         DiagnosticSeverity.Info,
         "Periodic job has no leader election",
-        "'{0}' does its round in every replica and {2} ('{1}'), and no lock or lease decides who does it",
-        "Every replica runs every hosted service. A periodic job without an owner runs as often as there are replicas, or keeps the service at one.",
+        "'{0}' {2} ('{1}') periodically without a lock or lease. Every replica repeats the work. Take a lock or lease in a shared store.",
+        "Every replica runs every hosted service. Without leader election, a periodic job runs once per replica, or the service is limited to one replica.",
         isEnabledByDefault: false
     );
 
@@ -111,7 +111,7 @@ internal sealed class Spof4009() : TypeRule(Rule)
                 Fix,
                 type.Name,
                 write.TargetMethod.Name,
-                Sends(write) ? "sends to others" : "writes to a shared store"
+                Sends(write) ? "sends messages" : "writes to a shared store"
             )
             .AlsoAt(write.NameLocation())
             .With("dependencyKind", "lock");
@@ -121,7 +121,7 @@ internal sealed class Spof4009() : TypeRule(Rule)
             Array.Exists(calls, c => Sends(c) || (Writes(c) && CallVerbs.StartsWithWord(c.TargetMethod.Name, Adding)))
             && !Array.Exists(calls, c => CallVerbs.StartsWithWord(c.TargetMethod.Name, Taking))
             && !KeyWords.SplitIntoWords(type.Name).Any(OfEachInstance.Contains);
-        return isDoneTwice ? finding.WithSeveralInstances("each of them does the round now") : finding;
+        return isDoneTwice ? finding.WithSeveralInstances("each runs the job") : finding;
 
         IOperation[] WithCalled(IOperation[] code) =>
             [

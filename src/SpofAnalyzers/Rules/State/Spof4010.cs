@@ -7,14 +7,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof4010() : OperationRule(Rule)
 {
     public const string Fix =
-        "Take the lock where all replicas see it: in the database (sp_getapplock, pg_advisory_lock), in Redis, or as a lease.";
+        "Use a distributed lock. Take it in the database ('sp_getapplock', 'pg_advisory_lock'), in Redis, or as a lease.";
 
     public static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4010",
         DiagnosticSeverity.Info,
         "Lock works on one machine only",
-        "{0} works on one machine only: two replicas both get it, and what it guards runs twice",
-        "Named mutexes, lock files and static flags are known to one machine or process. Replicas need a lock in a store that they share."
+        "{0} works on one machine only. Two replicas can run the guarded code at the same time. Use a distributed lock.",
+        "Named mutexes, lock files and static flags are local to one machine or process. Replicas need a lock in a shared store."
     );
 
     private static readonly string[] SharedProviders =

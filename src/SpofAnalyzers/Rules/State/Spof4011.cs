@@ -7,14 +7,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof4011() : OperationRule(Rule)
 {
     private const string Fix =
-        "Write to blob storage or a database, or make the root configurable and mount a volume that all replicas share.";
+        "Write to blob storage or a database. Alternatively, make the root folder configurable and mount a volume that all replicas share.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4011",
         DiagnosticSeverity.Info,
         "Server writes durable data to its local disk",
-        "'{0}' writes below '{1}' on the disk of this machine: it is lost with the machine or container, and another replica does not have it",
-        "Files below the folder of the program live on the disk of one machine or container. Keep them in blob storage, in a database or on a shared volume.",
+        "'{0}' writes to the local disk under '{1}'. The files are lost with the machine, and other replicas do not see them. Use blob storage or a shared volume.",
+        "Files in the application's folder are stored on the disk of one machine or container. Store them in blob storage, in a database or on a shared volume.",
         isEnabledByDefault: false
     );
 
@@ -85,7 +85,7 @@ internal sealed class Spof4011() : OperationRule(Rule)
             && CallSearch.Mentions(context, cancellationToken, Readers)
             ? Finding(operation.NameLocation(), Fix, name, root)
                 .With("dependencyKind", "localDisk")
-                .WithSeveralInstances("each sees only the files that it wrote itself", path: "")
+                .WithSeveralInstances("each sees only its own files", path: "")
             : null;
     }
 

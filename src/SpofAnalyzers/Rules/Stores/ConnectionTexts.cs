@@ -61,7 +61,7 @@ internal static class ConnectionTexts
         var verdict =
             files.Length == 0
                 ? worst.Verdict!
-                : use.Judge(rule.Id, worst.Text, string.Join(", ", files.Select(ConnectionValues.PlaceOf)))!;
+                : use.Judge(rule.Id, worst.Text, MessageText.ListNames(files.Select(ConnectionValues.PlaceOf)))!;
         finding = finding
             .With("host", verdict.Host)
             .AlsoAt([.. files.Select(f => f.Location).DefaultIfEmpty(address.Location)]) with

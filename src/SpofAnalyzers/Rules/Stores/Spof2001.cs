@@ -13,8 +13,8 @@ internal sealed class Spof2001() : FactRule(Rule)
         "SPOF2001",
         DiagnosticSeverity.Warning,
         "Database connection has no failover",
-        "{0} depends on the one database host '{1}'{2}: if that host is lost, nothing takes over, because the connection string gives the driver no alternative; {3}",
-        "A connection string with one host and no failover setting stops every request that needs the database when that host is away."
+        "{0} uses the single database host '{1}'{2}. If it fails, there is no failover. {3}.",
+        "With one host and no failover setting in the connection string, every request that needs the database fails while that host is unavailable."
     );
 
     /// <summary>Assemblies of the drivers; EF Core comes with one of them.</summary>

@@ -12,8 +12,8 @@ internal sealed class Spof2002() : OperationRule(Rule)
         "SPOF2002",
         DiagnosticSeverity.Warning,
         "Failover settings conflict",
-        "The failover settings of {0} do not work together: {1}",
-        "Failover settings that exclude each other stop the connection itself, at run time and not before."
+        "{0}: {1}.",
+        "Conflicting failover settings are detected only at run time, where they break the connection or its failover."
     );
 
     public override IReadOnlyList<string> Calls =>
@@ -146,8 +146,8 @@ internal sealed class Spof2002() : OperationRule(Rule)
         return Finding(
                 creation.NameLocation(),
                 "Remove '" + losing + "'.",
-                "the Cosmos DB client",
-                "'" + losing + "' and '" + other + "' exclude each other, and the client throws when it is made"
+                "Cosmos DB client",
+                "'" + losing + "' conflicts with '" + other + "'. Creating the client throws. Remove '" + losing + "'"
             )
             .With("dependencyKind", "database")
             .With(FailoverConflict.RemoveSetting, losing);

@@ -19,8 +19,8 @@ internal sealed class Spof2003() : OperationRule(Rule)
         "SPOF2003",
         DiagnosticSeverity.Info,
         "EF Core context does not retry transient faults",
-        "{0} {1}, so a failover of its {2} database that takes a few seconds fails every query of these seconds; '{3}' would repeat them",
-        "The relational providers of EF Core do not retry by default, except those of Azure SQL."
+        "{0} {1}. Queries fail during a {2} failover. Call {3}.",
+        "EF Core's relational providers do not retry by default, except for the Azure SQL provider."
     );
 
     private static readonly string[] OwnTransactions =
@@ -81,13 +81,11 @@ internal sealed class Spof2003() : OperationRule(Rule)
             operation.NameLocation(),
             "Call '"
                 + remedy
-                + "' on the provider's options. Transactions that the code begins itself must then run inside 'CreateExecutionStrategy().Execute…'.",
-            name ?? "The context",
+                + "' in the provider options. Explicit transactions must then run inside 'CreateExecutionStrategy().Execute'.",
+            name ?? "The DbContext",
             retries.Count == 0
-                ? "has no retrying execution strategy"
-                : "repeats no query whose connection is lost on Linux, where that is error "
-                    + number
-                    + " and not in the strategy's list",
+                ? "does not retry transient faults"
+                : "does not retry error " + number + " (connection lost on Linux)",
             server.Product!,
             remedy
         ) with

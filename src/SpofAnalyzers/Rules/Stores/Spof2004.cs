@@ -9,14 +9,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof2004() : OperationRule(Rule)
 {
     private const string Fix =
-        "Run the transaction inside 'db.Database.CreateExecutionStrategy().ExecuteAsync(…)', so that all of it is repeated.";
+        "Run the transaction inside 'db.Database.CreateExecutionStrategy().ExecuteAsync'. The whole transaction is then retried as a unit.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2004",
         DiagnosticSeverity.Info,
         "Transaction runs outside the retrying execution strategy",
-        "{0} retries transient faults, and this transaction is begun outside of an execution strategy: the first query or save in it throws, because a part of a transaction cannot be repeated",
-        "With EnableRetryOnFailure a transaction must run inside the execution strategy."
+        "{0} uses retries, but this transaction starts outside the execution strategy. Its first query or save throws. Wrap it in CreateExecutionStrategy().ExecuteAsync.",
+        "With EnableRetryOnFailure, a transaction must run inside the execution strategy."
     );
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.EntityFrameworkCore"];

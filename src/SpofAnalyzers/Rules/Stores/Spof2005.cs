@@ -12,8 +12,8 @@ internal sealed class Spof2005() : OperationRule(Rule)
         "SPOF2005",
         DiagnosticSeverity.Info,
         "Server stores data in an embedded or attached database file",
-        "{0} keeps its data in {1}: nothing takes over when that machine or its disk is lost, and an instance on another machine has none of them",
-        "An embedded database is a file of one machine."
+        "{0} stores its data in {1}. The data is lost with that machine, and other replicas do not see it. Use a database server.",
+        "An embedded database is a file on one machine, so it cannot fail over or be shared by replicas on other machines."
     );
 
     private static readonly string[] Providers =
@@ -77,7 +77,7 @@ internal sealed class Spof2005() : OperationRule(Rule)
         return ConnectionTexts
             .Judge(Rule, operation.NameLocation(), use, address, context)
             ?.With("clientName", name)
-            .WithSeveralInstances("each has a file of its own, so answers differ now", path: "");
+            .WithSeveralInstances("each has its own database file", path: "");
     }
 
     private static (AddressFact Address, bool IsEmbedded)? AddressOf(

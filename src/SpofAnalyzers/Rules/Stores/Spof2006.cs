@@ -8,15 +8,14 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2006() : OperationRule(Rule)
 {
-    private const string Fix =
-        "Use a database outside of the process, and choose the in-memory one in development or tests only.";
+    private const string Fix = "Use a database server. Use the in-memory provider only in development and tests.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2006",
         DiagnosticSeverity.Warning,
         "In-memory database provider in production code",
-        "{0} keeps its data in the memory of this process: a restart loses it, a second instance has none of it, and nothing takes over",
-        "An in-memory database lives and dies with one process."
+        "{0} uses an in-memory database. The data is lost on restart, and other replicas do not see it. Use a database server in production.",
+        "An in-memory database exists only as long as its process."
     );
 
     /// <summary>Beside one of these SQLite in memory is no store of record.</summary>
@@ -68,7 +67,7 @@ internal sealed class Spof2006() : OperationRule(Rule)
         }
 
         var name = ConnectionNames.ContextType(operation, context)?.Name;
-        return Finding(operation.NameLocation(), Fix, name ?? "The context")
+        return Finding(operation.NameLocation(), Fix, name ?? "The DbContext")
             .With("dependencyKind", "database")
             .With("clientName", name);
     }

@@ -12,8 +12,8 @@ internal sealed class Spof2007() : OperationRule(Rule)
         "SPOF2007",
         DiagnosticSeverity.Warning,
         "MongoDB client is bound to one server",
-        "The MongoDB client {0}",
-        "A client that is bound to one server does not follow an election of the replica set."
+        "The MongoDB client {0}.",
+        "A client that is bound to one server does not follow a replica set election."
     );
 
     public override IReadOnlyList<string> Assemblies => ["MongoDB.Driver", "MongoDB.Driver.Core"];
@@ -98,7 +98,7 @@ internal sealed class Spof2007() : OperationRule(Rule)
         return Finding(
                 assignment.Syntax.GetLocation(),
                 SingleHost.MongoFix,
-                "is bound to one server by 'DirectConnection = true': it does not look for another member when that server is lost or steps down, so nothing takes over"
+                "is bound to one server by 'DirectConnection = true'. It does not fail over if that server fails or steps down. Remove the setting and list the replica set members"
             )
             .With("dependencyKind", "database");
     }

@@ -13,8 +13,8 @@ internal sealed class Spof2008() : OperationRule(Rule)
         "SPOF2008",
         DiagnosticSeverity.Info,
         "Redis outage prevents startup",
-        "When Redis at '{0}' does not answer, {1}: connecting throws, because 'abortConnect' is true by default; with 'abortConnect=false' the client would connect once Redis is back",
-        "A multiplexer that must connect at once makes Redis a condition for the start of the service."
+        "Connecting throws if Redis at '{0}' is unavailable. As a result, {1}. Set 'abortConnect=false'.",
+        "By default, connecting throws if Redis is unavailable, which makes Redis a startup dependency of the service."
     );
 
     private static readonly string[] Caches = ["AddStackExchangeRedisCache", "AddStackExchangeRedisOutputCache"];

@@ -5,9 +5,9 @@ internal static class Spof2008Start
 {
     private const string NoStart = "the service does not start";
 
-    private const string Kept = "the failure is kept until the process is restarted";
+    private const string Kept = "the failure is cached until the process restarts";
 
-    private const string FirstUse = "everything that is given the multiplexer fails";
+    private const string FirstUse = "everything that uses the multiplexer fails";
 
     private const int MaxCallers = 3;
 

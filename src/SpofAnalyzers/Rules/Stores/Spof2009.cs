@@ -12,8 +12,8 @@ internal sealed class Spof2009() : OperationRule(Rule)
         "SPOF2009",
         DiagnosticSeverity.Info,
         "Redis client has a single endpoint",
-        "{0} knows the one Redis endpoint '{1}'{2}: while that host is away, a process that starts finds no other, even where replicas exist; list them, or ask Sentinel with 'serviceName'",
-        "A Redis client with a single endpoint depends on that host to learn about any other."
+        "{0} uses the single Redis endpoint '{1}'{2}. While it is down, a new process cannot connect. List the replicas, or use Sentinel ('serviceName').",
+        "A Redis client with a single endpoint depends on that host to discover the others."
     );
 
     public override IReadOnlyList<string> Assemblies => ["StackExchange.Redis"];

@@ -6,14 +6,14 @@ internal sealed class Spof2010() : OperationRule(Rule)
     private const string Setting = "LimitToEndpoint";
 
     private const string Fix =
-        "Remove the setting, and list preferred regions if the order matters; keep it for the emulator only.";
+        "Remove the setting. List preferred regions if their order matters. Use the setting only for the emulator.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2010",
         DiagnosticSeverity.Warning,
         "Cosmos DB client is pinned to one region or endpoint",
-        "'{0}' keeps the client at one endpoint: when its region is lost, it does not follow the failover of the account to another one",
-        "A Cosmos DB client that is limited to its endpoint does not ask the account for its other regions, so it cannot fail over."
+        "'{0}' pins the Cosmos DB client to one endpoint. The client does not follow a regional failover of the account. Remove the setting.",
+        "A Cosmos DB client that is limited to its endpoint does not discover the account's other regions, so it cannot fail over."
     );
 
     public override IReadOnlyList<string> Assignments => [Setting];

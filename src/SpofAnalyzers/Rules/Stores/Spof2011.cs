@@ -6,18 +6,18 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2011() : OneEndpointRule(Rule)
 {
-    private const string Fix = "Tell the client several nodes, or one name that stands for all of them; they must exist first.";
+    private const string Fix = "List several nodes, or use a load-balanced name. The additional nodes must exist first.";
 
-    private const string Pool = "list more nodes in a 'StaticNodePool' or 'StaticConnectionPool'";
+    private const string Pool = "List more nodes in a StaticNodePool or StaticConnectionPool";
 
-    private const string Hosts = "list more hosts";
+    private const string Hosts = "List more hosts";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2011",
         DiagnosticSeverity.Info,
         "Search, graph or wide-column client has a single node",
-        "{0} knows the one node '{1}': while that host is away it reaches no other, even where the cluster goes on; {2}",
-        "A client that is told one node of a cluster depends on that node to reach any of them."
+        "{0} lists only the node '{1}'. While it is down, the client cannot reach the cluster. {2}.",
+        "A client that is configured with one node depends on that node to reach the cluster."
     );
 
     /// <summary>Pools and settings of search clients; a plain address makes a pool of one.</summary>
@@ -129,7 +129,7 @@ internal sealed class Spof2011() : OneEndpointRule(Rule)
         call.Arguments.Argument("uri") is { } uri
         && Read(uri, ConnectionProvider.Unknown, context, cancellationToken) is { Endpoint.Scheme: { } scheme } one
         && scheme.StartsWith("bolt", StringComparison.Ordinal)
-            ? Knows(call, one, Fix, "The Neo4j driver", "'neo4j://' asks a cluster for its other members, 'bolt://' never does")
+            ? Knows(call, one, Fix, "The Neo4j driver", "Use 'neo4j://' instead of 'bolt://' to discover the other members")
             : null;
 
     /// <summary>What else tells the builder a contact point may stand anywhere in the member.</summary>
@@ -148,7 +148,7 @@ internal sealed class Spof2011() : OneEndpointRule(Rule)
             .Descendants()
             .OfType<IInvocationOperation>()
             .Any(c => c != call && c.TargetMethod.Name is "AddContactPoint" or "AddContactPoints");
-        return isOnly ? Knows(call, one, Fix, "The Cassandra cluster", "add more contact points") : null;
+        return isOnly ? Knows(call, one, Fix, "The Cassandra cluster", "Add more contact points") : null;
     }
 
     /// <summary>A name without a port may be one of DNS that lists the nodes, unless it carries a number.</summary>

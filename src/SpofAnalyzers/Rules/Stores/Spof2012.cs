@@ -4,14 +4,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof2012() : OperationRule(Rule)
 {
     private const string Stream = "NATS.Client.JetStream.Models.StreamConfig";
-    private const string Fix = "Ask for three copies.";
+    private const string Fix = "Use three replicas.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2012",
         DiagnosticSeverity.Warning,
         "Topic, stream or keyspace has a single replica",
-        "'{0}' of 1 keeps the {1} on one node of the cluster: when that node is lost, so is the data, however many nodes there are",
-        "Code that creates a topic, stream or keyspace with one copy makes a cluster of many nodes depend on a single one."
+        "'{0}' gives the {1} a single replica. If its node is lost, the data is lost. Use three replicas.",
+        "A topic, stream or keyspace with one replica depends on a single node, regardless of the size of the cluster."
     );
 
     public override IReadOnlyList<string> Assignments => ["ReplicationFactor", "NumReplicas"];

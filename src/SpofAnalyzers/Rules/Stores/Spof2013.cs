@@ -8,15 +8,14 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2013() : OneEndpointRule(Rule)
 {
-    private const string Fix =
-        "Tell the client the other brokers too, or one name that stands for all of them; they must exist first.";
+    private const string Fix = "List the other brokers, or use a load-balanced name. The additional brokers must exist first.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2013",
         DiagnosticSeverity.Info,
         "Message broker client has a single broker",
-        "{0} knows the one broker '{1}': while that host is away nothing is sent or received, even where the cluster goes on; {2}",
-        "A client that is told one broker depends on it to connect, also where the cluster has others."
+        "{0} lists only the broker '{1}'. While it is down, the client cannot connect. {2}.",
+        "A client that is configured with one broker depends on it to connect, even if the cluster has other brokers."
     );
 
     public override IReadOnlyList<string> Assemblies =>
@@ -36,13 +35,13 @@ internal sealed class Spof2013() : OneEndpointRule(Rule)
             IObjectCreationOperation creation => OfRabbit(
                 creation,
                 "The RabbitMQ client",
-                "give 'CreateConnectionAsync' a list of hosts",
+                "Pass a list of hosts to CreateConnectionAsync",
                 context,
                 cancellationToken
             ),
             IInvocationOperation { TargetMethod.Name: "Host" } call => NamesNodes(call, context, cancellationToken)
                 ? null
-                : OfRabbit(call, "The bus", "name the nodes with 'UseCluster'", context, cancellationToken),
+                : OfRabbit(call, "The bus", "List the nodes with UseCluster", context, cancellationToken),
             IInvocationOperation call when IsMqtt(call.TargetMethod.ContainingType) => OfMqtt(call, context, cancellationToken),
             ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment
                 when context.Is(target.Property.ContainingType, "Confluent.Kafka.ClientConfig") => Knows(
@@ -50,7 +49,7 @@ internal sealed class Spof2013() : OneEndpointRule(Rule)
                 Read(assignment.Value, ConnectionProvider.Kafka, context, cancellationToken),
                 Fix,
                 "The Kafka client",
-                "list more bootstrap servers"
+                "List more bootstrap servers"
             ),
             _ => null,
         };
@@ -118,7 +117,7 @@ internal sealed class Spof2013() : OneEndpointRule(Rule)
                 Read(server, ConnectionProvider.Unknown, context, cancellationToken),
                 Fix,
                 "The MQTT client",
-                "it takes no list, so the reconnect loop must go on to another"
+                "Try another broker in the reconnect loop"
             )
             : null;
 }

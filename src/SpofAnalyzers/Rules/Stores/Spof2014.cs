@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2014() : OperationRule(Rule)
 {
-    private const string Fix = "Remove the setting: the client then connects again by itself.";
+    private const string Fix = "Remove the setting. The client then reconnects automatically.";
 
     /// <summary>What code uses that connects again by itself, or registers its consumers anew.</summary>
     private static readonly string[] OwnRecovery =
@@ -30,8 +30,8 @@ internal sealed class Spof2014() : OperationRule(Rule)
         "SPOF2014",
         DiagnosticSeverity.Warning,
         "Broker connection recovery is disabled",
-        "'{0}' is switched off: after a restart or failover of the broker this process {1}, although the broker is back",
-        "A message client that does not recover its connection turns each short loss of the broker into a lasting one."
+        "Connection recovery is disabled through '{0}'. After a broker restart or failover, the client {1}. Remove the setting.",
+        "Without connection recovery, a short broker outage lasts until the client's process restarts."
     );
 
     public override IReadOnlyList<string> Assignments =>
@@ -96,7 +96,7 @@ internal sealed class Spof2014() : OperationRule(Rule)
             { HasValue: true, Value: false } when context.Is(property.ContainingType, "RabbitMQ.Client.ConnectionFactory") =>
                 property.Name == "AutomaticRecoveryEnabled"
                     ? "stays disconnected"
-                    : "connects again without its queues and consumers",
+                    : "reconnects without its queues and consumers",
             { HasValue: true, Value: 0 }
                 when property.Name == "MaxReconnectRetry" && context.Is(property.ContainingType, "NATS.Client.Core.NatsOpts") =>
                 "stays disconnected",

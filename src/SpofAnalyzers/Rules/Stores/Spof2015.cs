@@ -7,7 +7,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof2015() : OperationRule(Rule)
 {
     private const string Fix =
-        "Declare a durable quorum queue, with the argument 'x-queue-type' = 'quorum'; the type of a queue that exists cannot be changed in place.";
+        "Declare a durable quorum queue. Set the argument 'x-queue-type' to 'quorum'. The type of an existing queue cannot be changed in place.";
 
     /// <summary>Words of names of queues that hold nothing that must survive.</summary>
     private static readonly string[] Aside =
@@ -28,8 +28,8 @@ internal sealed class Spof2015() : OperationRule(Rule)
         "SPOF2015",
         DiagnosticSeverity.Info,
         "Work queue is not durable or not replicated",
-        "Queue '{0}' is {1}: its messages are {2}",
-        "A work queue that one node of the broker keeps, so that its messages stop or are lost with that node."
+        "Queue '{0}' is {1}. Its messages are {2}. Declare a durable quorum queue.",
+        "A work queue that is stored on one broker node becomes unavailable or loses its messages when that node fails."
     );
 
     public override IReadOnlyList<string> Calls => ["QueueDeclare", "QueueDeclareAsync"];
@@ -58,10 +58,10 @@ internal sealed class Spof2015() : OperationRule(Rule)
                 .Any(o => o.ConstantValue.Value is "classic");
         var (state, loss) = Flag(call, "durable") switch
         {
-            false => ("not durable", "gone when the broker's node restarts"),
+            false => ("not durable", "lost when the broker node restarts"),
             true when insists || IsClassic(call, cancellationToken) => (
                 "a classic queue on one node",
-                "not there while that node is away, and lost with its disk"
+                "unavailable while that node is down, and lost with its disk"
             ),
             _ => default,
         };

@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF2016: a message that only the leader of the partition has is lost with it, although the topic is replicated and the producer was told that all is well.</summary>
 internal sealed class Spof2016() : OperationRule(Rule)
 {
-    private const string Fix = "Remove the setting: the default waits for all replicas that are in sync.";
+    private const string Fix = "Remove the setting. The default waits for all in-sync replicas.";
 
     /// <summary>Words of names of code whose messages may get lost.</summary>
     private static readonly string[] Expendable =
@@ -23,8 +23,8 @@ internal sealed class Spof2016() : OperationRule(Rule)
         "SPOF2016",
         DiagnosticSeverity.Info,
         "Producer does not wait for replicas",
-        "'Acks.{0}' counts a message as sent when {1}: it is lost when that broker is, although the topic has replicas",
-        "A Kafka producer that does not wait for the replicas loses messages with a single broker."
+        "'Acks.{0}' treats a message as sent when {1}. If that broker fails, the message is lost even though the topic has replicas. Use Acks.All.",
+        "A Kafka producer that does not wait for the replicas can lose messages when a single broker fails."
     );
 
     public override IReadOnlyList<string> Assignments => ["Acks"];
@@ -41,7 +41,7 @@ internal sealed class Spof2016() : OperationRule(Rule)
                 value.Syntax.GetLocation(),
                 Fix,
                 field.Name,
-                field.Name == "None" ? "it is handed to the network" : "one broker has it"
+                field.Name == "None" ? "it is written to the network" : "one broker has it"
             )
             : null;
 

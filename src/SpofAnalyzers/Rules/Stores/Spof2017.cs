@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof2017() : OperationRule(Rule)
 {
-    private const string Fix = "Use a broker or a database as transport in production; keep this one for development and tests.";
+    private const string Fix = "Use a broker or database transport in production. Keep this transport for development and tests.";
 
     /// <summary>A transport or a rider of MassTransit beside which the memory only serves the process itself.</summary>
     private static readonly string[] RealTransports =
@@ -30,8 +30,8 @@ internal sealed class Spof2017() : OperationRule(Rule)
         "SPOF2017",
         DiagnosticSeverity.Warning,
         "In-memory or learning transport in production code",
-        "Messages go through '{0}', which keeps them {1}: they are lost with the process, and no other instance can take them over",
-        "A message transport made for development carries the messages of production."
+        "'{0}' keeps messages {1}. They are lost with this instance, and other replicas cannot process them. Use a broker or database transport in production.",
+        "A message transport that is intended for development is used in production."
     );
 
     public override IReadOnlyList<string> Calls =>
@@ -59,7 +59,7 @@ internal sealed class Spof2017() : OperationRule(Rule)
                 call.NameLocation(),
                 Fix,
                 transport,
-                transport.StartsWith("Learning", StringComparison.Ordinal) ? "in files of one machine" : "in memory"
+                transport.StartsWith("Learning", StringComparison.Ordinal) ? "in local files" : "in memory"
             )
             : null;
 

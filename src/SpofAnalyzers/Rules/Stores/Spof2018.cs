@@ -6,14 +6,14 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Spof2018() : OperationRule(Rule)
 {
     private const string Fix =
-        "Take a failure of the cache for a miss, when reading and when writing; or use HybridCache, which does.";
+        "Treat a cache failure as a miss. Do so for both reads and writes, or use HybridCache (package Microsoft.Extensions.Caching.Hybrid), which does it for you.";
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2018",
         DiagnosticSeverity.Info,
         "Cache failure is not treated as a cache miss",
-        "Nothing catches a failure of '{0}': while the cache is away its caller fails, although '{1}' has the answer",
-        "A cache in front of a store is one more thing that can stop the service, unless its failure counts as a miss."
+        "A failure of '{0}' is not handled. A cache outage fails the request, although '{1}' has the data. Catch the exception and treat it as a cache miss.",
+        "A cache in front of a data store is an additional single point of failure unless its failures are treated as cache misses."
     );
 
     private static readonly string[] Caches = ["IDistributedCache", "IDatabase", "IDatabaseAsync"];

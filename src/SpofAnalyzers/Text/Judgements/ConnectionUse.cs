@@ -76,7 +76,7 @@ internal sealed record ConnectionUse(
             "SPOF2007" => SingleHost.OfMongo(text, where, this),
             "SPOF2008" => RedisConnection.MustAnswer(text, this),
             "SPOF2009" => RedisConnection.KnowsOne(text, where, this),
-            _ => throw new ArgumentException($"{ruleId} judges no connection string.", nameof(ruleId)),
+            _ => throw new ArgumentException($"{ruleId} does not analyze connection strings.", nameof(ruleId)),
         };
     }
 }

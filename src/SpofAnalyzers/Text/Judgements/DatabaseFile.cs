@@ -4,7 +4,7 @@ namespace Spof.Text;
 internal static class DatabaseFile
 {
     private const string Fix =
-        "Keep the state of a server in a database that several machines can reach, or declare the service as one node on purpose.";
+        "Use a database server that all replicas can reach. If the service is meant to run on one node, accept the risk.";
 
     /// <summary>Words of what can be lost or is local by nature.</summary>
     private static readonly HashSet<string> Expendable = new(StringComparer.Ordinal)
@@ -62,13 +62,11 @@ internal static class DatabaseFile
     {
         if (place == "(localdb)")
         {
-            return "LocalDB, which runs on a developer's machine only";
+            return "LocalDB on one machine";
         }
 
         var file = place.Substring(place.LastIndexOfAny(['/', '\\', '|']) + 1);
-        var kind = isEmbedded ? "the database file" : "the attached database file";
-        return file.Length is 0 or > 80 || Redaction.LooksSecret(file)
-            ? kind + " of one machine"
-            : kind + " '" + file + "' of one machine";
+        var kind = isEmbedded ? "a local database file" : "an attached database file";
+        return file.Length is 0 or > 80 || Redaction.LooksSecret(file) ? kind : kind + " ('" + file + "')";
     }
 }

@@ -34,8 +34,8 @@ internal sealed record FailoverConflict(
     };
 
     /// <summary>How a data source of several hosts is asked for the primary where its text cannot say so.</summary>
-    public const string RoleFromCode =
-        "build the data source with 'BuildMultiHost()', and take 'WithTargetSession(TargetSessionAttributes.Primary)' of it";
+    private const string RoleFromCode =
+        "Build the data source with 'BuildMultiHost()' and use 'WithTargetSession(TargetSessionAttributes.Primary)'.";
 
     private const int SentinelPort = 26379;
 
@@ -66,7 +66,7 @@ internal sealed record FailoverConflict(
             ConnectionDriver.OldSqlClient => OfSpelling(text) ?? OfMirroring(keywords),
             ConnectionDriver.Npgsql => OfHosts(keywords, use),
             ConnectionDriver.MySqlData when keywords.Has("loadbalance") => new(
-                "MySql.Data does not know the keyword 'Load Balance' and throws when the connection string is read; a host list alone makes it fail over",
+                "MySql.Data does not support 'Load Balance'. Parsing the connection string throws. Remove the keyword; a host list alone enables failover",
                 "Remove 'Load Balance'.",
                 Edit: RemoveKeyword,
                 EditValue: "Load Balance"
@@ -82,8 +82,8 @@ internal sealed record FailoverConflict(
         && !parsed.Options.Concat(use.Options).Any(RedisConnection.IsSentinel)
         && text.IndexOf("tiebreaker", StringComparison.OrdinalIgnoreCase) < 0
             ? new(
-                "it names the port of Sentinel and no 'serviceName', so that the client takes the sentinels for Redis, and every command fails",
-                "Add 'serviceName' with the name that they monitor."
+                "the Sentinel port is used without 'serviceName'. The client treats the sentinels as Redis servers, so every command fails. Add 'serviceName'",
+                "Add 'serviceName' with the name of the primary that the sentinels monitor."
             )
             : null;
 
@@ -98,8 +98,8 @@ internal sealed record FailoverConflict(
                 || server.StartsWith("lpc:", StringComparison.OrdinalIgnoreCase);
             return isMultiSubnet && isOtherProtocol
                 ? new(
-                    "'MultiSubnetFailover=true' works over TCP only, and the connection throws when it is opened over another protocol",
-                    "Connect over TCP: the listener's name without 'np:' or 'lpc:'."
+                    "'MultiSubnetFailover=true' requires TCP. Opening the connection throws. Remove 'np:' or 'lpc:' from the server name",
+                    "Connect over TCP. Use the listener's name without 'np:' or 'lpc:'."
                 )
                 : null;
         }
@@ -107,8 +107,8 @@ internal sealed record FailoverConflict(
         if (isMultiSubnet)
         {
             return new(
-                "'Failover Partner' and 'MultiSubnetFailover=true' exclude each other, and the connection throws when it is made",
-                "Keep 'Failover Partner' for a mirrored database, or 'MultiSubnetFailover' for the listener of an availability group.",
+                "'Failover Partner' conflicts with 'MultiSubnetFailover=true'. Creating the connection throws. Remove one of them",
+                "Remove one of the two keywords. Keep 'Failover Partner' for a mirrored database, or 'MultiSubnetFailover' for an availability group listener.",
                 Edit: RemoveKeyword,
                 EditValue: "MultiSubnetFailover"
             );
@@ -117,8 +117,8 @@ internal sealed record FailoverConflict(
         if (string.Equals(keywords["applicationintent"], "ReadOnly", StringComparison.OrdinalIgnoreCase))
         {
             return new(
-                "'Failover Partner' and 'ApplicationIntent=ReadOnly' exclude each other, and the connection throws when it is made",
-                "Remove 'ApplicationIntent': a mirrored database has no readable secondary.",
+                "'Failover Partner' conflicts with 'ApplicationIntent=ReadOnly'. Creating the connection throws. Remove 'ApplicationIntent'",
+                "Remove 'ApplicationIntent'. A mirrored database has no readable secondary.",
                 Edit: RemoveKeyword,
                 EditValue: "ApplicationIntent"
             );
@@ -126,8 +126,8 @@ internal sealed record FailoverConflict(
 
         return string.IsNullOrEmpty(keywords.First("database", "initialcatalog"))
             ? new(
-                "'Failover Partner' needs a 'Database', and the connection throws when it is made without one",
-                "Name the database."
+                "'Failover Partner' is set without 'Database'. Creating the connection throws. Add the database name",
+                "Add the 'Database' keyword."
             )
             : null;
     }
@@ -139,12 +139,12 @@ internal sealed record FailoverConflict(
             if (ConnectionKeywords.Next(text, ref at) is var (key, _) && OldSpellings.TryGetValue(key, out var known))
             {
                 return new(
-                    "System.Data.SqlClient does not know the keyword '"
+                    "System.Data.SqlClient does not support the keyword '"
                         + key
-                        + "' and throws when the connection is made; it is spelled '"
+                        + "'. Creating the connection throws. Spell it '"
                         + known
                         + "'",
-                    "Write '" + known + "'.",
+                    "Spell the keyword '" + known + "'.",
                     Edit: RespellKeyword,
                     EditValue: key + "=" + known
                 );
@@ -162,8 +162,8 @@ internal sealed record FailoverConflict(
         if (isRoleInCode && role is not null && hosts?.IndexOf(',') > 0)
         {
             return new(
-                "before Npgsql 10 a data source of several hosts takes no 'Target Session Attributes' in its text, and throws when it is built",
-                "Remove them, " + RoleFromCode + "."
+                "before Npgsql 10, a multi-host data source rejects 'Target Session Attributes'. Building it throws. Use BuildMultiHost and WithTargetSession instead",
+                "Remove 'Target Session Attributes'. " + RoleFromCode
             );
         }
 
@@ -176,8 +176,8 @@ internal sealed record FailoverConflict(
         {
             return role is "read-write" or "read-only" or "primary" or "standby" or "prefer-primary" or "prefer-standby"
                 ? new(
-                    "'Target Session Attributes' needs more than one 'Host', and the data source throws when it is built",
-                    "List the standby as a second host, or remove the attributes.",
+                    "'Target Session Attributes' requires more than one 'Host'. Building the data source throws. Add the standby host or remove the keyword",
+                    "Add the standby as a second host, or remove 'Target Session Attributes'.",
                     Edit: RemoveKeyword,
                     EditValue: "Target Session Attributes"
                 )
@@ -195,8 +195,8 @@ internal sealed record FailoverConflict(
         if (role is "standby" or "prefer-standby" or "read-only" && !isReader)
         {
             return new(
-                "'Target Session Attributes' asks for a standby, on which every write fails",
-                "Ask for the primary, unless this connection only reads.",
+                "'Target Session Attributes' selects a standby. Every write fails there. Select the primary unless the connection only reads",
+                "Set 'Target Session Attributes=primary', unless this connection only reads.",
                 IsCertain: writes && use.Options.Contains(ConnectionUse.Alone)
             );
         }
@@ -212,11 +212,11 @@ internal sealed record FailoverConflict(
     private static FailoverConflict Roleless(bool isRoleInCode)
     {
         const string Reason =
-            "several hosts without a wanted role let the driver take a standby once the primary is lost, and every write on it fails";
+            "several hosts are listed without a target role. After a failover, the driver can pick a standby, where writes fail. ";
         return isRoleInCode
-            ? new(Reason, char.ToUpperInvariant(RoleFromCode[0]) + RoleFromCode.Substring(1) + ".", IsCertain: false)
+            ? new(Reason + "Use BuildMultiHost with WithTargetSession", RoleFromCode, IsCertain: false)
             : new(
-                Reason,
+                Reason + "Add 'Target Session Attributes=primary'",
                 "Add 'Target Session Attributes=primary'.",
                 IsCertain: false,
                 Edit: AppendText,

@@ -9,11 +9,11 @@ internal static class RedisConnection
     public const string CacheOnly = "cacheOnly";
 
     private const string ListFix =
-        "List the replicas or the other members too ('a:6379,b:6379'), or ask Sentinel ('serviceName=…'). They must exist first.";
+        "List the replicas or other cluster members ('a:6379,b:6379'), or use Sentinel ('serviceName'). The additional servers must exist first.";
 
     private static readonly string StartFix =
-        "Add 'abortConnect=false' to the configuration, or set 'AbortOnConnectFail = false': the client then connects as soon as Redis answers. "
-        + $"The start still waits for 'connectTimeout' times 'connectRetry', {Server.Redis.Driver!.Connect!.Value.Seconds} s where nothing is set and Redis is silent.";
+        "Add 'abortConnect=false' to the configuration, or set 'AbortOnConnectFail = false'. The client then connects as soon as Redis is available. "
+        + $"If Redis does not respond, startup still waits for 'connectTimeout' times 'connectRetry' ({Server.Redis.Driver!.Connect!.Value.Seconds} s by default).";
 
     /// <summary>Null for local hosts, for Azure, where the client connects later, and if so configured. The name of the use says what stops.</summary>
     public static ConnectionVerdict? MustAnswer(string text, ConnectionUse use) =>

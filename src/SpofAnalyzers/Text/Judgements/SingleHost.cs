@@ -4,10 +4,10 @@ namespace Spof.Text;
 internal static class SingleHost
 {
     public const string MongoFix =
-        "Remove the direct connection and name the members of the replica set ('mongodb://a,b,c/?replicaSet=…') or its DNS seed list ('mongodb+srv://…').";
+        "Remove the direct connection and list the replica set members ('mongodb://a,b,c/?replicaSet=rs0'), or use a DNS seed list ('mongodb+srv://').";
 
     private const string Fix =
-        "Give the driver an alternative (host list, failover partner, listener with multi-subnet failover), or point it at a name that fails over. A standby must exist first.";
+        "Configure failover in the connection string (a host list, a failover partner or a multi-subnet listener), or use a name that fails over. A standby must exist first.";
 
     public static ConnectionVerdict? OfRelational(string text, string where, ConnectionUse use)
     {
@@ -50,8 +50,8 @@ internal static class SingleHost
             && text.IndexOf("loadBalanced=true", StringComparison.OrdinalIgnoreCase) < 0
             && IsMachine(host, use.ExemptHosts);
         var reason = isDirect
-            ? $"is bound to '{host}'{where} by 'directConnection=true': it does not look for another member when that host is lost or steps down, so nothing takes over"
-            : $"knows '{host}'{where} alone as its start-up seed: while that host is away, a process that starts finds no other member; name several, or 'mongodb+srv'";
+            ? $"is bound to '{host}'{where} by 'directConnection=true'. It does not fail over. Remove the option and list the replica set members"
+            : $"has the single seed host '{host}'{where}. While it is down, a new process cannot connect. List several members or use 'mongodb+srv'";
         return isDirect || isOnlySeed ? new(MongoFix, isDirect, reason) { Host = host } : null;
     }
 
@@ -82,11 +82,10 @@ internal static class SingleHost
         option is "failoverPartner" or "multiSubnetFailover" or "multiHost" or "failover" or "srv" or "haEvents";
 
     private static string Remedy(Server server, ConnectionUse use) =>
-        server == Server.SqlServer
-            ? "connect to an availability group listener with 'MultiSubnetFailover=true' or name a 'Failover Partner'"
+        server == Server.SqlServer ? "Use a listener with 'MultiSubnetFailover=true', or a 'Failover Partner'"
         : server.Driver is { HostList: HostListWorth.OnlyAfterRefusal }
-            ? "connect to a name that fails over (a proxy, a virtual address); a host list does not help when the first host is off"
+            ? "Use a proxy or virtual IP address; a host list does not help if the first host is off"
         : use.Options.Contains(ConnectionUse.RoleInCode)
-            ? "list the standby too ('Host=a,b'), and " + FailoverConflict.RoleFromCode
-        : "list the standby too ('Host=a,b;Target Session Attributes=primary')";
+            ? "Add the standby to 'Host' and use BuildMultiHost with WithTargetSession"
+        : "Add the standby ('Host=a,b;Target Session Attributes=primary')";
 }
