@@ -43,6 +43,22 @@ public sealed class InstanceTests
     }
 
     [Theory]
+    [InlineData("desk")]
+    [InlineData("appointment-reminders-service")]
+    public async Task A_message_with_the_replica_count_has_at_most_200_characters(string name)
+    {
+        var system = new SmallSystem()
+            .Program(name, "builder.Services.AddHostedService<Reminders>();", Page, Reminders)
+            .Deploy(name, 3);
+
+        var message = (await system.FindingAsync("SPOF4009"))!.Message;
+
+        Assert.Contains("'Reminders", message, StringComparison.Ordinal);
+        Assert.Contains($"'{name}' runs 3 replicas", message, StringComparison.Ordinal);
+        Assert.True(message.Length <= 200, message);
+    }
+
+    [Theory]
     [InlineData("""await http.PostAsync("http://post/reminders", null);""", 3, FindingLevel.Warning)]
     [InlineData("""await new System.Net.Mail.SmtpClient("post").SendMailAsync("a", "b", "c", "d");""", 2, FindingLevel.Warning)]
     [InlineData("""await http.PostAsync("http://post/reminders", null);""", 1, null)]
