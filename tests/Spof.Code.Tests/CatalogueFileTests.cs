@@ -80,6 +80,6 @@ public sealed class CatalogueFileTests
             .With("src/B/B.csproj", Web)
             .With("src/B/Program.cs", "WebApplication.Create(args).Run();");
         var gap = Assert.Single((await shop.ReadAsync()).Gaps, g => g.At.Path == "spof.catalogue.json");
-        Assert.Equal((2, "Not a valid catalog: 'hosts' is not known."), (gap.At.Line, gap.Reason));
+        Assert.Equal((2, "Not a valid catalog: 'hosts' is not a known property."), (gap.At.Line, gap.Reason));
     }
 }

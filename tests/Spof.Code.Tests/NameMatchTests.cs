@@ -260,7 +260,7 @@ public sealed class NameMatchTests
         Assert.Empty(model.Projects[0].Dependencies);
         Assert.Equal((1, 0, 0), Calls(model));
         Assert.Contains(model.Gaps, g =>
-            g.Reason.StartsWith("1 of 1 calls", StringComparison.Ordinal)
+            g.Reason.StartsWith("1 of 1 possible remote calls", StringComparison.Ordinal)
             && g.Reason.Contains("could not be resolved or matched by name", StringComparison.Ordinal)
         );
     }

@@ -110,7 +110,10 @@ public sealed class PackageCatalogueTests
             .With("src/B/B.csproj", Project("""<PackageReference Include="Contoso.Spof" Version="1.0.0" />"""))
             .With("src/B/Program.cs", "WebApplication.Create(args).Run();");
         var gap = Assert.Single((await shop.ReadAsync()).Gaps, g => g.At.Path == "Contoso.spof.catalogue.json");
-        Assert.Equal((2, "Not a valid catalog of package 'Contoso.Spof': 'hosts' is not known."), (gap.At.Line, gap.Reason));
+        Assert.Equal(
+            (2, "Not a valid catalog of package 'Contoso.Spof': 'hosts' is not a known property."),
+            (gap.At.Line, gap.Reason)
+        );
     }
 
     [Fact]
